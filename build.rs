@@ -1,4 +1,5 @@
-//! Compiles the libraries that are preloaded into solvers. The program embeds them, so that users need no compiler for them.
+//! Compiles the libraries that are preloaded into solvers. The program embeds them, so that users
+//! need no compiler for them.
 
 use std::path::PathBuf;
 
@@ -13,6 +14,9 @@ fn main() {
         let mut compiler = std::process::Command::new(cc::Build::new().get_compiler().path());
         compiler.args(["-std=gnu11", "-O2", "-shared", "-fPIC", &source, needed, "-o"]);
         compiler.arg(folder.join(format!("{name}.so")));
-        assert!(compiler.status().is_ok_and(|status| status.success()), "cannot compile {source}: {compiler:?}");
+        assert!(
+            compiler.status().is_ok_and(|status| status.success()),
+            "cannot compile {source}: {compiler:?}"
+        );
     }
 }

@@ -17,12 +17,14 @@ use mulstringfuzz::solver::profile::SelfTest;
 use mulstringfuzz::solver::provision::{Cache, find, known_profiles};
 use rayon::prelude::*;
 
-const SOLVERS: [&str; 6] = ["z3@5.5.0", "z3@5.4.2", "z3str3", "cvc5@1.4.2", "bitwuzla", "boolector"];
+const SOLVERS: [&str; 6] =
+    ["z3@5.5.0", "z3@5.4.2", "z3str3", "cvc5@1.4.2", "bitwuzla", "boolector"];
 const SCRIPTS: u32 = 300;
 const TRIVIAL_RUNS: usize = 100;
 /// A script is slow without an answer after this time and the cost of a trivial one.
 const SLOW: Duration = Duration::from_millis(30);
-/// Where only one executor is slow, both get so many times as long: a script near the limit is no disagreement.
+/// Where only one executor is slow, both get so many times as long: a script near the limit is no
+/// disagreement.
 const MARGIN: u32 = 2;
 /// One script in so many also runs in two new processes, which shows the noise of the clock.
 const CONTROL: usize = 5;
@@ -34,7 +36,8 @@ fn main() -> anyhow::Result<()> {
     let cache = Cache::locate()?;
     let profiles = known_profiles(None, &cache)?;
     println!(
-        "| solver | trivial, process | forked | ratio | scripts | opposite | other result | alike at the limit | with margin | two processes |"
+        "| solver | trivial, process | forked | ratio | scripts | opposite | other result | alike \
+         at the limit | with margin | two processes |"
     );
     println!("| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
     for name in if named.is_empty() { SOLVERS.map(str::to_owned).into() } else { named } {
@@ -55,14 +58,16 @@ fn compare(plain: &Solver, count: u32) -> anyhow::Result<()> {
     let swarm = Swarm::new(&shared_fragment(plain, plain, logic)?, 1);
     let script = |number| swarm.generate(&mut rng_for(1, 0, number));
     let twice = |number| Pair::of(&script(number), [plain; 2], [starts[0]; 2]);
-    let controls: Vec<Pair> = (0..count).into_par_iter().step_by(CONTROL).map(twice).collect::<anyhow::Result<_>>()?;
+    let controls: Vec<Pair> =
+        (0..count).into_par_iter().step_by(CONTROL).map(twice).collect::<anyhow::Result<_>>()?;
     let of = |number| Pair::of(&script(number), both, starts);
     let pairs: Vec<Pair> = (0..count).into_par_iter().map(of).collect::<anyhow::Result<_>>()?;
     let number = |is: fn(&Pair) -> bool| pairs.iter().filter(|pair| is(pair)).count();
     let percent = |is| 100.0 * number(is) as f64 / f64::from(count);
     let [process, forked] = starts.map(|start| start.as_secs_f64() * 1e3);
     println!(
-        "| {} | {process:.1} ms | {forked:.1} ms | {:.2} | {count} | {} | {} | {:.2} % | {:.2} % | {:.2} % |",
+        "| {} | {process:.1} ms | {forked:.1} ms | {:.2} | {count} | {} | {} | {:.2} % | {:.2} % \
+         | {:.2} % |",
         plain.label(),
         forked / process,
         number(|pair| pair.opposite),
@@ -79,8 +84,11 @@ fn trivial(both: [&Solver; 2]) -> anyhow::Result<[Duration; 2]> {
     let mut seconds = [Vec::new(), Vec::new()];
     for _ in 0..TRIVIAL_RUNS {
         for (solver, seconds) in both.iter().zip(&mut seconds) {
-            let (answer, run) =
-                solver.solve(solver.profile.self_test.script(), &Limits::cpu(5.0), &Interrupt::new())?;
+            let (answer, run) = solver.solve(
+                solver.profile.self_test.script(),
+                &Limits::cpu(5.0),
+                &Interrupt::new(),
+            )?;
             anyhow::ensure!(answer == Answer::Sat, "{} says {answer}", solver.label());
             seconds.push(run.cpu_seconds);
         }
@@ -103,7 +111,9 @@ struct Pair {
 
 impl Pair {
     fn of(script: &Script, both: [&Solver; 2], starts: [Duration; 2]) -> anyhow::Result<Self> {
-        let run = |which: usize, limit: Duration| time(script, both[which], limit + starts[which], &Interrupt::new());
+        let run = |which: usize, limit: Duration| {
+            time(script, both[which], limit + starts[which], &Interrupt::new())
+        };
         let is_slow = |run: &Timed| run.answer == Answer::Timeout;
         let mut runs = [run(0, SLOW)?, run(1, SLOW)?];
         let alike = is_slow(&runs[0]) == is_slow(&runs[1]);

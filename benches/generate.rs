@@ -1,4 +1,5 @@
-//! How fast fresh scripts are made, with StringFuzz's parameters (`random-ast`) and with ours, StringFuzz's kinds, and FuzzSMT's layers.
+//! How fast fresh scripts are made, with StringFuzz's parameters (`random-ast`) and with ours,
+//! StringFuzz's kinds, and FuzzSMT's layers.
 
 use divan::Bencher;
 use divan::counter::{BytesCount, ItemsCount};
@@ -42,7 +43,8 @@ fn texts(bencher: Bencher, name: &str) {
 
 #[divan::bench(args = recipes().map(|recipe| recipe.name()))]
 fn stringfuzz_texts(bencher: Bencher, name: &str) {
-    let recipe = recipes().into_iter().find(|recipe| recipe.name() == name).expect("a name of the table");
+    let recipe =
+        recipes().into_iter().find(|recipe| recipe.name() == name).expect("a name of the table");
     texts_of(bencher, &*recipe.prepare(&Fragment::paper()).expect("StringFuzz's parameters"));
 }
 
@@ -50,10 +52,13 @@ fn stringfuzz_texts(bencher: Bencher, name: &str) {
 fn layered_texts(bencher: Bencher, name: &str) {
     let preset = Preset::named(name).expect("a name of the table");
     let fragment = Fragment::standard().in_logic(preset.logic);
-    let generator = Layered::new(preset, LayeredParameters::default(), &fragment).expect("FuzzSMT's parameters");
+    let generator = Layered::new(preset, LayeredParameters::default(), &fragment)
+        .expect("FuzzSMT's parameters");
     let bytes_of = |slot| {
         let script = generator.generate(&mut rng_for(1, 0, slot));
-        print(&script, Dialect::SmtLib26, &PrintOptions::default()).expect("the fragment is printable").len()
+        print(&script, Dialect::SmtLib26, &PrintOptions::default())
+            .expect("the fragment is printable")
+            .len()
     };
     let batch = || (0..).take(BATCH).map(bytes_of).sum::<usize>();
     bencher.counter(BytesCount::new(batch())).bench_local(batch);
@@ -67,7 +72,8 @@ fn texts_of(bencher: Bencher, generator: &(impl Generator + ?Sized)) {
         for _ in 0..BATCH {
             generator.generate_into(&mut script, &mut rng);
             text.clear();
-            print_into(&mut text, &script, Dialect::SmtLib25, &options).expect("the fragment is printable");
+            print_into(&mut text, &script, Dialect::SmtLib25, &options)
+                .expect("the fragment is printable");
         }
         text.len()
     });

@@ -25,7 +25,8 @@ fn main() {
 /// Scripts per iteration.
 const BATCH: usize = 200;
 
-/// Twenty scripts like those that StringFuzz was measured on: two variables per sort, four assertions.
+/// Twenty scripts like those that StringFuzz was measured on: two variables per sort, four
+/// assertions.
 fn inputs(fragment: &Fragment) -> Vec<Script> {
     let parameters = Parameters { variables: 2, assertions: 4, ..Parameters::random_ast() };
     let generator = StringGenerator::new(parameters, fragment);
@@ -34,11 +35,15 @@ fn inputs(fragment: &Fragment) -> Vec<Script> {
 
 fn texts(fragment: &Fragment) -> Vec<String> {
     let print = |script: &Script| print(script, Dialect::SmtLib25, &PrintOptions::default());
-    inputs(fragment).iter().map(|script| print(script).expect("the fragment is printable")).collect()
+    inputs(fragment)
+        .iter()
+        .map(|script| print(script).expect("the fragment is printable"))
+        .collect()
 }
 
 fn parsed(text: &str) -> Script {
-    parse(text, "bench", &ParseOptions { dialect: Some(Dialect::SmtLib25) }).expect("a printed script")
+    parse(text, "bench", &ParseOptions { dialect: Some(Dialect::SmtLib25) })
+        .expect("a printed script")
 }
 
 /// Reads, mutates and prints, as a filter does.
@@ -53,7 +58,8 @@ fn filter(bencher: Bencher, mutators: &[&dyn Mutator]) {
             let mut script = parsed(text);
             mutate_once(&mut script, mutators, &mut rng, &context);
             out.clear();
-            print_into(&mut out, &script, Dialect::SmtLib25, &options).expect("the fragment is printable");
+            print_into(&mut out, &script, Dialect::SmtLib25, &options)
+                .expect("the fragment is printable");
         }
         out.len()
     });
@@ -80,14 +86,22 @@ fn read_transform_print(bencher: Bencher, name: &str) {
 #[divan::bench]
 fn read(bencher: Bencher) {
     let texts = texts(&Fragment::paper());
-    bencher
-        .counter(ItemsCount::new(BATCH))
-        .bench_local(|| texts.iter().cycle().take(BATCH).map(|text| parsed(text).terms.len()).sum::<usize>());
+    bencher.counter(ItemsCount::new(BATCH)).bench_local(|| {
+        texts.iter().cycle().take(BATCH).map(|text| parsed(text).terms.len()).sum::<usize>()
+    });
 }
 
 /// One copy of a script, and one operator on it.
-#[divan::bench(args = ["all", "new-variable", "delete-variable", "add-assertion", "delete-assertion", "fuzz-literals",
-    "replace-operator", "exchange-subterms"])]
+#[divan::bench(args = [
+    "all",
+    "new-variable",
+    "delete-variable",
+    "add-assertion",
+    "delete-assertion",
+    "fuzz-literals",
+    "replace-operator",
+    "exchange-subterms",
+])]
 fn mutate(bencher: Bencher, name: &str) {
     let fragment = Fragment::paper();
     let generator = StringGenerator::new(Parameters::default(), &fragment);
@@ -107,17 +121,20 @@ fn mutate(bencher: Bencher, name: &str) {
 #[divan::bench]
 fn fingerprint(bencher: Bencher) {
     let scripts = inputs(&Fragment::paper());
-    bencher
-        .counter(ItemsCount::new(BATCH))
-        .bench_local(|| scripts.iter().cycle().take(BATCH).fold(0, |sum, script| sum ^ canonical_hash(script)));
+    bencher.counter(ItemsCount::new(BATCH)).bench_local(|| {
+        scripts.iter().cycle().take(BATCH).fold(0, |sum, script| sum ^ canonical_hash(script))
+    });
 }
 
-/// STORM's instances of one script, with the checks that they are satisfied: an assignment and its pools for each ten.
-/// STORM itself takes some 20 ms of CPU time an instance.
+/// STORM's instances of one script, with the checks that they are satisfied: an assignment and its
+/// pools for each ten. STORM itself takes some 20 ms of CPU time an instance.
 #[divan::bench]
 fn storm_and_print(bencher: Bencher) {
-    let seeds: Vec<(String, Script)> =
-        inputs(&Fragment::paper()).into_iter().enumerate().map(|(number, it)| (number.to_string(), it)).collect();
+    let seeds: Vec<(String, Script)> = inputs(&Fragment::paper())
+        .into_iter()
+        .enumerate()
+        .map(|(number, it)| (number.to_string(), it))
+        .collect();
     let settings = StormSettings {
         bounds: Bounds { depth: 20, assertions: 20 },
         incremental: 0.5,
@@ -126,20 +143,23 @@ fn storm_and_print(bencher: Bencher) {
     };
     let storm = Storm::new(&seeds, settings);
     let (mut out, options, mut round) = (String::new(), PrintOptions::default(), 0);
-    bencher.counter(ItemsCount::new(INSTANCES_A_ROUND as usize * storm.seeds())).bench_local(|| {
-        round += 1;
-        for seed in 0..storm.seeds() {
-            for case in storm.cases(seed, round).ok().flatten().into_iter().flatten() {
-                out.clear();
-                print_into(&mut out, &case.script, Dialect::SmtLib25, &options).expect("the fragment is printable");
+    bencher.counter(ItemsCount::new(INSTANCES_A_ROUND as usize * storm.seeds())).bench_local(
+        || {
+            round += 1;
+            for seed in 0..storm.seeds() {
+                for case in storm.cases(seed, round).ok().flatten().into_iter().flatten() {
+                    out.clear();
+                    print_into(&mut out, &case.script, Dialect::SmtLib25, &options)
+                        .expect("the fragment is printable");
+                }
             }
-        }
-        out.len()
-    });
+            out.len()
+        },
+    );
 }
 
-/// Chains of 30 type-aware mutations of one script, each mutant printed. TypeFuzz's own tool takes some 0.4 ms of CPU time
-/// a mutant, OpFuzz's 0.05 ms, without solvers.
+/// Chains of 30 type-aware mutations of one script, each mutant printed. TypeFuzz's own tool takes
+/// some 0.4 ms of CPU time a mutant, OpFuzz's 0.05 ms, without solvers.
 #[divan::bench(args = ["typefuzz", "opfuzz", "fuzzchick"])]
 fn chain_and_print(bencher: Bencher, name: &str) {
     const STEPS: usize = 30;
@@ -149,8 +169,10 @@ fn chain_and_print(bencher: Bencher, name: &str) {
         _ => Way::Fuzzchick,
     };
     let (fragment, settings) = (Fragment::standard().in_logic("ALL"), Settings::new(way));
-    let seeds: Vec<Seed> =
-        inputs(&Fragment::standard()).iter().map(|script| Seed::of(script, &fragment).expect("a seed")).collect();
+    let seeds: Vec<Seed> = inputs(&Fragment::standard())
+        .iter()
+        .map(|script| Seed::of(script, &fragment).expect("a seed"))
+        .collect();
     let (mut out, options, mut rng) = (String::new(), PrintOptions::default(), rng_for(1, 0, 0));
     bencher.counter(ItemsCount::new(STEPS * seeds.len())).bench_local(|| {
         for seed in &seeds {

@@ -1,8 +1,8 @@
 //! Evaluations by our pipeline and by the naive one, on the same instances, cores and limits.
 //!
-//!   cargo bench --bench pipelines                     per second, on fast formulas
-//!   cargo bench --bench pipelines -- campaign 10m     in two campaigns of equal time, one after the other
-//!   cargo bench --bench pipelines -- campaign 10m naive     in one of them: ours or naive
+//!   cargo bench --bench pipelines per second, on fast formulas cargo bench --bench pipelines --
+//!   campaign 10m in two campaigns of equal time, one after the other cargo bench --bench
+//!   pipelines -- campaign 10m naive in one of them: ours or naive
 //!
 //! The solvers are those of `mulstringfuzz setup`, and `mulstringfuzz setup z3str3-libgcov`.
 
@@ -43,18 +43,21 @@ const ROUNDS: usize = 10;
 const JOBS: usize = 2;
 
 fn main() {
-    let arguments: Vec<String> = std::env::args().skip(1).filter(|argument| argument != "--bench").collect();
+    let arguments: Vec<String> =
+        std::env::args().skip(1).filter(|argument| argument != "--bench").collect();
     match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         [] => fast_formulas(),
         ["campaign", time] => campaigns(parse_duration(time).expect("a time such as 10m"), None),
-        ["campaign", time, which] => campaigns(parse_duration(time).expect("a time such as 10m"), Some(which)),
+        ["campaign", time, which] => {
+            campaigns(parse_duration(time).expect("a time such as 10m"), Some(which))
+        }
         _ => eprintln!("expected nothing, or: campaign TIME [ours|naive]"),
     }
 }
 
 fn ours(limit: Duration) -> (Evaluator, Instrumented) {
-    let instrumented =
-        Instrumented::open(built("z3str3-gcov"), &map_folder(), &Interrupt::new()).expect("a sound build");
+    let instrumented = Instrumented::open(built("z3str3-gcov"), &map_folder(), &Interrupt::new())
+        .expect("a sound build");
     let observe_limit = Duration::from_secs(1);
     let observe = Observe {
         instrumented: Some(instrumented.clone()),
@@ -65,7 +68,14 @@ fn ours(limit: Duration) -> (Evaluator, Instrumented) {
         max_trace_lines: None,
     };
     (
-        Evaluator { target: solver("z3str3"), reference: solver("cvc4"), observe, limit, timings: 1, frugal: false },
+        Evaluator {
+            target: solver("z3str3"),
+            reference: solver("cvc4"),
+            observe,
+            limit,
+            timings: 1,
+            frugal: false,
+        },
         instrumented,
     )
 }
@@ -82,15 +92,18 @@ fn pool() -> rayon::ThreadPool {
 /// Evaluations per second.
 fn rate(evaluate: &dyn Evaluate, individuals: &[Arc<Individual>], pool: &rayon::ThreadPool) -> f64 {
     let start = Instant::now();
-    evaluate_batch(evaluate, individuals, pool, &Interrupt::new(), &mut |_| {}).expect("the solvers run");
+    evaluate_batch(evaluate, individuals, pool, &Interrupt::new(), &mut |_| {})
+        .expect("the solvers run");
     individuals.len() as f64 / start.elapsed().as_secs_f64()
 }
 
 fn fast_formulas() {
     let limit = Duration::from_secs(5);
     let (ours, instrumented) = ours(limit);
-    let timing =
-        Evaluator { observe: Observe { instrumented: None, trace: None, ..ours.observe.clone() }, ..ours.clone() };
+    let timing = Evaluator {
+        observe: Observe { instrumented: None, trace: None, ..ours.observe.clone() },
+        ..ours.clone()
+    };
     // What is not fast need not run long to show it.
     let trial = Evaluator { limit: Duration::from_millis(200), ..timing.clone() };
     let mut individuals: Vec<Arc<Individual>> = Vec::new();
@@ -127,10 +140,17 @@ fn fast_formulas() {
         of_naive.push(rate(&naive, &individuals[..FAST.1], &pool));
     }
     let [of_ours, of_solvers, of_naive] = [of_ours, of_solvers, of_naive].map(median);
-    println!("evaluations per second on {JOBS} cores, {} fast formulas, medians of {ROUNDS} rounds:", FAST.0);
+    println!(
+        "evaluations per second on {JOBS} cores, {} fast formulas, medians of {ROUNDS} rounds:",
+        FAST.0
+    );
     println!("  target and reference alone        {of_solvers:8.2}");
     println!("  with coverage and trace           {of_ours:8.2}");
-    println!("  naive ({} of the formulas)         {of_naive:8.2}   ratio {:.0}", FAST.1, of_ours / of_naive);
+    println!(
+        "  naive ({} of the formulas)         {of_naive:8.2}   ratio {:.0}",
+        FAST.1,
+        of_ours / of_naive
+    );
 }
 
 /// A campaign of the default settings without confirmation: its report, and the minutes it took.
@@ -141,7 +161,8 @@ fn campaign(
     budget: Duration,
     root: &Path,
 ) -> (Report, f64) {
-    let config = Config::resolve(Settings { budget: Some(budget), seed: Some(1), ..Settings::default() });
+    let config =
+        Config::resolve(Settings { budget: Some(budget), seed: Some(1), ..Settings::default() });
     let config = config.expect("sound settings");
     let fragment = fragment(&solver(&config.target), &solver(&config.reference));
     let generator = StringGenerator::new(Parameters::default(), &fragment);
@@ -155,7 +176,8 @@ fn campaign(
         solvers: BTreeMap::new(),
     };
     let directory = RunDirectory::create(root).expect("a run directory");
-    let recorder = Recorder::create(directory, &config, &environment, lines, &[]).expect("a record");
+    let recorder =
+        Recorder::create(directory, &config, &environment, lines, &[]).expect("a record");
     let pool = pool();
     let setup = Setup {
         config: &config,
@@ -183,16 +205,19 @@ fn campaigns(budget: Duration, which: Option<&str>) {
     let naive = naive(Duration::from_secs(5), &instrumented, folder.path());
     let lines = LineTable::from(&*instrumented.map);
     let by_diff = |one: &_, other: &_| naive.similarity(one, other);
-    for (name, evaluate, compare) in
-        [("ours", &ours as &dyn Evaluate, &similarity as CompareTraces<'_>), ("naive", &naive, &by_diff)]
-    {
+    for (name, evaluate, compare) in [
+        ("ours", &ours as &dyn Evaluate, &similarity as CompareTraces<'_>),
+        ("naive", &naive, &by_diff),
+    ] {
         if which.is_some_and(|which| which != name) {
             continue;
         }
-        let (report, minutes) = campaign(evaluate, compare, &lines, budget, &folder.path().join(name));
+        let (report, minutes) =
+            campaign(evaluate, compare, &lines, budget, &folder.path().join(name));
         let summary = report.summary;
         println!(
-            "{name:6} {:5} evaluations, {:2} generations, {minutes:.1} min, solver_share {:.3}, {} lines, {} candidates",
+            "{name:6} {:5} evaluations, {:2} generations, {minutes:.1} min, solver_share {:.3}, \
+             {} lines, {} candidates",
             summary.evaluations,
             summary.generations,
             summary.solver_share,

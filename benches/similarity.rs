@@ -19,14 +19,17 @@ impl Numbers {
     }
 }
 
-/// A log of the mix that string solvers write: mostly new terms, whose ids drift, among few lines that recur often.
+/// A log of the mix that string solvers write: mostly new terms, whose ids drift, among few lines
+/// that recur often.
 fn log(lines: u64, seed: u64) -> String {
     let mut numbers = Numbers(seed);
     let mut text = String::new();
     for line in 0..lines {
         let id = 100 + line / 8 + numbers.below(40);
         let line = match numbers.below(10) {
-            0..=5 => format!("[mk-app] #{id} = #{} #{}", id - 1 - numbers.below(30), numbers.below(90)),
+            0..=5 => {
+                format!("[mk-app] #{id} = #{} #{}", id - 1 - numbers.below(30), numbers.below(90))
+            }
             6 => format!("[instance] 0 #{id}"),
             7 => format!("[attach-encode] #{id} 0"),
             8 => "[end-of-instance]".to_owned(),
@@ -40,7 +43,8 @@ fn log(lines: u64, seed: u64) -> String {
 
 /// The log with every `step`-th line left out.
 fn thinned(text: &str, step: usize) -> String {
-    let kept = text.split_inclusive('\n').enumerate().filter(|(number, _)| number % step != step / 2);
+    let kept =
+        text.split_inclusive('\n').enumerate().filter(|(number, _)| number % step != step / 2);
     kept.map(|(_, line)| line).collect()
 }
 

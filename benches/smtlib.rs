@@ -1,4 +1,5 @@
-//! How fast scripts are read, checked and printed: a script of the size that a campaign evolves, and one of 1 MB.
+//! How fast scripts are read, checked and printed: a script of the size that a campaign evolves,
+//! and one of 1 MB.
 
 use std::fmt::Write as _;
 
@@ -36,9 +37,10 @@ fn large() -> String {
         let _ = write!(
             text,
             "(declare-fun s{block} () String)\n(declare-fun i{block} () Int)\n\
-             (assert (let ((x (str.++ s{block} \"lit{block}\")) (n (+ i{block} {block})))\n  \
-             (and (= (str.len x) n) (str.contains x \"a{block}\") (<= 0 (str.indexof x \"b\" n) {block})\n    \
-             (or (str.in_re x (re.++ (str.to_re \"k{block}\") (re.* re.allchar))) (not (= x s{block}))))))\n"
+             (assert (let ((x (str.++ s{block} \"lit{block}\")) (n (+ i{block} {block})))\n  (and \
+             (= (str.len x) n) (str.contains x \"a{block}\") (<= 0 (str.indexof x \"b\" n) \
+             {block})\n    (or (str.in_re x (re.++ (str.to_re \"k{block}\") (re.* re.allchar))) \
+             (not (= x s{block}))))))\n"
         );
     }
     text
@@ -53,7 +55,9 @@ fn text_of(size: &str) -> String {
 #[divan::bench(args = SIZES)]
 fn parse_and_check(bencher: Bencher, size: &str) {
     let text = text_of(size);
-    bencher.counter(BytesCount::of_str(&text)).bench(|| parse(&text, "bench", &ParseOptions::default()));
+    bencher
+        .counter(BytesCount::of_str(&text))
+        .bench(|| parse(&text, "bench", &ParseOptions::default()));
 }
 
 #[divan::bench(args = SIZES)]

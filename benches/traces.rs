@@ -1,7 +1,7 @@
 //! Traces of the real Z3: reading them beside `cat`, comparing them beside GNU `diff`.
 //!
-//!   cargo bench --bench traces                    speed
-//!   cargo bench --bench traces -- equality 300    that many pairs, whose common lines must be those of diff --minimal
+//!   cargo bench --bench traces speed cargo bench --bench traces -- equality 300 that many pairs,
+//!   whose common lines must be those of diff --minimal
 
 #[path = "../tests/integration/support/installed.rs"]
 mod installed;
@@ -32,7 +32,8 @@ const READERS: usize = 10;
 const TRACES: usize = 70;
 
 fn main() {
-    let arguments: Vec<String> = std::env::args().skip(1).filter(|argument| argument != "--bench").collect();
+    let arguments: Vec<String> =
+        std::env::args().skip(1).filter(|argument| argument != "--bench").collect();
     match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         [] => {
             reading();
@@ -43,7 +44,9 @@ fn main() {
         ["hundred-thousand"] => hundred_thousand_lines(),
         ["pairs"] => all_pairs(),
         ["equality", pairs] => equality(pairs.parse().expect("a number of pairs")),
-        _ => eprintln!("expected nothing, or one of: reading, hundred-thousand, pairs, equality PAIRS"),
+        _ => eprintln!(
+            "expected nothing, or one of: reading, hundred-thousand, pairs, equality PAIRS"
+        ),
     }
 }
 
@@ -59,7 +62,9 @@ fn trace(solver: &Solver, text: &str, seconds: f64, lines: Option<u64>) -> Trace
     let options = RunOptions { trace: Some(OwnedFd::from(writer)), ..RunOptions::default() };
     thread::scope(|scope| {
         let reading = scope.spawn(move || read_trace(reader, TraceLines::Raw, lines));
-        solver.solve_with(text, &Limits::cpu(seconds), &Interrupt::new(), options).expect("the solver runs");
+        solver
+            .solve_with(text, &Limits::cpu(seconds), &Interrupt::new(), options)
+            .expect("the solver runs");
         reading.join().expect("no panic").expect("a readable pipe")
     })
 }
@@ -70,18 +75,26 @@ fn seconds(work: impl FnOnce()) -> f64 {
     start.elapsed().as_secs_f64()
 }
 
-/// Eight million lines of a real trace through a pipe, read by us and by `cat`: as fast as a file comes, and as fast as
-/// the solver writes.
+/// Eight million lines of a real trace through a pipe, read by us and by `cat`: as fast as a file
+/// comes, and as fast as the solver writes.
 fn reading() {
     let solver = solver("z3str3");
-    let folder = tempfile::tempdir_in("/dev/shm").or_else(|_| tempfile::tempdir()).expect("a scratch folder");
+    let folder = tempfile::tempdir_in("/dev/shm")
+        .or_else(|_| tempfile::tempdir())
+        .expect("a scratch folder");
     let (whole, part) = (folder.path().join("trace"), folder.path().join("part"));
     let mut tracing = solver.clone();
-    tracing.spec.options = vec!["trace=true".to_owned(), format!("trace_file_name={}", whole.display())];
+    tracing.spec.options =
+        vec!["trace=true".to_owned(), format!("trace_file_name={}", whole.display())];
     let limits = Limits { file_bytes: 4 << 30, ..Limits::cpu(30.0) };
-    tracing.solve(&text(&script(SLOW), &solver), &limits, &Interrupt::new()).expect("the solver runs");
-    let status =
-        Command::new("head").args(["-n", "8000000"]).arg(&whole).stdout(File::create(&part).expect("a file")).status();
+    tracing
+        .solve(&text(&script(SLOW), &solver), &limits, &Interrupt::new())
+        .expect("the solver runs");
+    let status = Command::new("head")
+        .args(["-n", "8000000"])
+        .arg(&whole)
+        .stdout(File::create(&part).expect("a file"))
+        .status();
     assert!(status.expect("head runs").success());
     std::fs::remove_file(&whole).expect("removable");
     let bytes = part.metadata().expect("a file").len() as f64;
@@ -89,7 +102,9 @@ fn reading() {
     let from_file = |ours: bool| {
         let (reader, writer) = pipe();
         let mut source = Command::new("cat").arg(&part).stdout(writer).spawn().expect("cat runs");
-        let taken = seconds(|| if ours { drop(read_trace(reader, TraceLines::Raw, None)) } else { cat(reader) });
+        let taken = seconds(|| {
+            if ours { drop(read_trace(reader, TraceLines::Raw, None)) } else { cat(reader) }
+        });
         source.wait().expect("it ends");
         bytes / 1e6 / taken
     };
@@ -99,7 +114,8 @@ fn reading() {
         by_us.push(from_file(true));
     }
     let [by_us, by_cat] = [by_us, by_cat].map(median);
-    let lines = read_trace(File::open(&part).expect("a file"), TraceLines::Raw, None).expect("readable");
+    let lines =
+        read_trace(File::open(&part).expect("a file"), TraceLines::Raw, None).expect("readable");
     println!(
         "{} lines, {:.0} MB, {} distinct; medians of {READERS}:",
         lines.len(),
@@ -115,8 +131,11 @@ fn reading() {
     let text = text(&script(SLOW), &solver);
     let from_solver = |ours: bool| {
         let (reader, writer) = pipe();
-        let options =
-            RunOptions { trace: Some(OwnedFd::from(writer)), soft_limit: Some(290_000), ..RunOptions::default() };
+        let options = RunOptions {
+            trace: Some(OwnedFd::from(writer)),
+            soft_limit: Some(290_000),
+            ..RunOptions::default()
+        };
         let start = Instant::now();
         thread::scope(|scope| {
             let reading = scope.spawn(move || {
@@ -127,7 +146,9 @@ fn reading() {
                     0
                 }
             });
-            solver.solve_with(&text, &Limits::cpu(60.0), &Interrupt::new(), options).expect("the solver runs");
+            solver
+                .solve_with(&text, &Limits::cpu(60.0), &Interrupt::new(), options)
+                .expect("the solver runs");
             let lines = reading.join().expect("no panic");
             (lines, start.elapsed().as_secs_f64())
         })
@@ -161,7 +182,9 @@ fn hundred_thousand_lines() {
     let [one, other] = ["a", "b"].map(|name| folder.path().join(name));
     write_lines(&a, &one);
     write_lines(&b, &other);
-    let by_diff = (0..3).map(|_| seconds(|| assert!(diff(&one, &other, a.len(), &["--minimal"]) > 0))).collect();
+    let by_diff = (0..3)
+        .map(|_| seconds(|| assert!(diff(&one, &other, a.len(), &["--minimal"]) > 0)))
+        .collect();
     let [ours, by_diff] = [ours, by_diff].map(median);
     println!(
         "two traces of {} and {} lines: {:.2} ms, GNU diff --minimal {by_diff:.1} s, ratio {:.0}",
@@ -186,13 +209,16 @@ fn all_pairs() {
     let mut taken = Vec::new();
     for (number, one) in traces.iter().enumerate() {
         taken.extend(
-            traces[number + 1..].iter().map(|other| 1000.0 * seconds(|| assert!(similarity(one, other) <= 1.0))),
+            traces[number + 1..]
+                .iter()
+                .map(|other| 1000.0 * seconds(|| assert!(similarity(one, other) <= 1.0))),
         );
     }
     let mean = taken.iter().sum::<f64>() / taken.len() as f64;
     taken.sort_by(f64::total_cmp);
     println!(
-        "all {} pairs of {TRACES} traces (median {}, longest {} lines): mean {mean:.2} ms, median {:.2} ms, longest {:.0} ms",
+        "all {} pairs of {TRACES} traces (median {}, longest {} lines): mean {mean:.2} ms, median \
+         {:.2} ms, longest {:.0} ms",
         taken.len(),
         lines[TRACES / 2],
         lines[TRACES - 1],
@@ -210,14 +236,19 @@ fn equality(pairs: usize) {
         write_lines(trace, &file(number));
     }
     let numbers = 0..traces.len();
-    let all = numbers.clone().flat_map(|one| numbers.clone().skip(one + 1).map(move |other| (one, other)));
+    let all = numbers
+        .clone()
+        .flat_map(|one| numbers.clone().skip(one + 1).map(move |other| (one, other)));
     let mut compared = 0;
     for (one, other) in all.take(pairs) {
         let theirs = diff(&file(one), &file(other), traces[one].len(), &["--minimal"]);
         assert_eq!(common_lines(&traces[one], &traces[other]), theirs, "traces {one} and {other}");
         compared += 1;
     }
-    println!("{compared} pairs of traces of up to 10000 lines: all have the common lines of diff --minimal");
+    println!(
+        "{compared} pairs of traces of up to 10000 lines: all have the common lines of diff \
+         --minimal"
+    );
 }
 
 /// Writes a trace as text whose lines are equal where the trace's are.

@@ -1,4 +1,5 @@
-//! Fuzzes Z3's strings against cvc5 and prints the defects: `cargo run --example campaign -- runs/first 60`
+//! Fuzzes Z3's strings against cvc5 and prints the defects:
+//! `cargo run --example campaign -- runs/first 60`
 
 use std::time::Duration;
 
@@ -13,7 +14,8 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     find_solver("z3@5.4.2")?;
     find_solver("cvc5@1.4.2")?;
 
-    let outcome = Fuzzer::new("z3@5.4.2", "cvc5@1.4.2").budget(Duration::from_secs(seconds)).run(out)?;
+    let outcome =
+        Fuzzer::new("z3@5.4.2", "cvc5@1.4.2").budget(Duration::from_secs(seconds)).run(out)?;
     println!("{} scripts, {} defects", outcome.summary.evaluations, outcome.defects.len());
     for defect in outcome.defects {
         println!("{}: {}", defect.report.display(), defect.cause);

@@ -1,10 +1,11 @@
-//! Adds a generator, a mutator and a stateful objective to the search: `cargo run --example extend -- runs/mine 20`
+//! Adds a generator, a mutator and a stateful objective to the search:
+//! `cargo run --example extend -- runs/mine 20`
 
 use std::collections::HashMap;
 
 use mulstringfuzz::{
-    Command, FuzzRng, Fuzzer, Generator, MutationContext, MutationResult, Mutator, ParseOptions, Sample, Script, below,
-    find_solver, parse, pick,
+    Command, FuzzRng, Fuzzer, Generator, MutationContext, MutationResult, Mutator, ParseOptions,
+    Sample, Script, below, find_solver, parse, pick,
 };
 
 /// Word equations in which a variable commutes with a literal.
@@ -14,9 +15,11 @@ struct Commuting;
 impl Generator for Commuting {
     fn generate_into(&self, script: &mut Script, rng: &mut FuzzRng) {
         let word: String = (0..=below(rng, 8)).map(|_| ['a', 'b'][below(rng, 2)]).collect();
-        let text =
-            format!(r#"(declare-fun x () String) (assert (= (str.++ x "{word}") (str.++ "{word}" x))) (check-sat)"#);
-        *script = parse(&text, "commuting", &ParseOptions::default()).expect("a well-sorted script");
+        let text = format!(
+            r#"(declare-fun x () String) (assert (= (str.++ x "{word}") (str.++ "{word}" x))) (check-sat)"#
+        );
+        *script =
+            parse(&text, "commuting", &ParseOptions::default()).expect("a well-sorted script");
     }
 }
 
@@ -29,7 +32,12 @@ impl Mutator for Negate {
         "negate"
     }
 
-    fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, _: &MutationContext<'_>) -> MutationResult {
+    fn mutate(
+        &self,
+        script: &mut Script,
+        rng: &mut FuzzRng,
+        _: &MutationContext<'_>,
+    ) -> MutationResult {
         let assertions: Vec<_> = script.assertions().collect();
         let Some(&chosen) = pick(rng, &assertions) else { return MutationResult::Skipped };
         let negated = script.terms.applied("not", &[chosen]).expect("an assertion is a Bool");

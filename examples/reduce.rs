@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use mulstringfuzz::{Answer, Dialect, ParseOptions, PrintOptions, Reducer, find_solver, parse, print, solve};
+use mulstringfuzz::{
+    Answer, Dialect, ParseOptions, PrintOptions, Reducer, find_solver, parse, print, solve,
+};
 
 const SCRIPT: &str = r#"
     (declare-const x String)

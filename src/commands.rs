@@ -1,4 +1,5 @@
-//! What users call: the command line and the builders at the library's root. A module uses only those above it.
+//! What users call: the command line and the builders at the library's root. A module uses only
+//! those above it.
 
 pub(crate) mod console; // progress on a terminal
 pub(crate) mod exit; // exit codes

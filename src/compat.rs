@@ -1,4 +1,5 @@
-//! What earlier releases offered and stored, converted to and from today's types (`docs/reference/releases.md`).
+//! What earlier releases offered and stored, converted to and from today's types
+//! (`docs/reference/releases.md`).
 //!
 //! Only the command line, the library's root and the readers of old folders may use this folder.
 

@@ -1,4 +1,5 @@
-//! From a suspicious script to a bug report and a regression test. A module uses only those above it.
+//! From a suspicious script to a bug report and a regression test. A module uses only those above
+//! it.
 
 pub(crate) mod oracle; // what is slow or wrong, and its confirmation
 pub mod reduce; // a large script → a small one that keeps a property

@@ -12,7 +12,8 @@
 #![doc = include_str!("../examples/campaign.rs")]
 //! ```
 //!
-//! The modules below the root keep their paths. The feature `internals` shows them in this documentation.
+//! The modules below the root keep their paths. The feature `internals` shows them in this
+//! documentation.
 
 // It panics when standard error is gone; `say!` does not.
 #![warn(clippy::print_stderr)]

@@ -1,4 +1,5 @@
-//! SMT-LIB scripts: reading, printing, evaluating, generating and mutating them. A module uses only those above it.
+//! SMT-LIB scripts: reading, printing, evaluating, generating and mutating them. A module uses only
+//! those above it.
 
 pub(crate) mod smtlib; // text ⇄ script: lexer, parser, sort checker, printers
 pub(crate) mod text; // a file as people save it → its text

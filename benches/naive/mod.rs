@@ -1,5 +1,6 @@
-//! The pipeline that the paper describes, made of the usual tools: a timed run, a run of a `--coverage` build whose data
-//! files go through `gcov`, a run that writes its trace into a file, each at the full limit, and GNU `diff`.
+//! The pipeline that the paper describes, made of the usual tools: a timed run, a run of a
+//! `--coverage` build whose data files go through `gcov`, a run that writes its trace into a file,
+//! each at the full limit, and GNU `diff`.
 
 use std::collections::HashMap;
 use std::fs;
@@ -66,8 +67,14 @@ impl Naive {
         solver
     }
 
-    /// Coverage: the run, and `gcov` on what it wrote. A killed run would write nothing, so Z3 stops itself.
-    fn coverage(&self, script: &Script, folder: &Path, interrupt: &Interrupt) -> Result<LineCounts, EvaluateError> {
+    /// Coverage: the run, and `gcov` on what it wrote. A killed run would write nothing, so Z3
+    /// stops itself.
+    fn coverage(
+        &self,
+        script: &Script,
+        folder: &Path,
+        interrupt: &Interrupt,
+    ) -> Result<LineCounts, EvaluateError> {
         let Ok(text) = text_for(script, &self.stock) else { return Ok(LineCounts::default()) };
         let limit = self.timing.limit;
         let solver = Self::with(&self.stock, &[format!("-t:{}", limit.as_millis())]);
@@ -90,11 +97,17 @@ impl Naive {
     }
 
     /// The trace, in a file that stays for `diff`.
-    fn trace(&self, script: &Script, file: &Path, interrupt: &Interrupt) -> Result<Option<Trace>, EvaluateError> {
+    fn trace(
+        &self,
+        script: &Script,
+        file: &Path,
+        interrupt: &Interrupt,
+    ) -> Result<Option<Trace>, EvaluateError> {
         let target = &self.timing.target;
         let Ok(text) = text_for(script, target) else { return Ok(None) };
         let tracing = ["trace=true".to_owned(), format!("trace_file_name={}", file.display())];
-        let limits = Limits { file_bytes: 16 << 30, ..Limits::cpu(self.timing.limit.as_secs_f64()) };
+        let limits =
+            Limits { file_bytes: 16 << 30, ..Limits::cpu(self.timing.limit.as_secs_f64()) };
         Self::with(target, &tracing).solve(&text, &limits, interrupt)?;
         let Ok(text) = fs::File::open(file) else { return Ok(None) };
         let trace = read_trace(text, TraceLines::Raw, None).map_err(EvaluateError::Descriptor)?;
@@ -104,13 +117,20 @@ impl Naive {
 
     /// Eq. 3 by GNU `diff`.
     pub(crate) fn similarity(&self, one: &Trace, other: &Trace) -> f64 {
-        let file = |trace| self.traces.lock().expect("no panic").get(&name(trace)).cloned().expect("a file");
-        2.0 * diff(&file(one), &file(other), one.len(), &[]) as f64 / (one.len() + other.len()) as f64
+        let file = |trace| {
+            self.traces.lock().expect("no panic").get(&name(trace)).cloned().expect("a file")
+        };
+        2.0 * diff(&file(one), &file(other), one.len(), &[]) as f64
+            / (one.len() + other.len()) as f64
     }
 }
 
 impl Evaluate for Naive {
-    fn observe(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
+    fn observe(
+        &self,
+        individual: &Individual,
+        interrupt: &Interrupt,
+    ) -> Result<Observation, EvaluateError> {
         let script = &individual.script;
         let mut observation = self.timing.observe_script(script, interrupt)?;
         if !observation.target.answer.is_refusal() {

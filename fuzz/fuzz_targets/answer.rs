@@ -1,4 +1,5 @@
-//! What a solver printed is an answer, whatever it is; a list of values in it is asserted as these values, no more.
+//! What a solver printed is an answer, whatever it is; a list of values in it is asserted as these
+//! values, no more.
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
@@ -10,7 +11,8 @@ use mulstringfuzz::solver::process::{Exit, Run};
 use mulstringfuzz::solver::profile::{SolverSpec, Version};
 use mulstringfuzz_fuzz::byte_parts;
 
-const SCRIPT: &str = "(declare-fun x () Int)(declare-fun s () String)(assert (= (str.len s) x))(check-sat)";
+const SCRIPT: &str =
+    "(declare-fun x () Int)(declare-fun s () String)(assert (= (str.len s) x))(check-sat)";
 /// Bytes of a message that an answer may hold.
 const MESSAGE: usize = 300;
 

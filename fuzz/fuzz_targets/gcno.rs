@@ -16,7 +16,8 @@ fuzz_target!(|bytes: &[u8]| {
     }
     let (whole, functions) = (gcno::read(notes, path), gcno::read_functions(notes, path));
     let Ok(whole) = whole else { return };
-    let names = |notes: &gcno::Notes| notes.functions.iter().map(|it| it.name.clone()).collect::<Vec<_>>();
+    let names =
+        |notes: &gcno::Notes| notes.functions.iter().map(|it| it.name.clone()).collect::<Vec<_>>();
     assert_eq!(names(&whole), names(&functions.expect("a part of what can be read")));
     file("unit.gcno", notes);
     file("unit.gcda", data);

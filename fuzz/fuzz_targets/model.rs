@@ -1,5 +1,5 @@
-//! The reader of models never panics; what it read can be asked for the value of any assertion, and written as a model
-//! that says the same.
+//! The reader of models never panics; what it read can be asked for the value of any assertion, and
+//! written as a model that says the same.
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
@@ -10,10 +10,13 @@ use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
 use mulstringfuzz::smtlib::sort::Sort;
 
 /// A symbol of each kind.
-const SCRIPT: &str = "(declare-sort A 0)(declare-fun a () A)(declare-fun f (Int) Int)(declare-fun x () Int)
-(declare-fun r () Real)(declare-fun m () (Array Int Int))(declare-fun v () (_ BitVec 8))(declare-fun s () String)
+const SCRIPT: &str = "(declare-sort A 0)(declare-fun a () A)(declare-fun f (Int) Int)(declare-fun \
+                      x () Int)
+(declare-fun r () Real)(declare-fun m () (Array Int Int))(declare-fun v () (_ BitVec \
+                      8))(declare-fun s () String)
 (declare-fun q () (Seq Int))
-(assert (and (= a a) (< (f x) (div x 0)) (= (/ r 0.0) r) (= (select m x) 1) (bvult v #x05) (= s \"a\")))
+(assert (and (= a a) (< (f x) (div x 0)) (= (/ r 0.0) r) (= (select m x) 1) (bvult v #x05) (= s \
+                      \"a\")))
 (assert (forall ((i Int)) (=> (< 0 i x) (exists ((e A)) (= m (store m i 2))))))";
 
 fuzz_target!(|text: &str| {
@@ -28,7 +31,8 @@ fuzz_target!(|text: &str| {
             drop(evidence::evidence(&mut evaluator, assertion, 10));
         }
         let written = model::write(&interpretation, &declarations);
-        // A term that the reader kept as text has the sort `?`: that is shown to people, but it is no model.
+        // A term that the reader kept as text has the sort `?`: that is shown to people, but it is
+        // no model.
         if written.contains(&format!(") {} ", Sort::UNKNOWN)) {
             continue;
         }

@@ -1,5 +1,5 @@
-//! Type-aware mutants of any script: each is read again as what it is. Rules of exchange: any text is read, or refused with
-//! its place.
+//! Type-aware mutants of any script: each is read again as what it is. Rules of exchange: any text
+//! is read, or refused with its place.
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
@@ -16,8 +16,8 @@ use mulstringfuzz::smtlib::sort::Sort;
 /// Steps of each chain: a mutant grows with each.
 const STEPS: u32 = 4;
 
-/// Whether the parser may choose other sorts than the mutation did. An unknown command may declare any name, with an unknown
-/// sort, and Z3 takes a function as an array too.
+/// Whether the parser may choose other sorts than the mutation did. An unknown command may declare
+/// any name, with an unknown sort, and Z3 takes a function as an array too.
 fn has_ambiguous_sorts(script: &Script) -> bool {
     let mut sorts = script.terms.subterms(script.assertions()).map(|term| script.terms.sort(term));
     sorts.any(|sort| sort == Sort::UNKNOWN || sort.is_function())
@@ -39,9 +39,10 @@ fuzz_target!(|text: &str| {
             if !chain.step(&mut rng_for(random, 0, step)) {
                 break;
             }
-            let printed =
-                print(chain.script(), Dialect::SmtLib26, &PrintOptions::default()).expect("this spells everything");
-            let again = parse(&printed, "mutant", &options).unwrap_or_else(|error| panic!("{error}\n{printed}"));
+            let printed = print(chain.script(), Dialect::SmtLib26, &PrintOptions::default())
+                .expect("this spells everything");
+            let again = parse(&printed, "mutant", &options)
+                .unwrap_or_else(|error| panic!("{error}\n{printed}"));
             assert!(again == *chain.script() || has_ambiguous_sorts(&again), "{printed}");
         }
     }

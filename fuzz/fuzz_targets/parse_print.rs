@@ -13,12 +13,15 @@ use mulstringfuzz::smtlib::sort::Sort;
 use mulstringfuzz::smtlib::term::{Head, TermId};
 
 /// How to read a script.
-type Reader = fn(&str, &str, &ParseOptions) -> Result<Script, mulstringfuzz::smtlib::parser::ParseError>;
+type Reader =
+    fn(&str, &str, &ParseOptions) -> Result<Script, mulstringfuzz::smtlib::parser::ParseError>;
 
-/// Whether another spelling changes what is read. Text that is kept as it is written may have string literals. An operator on a term
-/// of unknown sort may be of strings in one spelling (`Substring`), and of strings or sequences in another (`str.substr`).
+/// Whether another spelling changes what is read. Text that is kept as it is written may have
+/// string literals. An operator on a term of unknown sort may be of strings in one spelling
+/// (`Substring`), and of strings or sequences in another (`str.substr`).
 fn depends_on_spelling(script: &Script) -> bool {
-    let is_literal = |command: &Command| matches!(command, Command::Other(text) if text.as_str().contains('"'));
+    let is_literal =
+        |command: &Command| matches!(command, Command::Other(text) if text.as_str().contains('"'));
     if script.commands.iter().any(is_literal) {
         return true;
     }
@@ -27,24 +30,39 @@ fn depends_on_spelling(script: &Script) -> bool {
     let is_unsorted = |argument: &TermId| script.terms.sort(*argument) == Sort::UNKNOWN;
     while let Some(term) = open.pop() {
         match script.terms.head(term) {
-            Head::Operator(_) if script.terms.arguments(term).iter().any(is_unsorted) => return true,
-            Head::Annotation(text) | Head::Verbatim(text) if text.as_str().contains('"') => return true,
-            _ => open.extend(script.terms.arguments(term).iter().filter(|&&argument| seen.insert(argument))),
+            Head::Operator(_) if script.terms.arguments(term).iter().any(is_unsorted) => {
+                return true;
+            }
+            Head::Annotation(text) | Head::Verbatim(text) if text.as_str().contains('"') => {
+                return true;
+            }
+            _ => open.extend(
+                script.terms.arguments(term).iter().filter(|&&argument| seen.insert(argument)),
+            ),
         }
     }
     false
 }
 
-/// The script in each dialect that can say it is the same script when it is read again, and so well-sorted.
+/// The script in each dialect that can say it is the same script when it is read again, and so
+/// well-sorted.
 fn reads_back(script: &Script, read: Reader) {
     for dialect in Dialect::ALL {
         let Ok(printed) = print(script, dialect, &PrintOptions::default()) else { continue };
         match read(&printed, "printed", &ParseOptions { dialect: Some(dialect) }) {
             Ok(again) => {
-                assert_eq!(print(&again, dialect, &PrintOptions::default()), Ok(printed.clone()), "{dialect}");
+                assert_eq!(
+                    print(&again, dialect, &PrintOptions::default()),
+                    Ok(printed.clone()),
+                    "{dialect}"
+                );
                 if !depends_on_spelling(script) {
                     assert!(again == *script, "{dialect}:\n{printed}");
-                    assert_eq!(canonical_hash(&again), canonical_hash(script), "{dialect}:\n{printed}");
+                    assert_eq!(
+                        canonical_hash(&again),
+                        canonical_hash(script),
+                        "{dialect}:\n{printed}"
+                    );
                 }
             }
             Err(error) => panic!("{dialect}: {error}\n{printed}"),
@@ -60,9 +78,9 @@ fuzz_target!(|text: &str| {
     }
     let (script, errors) = parse_all(text, "fuzz", &options, 20);
     // Only `check` refuses a `bvxnor` of more than two arguments; the other readers nest it.
-    let refuses_bvxnor = errors
-        .first()
-        .is_some_and(|error| error.found.starts_with("bvxnor applied to") && error.found.matches("BitVec").count() > 2);
+    let refuses_bvxnor = errors.first().is_some_and(|error| {
+        error.found.starts_with("bvxnor applied to") && error.found.matches("BitVec").count() > 2
+    });
     let checked = parse(text, "fuzz", &options);
     match (parse_keeping(text, "fuzz", options), &checked) {
         (Ok((kept, None)), Ok(whole)) => assert!(kept == *whole, "it keeps as text what checks"),
@@ -75,10 +93,18 @@ fuzz_target!(|text: &str| {
     }
     match checked {
         Ok(whole) => {
-            assert!(refuses_bvxnor || (errors.is_empty() && script == whole), "two ways to read it differ");
-            assert!(lenient.is_ok_and(|lenient| lenient == whole), "the lenient way to read it differs");
+            assert!(
+                refuses_bvxnor || (errors.is_empty() && script == whole),
+                "two ways to read it differ"
+            );
+            assert!(
+                lenient.is_ok_and(|lenient| lenient == whole),
+                "the lenient way to read it differs"
+            );
             reads_back(&whole, parse);
         }
-        Err(error) => assert!(refuses_bvxnor || errors.first() == Some(&error), "{error}: {errors:?}"),
+        Err(error) => {
+            assert!(refuses_bvxnor || errors.first() == Some(&error), "{error}: {errors:?}")
+        }
     }
 });

@@ -1,6 +1,7 @@
-//! A damaged observation log, checkpoint, line table, defect store or archive is an error, never a panic or a huge allocation; what
-//! can be read of them is written and read as the same. The frames here have right checksums: the fuzzer would not
-//! find one. An input is a JSON head and a body, which is tried as it is and compressed.
+//! A damaged observation log, checkpoint, line table, defect store or archive is an error, never a
+//! panic or a huge allocation; what can be read of them is written and read as the same. The frames
+//! here have right checksums: the fuzzer would not find one. An input is a JSON head and a body,
+//! which is tried as it is and compressed.
 #![no_main]
 
 use std::fs;

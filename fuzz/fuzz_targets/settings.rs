@@ -1,5 +1,5 @@
-//! Files of profiles, of settings, of screening and of experiments: any text is read or refused, and what was read is
-//! written and read as the same.
+//! Files of profiles, of settings, of screening and of experiments: any text is read or refused,
+//! and what was read is written and read as the same.
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
@@ -15,7 +15,8 @@ fuzz_target!(|bytes: &[u8]| {
         for profile in profiles.iter() {
             let toml = toml::to_string(profile).expect("writable");
             assert_eq!(&toml::from_str::<Profile>(&toml).expect("own TOML"), profile);
-            let spec = SolverSpec { name: profile.name.clone(), version: None, options: Vec::new() };
+            let spec =
+                SolverSpec { name: profile.name.clone(), version: None, options: Vec::new() };
             drop(profiles.get(&spec).expect("a profile of this name"));
         }
     }
@@ -23,7 +24,8 @@ fuzz_target!(|bytes: &[u8]| {
         && let Ok(config) = Config::resolve(settings)
     {
         let written = file("config.toml", config.to_toml().expect("writable").as_bytes());
-        let again = Config::resolve(Settings::read(&written).expect("own TOML")).expect("own settings");
+        let again =
+            Config::resolve(Settings::read(&written).expect("own TOML")).expect("own settings");
         // Paths are relative to the file, and both files are in one folder.
         assert_eq!(again, config, "{}", folder().display());
     }
@@ -39,8 +41,12 @@ fuzz_target!(|bytes: &[u8]| {
                         let seed = plan.seed_of(task.repeat);
                         drop(campaigns.config(task.arm, seed).expect("a plan that was checked"));
                     }
-                    Runs::Hunts(hunts) => drop(hunts.config(task.arm).expect("a plan that was checked")),
-                    Runs::Coverage(coverages) => drop(coverages.config().expect("a plan that was checked")),
+                    Runs::Hunts(hunts) => {
+                        drop(hunts.config(task.arm).expect("a plan that was checked"))
+                    }
+                    Runs::Coverage(coverages) => {
+                        drop(coverages.config().expect("a plan that was checked"))
+                    }
                 }
             }
         }

@@ -1,4 +1,5 @@
-//! Theory files: any text is read or refused with its place, and what was read can be applied to arguments.
+//! Theory files: any text is read or refused with its place, and what was read can be applied to
+//! arguments.
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;

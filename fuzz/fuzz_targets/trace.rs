@@ -1,5 +1,5 @@
-//! Traces: any stream has as many lines as line feeds, in whatever pieces it comes; any record is read or refused; two
-//! traces are as similar as their longest common subsequence says.
+//! Traces: any stream has as many lines as line feeds, in whatever pieces it comes; any record is
+//! read or refused; two traces are as similar as their longest common subsequence says.
 #![no_main]
 
 use std::io::Read;

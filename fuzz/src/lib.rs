@@ -3,11 +3,13 @@
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-/// A folder of this process, in the folder for temporary files that `scripts/fuzz.sh` gives it and takes away.
+/// A folder of this process, in the folder for temporary files that `scripts/fuzz.sh` gives it and
+/// takes away.
 pub fn folder() -> &'static Path {
     static FOLDER: OnceLock<PathBuf> = OnceLock::new();
     FOLDER.get_or_init(|| {
-        let folder = std::env::temp_dir().join(format!("mulstringfuzz-fuzz-{}", std::process::id()));
+        let folder =
+            std::env::temp_dir().join(format!("mulstringfuzz-fuzz-{}", std::process::id()));
         std::fs::create_dir_all(&folder).expect("a folder for temporary files");
         folder
     })

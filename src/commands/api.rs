@@ -1,4 +1,5 @@
-//! The small API at the crate's root: builders that fill in the defaults of the command line and call a job.
+//! The small API at the crate's root: builders that fill in the defaults of the command line and
+//! call a job.
 
 mod defect;
 mod fuzzer;

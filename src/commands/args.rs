@@ -1,9 +1,12 @@
-//! The command line: one struct a verb, which stands beside the verb in `cmd/`, and which verb does what.
+//! The command line: one struct a verb, which stands beside the verb in `cmd/`, and which verb does
+//! what.
 
 mod brief;
 mod tasks;
 
-use clap::{Arg, ArgAction, ArgMatches, Command, CommandFactory, FromArgMatches, Parser, Subcommand};
+use clap::{
+    Arg, ArgAction, ArgMatches, Command, CommandFactory, FromArgMatches, Parser, Subcommand,
+};
 
 use crate::commands::cmd;
 use crate::commands::cmd::output::StandardOutput;
@@ -36,7 +39,14 @@ const SCREENING: [&str; 5] = ["fuzz", "hunt", "reduce", "triage", "experiment"];
 #[non_exhaustive]
 pub struct CommandLine {
     /// Log more to standard error (-v: each step; -vv: every solver run)
-    #[arg(short, long, action = ArgAction::Count, global = true, help_heading = "General", hide_short_help = true)]
+    #[arg(
+        short,
+        long,
+        action = ArgAction::Count,
+        global = true,
+        help_heading = "General",
+        hide_short_help = true
+    )]
     pub verbose: u8,
 
     /// Show no progress: only warnings, errors and results
@@ -63,13 +73,16 @@ impl CommandLine {
             .value_parser(clap::value_parser!(Choice))
             .help_heading("General")
             .help(
-                "How solvers are started for screening. Confirmations and findings always come from a new process \
-                 [default: auto]",
+                "How solvers are started for screening. Confirmations and findings always come \
+                 from a new process [default: auto]",
             );
-        let with_executor =
-            |verb: Command| if SCREENING.contains(&verb.get_name()) { verb.arg(executor.clone()) } else { verb };
+        let with_executor = |verb: Command| {
+            if SCREENING.contains(&verb.get_name()) { verb.arg(executor.clone()) } else { verb }
+        };
         tasks::grouped(
-            <Self as CommandFactory>::command().mut_subcommands(with_executor).mut_subcommands(brief::with_brief_help),
+            <Self as CommandFactory>::command()
+                .mut_subcommands(with_executor)
+                .mut_subcommands(brief::with_brief_help),
         )
     }
 
@@ -79,7 +92,8 @@ impl CommandLine {
     /// What to tell the user: a mistake, or the help that was asked for.
     pub fn try_parse() -> Result<Self, clap::Error> {
         let matches = Self::command().try_get_matches()?;
-        let executor = |(_, verb): (&str, &ArgMatches)| verb.try_get_one(EXECUTOR).ok().flatten().copied();
+        let executor =
+            |(_, verb): (&str, &ArgMatches)| verb.try_get_one(EXECUTOR).ok().flatten().copied();
         let executor = matches.subcommand().and_then(executor).unwrap_or_default();
         Ok(CommandLine { executor, ..Self::from_arg_matches(&matches)? })
     }
@@ -88,7 +102,11 @@ impl CommandLine {
     ///
     /// # Errors
     /// Those of the subcommand.
-    pub fn run(&self, interrupt: &Interrupt, output: &mut StandardOutput) -> anyhow::Result<Status> {
+    pub fn run(
+        &self,
+        interrupt: &Interrupt,
+        output: &mut StandardOutput,
+    ) -> anyhow::Result<Status> {
         self.executor.apply();
         self.verb.run(self.verbose, interrupt, output)
     }
@@ -160,7 +178,12 @@ enum Verb {
 }
 
 impl Verb {
-    fn run(&self, verbose: u8, interrupt: &Interrupt, output: &mut StandardOutput) -> anyhow::Result<Status> {
+    fn run(
+        &self,
+        verbose: u8,
+        interrupt: &Interrupt,
+        output: &mut StandardOutput,
+    ) -> anyhow::Result<Status> {
         if self.starts_no_process() && interrupt.exit_on_next_signal() {
             return Ok(Status::Interrupted);
         }
@@ -171,7 +194,9 @@ impl Verb {
             Verb::Hunt(args) => return cmd::hunt::run(args, interrupt, output),
             Verb::Experiment(args) => return cmd::experiment::run(args, interrupt, output),
             Verb::Evaluate(args) => cmd::evaluate::run(args, interrupt, output)?,
-            Verb::Reduce { later, args, good } => return cmd::reduce::run_with(args, later.0, good, interrupt, output),
+            Verb::Reduce { later, args, good } => {
+                return cmd::reduce::run_with(args, later.0, good, interrupt, output);
+            }
             Verb::Matrix { args, perturbing } => return perturbing.run(args, interrupt, output),
             Verb::Explain(args) => cmd::explain::run(args, interrupt, output)?,
             Verb::Triage(args) => return cmd::triage::run(args, interrupt, output),
@@ -183,7 +208,9 @@ impl Verb {
             Verb::Check(args) => cmd::check::run(args, output)?,
             Verb::Convert(args) => cmd::convert::run(args, output)?,
             Verb::Eval(args) => cmd::eval::run(args, verbose, output)?,
-            Verb::Completions(args) => cmd::completions::run(args, &CommandLine::command(), output)?,
+            Verb::Completions(args) => {
+                cmd::completions::run(args, &CommandLine::command(), output)?
+            }
             Verb::Manual(args) => cmd::manual::run(args, &CommandLine::command(), output)?,
             Verb::Regress(args) => return args.run(interrupt, output),
             Verb::Bisect(args) => args.run(interrupt, output)?,
@@ -225,14 +252,21 @@ mod tests {
     fn every_verb_has_two_examples_and_they_are_read() {
         let command = CommandLine::command();
         for verb in command.get_subcommands() {
-            let help = verb.get_after_long_help().map(ToString::to_string).unwrap_or_default().replace("\\\n", "");
+            let help = verb
+                .get_after_long_help()
+                .map(ToString::to_string)
+                .unwrap_or_default()
+                .replace("\\\n", "");
             let mut examples = 0;
             for line in help.lines().filter(|line| !line.trim_start().starts_with('#')) {
                 let Some((_, call)) = line.split_once("mulstringfuzz ") else { continue };
-                let ends = [" #", " | ", " > ", " < ", " && ", ")"].map(|end| call.find(end).unwrap_or(call.len()));
+                let ends = [" #", " | ", " > ", " < ", " && ", ")"]
+                    .map(|end| call.find(end).unwrap_or(call.len()));
                 // An end within quotes is none.
                 let mut ends = BTreeSet::from(ends).into_iter();
-                let words = ends.find_map(|end| crate::support::shell::words(&call[..end])).expect("a shell reads it");
+                let words = ends
+                    .find_map(|end| crate::support::shell::words(&call[..end]))
+                    .expect("a shell reads it");
                 let read = CommandLine::command()
                     .try_get_matches_from(std::iter::once("mulstringfuzz".to_owned()).chain(words));
                 assert!(read.is_ok(), "{line}: {}", read.expect_err("an error"));
@@ -247,7 +281,9 @@ mod tests {
         let command = CommandLine::command();
         let (mut seen, mut without) = (0, Vec::new());
         for verb in all(&command) {
-            for (long, short) in [("out", 'o'), ("jobs", 'j'), ("quiet", 'q'), ("instances", 'n'), ("count", 'n')] {
+            for (long, short) in
+                [("out", 'o'), ("jobs", 'j'), ("quiet", 'q'), ("instances", 'n'), ("count", 'n')]
+            {
                 let found = verb.get_arguments().find(|argument| argument.get_long() == Some(long));
                 let Some(argument) = found else { continue };
                 seen += 1;

@@ -1,5 +1,6 @@
-//! What a user sees while a campaign, a hunt or a reduction runs: a live status on a terminal, plain lines elsewhere. The only
-//! module that draws. Everything goes to standard error; standard output is for results.
+//! What a user sees while a campaign, a hunt or a reduction runs: a live status on a terminal,
+//! plain lines elsewhere. The only module that draws. Everything goes to standard error; standard
+//! output is for results.
 
 mod hunting;
 mod panel;
@@ -103,12 +104,13 @@ impl Console {
         self.plain_line(LONGEST_SILENCE, || line.to_owned());
     }
 
-    /// Shows how a hunt stands, after this change: on a terminal in place, elsewhere as a line of the log now and then, which is
-    /// for who wants to know what is done.
+    /// Shows how a hunt stands, after this change: on a terminal in place, elsewhere as a line of
+    /// the log now and then, which is for who wants to know what is done.
     pub fn hunt(&self, change: impl FnOnce(&mut HuntStatus)) {
         let line = {
             let mut standing = self.standing.lock();
-            let (status, at) = standing.hunt.take().unwrap_or_else(|| (HuntStatus::default(), Instant::now()));
+            let (status, at) =
+                standing.hunt.take().unwrap_or_else(|| (HuntStatus::default(), Instant::now()));
             let mut status = status.after(at.elapsed());
             change(&mut status);
             let is_due = matches!(self.view, View::Lines) && self.is_silent_for(LINE_INTERVAL);
@@ -149,7 +151,9 @@ impl Console {
 
     /// A plain line about the run.
     fn run_line(&self, silence: Duration) {
-        self.plain_line(silence, || self.standing.lock().shown().as_ref().map(plain_line).unwrap_or_default());
+        self.plain_line(silence, || {
+            self.standing.lock().shown().as_ref().map(plain_line).unwrap_or_default()
+        });
     }
 
     fn open_panel(&self, rows: usize) {

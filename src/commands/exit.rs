@@ -61,14 +61,17 @@ fn code_of_cause(cause: &(dyn std::error::Error + 'static)) -> Option<u8> {
     if matches!(cause.downcast_ref(), Some(EvaluateError::Fails { .. })) {
         return Some(INTERNAL_ERROR);
     }
-    let interrupted =
-        matches!(cause.downcast_ref(), Some(ProvisionError::Interrupted | ProvisionError::InterruptedProbe))
-            || matches!(cause.downcast_ref(), Some(EvaluateError::Interrupted))
-            || matches!(cause.downcast_ref(), Some(OracleError::Interrupted));
+    let interrupted = matches!(
+        cause.downcast_ref(),
+        Some(ProvisionError::Interrupted | ProvisionError::InterruptedProbe)
+    ) || matches!(cause.downcast_ref(), Some(EvaluateError::Interrupted))
+        || matches!(cause.downcast_ref(), Some(OracleError::Interrupted));
     if interrupted {
         return Some(Status::Interrupted.code());
     }
-    if cause.is::<NotWritten>() || matches!(cause.downcast_ref(), Some(ProcessError::Scratch { .. })) {
+    if cause.is::<NotWritten>()
+        || matches!(cause.downcast_ref(), Some(ProcessError::Scratch { .. }))
+    {
         return Some(NOT_WRITTEN);
     }
     let solver = cause.is::<ProvisionError>()
@@ -88,14 +91,25 @@ mod tests {
 
     #[test]
     fn the_cause_decides_whatever_context_was_added() {
-        let fails = EvaluateError::Fails { failed: 9, all: 9, generation: 0, words: "index out of range".into() };
+        let fails = EvaluateError::Fails {
+            failed: 9,
+            all: 9,
+            generation: 0,
+            words: "index out of range".into(),
+        };
         assert_eq!(code(&fails.into()), INTERNAL_ERROR);
-        let missing = Err::<(), _>(ProvisionError::NotInstalled { spec: "z3".into() }).context("the target");
+        let missing =
+            Err::<(), _>(ProvisionError::NotInstalled { spec: "z3".into() }).context("the target");
         assert_eq!(code(&missing.unwrap_err()), NO_SOLVER);
-        let full = RecordError::Write { path: "run/front.csv".into(), source: std::io::ErrorKind::StorageFull.into() };
+        let full = RecordError::Write {
+            path: "run/front.csv".into(),
+            source: std::io::ErrorKind::StorageFull.into(),
+        };
         assert_eq!(code(&full.into()), NOT_WRITTEN);
-        let full =
-            RecordError::Write { path: "experiment.toml".into(), source: std::io::ErrorKind::StorageFull.into() };
+        let full = RecordError::Write {
+            path: "experiment.toml".into(),
+            source: std::io::ErrorKind::StorageFull.into(),
+        };
         assert_eq!(code(&ExperimentError::from(full).into()), NOT_WRITTEN);
         let child = |code| ChildFailed { message: "1 of 8 runs failed".into(), code };
         assert_eq!(code(&child(Some(3)).into()), NO_SOLVER);

@@ -1,5 +1,5 @@
-//! The library items of release 7ab8eb1 that the program no longer needs. `docs/reference/releases.md` lists those that conflict with
-//! a later release.
+//! The library items of release 7ab8eb1 that the program no longer needs.
+//! `docs/reference/releases.md` lists those that conflict with a later release.
 
 mod figure;
 mod generator;
@@ -18,8 +18,8 @@ use crate::smt::operator::Context;
 use crate::solvers::solver::profile::SelfTest;
 use crate::support::storage::RunDirectory;
 
-/// The operators beyond the standard, which no two current solvers spell alike. The signature table decides, by
-/// `:beyond-standard`.
+/// The operators beyond the standard, which no two current solvers spell alike. The signature table
+/// decides, by `:beyond-standard`.
 pub const BEYOND_THE_STANDARD: [&str; 6] =
     ["str.rev", "str.to_lower", "str.to_upper", "str.update", "str.indexof_re", "str.last_indexof"];
 
@@ -69,8 +69,9 @@ impl PartialEq for HuntConfig {
     }
 }
 
-// These types could cross `catch_unwind` before they held a trait object or a shared list. A panic leaves none of them half
-// changed: they only read through their references, and add whole entries to their caches and lists.
+// These types could cross `catch_unwind` before they held a trait object or a shared list. A panic
+// leaves none of them half changed: they only read through their references, and add whole entries
+// to their caches and lists.
 impl UnwindSafe for Context<'_> {}
 impl RefUnwindSafe for Context<'_> {}
 impl UnwindSafe for Storm<'_> {}

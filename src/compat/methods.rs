@@ -22,8 +22,13 @@ impl Profile {
 impl Triaged {
     /// The names of the instances that had their turn.
     pub fn tried(&self) -> impl Iterator<Item = &str> {
-        let members = self.defects.iter().flat_map(|defect| &defect.members).map(|member| member.name.as_str());
-        let dropped = self.dropped.iter().filter(|dropped| !dropped.reason.starts_with("not tried"));
+        let members = self
+            .defects
+            .iter()
+            .flat_map(|defect| &defect.members)
+            .map(|member| member.name.as_str());
+        let dropped =
+            self.dropped.iter().filter(|dropped| !dropped.reason.starts_with("not tried"));
         members.chain(dropped.map(|dropped| dropped.instance.as_str()))
     }
 }

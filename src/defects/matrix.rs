@@ -1,4 +1,5 @@
-//! The same instances on many solvers, mostly versions of one: which are bad on each, since when, and until when.
+//! The same instances on many solvers, mostly versions of one: which are bad on each, since when,
+//! and until when.
 
 mod judged;
 pub mod releases;
@@ -48,7 +49,8 @@ pub enum Verdict {
     GivesUp,
     /// It crashed, or its own check refuted its model.
     Fails,
-    /// It does not take the instance, or the machine starved it, or somebody killed it: that says nothing about the defect.
+    /// It does not take the instance, or the machine starved it, or somebody killed it: that says
+    /// nothing about the defect.
     Unclear,
 }
 
@@ -65,12 +67,13 @@ impl Verdict {
         }
     }
 
-    /// Whether the instance shows a defect; `None` if that cannot be said. A solver that comes to no answer may still be
-    /// one that would give a wrong one.
+    /// Whether the instance shows a defect; `None` if that cannot be said. A solver that comes to
+    /// no answer may still be one that would give a wrong one.
     pub fn is_bad(self, measure: Measure) -> Option<bool> {
         match (self, measure) {
             (Verdict::Answers, _) => Some(false),
-            (Verdict::Wrong | Verdict::Fails, _) | (Verdict::Slow | Verdict::GivesUp, Measure::Time) => Some(true),
+            (Verdict::Wrong | Verdict::Fails, _)
+            | (Verdict::Slow | Verdict::GivesUp, Measure::Time) => Some(true),
             (Verdict::Slow | Verdict::GivesUp, Measure::Answers) | (Verdict::Unclear, _) => None,
         }
     }
@@ -82,7 +85,8 @@ pub const INTERNAL_ERROR: &str = "internal-error";
 /// One run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Cell {
-    /// The answer's name, as in `evaluations.csv`; [`INTERNAL_ERROR`] if this program itself failed.
+    /// The answer's name, as in `evaluations.csv`; [`INTERNAL_ERROR`] if this program itself
+    /// failed.
     #[serde(deserialize_with = "crate::smt::smtlib::symbol::interned")]
     pub result: &'static std::primitive::str,
     /// The solver's message, where the answer has one.
@@ -105,7 +109,12 @@ impl Cell {
 
     /// That of a run that could not be made.
     fn failed(detail: String) -> Cell {
-        Cell { result: Answer::Rejected(String::new()).name(), detail, seconds: 0.0, verdict: Verdict::Unclear }
+        Cell {
+            result: Answer::Rejected(String::new()).name(),
+            detail,
+            seconds: 0.0,
+            verdict: Verdict::Unclear,
+        }
     }
 
     /// That of a run on which this program itself failed: no fault of the solver's.
@@ -124,7 +133,8 @@ impl Cell {
 pub struct Row {
     /// The instance's name.
     pub instance: String,
-    /// A run for each solver, in their order. Of several queries they show the one where solvers differ most, and their details name it.
+    /// A run for each solver, in their order. Of several queries they show the one where solvers
+    /// differ most, and their details name it.
     pub cells: Vec<Cell>,
     /// The first solver, in their order, on which it is bad.
     pub first_bad: Option<String>,
@@ -132,7 +142,8 @@ pub struct Row {
     pub first_good: Option<String>,
     /// Whether there is a regression.
     pub regressed: bool,
-    /// The first solver on which it is bad while an earlier one of the same name is good: a regression of that solver.
+    /// The first solver on which it is bad while an earlier one of the same name is good: a
+    /// regression of that solver.
     pub regressed_on: Option<String>,
     /// Two solvers that answer, and contradict each other.
     pub contradiction: Option<(String, String)>,
@@ -154,7 +165,8 @@ pub struct Subject {
 pub struct Matrix {
     /// What makes a solver bad on an instance.
     pub measure: Measure,
-    /// The solvers' names, in the order of the columns: from old to new, if they are versions of one.
+    /// The solvers' names, in the order of the columns: from old to new, if they are versions of
+    /// one.
     pub solvers: Vec<String>,
     /// CPU seconds of each run.
     pub limit_seconds: f64,
@@ -186,8 +198,9 @@ pub struct LeftOut {
 }
 
 impl Matrix {
-    /// Runs every solver on every instance, as many at once as `pool` has threads. That a solver cannot be run on one
-    /// instance is data too. After an interrupt only the instances are there that all solvers were run on.
+    /// Runs every solver on every instance, as many at once as `pool` has threads. That a solver
+    /// cannot be run on one instance is data too. After an interrupt only the instances are there
+    /// that all solvers were run on.
     pub fn of(
         subjects: &[Subject],
         provers: &[&dyn Prover],
@@ -204,7 +217,9 @@ impl Matrix {
             let runs: Vec<Run> = match measure {
                 Measure::Time => provers
                     .par_iter()
-                    .map(|&prover| Some(told(timed(&subject.script, prover, limit, interrupt)?, prover)))
+                    .map(|&prover| {
+                        Some(told(timed(&subject.script, prover, limit, interrupt)?, prover))
+                    })
                     .collect::<Option<_>>()?,
                 // Who is wrong is said of all answers together.
                 Measure::Answers => judged::runs(subject, Judge { provers, limit, interrupt })?
@@ -220,7 +235,8 @@ impl Matrix {
                 .is_some()
             {
                 crate::support::note::once(&format!(
-                    "{}: an option changes what it means, so different answers are no contradiction",
+                    "{}: an option changes what it means, so different answers are no \
+                     contradiction",
                     subject.name
                 ));
             }
@@ -228,15 +244,29 @@ impl Matrix {
         };
         let rows: Vec<Row> = pool.install(|| subjects.par_iter().filter_map(row).collect());
         let solvers: Vec<String> = provers.iter().map(|prover| prover.name().to_owned()).collect();
-        let internal_errors = rows.iter().flat_map(|row| &row.cells).filter(|cell| cell.is_internal_error()).count();
+        let internal_errors =
+            rows.iter().flat_map(|row| &row.cells).filter(|cell| cell.is_internal_error()).count();
         let unfinished = subjects.len() - rows.len();
         let limit_seconds = limit.as_secs_f64();
-        Matrix { measure, solvers, limit_seconds, rows, left_out: Vec::new(), unfinished, internal_errors }
+        Matrix {
+            measure,
+            solvers,
+            limit_seconds,
+            rows,
+            left_out: Vec::new(),
+            unfinished,
+            internal_errors,
+        }
     }
 }
 
 /// How long a solver takes for a script; `None` after an interrupt.
-fn timed(script: &Script, prover: &dyn Prover, limit: Duration, interrupt: &Interrupt) -> Option<Run> {
+fn timed(
+    script: &Script,
+    prover: &dyn Prover,
+    limit: Duration,
+    interrupt: &Interrupt,
+) -> Option<Run> {
     let all = or_cell(|| AllCommands::of(script, prover, limit, interrupt))?;
     Some(all.map_or_else(Run::from, |all| Run::of_all_commands(script, &all, limit)))
 }
@@ -250,7 +280,8 @@ fn or_cell<T>(runs: impl FnOnce() -> Result<T, OracleError>) -> Option<Result<T,
     }
 }
 
-/// What versions and configurations of one solver have in common, as far as a label tells: its name, or that of its file.
+/// What versions and configurations of one solver have in common, as far as a label tells: its
+/// name, or that of its file.
 pub(crate) fn family(solver: &str) -> &str {
     let name = solver.rsplit_once(" like=").map_or(solver, |(_, known)| known);
     name.split('@')
@@ -275,7 +306,8 @@ mod tests {
     }
 
     fn row(verdicts: &[Verdict]) -> Row {
-        let solvers: Vec<String> = (0..verdicts.len()).map(|number| format!("z3@{number}")).collect();
+        let solvers: Vec<String> =
+            (0..verdicts.len()).map(|number| format!("z3@{number}")).collect();
         let cells = verdicts.iter().map(|&verdict| {
             let result = match verdict {
                 Verdict::Answers => "sat",
@@ -291,10 +323,16 @@ mod tests {
     fn a_regression_and_its_mending_are_found() {
         use Verdict::{Answers, Slow, Unclear};
         let changed = row(&[Unclear, Answers, Slow, Unclear, Slow, Answers]);
-        assert_eq!((changed.first_bad.as_deref(), changed.first_good.as_deref()), (Some("z3@2"), Some("z3@5")));
+        assert_eq!(
+            (changed.first_bad.as_deref(), changed.first_good.as_deref()),
+            (Some("z3@2"), Some("z3@5"))
+        );
         assert!(changed.regressed);
         let always = row(&[Slow, Slow]);
-        assert_eq!((always.first_bad.as_deref(), always.first_good, always.regressed), (Some("z3@0"), None, false));
+        assert_eq!(
+            (always.first_bad.as_deref(), always.first_good, always.regressed),
+            (Some("z3@0"), None, false)
+        );
         let never = row(&[Unclear, Answers]);
         assert_eq!((never.first_bad, never.regressed), (None, false));
     }
@@ -302,12 +340,15 @@ mod tests {
     #[test]
     fn another_solver_that_is_slow_is_no_regression() {
         use Verdict::{Answers, Slow};
-        let cells = |verdicts: [Verdict; 4]| verdicts.map(|verdict| cell("sat", 0.5, verdict)).to_vec();
+        let cells =
+            |verdicts: [Verdict; 4]| verdicts.map(|verdict| cell("sat", 0.5, verdict)).to_vec();
         let solvers = ["cvc4@1.6", "z3str3@4.8.10", "z3@4.8.10", "z3@5.4.1"].map(str::to_owned);
-        let apart = Row::of_cells("a", cells([Answers, Slow, Slow, Answers]), &solvers, Measure::Time);
+        let apart =
+            Row::of_cells("a", cells([Answers, Slow, Slow, Answers]), &solvers, Measure::Time);
         assert_eq!((apart.first_bad.as_deref(), apart.regressed_on), (Some("z3str3@4.8.10"), None));
         assert_eq!(apart.first_good, None, "nor does another solver fix it");
-        let later = Row::of_cells("a", cells([Answers, Slow, Answers, Slow]), &solvers, Measure::Time);
+        let later =
+            Row::of_cells("a", cells([Answers, Slow, Answers, Slow]), &solvers, Measure::Time);
         assert_eq!((later.regressed, later.regressed_on.as_deref()), (true, Some("z3@5.4.1")));
     }
 
@@ -318,16 +359,36 @@ mod tests {
         let subjects = [Subject { name: "a".to_owned(), script, assignment: None }];
         let limit = Duration::from_secs(1);
         let failing = Scripted::new("failing", |_| panic!("a rule is missing"));
-        let of =
-            |measure| Matrix::of(&subjects, &[&failing], (measure, limit), &pool, &|_, _, _| {}, &Interrupt::new());
+        let of = |measure| {
+            Matrix::of(
+                &subjects,
+                &[&failing],
+                (measure, limit),
+                &pool,
+                &|_, _, _| {},
+                &Interrupt::new(),
+            )
+        };
         let matrix = of(Measure::Answers);
         assert_eq!((matrix.rows[0].cells[0].result, matrix.internal_errors), (INTERNAL_ERROR, 1));
         let matrix = of(Measure::Time);
         let cell = &matrix.rows[0].cells[0];
-        assert_eq!((cell.result, matrix.internal_errors, cell.verdict), (INTERNAL_ERROR, 1, Verdict::Unclear));
-        assert!(cell.detail.starts_with("a rule is missing (src/defects/matrix.rs:"), "{}", cell.detail);
+        assert_eq!(
+            (cell.result, matrix.internal_errors, cell.verdict),
+            (INTERNAL_ERROR, 1, Verdict::Unclear)
+        );
+        assert!(
+            cell.detail.starts_with("a rule is missing (src/defects/matrix.rs:"),
+            "{}",
+            cell.detail
+        );
         let table = matrix.markdown();
         assert!(table.contains("| a | internal-error | - | - |"), "{table}");
-        assert!(table.contains("\n1 run failed with an internal error in mulstringfuzz: please report it."), "{table}");
+        assert!(
+            table.contains(
+                "\n1 run failed with an internal error in mulstringfuzz: please report it."
+            ),
+            "{table}"
+        );
     }
 }

@@ -1,6 +1,8 @@
-//! What people and programs read of candidates and defects: reports, lists and the texts of issues. It runs no solver and writes no file.
+//! What people and programs read of candidates and defects: reports, lists and the texts of issues.
+//! It runs no solver and writes no file.
 //!
-//! A [`DefectReport`] has all that is known of one defect. It is `report.json`, and [`markdown`] makes `report.md` of it.
+//! A [`DefectReport`] has all that is known of one defect. It is `report.json`, and [`markdown`]
+//! makes `report.md` of it.
 
 pub mod benchexec;
 pub(crate) mod candidate;

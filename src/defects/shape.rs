@@ -4,8 +4,8 @@ use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
 
-/// The shape of a script: equal for scripts that are the same up to names, literals, widths of bit-vectors and other
-/// indices, the logic, and on which side of an equation its literal stands.
+/// The shape of a script: equal for scripts that are the same up to names, literals, widths of
+/// bit-vectors and other indices, the logic, and on which side of an equation its literal stands.
 pub fn shape(script: &Script) -> u128 {
     let mut script = without_numbers(script);
     for index in 0..script.commands.len() {
@@ -16,21 +16,30 @@ pub fn shape(script: &Script) -> u128 {
     canonical_hash(&script.compacted())
 }
 
-/// A script with one literal for each kind of sort and without indices: a form to be compared, which is no sound script.
+/// A script with one literal for each kind of sort and without indices: a form to be compared,
+/// which is no sound script.
 fn without_numbers(script: &Script) -> Script {
     let mut blank = Script::new();
     // Arguments precede their terms in an arena.
     let mut blanked: Vec<TermId> = Vec::with_capacity(script.terms.len());
     for term in (0..script.terms.len() as u32).map(TermId) {
         let parts = script.terms.parts(term);
-        let arguments: Vec<TermId> = parts.arguments.iter().map(|argument| blanked[argument.0 as usize]).collect();
-        let binders: Vec<_> = parts.binders.iter().map(|&(name, sort)| (name, sort.without_indices())).collect();
+        let arguments: Vec<TermId> =
+            parts.arguments.iter().map(|argument| blanked[argument.0 as usize]).collect();
+        let binders: Vec<_> =
+            parts.binders.iter().map(|&(name, sort)| (name, sort.without_indices())).collect();
         let head = match parts.head {
             Head::Literal(_) => Head::Literal(LiteralKind::Numeral),
             head => head,
         };
         let sort = parts.sort.without_indices();
-        blanked.push(blank.terms.intern(Parts { head, sort, arguments: &arguments, words: &[], binders: &binders }));
+        blanked.push(blank.terms.intern(Parts {
+            head,
+            sort,
+            arguments: &arguments,
+            words: &[],
+            binders: &binders,
+        }));
     }
     blank.commands.clone_from(&script.commands);
     blank.remove_logic();
@@ -67,11 +76,15 @@ mod tests {
     #[test]
     fn widths_do_not_tell_defects_apart() {
         let at = |width: u32, assertion: &str| {
-            let text = format!("(declare-const v (_ BitVec {width}))(assert {assertion})(check-sat)");
+            let text =
+                format!("(declare-const v (_ BitVec {width}))(assert {assertion})(check-sat)");
             shape(&parse(&text, "test", &ParseOptions::default()).expect("a sound script"))
         };
         let narrow = at(8, "(= (bvmul ((_ sign_extend 4) v) ((_ sign_extend 4) v)) #x004)");
-        assert_eq!(narrow, at(10, "(= (bvmul ((_ sign_extend 1) v) ((_ sign_extend 1) v)) #b00000000100)"));
+        assert_eq!(
+            narrow,
+            at(10, "(= (bvmul ((_ sign_extend 1) v) ((_ sign_extend 1) v)) #b00000000100)")
+        );
         assert_ne!(narrow, at(8, "(= (bvmul ((_ zero_extend 4) v) ((_ sign_extend 4) v)) #x004)"));
     }
 }

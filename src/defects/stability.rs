@@ -31,7 +31,8 @@ pub(crate) struct Stability {
     pub(crate) instance: String,
     pub(crate) solver: String,
     pub(crate) verdict: Verdict,
-    /// Of a script with several queries, a run is answered if it decides as many as the best run does.
+    /// Of a script with several queries, a run is answered if it decides as many as the best run
+    /// does.
     queries: usize,
     /// The script as it is comes first.
     pub(crate) runs: Vec<Run>,
@@ -86,35 +87,54 @@ impl Stability {
         };
         let mut runs = vec![run(Form::ORIGINAL)?];
         if !runs[0].answer.is_refusal() {
-            runs.extend(Form::all(count, prover).into_par_iter().map(run).collect::<Result<Vec<_>, _>>()?);
+            runs.extend(
+                Form::all(count, prover).into_par_iter().map(run).collect::<Result<Vec<_>, _>>()?,
+            );
         }
         let most = runs.iter().map(|run| run.decided_queries).fold(1, usize::max);
         for run in &mut runs {
             run.answered = run.answered.map(|has_ended| has_ended && run.decided_queries == most);
         }
         let (verdict, queries) = (verdict(&runs, limit), script.queries().count());
-        Ok(Stability { instance: instance.to_owned(), solver: prover.name().to_owned(), verdict, queries, runs })
+        Ok(Stability {
+            instance: instance.to_owned(),
+            solver: prover.name().to_owned(),
+            verdict,
+            queries,
+            runs,
+        })
     }
 
     /// The runs of a change that are answered, and those that count.
     fn count(&self, change: Change) -> (usize, usize) {
-        let counted = || self.runs.iter().filter(move |run| run.form.change == change).filter_map(|run| run.answered);
+        let counted = || {
+            self.runs
+                .iter()
+                .filter(move |run| run.form.change == change)
+                .filter_map(|run| run.answered)
+        };
         (counted().filter(|&it| it).count(), counted().count())
     }
 
-    /// The best and the worst run. Runs without an answer are equally bad, and the first that keeps the names is the easiest to read.
+    /// The best and the worst run. Runs without an answer are equally bad, and the first that keeps
+    /// the names is the easiest to read.
     pub(crate) fn extremes(&self) -> Option<[&Run; 2]> {
         let counted = || self.runs.iter().filter(|run| run.answered.is_some());
-        let order =
-            |one: &&Run, other: &&Run| other.answered.cmp(&one.answered).then(one.seconds.total_cmp(&other.seconds));
+        let order = |one: &&Run, other: &&Run| {
+            other.answered.cmp(&one.answered).then(one.seconds.total_cmp(&other.seconds))
+        };
         let failed = counted().filter(|run| run.answered == Some(false));
-        let worst = failed.min_by_key(|run| run.form.change == Change::Renaming).or_else(|| counted().max_by(order));
+        let worst = failed
+            .min_by_key(|run| run.form.change == Change::Renaming)
+            .or_else(|| counted().max_by(order));
         Some([counted().min_by(order)?, worst?])
     }
 }
 
 fn verdict(runs: &[Run], limit: Duration) -> Verdict {
-    let those = |answered| -> Vec<&Run> { runs.iter().filter(|run| run.answered == Some(answered)).collect() };
+    let those = |answered| -> Vec<&Run> {
+        runs.iter().filter(|run| run.answered == Some(answered)).collect()
+    };
     let (good, bad) = (those(true), those(false));
     let is_late = |run: &&Run| matches!(run.answer, Answer::Timeout | Answer::MemoryOut);
     let is_close = |run: &&Run| run.seconds > limit.as_secs_f64() / 2.0;
@@ -124,7 +144,9 @@ fn verdict(runs: &[Run], limit: Duration) -> Verdict {
         (false, true) => Verdict::Stable,
         (true, false) if bad.iter().all(is_late) => Verdict::AlwaysSlow,
         (true, false) => Verdict::NeverAnswers,
-        (false, false) if bad.iter().all(is_late) && good.iter().all(is_close) => Verdict::NearTheLimit,
+        (false, false) if bad.iter().all(is_late) && good.iter().all(is_close) => {
+            Verdict::NearTheLimit
+        }
         (false, false) => Verdict::Unstable,
     }
 }

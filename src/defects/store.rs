@@ -1,7 +1,9 @@
-//! Slow scripts → one defect per cause. `fuzz`, `triage` and experiments all use this one store and one policy.
+//! Slow scripts → one defect per cause. `fuzz`, `triage` and experiments all use this one store and
+//! one policy.
 //!
-//! The [`Store`] holds facts about candidates and is only appended to. Causes follow from those facts ([`grouping`]).
-//! [`advance`] does the most useful pending step, and [`views`] writes the folders and lists that users read.
+//! The [`Store`] holds facts about candidates and is only appended to. Causes follow from those
+//! facts ([`grouping`]). [`advance`] does the most useful pending step, and [`views`] writes the
+//! folders and lists that users read.
 
 mod across;
 mod candidates;
@@ -29,7 +31,8 @@ pub(crate) use candidates::{Candidate, Folder};
 pub(crate) use census::{CountedCause, census};
 pub(crate) use entry::Entry;
 pub(crate) use event::{
-    Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Setting, Stored,
+    Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Setting,
+    Stored,
 };
 pub(crate) use examine::{Error, Examine, Runs, Work};
 pub(crate) use masking::without_cause;
@@ -41,9 +44,12 @@ pub(crate) use state::Store;
 pub(crate) use steps::{Stage, Step, Told, advance, is_pending};
 pub(crate) use theory::is_nonlinear;
 
-/// The list of the store in a folder, or why it cannot be read. For the fuzz target of stored files.
+/// The list of the store in a folder, or why it cannot be read. For the fuzz target of stored
+/// files.
 #[doc(hidden)]
-pub fn list_of_store(folder: &std::path::Path) -> Result<Option<String>, crate::support::storage::RecordError> {
+pub fn list_of_store(
+    folder: &std::path::Path,
+) -> Result<Option<String>, crate::support::storage::RecordError> {
     Ok(Store::read(folder)?.map(|store| views::List::of(&store, None).markdown()))
 }
 

@@ -22,7 +22,8 @@ pub struct Adjustments {
     pub limit: Option<Duration>,
     /// CPU time of solvers that each run has.
     pub solver_budget: Option<Duration>,
-    /// The names of the arms to run; all arms if it is empty. The baseline and the parts of a union need not be named.
+    /// The names of the arms to run; all arms if it is empty. The baseline and the parts of a union
+    /// need not be named.
     pub arms: Vec<String>,
     /// Runs of each arm.
     pub repeats: Option<u32>,
@@ -34,7 +35,8 @@ impl Adjustments {
     /// The plan with them, for a folder that holds the arms `begun`.
     ///
     /// # Errors
-    /// One that the experiment's kind of run has no use for, an arm that it does not have, or a plan that contradicts itself.
+    /// One that the experiment's kind of run has no use for, an arm that it does not have, or a
+    /// plan that contradicts itself.
     pub(crate) fn apply(&self, mut plan: Plan, begun: &[String]) -> anyhow::Result<Plan> {
         plan.kind = plan.kind.adjusted(self)?;
         if !self.arms.is_empty() {
@@ -58,7 +60,8 @@ impl Adjustments {
         ];
         match given.iter().find(|(option, is_given)| *is_given && !taken.contains(option)) {
             Some((option, _)) => {
-                let taken = if taken.is_empty() { "no such option".to_owned() } else { taken.join(", ") };
+                let taken =
+                    if taken.is_empty() { "no such option".to_owned() } else { taken.join(", ") };
                 bail!("{option} does not apply to an experiment of {kind}, which takes {taken}")
             }
             None => Ok(()),
@@ -76,13 +79,17 @@ mod tests {
     fn arms_left(file: &str, named: &[&str]) -> anyhow::Result<Vec<String>> {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments").join(file);
         let arms = named.iter().map(|&name| name.to_owned()).collect();
-        let plan = Adjustments { arms, ..Adjustments::default() }.apply(Plan::specified(&path, "smoke")?, &[])?;
+        let plan = Adjustments { arms, ..Adjustments::default() }
+            .apply(Plan::specified(&path, "smoke")?, &[])?;
         Ok(plan.arms.into_iter().map(|arm| arm.name).collect())
     }
 
     #[test]
     fn named_arms_and_the_baseline_stay_in_the_order_of_the_specification() {
-        assert_eq!(arms_left("distinct.toml", &["swarm", "random"]).unwrap(), ["random", "swarm", "diverse-learn"]);
+        assert_eq!(
+            arms_left("distinct.toml", &["swarm", "random"]).unwrap(),
+            ["random", "swarm", "diverse-learn"]
+        );
         assert_eq!(arms_left("distinct.toml", &[]).unwrap().len(), 10);
     }
 
@@ -90,19 +97,34 @@ mod tests {
     fn an_option_of_another_kind_is_refused() {
         let adjustments = Adjustments { reference: Some("z3".into()), ..Adjustments::default() };
         let apply = |name: &str| {
-            let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments").join(name).with_extension("toml");
-            adjustments.apply(Plan::specified(&path, "smoke").unwrap(), &[]).map_err(|error| error.to_string())
+            let path = Path::new(env!("CARGO_MANIFEST_DIR"))
+                .join("experiments")
+                .join(name)
+                .with_extension("toml");
+            adjustments
+                .apply(Plan::specified(&path, "smoke").unwrap(), &[])
+                .map_err(|error| error.to_string())
         };
         assert!(apply("table1").is_ok());
-        for (name, kind) in [("storm", "hunts"), ("storm-coverage", "coverage"), ("planted", "planted causes")] {
+        for (name, kind) in
+            [("storm", "hunts"), ("storm-coverage", "coverage"), ("planted", "planted causes")]
+        {
             let said = apply(name).unwrap_err();
-            assert!(said.starts_with(&format!("--reference does not apply to an experiment of {kind},")), "{said}");
+            assert!(
+                said.starts_with(&format!(
+                    "--reference does not apply to an experiment of {kind},"
+                )),
+                "{said}"
+            );
         }
     }
 
     #[test]
     fn a_union_brings_its_parts() {
-        assert_eq!(arms_left("storm-coverage.toml", &["after-100"]).unwrap(), ["seeds", "part-1", "after-100"]);
+        assert_eq!(
+            arms_left("storm-coverage.toml", &["after-100"]).unwrap(),
+            ["seeds", "part-1", "after-100"]
+        );
     }
 
     #[test]

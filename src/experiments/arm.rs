@@ -87,7 +87,8 @@ pub(crate) struct Arm {
     /// Of coverage: what is made of the seeds, and run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) strategy: Option<StrategyName>,
-    /// Of coverage by STORM: which part of a seed's instances it runs, from 1; each part has as many as a seed has mutants.
+    /// Of coverage by STORM: which part of a seed's instances it runs, from 1; each part has as
+    /// many as a seed has mutants.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) part: Option<u32>,
     /// Of coverage: the arms whose runs count together as this one's, which has none of its own.
@@ -103,9 +104,21 @@ pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 impl Arm {
     /// An arm that is distinguished by nothing yet.
     pub(crate) fn named(name: String) -> Self {
-        let (settings, triage, hunt) = (RunOptions::default(), TriageSettings::default(), HuntSettings::default());
+        let (settings, triage, hunt) =
+            (RunOptions::default(), TriageSettings::default(), HuntSettings::default());
         let (published, strategy, part, union) = (None, None, None, Vec::new());
-        Arm { name, label: None, paper: None, settings, triage, hunt, published, strategy, part, union }
+        Arm {
+            name,
+            label: None,
+            paper: None,
+            settings,
+            triage,
+            hunt,
+            published,
+            strategy,
+            part,
+            union,
+        }
     }
 
     /// How tables call it.
@@ -120,8 +133,8 @@ pub(super) fn check_name(name: &str, what: &str) -> Result<(), String> {
     let fits = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     if name.is_empty() || name.starts_with('.') || !name.chars().all(fits) {
         return Err(format!(
-            "`{name}` is not a valid name for {what}: use letters, digits, `-`, `_` and `.`, and do not start with \
-             `.`"
+            "`{name}` is not a valid name for {what}: use letters, digits, `-`, `_` and `.`, and \
+             do not start with `.`"
         ));
     }
     Ok(())

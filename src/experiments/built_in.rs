@@ -1,4 +1,5 @@
-//! The experiments that are built into the program, with their seeds: `experiment run table1` needs no clone.
+//! The experiments that are built into the program, with their seeds: `experiment run table1` needs
+//! no clone.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -13,7 +14,8 @@ static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/experiments");
 
 /// Their names, in order.
 pub(crate) fn names() -> Vec<&'static str> {
-    let specifications = FILES.files().filter_map(|file| file.path().to_str()?.strip_suffix(".toml"));
+    let specifications =
+        FILES.files().filter_map(|file| file.path().to_str()?.strip_suffix(".toml"));
     let mut names: Vec<&str> = specifications.collect();
     names.sort_unstable();
     names
@@ -33,8 +35,8 @@ pub(crate) fn with_text_of(path: &Path) -> Option<&'static str> {
     named(as_long.find(|file| fs::read(path).is_ok_and(|text| file.contents() == text))?.path())
 }
 
-/// The file of the built-in experiment `name`. The files are laid into the cache, where the plan can name its seeds for every
-/// later process, on a cluster too.
+/// The file of the built-in experiment `name`. The files are laid into the cache, where the plan
+/// can name its seeds for every later process, on a cluster too.
 ///
 /// # Errors
 /// There is no cache, or it cannot be written.
@@ -42,7 +44,8 @@ pub(crate) fn file(name: &str) -> anyhow::Result<PathBuf> {
     let folder = Cache::locate()?.folder().join("experiments");
     let not_written = |source| NotWritten { path: folder.clone(), source };
     fs::create_dir_all(&folder).map_err(not_written)?;
-    let _lock = File::open(&folder).and_then(|lock| lock.lock().map(|()| lock)).map_err(not_written)?;
+    let _lock =
+        File::open(&folder).and_then(|lock| lock.lock().map(|()| lock)).map_err(not_written)?;
     lay_out(&FILES, &folder)?;
     Ok(folder.join(format!("{name}.toml")))
 }
@@ -75,9 +78,16 @@ mod tests {
                 assert!(Plan::specified(&file, scale).expect(name).tasks().count() > 0);
             }
         }
-        assert!(Plan::specified(&folder.path().join("planted.toml"), "workstation").expect("a plan").arms.len() > 20);
+        assert!(
+            Plan::specified(&folder.path().join("planted.toml"), "workstation")
+                .expect("a plan")
+                .arms
+                .len()
+                > 20
+        );
         assert!(folder.path().join("storm/cut.smt2").is_file());
-        let meant = ["table1", "table1.toml", "./table1", "table"].map(|word| named(Path::new(word)));
+        let meant =
+            ["table1", "table1.toml", "./table1", "table"].map(|word| named(Path::new(word)));
         assert_eq!(meant, [Some("table1"), Some("table1"), None, None]);
     }
 }

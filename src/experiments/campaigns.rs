@@ -1,4 +1,5 @@
-//! Experiments of campaigns: searches for slow scripts, the measurement of their result sets, their triage and their census.
+//! Experiments of campaigns: searches for slow scripts, the measurement of their result sets, their
+//! triage and their census.
 
 mod run;
 
@@ -13,8 +14,8 @@ use super::plan_file::PlanFile;
 use super::tables::Tables;
 use super::task::{Jobs, TaskRun};
 use super::{
-    Adjustments, Arm, CensusSettings, ExperimentError, ExperimentFolder, Phase, Plan, Spec, Task, TaskState,
-    TriageSettings,
+    Adjustments, Arm, CensusSettings, ExperimentError, ExperimentFolder, Phase, Plan, Spec, Task,
+    TaskState, TriageSettings,
 };
 use crate::fuzzing::config::{ConfirmSettings, RunConfig, RunOptions};
 use crate::fuzzing::search::Variant;
@@ -40,8 +41,8 @@ pub(crate) struct Campaigns {
 }
 
 impl Campaigns {
-    /// What a run of an arm is told. Candidates are not confirmed during the run: the CPU time is for the search, and
-    /// every member of the result set is measured afterwards.
+    /// What a run of an arm is told. Candidates are not confirmed during the run: the CPU time is
+    /// for the search, and every member of the result set is measured afterwards.
     pub(crate) fn options(&self, arm: &Arm, seed: u64) -> RunOptions {
         let fixed = RunOptions {
             seed: Some(seed),
@@ -119,13 +120,31 @@ impl Kind for Campaigns {
     }
 
     fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>> {
-        adjustments.only(&["--target", "--reference", "--instrumented", "--limit", "--solver-budget"], CAMPAIGNS)?;
-        let Adjustments { target, reference, instrumented, limit, solver_budget, .. } = adjustments.clone();
+        adjustments.only(
+            &["--target", "--reference", "--instrumented", "--limit", "--solver-budget"],
+            CAMPAIGNS,
+        )?;
+        let Adjustments { target, reference, instrumented, limit, solver_budget, .. } =
+            adjustments.clone();
         // The releases beside the specification's target say nothing about another.
         let is_other = target.is_some() && target != self.settings.target;
-        let census = self.census.clone().map(|census| if is_other { CensusSettings::default() } else { census });
-        let given = RunOptions { target, reference, instrumented, limit, solver_budget, ..RunOptions::default() };
-        Ok(Arc::new(Campaigns { settings: given.or(self.settings.clone()), census, ..self.clone() }))
+        let census = self
+            .census
+            .clone()
+            .map(|census| if is_other { CensusSettings::default() } else { census });
+        let given = RunOptions {
+            target,
+            reference,
+            instrumented,
+            limit,
+            solver_budget,
+            ..RunOptions::default()
+        };
+        Ok(Arc::new(Campaigns {
+            settings: given.or(self.settings.clone()),
+            census,
+            ..self.clone()
+        }))
     }
 
     /// A triage may come where there was none, and the census may change.
@@ -152,12 +171,20 @@ impl Kind for Campaigns {
         Ok(state)
     }
 
-    fn estimate(&self, plan: &Plan, task: &Task<'_>, _: &TaskState) -> Result<Estimate, ExperimentError> {
+    fn estimate(
+        &self,
+        plan: &Plan,
+        task: &Task<'_>,
+        _: &TaskState,
+    ) -> Result<Estimate, ExperimentError> {
         let config = self.config(task.arm, plan.seed_of(task.repeat))?;
-        let search = config.stop.solver_budget.or(config.stop.budget).map(|budget| budget.as_secs_f64());
+        let search =
+            config.stop.solver_budget.or(config.stop.budget).map(|budget| budget.as_secs_f64());
         // A guess: the target answers half of a result set at once, and the other half not at all.
         let measurement = f64::from(config.population) / 2.0 * self.measure_limit.as_secs_f64();
-        let triage = self.triage(task.arm).map(|triage| triage.allowance(search.unwrap_or(0.0)).as_secs_f64());
+        let triage = self
+            .triage(task.arm)
+            .map(|triage| triage.allowance(search.unwrap_or(0.0)).as_secs_f64());
         let census = self.census.as_ref().and(search).map(|search| CENSUS_SHARE * search);
         Ok(Estimate { search, measurement, triage: triage.unwrap_or(0.0) + census.unwrap_or(0.0) })
     }
@@ -176,11 +203,16 @@ impl Kind for Campaigns {
             missing.extend([target, reference].into_iter().chain(instrumented).filter(is_missing));
         }
         if missing.is_empty() {
-            let mut releases = self.census.iter().flat_map(|census| census.before.iter().chain(&census.after));
+            let mut releases =
+                self.census.iter().flat_map(|census| census.before.iter().chain(&census.after));
             return releases.try_for_each(|release| jobs.solver(release).map(drop));
         }
         let names: Vec<String> = missing.iter().map(|name| format!("\"{name}\"")).collect();
-        Err(SolverUnusable(format!("solvers are not installed; run: mulstringfuzz setup {}", names.join(" "))).into())
+        Err(SolverUnusable(format!(
+            "solvers are not installed; run: mulstringfuzz setup {}",
+            names.join(" ")
+        ))
+        .into())
     }
 
     fn run(&self, run: &TaskRun<'_>) -> anyhow::Result<()> {

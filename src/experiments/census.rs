@@ -1,4 +1,5 @@
-//! The census after a campaign's search: the causes of its timeouts, and whether other releases of the target have them too.
+//! The census after a campaign's search: the causes of its timeouts, and whether other releases of
+//! the target have them too.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -28,7 +29,8 @@ impl CensusSettings {
     }
 }
 
-/// `census.json` in a run directory, written when the census is over. Numbers are those of individuals.
+/// `census.json` in a run directory, written when the census is over. Numbers are those of
+/// individuals.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Census {
     pub(crate) settings: CensusSettings,

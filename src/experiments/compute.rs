@@ -35,9 +35,11 @@ pub enum Compute {
     Deltas,
     /// Of hunts: which known defects are found again (STORM's RQ2); those with a `fixed` version.
     Rediscovered,
-    /// Of hunts with fresh formulas: on how many each solver crashes or is wrong (FuzzSMT's Tables 1 and 2), and each finding.
+    /// Of hunts with fresh formulas: on how many each solver crashes or is wrong (FuzzSMT's Tables
+    /// 1 and 2), and each finding.
     Answers,
-    /// Of coverage: lines, functions and branches that the arms cover (TypeFuzz's Fig. 7), and what one has beyond another.
+    /// Of coverage: lines, functions and branches that the arms cover (TypeFuzz's Fig. 7), and what
+    /// one has beyond another.
     Coverage,
 }
 
@@ -45,7 +47,11 @@ impl Compute {
     /// The experiments that it is of.
     pub(super) fn kind(self) -> &'static str {
         match self {
-            Compute::Iterations | Compute::Sizes | Compute::Deltas | Compute::Rediscovered | Compute::Answers => HUNTS,
+            Compute::Iterations
+            | Compute::Sizes
+            | Compute::Deltas
+            | Compute::Rediscovered
+            | Compute::Answers => HUNTS,
             Compute::Coverage => COVERAGE,
             _ => CAMPAIGNS,
         }

@@ -1,5 +1,5 @@
-//! The folder of a run that measures coverage: `covered.bin`, how far it is with what it covered so far, and at its end
-//! `coverage.json`, what it came to.
+//! The folder of a run that measures coverage: `covered.bin`, how far it is with what it covered so
+//! far, and at its end `coverage.json`, what it came to.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -10,8 +10,9 @@ use super::state::{Phase, TaskState};
 use crate::solvers::coverage::{CoverageTotals, Covered};
 use crate::support::storage::{RecordError, RunDirectory, read_json, write_atomically};
 
-/// Where it is and what it covered so far: [`Progress`] as one line of JSON, then [`Covered::encode`]. One file, so that
-/// the numbers and the set are of the same moment, whenever the run is killed.
+/// Where it is and what it covered so far: [`Progress`] as one line of JSON, then
+/// [`Covered::encode`]. One file, so that the numbers and the set are of the same moment, whenever
+/// the run is killed.
 const COVERED: &str = "covered.bin";
 /// What it came to.
 const RESULT: &str = "coverage.json";
@@ -83,7 +84,8 @@ impl CoverageRun {
             .iter()
             .position(|&byte| byte == b'\n')
             .ok_or_else(|| RecordError::damaged(path, "it has no complete line"))?;
-        let progress = serde_json::from_slice(&bytes[..end]).map_err(|error| RecordError::damaged(path, error))?;
+        let progress = serde_json::from_slice(&bytes[..end])
+            .map_err(|error| RecordError::damaged(path, error))?;
         Ok(Some((progress, bytes[end + 1..].to_vec())))
     }
 
@@ -93,7 +95,8 @@ impl CoverageRun {
     /// [`RecordError::Write`].
     pub fn keep(&self, progress: &Progress, covered: &Covered) -> Result<(), RecordError> {
         let path = self.root.join(COVERED);
-        let line = serde_json::to_vec(progress).map_err(|error| RecordError::damaged(&path, error))?;
+        let line =
+            serde_json::to_vec(progress).map_err(|error| RecordError::damaged(&path, error))?;
         write_atomically(&path, &[&line, &b"\n"[..], &covered.encode()].concat())
     }
 
@@ -103,7 +106,8 @@ impl CoverageRun {
     /// [`RecordError::Write`].
     pub fn finish(&self, measured: &Measured) -> Result<(), RecordError> {
         let path = self.root.join(RESULT);
-        let json = serde_json::to_vec_pretty(measured).map_err(|error| RecordError::damaged(&path, error))?;
+        let json = serde_json::to_vec_pretty(measured)
+            .map_err(|error| RecordError::damaged(&path, error))?;
         write_atomically(&path, &json)
     }
 
@@ -120,7 +124,8 @@ impl CoverageRun {
     /// # Errors
     /// [`RecordError::Read`], [`RecordError::Damaged`].
     pub fn state(&self) -> Result<TaskState, RecordError> {
-        let mut state = TaskState { running: RunDirectory::is_in_use(&self.root), ..TaskState::waiting() };
+        let mut state =
+            TaskState { running: RunDirectory::is_in_use(&self.root), ..TaskState::waiting() };
         let progress = match self.measured()? {
             Some(measured) => {
                 state.phase = Phase::Finished;
@@ -152,17 +157,30 @@ mod tests {
         assert_eq!((run.state().unwrap().phase, run.checkpoint().unwrap()), (Phase::Waiting, None));
         let covered = Covered::nothing(7, [3, 2, 1]);
         let answers = BTreeMap::from([("sat".to_owned(), 9), ("timeout".to_owned(), 1)]);
-        let progress = Progress { done: 1, of: 4, scripts: 10, answers, solver_seconds: 2.5, ..Progress::default() };
+        let progress = Progress {
+            done: 1,
+            of: 4,
+            scripts: 10,
+            answers,
+            solver_seconds: 2.5,
+            ..Progress::default()
+        };
         run.keep(&progress, &covered).unwrap();
         assert_eq!(run.checkpoint().unwrap(), Some((progress.clone(), covered.clone())));
         let state = run.state().unwrap();
-        assert_eq!((state.phase, state.measured, state.evaluations), (Phase::Measuring, (1, 4), 10));
+        assert_eq!(
+            (state.phase, state.measured, state.evaluations),
+            (Phase::Measuring, (1, 4), 10)
+        );
         assert!((state.fraction(Some(0.0), 80.0, 0.0) - 0.25).abs() < 1e-12);
 
         let measured = Measured { solver: "z3".into(), totals: covered.totals(), progress };
         run.finish(&measured).unwrap();
         assert_eq!(run.measured().unwrap(), Some(measured));
-        assert_eq!((run.state().unwrap().phase, run.state().unwrap().solver_seconds), (Phase::Finished, 2.5));
+        assert_eq!(
+            (run.state().unwrap().phase, run.state().unwrap().solver_seconds),
+            (Phase::Finished, 2.5)
+        );
     }
 
     #[test]

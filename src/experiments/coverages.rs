@@ -1,5 +1,5 @@
-//! Experiments of coverage: how much of an instrumented solver seeds and their mutants run (`TypeFuzz`'s RQ3,
-//! Fig. 7; STORM's RQ5, Table 5).
+//! Experiments of coverage: how much of an instrumented solver seeds and their mutants run
+//! (`TypeFuzz`'s RQ3, Fig. 7; STORM's RQ5, Table 5).
 
 mod kind;
 mod run;
@@ -19,7 +19,8 @@ use crate::support::random::{choose_front, rng_for};
 
 /// Mutants of each seed, unless the specification says otherwise: that of the paper.
 const MUTANTS: u32 = 10;
-/// Keeps what draws the seeds apart from what mutates them, which counts the seeds from 0 in its place.
+/// Keeps what draws the seeds apart from what mutates them, which counts the seeds from 0 in its
+/// place.
 const DRAWING: u32 = u32::MAX;
 
 /// What is run; a key that is absent is left to the next source.
@@ -94,7 +95,9 @@ impl Coverages {
         let wrong = |reason: &str| ExperimentError::Coverage { reason: reason.to_owned() };
         let settings = self.settings.clone();
         let config = CoverageConfig {
-            solver: settings.solver.ok_or_else(|| wrong("[coverage] needs an instrumented `solver`"))?,
+            solver: settings
+                .solver
+                .ok_or_else(|| wrong("[coverage] needs an instrumented `solver`"))?,
             limit: settings.limit.unwrap_or(MUTANT_LIMIT),
             soft_limit: settings.soft_limit,
             seeds: settings.seeds.unwrap_or_default(),
@@ -110,17 +113,24 @@ impl Coverages {
         Ok(config)
     }
 
-    /// Checks the settings, and the arms, of which each runs something or is the union of some that do.
+    /// Checks the settings, and the arms, of which each runs something or is the union of some that
+    /// do.
     fn check(&self, arms: &[Arm]) -> Result<(), ExperimentError> {
         self.config()?;
         for arm in arms {
-            let is_run = |name: &String| arms.iter().any(|other| other.name == *name && other.union.is_empty());
+            let is_run = |name: &String| {
+                arms.iter().any(|other| other.name == *name && other.union.is_empty())
+            };
             let reason = match arm.strategy {
-                None if arm.union.is_empty() => "it needs a `strategy`, or a `union` of arms".to_owned(),
-                Some(_) if !arm.union.is_empty() => "it has a `strategy` and a `union`: give only one".to_owned(),
-                Some(StrategyName::Fuzzsmt) => {
-                    "`strategy` must be none, storm, opfuzz, typefuzz, fuzzchick or mixed".to_owned()
+                None if arm.union.is_empty() => {
+                    "it needs a `strategy`, or a `union` of arms".to_owned()
                 }
+                Some(_) if !arm.union.is_empty() => {
+                    "it has a `strategy` and a `union`: give only one".to_owned()
+                }
+                Some(StrategyName::Fuzzsmt) => "`strategy` must be none, storm, opfuzz, typefuzz, \
+                                                fuzzchick or mixed"
+                    .to_owned(),
                 Some(StrategyName::Storm) if arm.part.is_none_or(|part| part == 0) => {
                     "storm needs a `part`, counted from 1".to_owned()
                 }
@@ -128,18 +138,23 @@ impl Coverages {
                     "only storm has a `part`".to_owned()
                 }
                 _ => match arm.union.iter().find(|name| !is_run(name)) {
-                    Some(name) => format!("`union` has `{name}`, which is not an arm with a `strategy`"),
+                    Some(name) => {
+                        format!("`union` has `{name}`, which is not an arm with a `strategy`")
+                    }
                     None => continue,
                 },
             };
-            return Err(ExperimentError::Coverage { reason: format!("arm `{}`: {reason}", arm.name) });
+            return Err(ExperimentError::Coverage {
+                reason: format!("arm `{}`: {reason}", arm.name),
+            });
         }
         Ok(())
     }
 }
 
 impl CoverageConfig {
-    /// Which of so many seeds a repeat uses, ascending; `seed` is that of the repeat, so that all its arms use the same.
+    /// Which of so many seeds a repeat uses, ascending; `seed` is that of the repeat, so that all
+    /// its arms use the same.
     pub fn drawn(&self, seeds: usize, seed: u64) -> Vec<usize> {
         let mut places: Vec<usize> = (0..seeds).collect();
         if let Some(sample) = self.sample.filter(|&sample| sample < seeds) {
@@ -157,11 +172,13 @@ mod tests {
     use crate::experiments::Plan;
     use crate::experiments::spec::plan_beside_a_seed as read;
 
-    const SPEC: &str = "title = 'T'\ncompute = ['coverage']\n[coverage]\nsolver = 'z3str3-gcov@4.8.10'\n\
-        seeds = ['seed.smt2']\n[scale.small]\nrepeats = 2\ncoverage = { limit = '1s', mutants = 3 }\n\
-        [[arm]]\nname = 'seeds'\nstrategy = 'none'\npaper = { lines = 17.2, functions = 16.5, branches = 10.6 }\n\
-        [[arm]]\nname = 'mutants'\nstrategy = 'typefuzz'\n\
-        [[arm]]\nname = 'all'\nunion = ['seeds', 'mutants']\n";
+    const SPEC: &str = "title = 'T'\ncompute = ['coverage']\n[coverage]\n\
+                        solver = 'z3str3-gcov@4.8.10'\nseeds = ['seed.smt2']\n[scale.small]\n\
+                        repeats = 2\ncoverage = { limit = '1s', mutants = 3 }\n[[arm]]\n\
+                        name = 'seeds'\nstrategy = 'none'\n\
+                        paper = { lines = 17.2, functions = 16.5, branches = 10.6 }\n[[arm]]\n\
+                        name = 'mutants'\nstrategy = 'typefuzz'\n[[arm]]\nname = 'all'\n\
+                        union = ['seeds', 'mutants']\n";
 
     #[test]
     fn a_union_runs_nothing() {
@@ -181,7 +198,9 @@ mod tests {
         let plan = read(SPEC).unwrap();
         let mut larger = plan.clone();
         larger.repeats = 3;
-        larger.arms.push(Arm { strategy: Some(StrategyName::Opfuzz), ..Arm::named("opfuzz".into()) });
+        larger
+            .arms
+            .push(Arm { strategy: Some(StrategyName::Opfuzz), ..Arm::named("opfuzz".into()) });
         assert_eq!(larger.check_continues(&plan), Ok(()));
         let mut other = plan.clone();
         other.arms[1].strategy = Some(StrategyName::Opfuzz);
@@ -197,7 +216,10 @@ mod tests {
         let sample = SPEC.replace("seeds = ['seed.smt2']", "seeds = ['seed.smt2']\nsample = 10");
         let config = read(&sample).unwrap().kind_as::<Coverages>().unwrap().config().unwrap();
         let drawn = config.drawn(100, 1);
-        assert!(drawn.len() == 10 && drawn.is_sorted() && drawn.iter().all(|place| *place < 100), "{drawn:?}");
+        assert!(
+            drawn.len() == 10 && drawn.is_sorted() && drawn.iter().all(|place| *place < 100),
+            "{drawn:?}"
+        );
         assert_eq!(config.drawn(100, 1), drawn);
         assert_ne!(config.drawn(100, 2), drawn);
         assert_eq!(config.drawn(3, 1), [0, 1, 2]);
@@ -209,24 +231,46 @@ mod tests {
             assert!(SPEC.contains(from), "{from}");
             read(&SPEC.replacen(from, to, 1)).unwrap_err().to_string()
         };
-        assert!(complaint("solver = 'z3str3-gcov@4.8.10'\n", "").contains("needs an instrumented `solver`"));
+        assert!(
+            complaint("solver = 'z3str3-gcov@4.8.10'\n", "")
+                .contains("needs an instrumented `solver`")
+        );
         assert!(complaint("seeds = ['seed.smt2']\n", "").contains("needs `seeds`"));
         assert!(complaint("'seed.smt2'", "'none.smt2'").contains("there is no seed"));
         assert!(complaint("mutants = 3", "mutants = 0").contains("`mutants` must be 1 or more"));
         assert!(complaint("mutants = 3", "mutant = 3").contains("`mutant`"));
-        assert!(complaint("'typefuzz'", "'fuzzsmt'").contains("arm `mutants`: `strategy` must be none"));
+        assert!(
+            complaint("'typefuzz'", "'fuzzsmt'").contains("arm `mutants`: `strategy` must be none")
+        );
         assert!(complaint("'typefuzz'", "'storm'").contains("arm `mutants`: storm needs a `part`"));
-        assert!(complaint("'typefuzz'", "'storm'\npart = 0").contains("arm `mutants`: storm needs a `part`"));
-        assert!(complaint("'typefuzz'", "'typefuzz'\npart = 1").contains("arm `mutants`: only storm has a `part`"));
+        assert!(
+            complaint("'typefuzz'", "'storm'\npart = 0")
+                .contains("arm `mutants`: storm needs a `part`")
+        );
+        assert!(
+            complaint("'typefuzz'", "'typefuzz'\npart = 1")
+                .contains("arm `mutants`: only storm has a `part`")
+        );
         assert!(read(&SPEC.replace("'typefuzz'", "'storm'\npart = 2")).is_ok());
-        assert!(complaint("'mutants']", "'none']").contains("`none`, which is not an arm with a `strategy`"));
-        assert!(complaint("strategy = 'none'\n", "").contains("arm `seeds`: it needs a `strategy`"));
+        assert!(
+            complaint("'mutants']", "'none']")
+                .contains("`none`, which is not an arm with a `strategy`")
+        );
+        assert!(
+            complaint("strategy = 'none'\n", "").contains("arm `seeds`: it needs a `strategy`")
+        );
         assert!(
             complaint("'coverage'", "'sizes'")
                 .contains("the table `sizes` is for hunts, but this experiment runs coverage")
         );
-        assert!(complaint("repeats = 2", "repeats = 2\nmeasure-limit = '1s'").contains("are for campaigns"));
-        assert!(complaint("strategy = 'none'", "strategy = 'none'\nhunt = { depth = 3 }").contains("are for hunts"));
+        assert!(
+            complaint("repeats = 2", "repeats = 2\nmeasure-limit = '1s'")
+                .contains("are for campaigns")
+        );
+        assert!(
+            complaint("strategy = 'none'", "strategy = 'none'\nhunt = { depth = 3 }")
+                .contains("are for hunts")
+        );
         let hunting = SPEC.replace("[scale.small]", "[hunt]\ndepth = 3\n[scale.small]");
         assert!(read(&hunting).unwrap_err().to_string().contains("[hunt] and [coverage]"));
     }

@@ -13,7 +13,8 @@ use crate::fuzzing::record::format::EvaluationRow;
 use crate::fuzzing::record::{Lesson, read_defects, read_lessons};
 use crate::support::storage::{names, read_json, read_rows};
 
-/// When the confirmed defects of one run were found, in CPU seconds that the search was charged with.
+/// When the confirmed defects of one run were found, in CPU seconds that the search was charged
+/// with.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Discovery {
     /// When the first instance of each was evaluated, in order.
@@ -38,11 +39,14 @@ struct Defect {
 }
 
 impl Discovery {
-    /// Of the defects that a run has confirmed itself. Each counts from the first script that became a confirmed witness.
+    /// Of the defects that a run has confirmed itself. Each counts from the first script that
+    /// became a confirmed witness.
     pub(crate) fn of_store(root: &Path) -> Result<Self, ExperimentError> {
-        let (moments, end) = moments(&read_rows(&root.join(names::EVALUATIONS))?, &read_lessons(root)?);
-        let defects =
-            crate::defects::store::Store::read(root)?.map(|store| store.confirmed_individuals()).unwrap_or_default();
+        let (moments, end) =
+            moments(&read_rows(&root.join(names::EVALUATIONS))?, &read_lessons(root)?);
+        let defects = crate::defects::store::Store::read(root)?
+            .map(|store| store.confirmed_individuals())
+            .unwrap_or_default();
         Ok(Self::of(defects, &moments, end))
     }
 
@@ -58,18 +62,28 @@ impl Discovery {
             individuals.insert(defect.folder.file_name().map(OsStr::to_owned), defect.record.id);
         }
         let list: Option<List> = read_json(&root.join(names::TRIAGE).join("triage.json"))?;
-        let confirmed =
-            list.unwrap_or_default().defects.into_iter().filter(|it| it.confirmed.is_some() || it.confirmed_by_run);
+        let confirmed = list
+            .unwrap_or_default()
+            .defects
+            .into_iter()
+            .filter(|it| it.confirmed.is_some() || it.confirmed_by_run);
         let members = confirmed.map(|defect| {
             // By the name of its folder: the experiment's may be elsewhere by now.
-            let name = |path: &str| Path::new(path).parent().and_then(Path::file_name).map(OsStr::to_owned);
-            defect.members.iter().filter_map(|member| individuals.get(&name(&member.path)).copied()).collect()
+            let name = |path: &str| {
+                Path::new(path).parent().and_then(Path::file_name).map(OsStr::to_owned)
+            };
+            defect
+                .members
+                .iter()
+                .filter_map(|member| individuals.get(&name(&member.path)).copied())
+                .collect()
         });
         Ok(Self::of(members.collect(), &moments, end))
     }
 
-    /// Of defects, each given by the individuals that are it, and of the moments in which individuals were evaluated. What was
-    /// evaluated at an unknown moment counts as found at the end.
+    /// Of defects, each given by the individuals that are it, and of the moments in which
+    /// individuals were evaluated. What was evaluated at an unknown moment counts as found at the
+    /// end.
     fn of(defects: Vec<Vec<u32>>, moments: &HashMap<u32, f64>, end: f64) -> Self {
         let first = |members: Vec<u32>| {
             let known = members.iter().filter_map(|id| moments.get(id)).copied();
@@ -86,8 +100,8 @@ impl Discovery {
     }
 }
 
-/// The CPU seconds that the search was charged with when each individual was evaluated, one after the other, and those of
-/// the whole search. A lesson comes before its generation.
+/// The CPU seconds that the search was charged with when each individual was evaluated, one after
+/// the other, and those of the whole search. A lesson comes before its generation.
 fn moments(rows: &[EvaluationRow], lessons: &[Lesson]) -> (HashMap<u32, f64>, f64) {
     let mut open = lessons.to_vec();
     let mut charged = 0.0;
@@ -105,8 +119,8 @@ fn moments(rows: &[EvaluationRow], lessons: &[Lesson]) -> (HashMap<u32, f64>, f6
     (moments, end)
 }
 
-/// The moment by which half of the runs had found so many defects (1, 2, …): of an even number of runs, the earlier of the
-/// two in the middle; `None` if fewer than half ever did.
+/// The moment by which half of the runs had found so many defects (1, 2, …): of an even number of
+/// runs, the earlier of the two in the middle; `None` if fewer than half ever did.
 pub(super) fn time_to(runs: &[Discovery], defects: usize) -> Option<f64> {
     let place = defects.checked_sub(1)?;
     let moment = |run: &Discovery| run.found.get(place).copied().unwrap_or(f64::INFINITY);
@@ -116,7 +130,8 @@ pub(super) fn time_to(runs: &[Discovery], defects: usize) -> Option<f64> {
     Some(moments[middle]).filter(|moment| moment.is_finite())
 }
 
-/// The mean number of defects that the runs had found by then; `None` of no runs. A run that is over keeps what it has.
+/// The mean number of defects that the runs had found by then; `None` of no runs. A run that is
+/// over keeps what it has.
 pub(super) fn mean_by(runs: &[Discovery], seconds: f64) -> Option<f64> {
     let counts: Vec<f64> = runs.iter().map(|run| run.by(seconds) as f64).collect();
     super::statistics::mean(&counts)
@@ -160,7 +175,8 @@ mod tests {
             csv::Reader::from_reader(table.as_bytes()).deserialize().next().unwrap().unwrap()
         };
         let rows = [row(0, 0, 1.0), row(1, 0, 2.0), row(2, 1, 4.0)];
-        let lesson = |generation, solver_seconds| Lesson { generation, solver_seconds, ..Lesson::default() };
+        let lesson =
+            |generation, solver_seconds| Lesson { generation, solver_seconds, ..Lesson::default() };
         let (moments, end) = moments(&rows, &[lesson(1, 10.0), lesson(2, 20.0)]);
         assert_eq!([0, 1, 2].map(|id| moments[&id]), [1.0, 3.0, 17.0]);
         assert_eq!(end, 37.0);

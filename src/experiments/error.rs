@@ -72,8 +72,8 @@ pub enum ExperimentError {
     },
     /// What a run covered is not of the seeds, or the build of the solver, of the runs before it.
     #[error(
-        "{path} used different seeds or a different solver build than the earlier runs: run the experiment in a new \
-         folder"
+        "{path} used different seeds or a different solver build than the earlier runs: run the \
+         experiment in a new folder"
     )]
     Mixed {
         /// The run.
@@ -88,7 +88,10 @@ pub enum ExperimentError {
         reason: String,
     },
     /// An arm's runs would not end.
-    #[error("arm `{arm}` would never end: give `solver-budget`, `budget`, `evaluations` or `generations`")]
+    #[error(
+        "arm `{arm}` would never end: give `solver-budget`, `budget`, `evaluations` or \
+         `generations`"
+    )]
     Endless {
         /// The arm.
         arm: String,
@@ -114,14 +117,18 @@ pub enum ExperimentError {
     },
     /// There is no run of this name.
     #[error(
-        "the experiment has no run `{name}`; a run is named ARM/NNN or ARM/DEFECT/NNN, such as default/001, and `experiment status --json` lists them"
+        "the experiment has no run `{name}`; a run is named ARM/NNN or ARM/DEFECT/NNN, such as \
+         default/001, and `experiment status --json` lists them"
     )]
     NoSuchRun {
         /// The name that was asked for.
         name: String,
     },
     /// The folder is no experiment's.
-    #[error("{path} is not an experiment: it has no experiment.toml; `experiment run SPEC --out {path}` makes one")]
+    #[error(
+        "{path} is not an experiment: it has no experiment.toml; `experiment run SPEC --out \
+         {path}` makes one"
+    )]
     NotAnExperiment {
         /// The folder.
         path: PathBuf,
@@ -148,14 +155,15 @@ pub enum ExperimentError {
     },
     /// A command of Slurm is not there.
     #[error(
-        "no program named {program} on the PATH: run this on a machine of the cluster where jobs are submitted, or use \
-         --engine local"
+        "no program named {program} on the PATH: run this on a machine of the cluster where jobs \
+         are submitted, or use --engine local"
     )]
     NoSlurm {
         /// The command.
         program: String,
     },
-    /// A text that would end its line in the head of a batch script, so that the shell would run the rest.
+    /// A text that would end its line in the head of a batch script, so that the shell would run
+    /// the rest.
     #[error("{0:?} cannot be passed to Slurm: remove its line breaks and other control characters")]
     NotOneLine(String),
     /// A command of Slurm failed.
@@ -167,7 +175,9 @@ pub enum ExperimentError {
         reason: String,
     },
     /// The record of jobs is not what we wrote.
-    #[error("{path} is damaged: {source}; see `squeue --me` for remaining jobs, then delete the file")]
+    #[error(
+        "{path} is damaged: {source}; see `squeue --me` for remaining jobs, then delete the file"
+    )]
     Jobs {
         /// The file.
         path: PathBuf,

@@ -1,4 +1,5 @@
-//! The folder of an experiment: its plan, and one run directory for each arm and repeat, of hunts for each defect.
+//! The folder of an experiment: its plan, and one run directory for each arm and repeat, of hunts
+//! for each defect.
 
 use std::any::Any;
 use std::fs::File;
@@ -41,8 +42,8 @@ impl ExperimentFolder {
     /// Makes the folder of a plan, or goes on in one that holds runs of it.
     ///
     /// # Errors
-    /// [`ExperimentError::Differs`] if it holds runs of another plan; [`ExperimentError::Occupied`] if it holds anything
-    /// else; [`ExperimentError::Record`] if it cannot be written.
+    /// [`ExperimentError::Differs`] if it holds runs of another plan; [`ExperimentError::Occupied`]
+    /// if it holds anything else; [`ExperimentError::Record`] if it cannot be written.
     pub(crate) fn begin(root: &Path, plan: Plan) -> Result<Self, ExperimentError> {
         match Self::read(root) {
             Ok(earlier) => plan
@@ -55,7 +56,8 @@ impl ExperimentFolder {
         let folder = Self::with_plan(root, plan);
         make(&root.join(names::RUNS))?;
         folder.lock().and_then(|_held| version::stamp(root))?;
-        // Paths and numbers of a plan are UTF-8 and finite, so that it can be written; an empty file is refused.
+        // Paths and numbers of a plan are UTF-8 and finite, so that it can be written; an empty
+        // file is refused.
         let toml = toml::to_string_pretty(&folder.plan).unwrap_or_default();
         folder.write(Path::new(names::PLAN), toml.as_bytes())?;
         Ok(folder)
@@ -69,10 +71,13 @@ impl ExperimentFolder {
         version::check(root)?;
         let path = root.join(names::PLAN);
         let text = std::fs::read_to_string(&path).map_err(|source| match source.kind() {
-            std::io::ErrorKind::NotFound => ExperimentError::NotAnExperiment { path: root.to_owned() },
+            std::io::ErrorKind::NotFound => {
+                ExperimentError::NotAnExperiment { path: root.to_owned() }
+            }
             _ => ExperimentError::Read { path: path.clone(), source },
         })?;
-        let plan = toml::from_str(&text).map_err(|source| ExperimentError::Parse { path, source: Box::new(source) })?;
+        let plan = toml::from_str(&text)
+            .map_err(|source| ExperimentError::Parse { path, source: Box::new(source) })?;
         Ok(Self::with_plan(root, plan))
     }
 
@@ -96,8 +101,8 @@ impl ExperimentFolder {
         self.plan.kind.state(&root, task)
     }
 
-    /// Writes a file below the folder, as a whole. Several processes may do so at once: jobs, and users on several
-    /// machines.
+    /// Writes a file below the folder, as a whole. Several processes may do so at once: jobs, and
+    /// users on several machines.
     ///
     /// # Errors
     /// [`ExperimentError::Record`].
@@ -114,16 +119,21 @@ impl ExperimentFolder {
     fn lock(&self) -> Result<File, RecordError> {
         let path = self.root.join(names::LOCK);
         let opened = File::options().create(true).truncate(false).write(true).open(&path);
-        opened.and_then(|file| file.lock().map(|()| file)).map_err(|source| RecordError::Write { path, source })
+        opened
+            .and_then(|file| file.lock().map(|()| file))
+            .map_err(|source| RecordError::Write { path, source })
     }
 }
 
-/// Refuses a folder without a plan that holds more than a process leaves, or has done so far, that is making an experiment.
+/// Refuses a folder without a plan that holds more than a process leaves, or has done so far, that
+/// is making an experiment.
 pub(super) fn check_unoccupied(root: &Path) -> Result<(), ExperimentError> {
     let unfinished = format!("{}.new", names::PLAN);
     let own = [names::RUNS, names::LOCK, &unfinished];
-    let mut present = std::fs::read_dir(root).into_iter().flatten().flatten().map(|entry| entry.file_name());
-    let has_more = present.any(|name| own.iter().all(|own| name != **own) && !version::is_own(&name));
+    let mut present =
+        std::fs::read_dir(root).into_iter().flatten().flatten().map(|entry| entry.file_name());
+    let has_more =
+        present.any(|name| own.iter().all(|own| name != **own) && !version::is_own(&name));
     if has_more && !root.join(names::PLAN).is_file() {
         return Err(ExperimentError::Occupied { path: root.to_owned() });
     }
@@ -142,8 +152,9 @@ mod tests {
     #[test]
     fn many_may_write_one_file_at_once() {
         let root = tempfile::tempdir().unwrap();
-        let plan = "title = 'T'\nreproduces = ''\nbaseline = 'a'\ncompute = []\nscale = 's'\nseed = 1\nrepeats = 1\n\
-                    measure-limit = '1s'\narm = [{ name = 'a' }]\n[settings]\ngenerations = 1\n";
+        let plan = "title = 'T'\nreproduces = ''\nbaseline = 'a'\ncompute = []\nscale = 's'\n\
+                    seed = 1\nrepeats = 1\nmeasure-limit = '1s'\narm = [{ name = 'a' }]\n\
+                    [settings]\ngenerations = 1\n";
         let plan: Plan = toml::from_str(plan).unwrap();
         std::thread::scope(|scope| {
             for _ in 0..8 {
@@ -157,6 +168,9 @@ mod tests {
         assert_eq!(ExperimentFolder::read(&root.path().join("e")).unwrap().plan, plan);
         std::fs::write(root.path().join("thesis.tex"), "x").unwrap();
         let refused = ExperimentFolder::begin(root.path(), plan).unwrap_err();
-        assert!(refused.to_string().contains("holds something other than an experiment"), "{refused}");
+        assert!(
+            refused.to_string().contains("holds something other than an experiment"),
+            "{refused}"
+        );
     }
 }

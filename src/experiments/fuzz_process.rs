@@ -1,4 +1,5 @@
-//! Runs `fuzz` as a user would, in a process of its own, so that an experiment can also measure another release of it.
+//! Runs `fuzz` as a user would, in a process of its own, so that an experiment can also measure
+//! another release of it.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -34,9 +35,14 @@ pub(super) struct FuzzProcess<'a> {
 
 impl FuzzProcess<'_> {
     /// Runs it anew with these options; only until its first defect if `wants_one`.
-    pub(super) fn run(&self, options: &str, wants_one: bool) -> anyhow::Result<(process::Run, Times)> {
+    pub(super) fn run(
+        &self,
+        options: &str,
+        wants_one: bool,
+    ) -> anyhow::Result<(process::Run, Times)> {
         remove_folder(self.out)?;
-        let (command, interrupt) = (self.command()?.args(options.split_whitespace()), self.run.interrupt);
+        let (command, interrupt) =
+            (self.command()?.args(options.split_whitespace()), self.run.interrupt);
         let (ended, times) = interrupt.until(None, |halt| {
             watched(&self.out.join(DEFECTS), wants_one.then_some(halt), || {
                 process::run(command, &Limits::wall(f64::INFINITY), halt)
@@ -48,12 +54,22 @@ impl FuzzProcess<'_> {
             return Ok((ended, times));
         }
         let said = ended.stderr_text();
-        bail!("{}", said.lines().rev().find_map(|line| line.strip_prefix("error: ")).unwrap_or("fuzz was killed"))
+        bail!(
+            "{}",
+            said.lines()
+                .rev()
+                .find_map(|line| line.strip_prefix("error: "))
+                .unwrap_or("fuzz was killed")
+        )
     }
 
     fn command(&self) -> anyhow::Result<Command> {
-        let profiles =
-            self.run.jobs.profiles().into_iter().flat_map(|file| [OsString::from("--profiles"), file.into()]);
+        let profiles = self
+            .run
+            .jobs
+            .profiles()
+            .into_iter()
+            .flat_map(|file| [OsString::from("--profiles"), file.into()]);
         Ok(Command::new(self.program.map(Path::to_owned).map_or_else(std::env::current_exe, Ok)?)
             .args(["fuzz", "--target", self.target, "--reference", self.reference, "--jobs", "1"])
             .args(["--seed", &self.run.seed().to_string()])
@@ -64,30 +80,45 @@ impl FuzzProcess<'_> {
     }
 }
 
-/// The state of a task whose `fuzz` writes to `out`, within `root`. `marks` are files in `root`, each with the phase that it
-/// begins, the latest first.
-pub(super) fn state(root: &Path, out: &str, marks: &[(&str, Phase)]) -> Result<TaskState, ExperimentError> {
+/// The state of a task whose `fuzz` writes to `out`, within `root`. `marks` are files in `root`,
+/// each with the phase that it begins, the latest first.
+pub(super) fn state(
+    root: &Path,
+    out: &str,
+    marks: &[(&str, Phase)],
+) -> Result<TaskState, ExperimentError> {
     let running = RunDirectory::is_in_use(root);
     let marked = marks.iter().find(|(name, _)| root.join(name).is_file()).map(|(_, phase)| *phase);
     // A search that was stopped begins again.
-    let Some(phase) = marked.or(running.then_some(Phase::Searching)) else { return Ok(TaskState::waiting()) };
+    let Some(phase) = marked.or(running.then_some(Phase::Searching)) else {
+        return Ok(TaskState::waiting());
+    };
     let mut state = TaskState { phase, running, ..TaskState::waiting() };
     state.count_generations(&root.join(out))?;
     Ok(state)
 }
 
-/// Does the work, and notes when each entry of the folder appears. Dates of files would not do: a run writes its reports again.
-/// `halt` is set after the first entry.
-fn watched<T: Send>(folder: &Path, halt: Option<&Interrupt>, work: impl FnOnce() -> T + Send) -> (T, Times) {
+/// Does the work, and notes when each entry of the folder appears. Dates of files would not do: a
+/// run writes its reports again. `halt` is set after the first entry.
+fn watched<T: Send>(
+    folder: &Path,
+    halt: Option<&Interrupt>,
+    work: impl FnOnce() -> T + Send,
+) -> (T, Times) {
     std::thread::scope(|scope| {
         let (worker, begun, mut times) = (scope.spawn(work), Instant::now(), Times::new());
         loop {
             let has_ended = worker.is_finished();
             for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
-                times.entry(entry.file_name().to_string_lossy().into_owned()).or_insert(begun.elapsed().as_secs_f64());
+                times
+                    .entry(entry.file_name().to_string_lossy().into_owned())
+                    .or_insert(begun.elapsed().as_secs_f64());
             }
             if has_ended {
-                return (worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)), times);
+                return (
+                    worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
+                    times,
+                );
             }
             std::thread::sleep(POLL);
             halt.filter(|_| !times.is_empty()).inspect(|halt| halt.set());

@@ -1,5 +1,6 @@
-//! The folder of a hunt that is a run of an experiment: `hunt`, as the verb makes it, and `external`, where a reducer was
-//! given the instance after the hunt: another one, or a strategy of ours under the same test.
+//! The folder of a hunt that is a run of an experiment: `hunt`, as the verb makes it, and
+//! `external`, where a reducer was given the instance after the hunt: another one, or a strategy of
+//! ours under the same test.
 
 use std::path::{Path, PathBuf};
 
@@ -35,7 +36,8 @@ pub struct HuntRun {
 pub struct External {
     /// Whether it left a smaller instance that still shows the defect.
     pub succeeded: bool,
-    /// How it ended: its exit code, or the limit that ended it; of a strategy of ours, `fixpoint` or `limits`.
+    /// How it ended: its exit code, or the limit that ended it; of a strategy of ours, `fixpoint`
+    /// or `limits`.
     pub ended: String,
     /// CPU seconds of it, the tests and the solvers that they asked.
     pub cpu_seconds: f64,
@@ -46,7 +48,8 @@ pub struct External {
     pub said: String,
 }
 
-/// What the version in which a known defect is mended says of the instances that show one of its kind.
+/// What the version in which a known defect is mended says of the instances that show one of its
+/// kind.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Rediscovery {
     /// The version.
@@ -116,17 +119,19 @@ impl HuntRun {
     /// [`RecordError::Write`].
     pub fn keep_rediscovery(&self, rediscovery: &Rediscovery) -> Result<(), RecordError> {
         let path = self.root.join(REDISCOVERY);
-        let json = serde_json::to_vec_pretty(rediscovery).map_err(|error| RecordError::damaged(&path, error))?;
+        let json = serde_json::to_vec_pretty(rediscovery)
+            .map_err(|error| RecordError::damaged(&path, error))?;
         write_atomically(&path, &json)
     }
 
-    /// How far it is. A hunt that was stopped is begun again; `external` says whether its instance then goes to another
-    /// reducer.
+    /// How far it is. A hunt that was stopped is begun again; `external` says whether its instance
+    /// then goes to another reducer.
     ///
     /// # Errors
     /// [`RecordError::Read`].
     pub fn state(&self, external: bool, defect: Option<&Defect>) -> Result<TaskState, RecordError> {
-        let mut state = TaskState { running: RunDirectory::is_in_use(&self.root), ..TaskState::waiting() };
+        let mut state =
+            TaskState { running: RunDirectory::is_in_use(&self.root), ..TaskState::waiting() };
         let Some(outcome) = self.outcome()? else {
             if state.running {
                 state.phase = Phase::Searching;
@@ -157,7 +162,8 @@ impl HuntRun {
         Ok(state)
     }
 
-    /// The sizes of the instance that shows `defect`, as it was found and as it came out; `None` for what is not there.
+    /// The sizes of the instance that shows `defect`, as it was found and as it came out; `None`
+    /// for what is not there.
     ///
     /// # Errors
     /// [`RecordError::Read`].
@@ -167,7 +173,9 @@ impl HuntRun {
         external: bool,
     ) -> Result<Option<(InstanceSize, Option<InstanceSize>)>, RecordError> {
         let outcome = self.outcome()?;
-        let Some(found) = outcome.as_ref().and_then(|outcome| outcome.first(defect.kind)) else { return Ok(None) };
+        let Some(found) = outcome.as_ref().and_then(|outcome| outcome.first(defect.kind)) else {
+            return Ok(None);
+        };
         let folder = found.folder(&self.hunt());
         let size = |path: PathBuf| {
             let text = std::fs::read_to_string(&path).map_err(RecordError::read(&path))?;
@@ -176,7 +184,9 @@ impl HuntRun {
         let before = size(folder.join(names::INSTANCE))?;
         let after = match self.external_outcome()? {
             _ if !external => Some(size(folder.join(names::REDUCED))?),
-            Some(External { succeeded: true, .. }) => Some(size(self.external().join(names::REDUCED))?),
+            Some(External { succeeded: true, .. }) => {
+                Some(size(self.external().join(names::REDUCED))?)
+            }
             _ => None,
         };
         Ok(Some((before, after)))
@@ -184,14 +194,17 @@ impl HuntRun {
 }
 
 impl HuntRun {
-    /// What tells the bug class of the instance that shows `defect`: of a crash its message, of a wrong answer the operators
-    /// that the smallest form has, connectives aside. `None` if nothing was found.
+    /// What tells the bug class of the instance that shows `defect`: of a crash its message, of a
+    /// wrong answer the operators that the smallest form has, connectives aside. `None` if nothing
+    /// was found.
     ///
     /// # Errors
     /// [`RecordError::Read`], [`RecordError::Damaged`].
     pub fn class(&self, defect: &Defect) -> Result<Option<String>, RecordError> {
         let outcome = self.outcome()?;
-        let Some(found) = outcome.as_ref().and_then(|outcome| outcome.first(defect.kind)) else { return Ok(None) };
+        let Some(found) = outcome.as_ref().and_then(|outcome| outcome.first(defect.kind)) else {
+            return Ok(None);
+        };
         if defect.kind == Kind::Crash {
             return Ok(found.evidence.first().map(|message| place_of_crash(message)));
         }
@@ -237,7 +250,8 @@ mod tests {
         let hunt = |complete: bool, kind: Kind| {
             let outcome = Outcome { complete, ..Outcome::of_one(kind, 7, 1.5) };
             std::fs::create_dir_all(run.hunt()).unwrap();
-            std::fs::write(run.hunt().join(names::HUNT), serde_json::to_string(&outcome).unwrap()).unwrap();
+            std::fs::write(run.hunt().join(names::HUNT), serde_json::to_string(&outcome).unwrap())
+                .unwrap();
         };
         hunt(false, Kind::RefutationUnsoundness);
         assert_eq!(state(false).phase, Phase::Waiting, "it was interrupted");
@@ -245,7 +259,10 @@ mod tests {
         assert_eq!(state(true).phase, Phase::Finished, "there is nothing to reduce");
         hunt(true, Kind::RefutationUnsoundness);
         let (alone, open) = (state(false), state(true));
-        assert_eq!((alone.phase, alone.evaluations, alone.solver_seconds), (Phase::Finished, 7, 1.5));
+        assert_eq!(
+            (alone.phase, alone.evaluations, alone.solver_seconds),
+            (Phase::Finished, 7, 1.5)
+        );
         assert_eq!((open.phase, open.measured), (Phase::Measuring, (0, 1)));
         let external = External {
             succeeded: false,
@@ -257,9 +274,18 @@ mod tests {
         std::fs::write(run.external_record(), serde_json::to_string(&external).unwrap()).unwrap();
         assert_eq!((state(true).phase, state(true).solver_seconds), (Phase::Finished, 4.5));
         let known = Defect { fixed: Some("z3seq@4.8.11".parse().unwrap()), ..defect() };
-        assert_eq!(run.state(false, Some(&known)).unwrap().phase, Phase::Measuring, "the fixed version is to be asked");
-        run.keep_rediscovery(&Rediscovery { instances: 1, sat: 1, cpu_seconds: 0.5, ..Rediscovery::default() })
-            .unwrap();
+        assert_eq!(
+            run.state(false, Some(&known)).unwrap().phase,
+            Phase::Measuring,
+            "the fixed version is to be asked"
+        );
+        run.keep_rediscovery(&Rediscovery {
+            instances: 1,
+            sat: 1,
+            cpu_seconds: 0.5,
+            ..Rediscovery::default()
+        })
+        .unwrap();
         let state = run.state(false, Some(&known)).unwrap();
         assert_eq!((state.phase, state.solver_seconds), (Phase::Finished, 2.0));
         std::fs::write(run.hunt().join(names::HUNT), "{").unwrap();

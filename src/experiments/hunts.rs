@@ -38,22 +38,23 @@ pub struct Defect {
     pub solver: SolverSpec,
     /// What it is.
     pub kind: Kind,
-    /// A solver that does not have it, whose `sat` is the truth to reducers that know no assignment.
+    /// A solver that does not have it, whose `sat` is the truth to reducers that know no
+    /// assignment.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub second_solver: Option<SolverSpec>,
-    /// A later version of the solver, in which the defect is mended: a hunt goes on to its end, and has found the known defect
-    /// if this version says `sat` to one of the instances (STORM's RQ2).
+    /// A later version of the solver, in which the defect is mended: a hunt goes on to its end, and
+    /// has found the known defect if this version says `sat` to one of the instances (STORM's RQ2).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fixed: Option<SolverSpec>,
-    /// Solvers that are trusted: where they agree and the solver says the opposite, it is wrong. The first one also tells a
-    /// hunt with fresh formulas who is wrong.
+    /// Solvers that are trusted: where they agree and the solver says the opposite, it is wrong.
+    /// The first one also tells a hunt with fresh formulas who is wrong.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub trusted: Vec<SolverSpec>,
 }
 
 impl Defect {
-    /// Who is asked about the instances of a hunt. Nothing is known of a fresh formula but what another solver says; one is
-    /// enough, and takes least time.
+    /// Who is asked about the instances of a hunt. Nothing is known of a fresh formula but what
+    /// another solver says; one is enough, and takes least time.
     pub fn asked(&self, strategy: StrategyName) -> Vec<SolverSpec> {
         let judge = self.trusted.first().filter(|_| strategy == StrategyName::Fuzzsmt);
         std::iter::once(&self.solver).chain(judge).cloned().collect()
@@ -63,14 +64,24 @@ impl Defect {
     fn lack_of_test(&self) -> Option<String> {
         let name = &self.name;
         match self.kind {
-            Kind::RefutationUnsoundness if self.trusted.is_empty() && self.second_solver.is_none() => Some(format!(
-                "needs a `second-solver` of the defect `{name}`, whose `sat` is trusted, or `trusted` solvers"
-            )),
+            Kind::RefutationUnsoundness
+                if self.trusted.is_empty() && self.second_solver.is_none() =>
+            {
+                Some(format!(
+                    "needs a `second-solver` of the defect `{name}`, whose `sat` is trusted, or \
+                     `trusted` solvers"
+                ))
+            }
             Kind::SolutionUnsoundness | Kind::Disagreement if self.trusted.is_empty() => {
                 Some(format!("needs `trusted` solvers of the defect `{name}`"))
             }
-            Kind::Crash | Kind::RefutationUnsoundness | Kind::SolutionUnsoundness | Kind::Disagreement => None,
-            kind => Some(format!("keeps wrong answers and crashes, but `{name}` is of the kind {kind}")),
+            Kind::Crash
+            | Kind::RefutationUnsoundness
+            | Kind::SolutionUnsoundness
+            | Kind::Disagreement => None,
+            kind => {
+                Some(format!("keeps wrong answers and crashes, but `{name}` is of the kind {kind}"))
+            }
         }
     }
 }
@@ -138,7 +149,8 @@ impl From<Words> for Vec<String> {
 }
 
 impl HuntSettings {
-    /// Whether they say how to minimise: such an arm compares that, and others compare something else.
+    /// Whether they say how to minimise: such an arm compares that, and others compare something
+    /// else.
     pub(super) fn minimises(&self) -> bool {
         self.minimise.is_some() || self.minimise_with.is_some() || self.reduce_by.is_some()
     }
@@ -186,10 +198,16 @@ pub struct Grid {
 impl Grid {
     /// Its arms.
     pub(super) fn arms(&self) -> impl Iterator<Item = Arm> {
-        let pairs =
-            self.depth.iter().flat_map(|depth| self.assertions.iter().map(move |assertions| (depth, assertions)));
+        let pairs = self
+            .depth
+            .iter()
+            .flat_map(|depth| self.assertions.iter().map(move |assertions| (depth, assertions)));
         pairs.map(|(&depth, &assertions)| Arm {
-            hunt: HuntSettings { depth: Some(depth), assertions: Some(assertions), ..HuntSettings::default() },
+            hunt: HuntSettings {
+                depth: Some(depth),
+                assertions: Some(assertions),
+                ..HuntSettings::default()
+            },
             ..Arm::named(format!("depth-{depth}-assertions-{assertions}"))
         })
     }
@@ -248,19 +266,22 @@ impl Hunts {
     /// # Errors
     /// [`ExperimentError::Hunt`] if a key is out of range.
     pub(crate) fn config_of(&self, arm: &Arm) -> Result<HuntConfig, ExperimentError> {
-        resolved(self.settings_of(arm)).map_err(|reason| ExperimentError::Hunt { arm: arm.name.clone(), reason })
+        resolved(self.settings_of(arm))
+            .map_err(|reason| ExperimentError::Hunt { arm: arm.name.clone(), reason })
     }
 
     /// Checks the arms together with the defects.
     fn check(&self, arms: &[Arm]) -> Result<(), ExperimentError> {
         for arm in arms {
             let config = self.config_of(arm)?;
-            let wrong = |reason: String| Err(ExperimentError::Hunt { arm: arm.name.clone(), reason });
-            let (is_fresh, compares) = (config.strategy == StrategyName::Fuzzsmt, self.defects.is_empty());
+            let wrong =
+                |reason: String| Err(ExperimentError::Hunt { arm: arm.name.clone(), reason });
+            let (is_fresh, compares) =
+                (config.strategy == StrategyName::Fuzzsmt, self.defects.is_empty());
             if compares == config.solvers.is_empty() || compares && !is_fresh {
                 return wrong(
-                    "`solvers` are compared on fresh formulas only: set `strategy = \"fuzzsmt\"`, or give a \
-                     [[defect]]"
+                    "`solvers` are compared on fresh formulas only: set `strategy = \"fuzzsmt\"`, \
+                     or give a [[defect]]"
                         .into(),
                 );
             }
@@ -275,7 +296,8 @@ impl Hunts {
                 let name = &defect.name;
                 if defect.fixed.is_some() && defect.kind != Kind::RefutationUnsoundness {
                     return wrong(format!(
-                        "`fixed` of `{name}` applies only to a wrong unsat, but the defect is of the kind {}",
+                        "`fixed` of `{name}` applies only to a wrong unsat, but the defect is of \
+                         the kind {}",
                         defect.kind
                     ));
                 }
@@ -300,7 +322,8 @@ impl Hunts {
 
     /// Whether two arms hunt alike, and differ in what comes after the hunt at most.
     pub(crate) fn are_alike(&self, one: &Arm, other: &Arm) -> bool {
-        let alone = |arm| HuntSettings { minimise_with: None, reduce_by: None, ..self.settings_of(arm) };
+        let alone =
+            |arm| HuntSettings { minimise_with: None, reduce_by: None, ..self.settings_of(arm) };
         alone(one) == alone(other)
     }
 
@@ -312,7 +335,9 @@ impl Hunts {
 fn resolved(settings: HuntSettings) -> Result<HuntConfig, String> {
     let default = Bounds::default();
     let reducer = match (settings.minimise_with, settings.reduce_by) {
-        (Some(_), Some(_)) => return Err("`minimise-with` and `reduce-by`: give only one of them".into()),
+        (Some(_), Some(_)) => {
+            return Err("`minimise-with` and `reduce-by`: give only one of them".into());
+        }
         (Some(command), None) => Some(ReducerChoice::Command(Vec::from(command))),
         (None, strategy) => strategy.map(ReducerChoice::Strategy),
     };
@@ -320,7 +345,8 @@ fn resolved(settings: HuntSettings) -> Result<HuntConfig, String> {
     let config = HuntConfig {
         strategy: settings.strategy.unwrap_or_default(),
         solvers: settings.solvers.unwrap_or_default(),
-        preset: preset.ok_or("`generator` must be one of the logics of `generate`: qf-bv, qf-abv, …")?,
+        preset: preset
+            .ok_or("`generator` must be one of the logics of `generate`: qf-bv, qf-abv, …")?,
         formulas: settings.formulas.unwrap_or_default(),
         bounds: Bounds {
             depth: settings.depth.unwrap_or(default.depth),
@@ -343,7 +369,9 @@ fn resolved(settings: HuntSettings) -> Result<HuntConfig, String> {
     range(config.chain > 0, "`chain` must be 1 or more")?;
     range(config.instances > 0, "`instances` must be 1 or more")?;
     let is_command = match &config.reducer {
-        Some(ReducerChoice::Command(words)) => words.first().is_some_and(|program| !program.is_empty()),
+        Some(ReducerChoice::Command(words)) => {
+            words.first().is_some_and(|program| !program.is_empty())
+        }
         _ => true,
     };
     range(is_command, "`minimise-with` needs a command")?;

@@ -1,4 +1,5 @@
-//! What differs between the kinds of experiment. Folders, engines, status and output know only this trait.
+//! What differs between the kinds of experiment. Folders, engines, status and output know only this
+//! trait.
 
 use std::any::Any;
 use std::fmt::Debug;
@@ -9,9 +10,13 @@ use std::sync::Arc;
 use super::plan_file::PlanFile;
 use super::tables::Tables;
 use super::task::{Jobs, TaskRun};
-use super::{Adjustments, Arm, Defect, ExperimentError, ExperimentFolder, Plan, Spec, Task, TaskState, folder, names};
+use super::{
+    Adjustments, Arm, Defect, ExperimentError, ExperimentFolder, Plan, Spec, Task, TaskState,
+    folder, names,
+};
 
-/// One kind of experiment, with the settings that all its runs share. [`PlanFile::kind`] chooses the implementation.
+/// One kind of experiment, with the settings that all its runs share. [`PlanFile::kind`] chooses
+/// the implementation.
 ///
 /// A method with a `plan` gets the plan that `self` is the kind of.
 pub(crate) trait Kind: Any + Debug + Send + Sync + RefUnwindSafe {
@@ -43,7 +48,12 @@ pub(crate) trait Kind: Any + Debug + Send + Sync + RefUnwindSafe {
     fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>>;
 
     /// The arms to run, if the user has `named` some and the folder holds the `begun` ones.
-    fn chosen_arms(&self, plan: &Plan, named: &[String], begun: &[String]) -> anyhow::Result<Vec<Arm>> {
+    fn chosen_arms(
+        &self,
+        plan: &Plan,
+        named: &[String],
+        begun: &[String],
+    ) -> anyhow::Result<Vec<Arm>> {
         // A folder never loses an arm.
         plan.arms_named(&[named, begun].concat())
     }
@@ -56,7 +66,8 @@ pub(crate) trait Kind: Any + Debug + Send + Sync + RefUnwindSafe {
         folder::check_unoccupied(root)
     }
 
-    /// The folder of a run, relative to the experiment's. The process that makes the run holds its lock.
+    /// The folder of a run, relative to the experiment's. The process that makes the run holds its
+    /// lock.
     fn run_folder(&self, task: &Task<'_>) -> PathBuf {
         Path::new(names::RUNS).join(task.to_string())
     }
@@ -64,7 +75,12 @@ pub(crate) trait Kind: Any + Debug + Send + Sync + RefUnwindSafe {
     /// How far the run in `root` is.
     fn state(&self, root: &Path, task: &Task<'_>) -> Result<TaskState, ExperimentError>;
 
-    fn estimate(&self, plan: &Plan, task: &Task<'_>, state: &TaskState) -> Result<Estimate, ExperimentError>;
+    fn estimate(
+        &self,
+        plan: &Plan,
+        task: &Task<'_>,
+        state: &TaskState,
+    ) -> Result<Estimate, ExperimentError>;
 
     /// Finds out once, before runs start on this machine, what would make each of them fail.
     fn prepare(&self, _plan: &Plan, _jobs: &dyn Jobs) -> anyhow::Result<()> {

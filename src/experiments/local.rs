@@ -1,5 +1,5 @@
-//! Runs the tasks of an experiment on this machine's cores, each in a process of its own, so that one that crashes takes
-//! no other with it and CPU times are its own.
+//! Runs the tasks of an experiment on this machine's cores, each in a process of its own, so that
+//! one that crashes takes no other with it and CPU times are its own.
 
 use std::collections::VecDeque;
 use std::panic::resume_unwind;
@@ -23,8 +23,8 @@ pub struct Worker {
 }
 
 impl Worker {
-    /// The program; if it is the one that runs now and has been built again or removed, the kernel's link to the old file.
-    /// All tasks of an experiment thus run the same build.
+    /// The program; if it is the one that runs now and has been built again or removed, the
+    /// kernel's link to the old file. All tasks of an experiment thus run the same build.
     fn executable(&self) -> PathBuf {
         let mut gone = self.program.clone().into_os_string();
         gone.push(" (deleted)");
@@ -45,7 +45,8 @@ pub struct Local {
     pub jobs: usize,
 }
 
-/// A task whose process failed. What it recorded is safe, and the next `experiment run` goes on from there.
+/// A task whose process failed. What it recorded is safe, and the next `experiment run` goes on
+/// from there.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
     /// Arm and repeat.
@@ -66,8 +67,8 @@ impl Failure {
 /// A task that is to be run, and since when its run directory was seen in use.
 type Open = (usize, Option<Instant>);
 
-/// How long a run directory may be in use until it counts as another's: a process that was just killed may not be gone
-/// yet.
+/// How long a run directory may be in use until it counts as another's: a process that was just
+/// killed may not be gone yet.
 const DYING_PATIENCE: Duration = Duration::from_secs(5);
 /// How often the watcher is told where the experiment stands.
 const WATCH_INTERVAL: Duration = Duration::from_secs(2);
@@ -75,12 +76,12 @@ const WATCH_INTERVAL: Duration = Duration::from_secs(2);
 pub(super) const LOOK_INTERVAL: Duration = Duration::from_millis(100);
 
 impl Local {
-    /// Runs all tasks that are not finished, in the order of the plan; those in which others work are left to them.
-    /// `watch` is told where the experiment stands, every few seconds.
+    /// Runs all tasks that are not finished, in the order of the plan; those in which others work
+    /// are left to them. `watch` is told where the experiment stands, every few seconds.
     ///
     /// # Errors
-    /// [`ExperimentError`] if a run directory cannot be read, or this program cannot be started. Tasks that fail are the
-    /// result.
+    /// [`ExperimentError`] if a run directory cannot be read, or this program cannot be started.
+    /// Tasks that fail are the result.
     pub(crate) fn run_tasks(
         &self,
         folder: &ExperimentFolder,
@@ -89,17 +90,20 @@ impl Local {
     ) -> Result<Vec<Failure>, ExperimentError> {
         let mut overview = Overview::read(folder)?;
         let open = |standing: &&Standing<'_>| standing.state.phase != Phase::Finished;
-        let waiting = overview.tasks.iter().filter(open).map(|standing| (standing.task.index, None));
+        let waiting =
+            overview.tasks.iter().filter(open).map(|standing| (standing.task.index, None));
         let queue = Mutex::new(waiting.collect());
         let failures = Mutex::new(Vec::new());
         let worked = std::thread::scope(|scope| {
             let jobs = crate::support::threads::bounded(self.jobs);
-            let workers: Vec<_> =
-                (0..jobs).map(|_| scope.spawn(|| self.work(folder, &queue, &failures, interrupt))).collect();
+            let workers: Vec<_> = (0..jobs)
+                .map(|_| scope.spawn(|| self.work(folder, &queue, &failures, interrupt)))
+                .collect();
             let mut since = WATCH_INTERVAL;
             while !workers.iter().all(ScopedJoinHandle::is_finished) {
                 if since >= WATCH_INTERVAL {
-                    // A row that is just being written may be seen torn; the next look sees it whole.
+                    // A row that is just being written may be seen torn; the next look sees it
+                    // whole.
                     if let Ok(now) = Overview::read_again(folder, Some(&overview)) {
                         watch(&now);
                         overview = now;
@@ -109,7 +113,9 @@ impl Local {
                 std::thread::sleep(LOOK_INTERVAL);
                 since += LOOK_INTERVAL;
             }
-            let join = |worker: ScopedJoinHandle<'_, _>| worker.join().unwrap_or_else(|panic| resume_unwind(panic));
+            let join = |worker: ScopedJoinHandle<'_, _>| {
+                worker.join().unwrap_or_else(|panic| resume_unwind(panic))
+            };
             workers.into_iter().try_for_each(join)
         });
         worked?;
@@ -147,17 +153,20 @@ impl Local {
             let attempt = || run(command(), &Limits::wall(f64::INFINITY), interrupt);
             let was_begun = RunDirectory::is_begun(&folder.run_of(&task));
             let mut run = attempt()?;
-            // Most often the machine was short of memory for a moment, and nobody is there to start the run again.
+            // Most often the machine was short of memory for a moment, and nobody is there to start
+            // the run again.
             if run.exit == Exit::Signal(libc::SIGKILL) && !interrupt.is_set() {
                 run = attempt()?;
             }
             if run.succeeded() || run.stopped == Some(Stopped::Interrupted) {
                 continue;
             }
-            let was_overtaken =
-                run.exit == Exit::Code(2) && !was_begun && RunDirectory::is_begun(&folder.run_of(&task));
+            let was_overtaken = run.exit == Exit::Code(2)
+                && !was_begun
+                && RunDirectory::is_begun(&folder.run_of(&task));
             if was_overtaken || RunDirectory::is_in_use(&folder.run_of(&task)) {
-                // Somebody else began in the same moment, and may just be between search and measurement.
+                // Somebody else began in the same moment, and may just be between search and
+                // measurement.
                 locked(queue).push_back((index, in_use_since.or_else(|| Some(Instant::now()))));
                 continue;
             }
@@ -170,7 +179,8 @@ impl Local {
                 Exit::Signal(_) => None,
             };
             let failure = Failure { task: task.to_string(), reason: reason(&run), code };
-            // One may have met what passes, such as a disk that was full for a moment; a second says that it does not.
+            // One may have met what passes, such as a disk that was full for a moment; a second
+            // says that it does not.
             let repeated = |earlier: &Failure| failure.is_general() && earlier.code == failure.code;
             let ends = locked(failures).iter().any(repeated);
             locked(failures).push(failure);

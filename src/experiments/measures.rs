@@ -14,15 +14,19 @@ use crate::support::storage::{RecordError, names, read_rows};
 /// What one run came to. Means are over the result set.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RunMeasures {
-    /// Lines of the target that any script of the run ran (the paper's `Tot_lines`); none without an instrumented target.
+    /// Lines of the target that any script of the run ran (the paper's `Tot_lines`); none without
+    /// an instrumented target.
     pub total_lines: Option<f64>,
-    /// Lines that a script of the result set ran (`Avg_lines`); none without an instrumented target.
+    /// Lines that a script of the result set ran (`Avg_lines`); none without an instrumented
+    /// target.
     pub mean_lines: Option<f64>,
     /// Eq. 1, seconds (`Avg_tScore`).
     pub mean_t_score: f64,
-    /// Scripts of the result set on which the target ran out of time or memory at the measure limit (`Num_timeout`).
+    /// Scripts of the result set on which the target ran out of time or memory at the measure limit
+    /// (`Num_timeout`).
     pub timeouts: f64,
-    /// Those of them that the reference answered within a tenth of it: performance defects, if they are confirmed.
+    /// Those of them that the reference answered within a tenth of it: performance defects, if they
+    /// are confirmed.
     pub defects: f64,
     /// Eq. 2 (`Avg_complexity`).
     pub mean_complexity: f64,
@@ -54,11 +58,14 @@ impl RunMeasures {
     /// # Errors
     /// [`ExperimentError::Record`].
     pub fn read(root: &Path) -> Result<Self, ExperimentError> {
-        let summary =
-            read_summary(root)?.ok_or(RecordError::NotARun { path: root.to_owned(), missing: names::SUMMARY })?;
+        let summary = read_summary(root)?
+            .ok_or(RecordError::NotARun { path: root.to_owned(), missing: names::SUMMARY })?;
         let results: Vec<ResultRow> = read_rows(&root.join(names::RESULT_SET))?;
         let generations: Vec<GenerationRow> = read_rows(&root.join(names::GENERATIONS))?;
-        Ok(RunMeasures { triaged: Triaged::read(root)?, ..Self::of(&summary, &results, &generations) })
+        Ok(RunMeasures {
+            triaged: Triaged::read(root)?,
+            ..Self::of(&summary, &results, &generations)
+        })
     }
 
     /// Distinct defects that the triage confirmed.
@@ -77,18 +84,23 @@ impl RunMeasures {
     }
 
     fn of(summary: &Summary, results: &[ResultRow], generations: &[GenerationRow]) -> Self {
-        let slow = |row: &&ResultRow| ran_out_as_recorded(&row.target_result, row.target_seconds, row.limit_seconds);
-        let quick =
-            |row: &&ResultRow| is_quick_as_recorded(&row.reference_result, row.reference_seconds, row.limit_seconds);
+        let slow = |row: &&ResultRow| {
+            ran_out_as_recorded(&row.target_result, row.target_seconds, row.limit_seconds)
+        };
+        let quick = |row: &&ResultRow| {
+            is_quick_as_recorded(&row.reference_result, row.reference_seconds, row.limit_seconds)
+        };
         let solved_within = |seconds: f64| {
             let is_solved = |row: &&ResultRow| {
-                ["sat", "unsat"].contains(&row.target_result.as_str()) && row.target_seconds <= seconds
+                ["sat", "unsat"].contains(&row.target_result.as_str())
+                    && row.target_seconds <= seconds
             };
             let solved = results.iter().filter(is_solved).count();
             if results.is_empty() { 0.0 } else { 100.0 * solved as f64 / results.len() as f64 }
         };
         let t_score = |moment: fn(&GenerationRow) -> f64| {
-            let points: Vec<(f64, f64)> = generations.iter().map(|row| (moment(row), row.mean_t_score)).collect();
+            let points: Vec<(f64, f64)> =
+                generations.iter().map(|row| (moment(row), row.mean_t_score)).collect();
             convergence(&points).unwrap_or(0.0)
         };
         RunMeasures {

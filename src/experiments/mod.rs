@@ -1,4 +1,5 @@
-//! Many runs side by side: what is compared, the runs on this machine or a cluster, statistics, and the papers' tables.
+//! Many runs side by side: what is compared, the runs on this machine or a cluster, statistics, and
+//! the papers' tables.
 
 mod adjustments;
 mod arm;

@@ -1,4 +1,5 @@
-//! An experiment at one scale, with everything that decides its runs: what an experiment's folder keeps.
+//! An experiment at one scale, with everything that decides its runs: what an experiment's folder
+//! keeps.
 
 use std::any::Any;
 use std::sync::Arc;
@@ -61,22 +62,27 @@ impl PartialEq for Plan {
     }
 }
 
-/// The arm, defect and repeat of each run. All arms have their first repeat before any has its second, so that an experiment that
-/// is stopped early still compares them.
+/// The arm, defect and repeat of each run. All arms have their first repeat before any has its
+/// second, so that an experiment that is stopped early still compares them.
 pub(crate) fn order<A: Copy>(
     arms: impl Iterator<Item = A> + Clone,
     defects: &[Defect],
     repeats: u32,
 ) -> impl Iterator<Item = (A, Option<&Defect>, u32)> {
     let each_defect = move || defects.iter().map(Some).chain(defects.is_empty().then_some(None));
-    let rounds = (1..=repeats).flat_map(move |repeat| each_defect().map(move |defect| (defect, repeat)));
+    let rounds =
+        (1..=repeats).flat_map(move |repeat| each_defect().map(move |defect| (defect, repeat)));
     rounds.flat_map(move |(defect, repeat)| arms.clone().map(move |arm| (arm, defect, repeat)))
 }
 
 impl Plan {
     pub(crate) fn tasks(&self) -> impl Iterator<Item = Task<'_>> {
         // A union has no runs of its own.
-        let order = order(self.arms.iter().filter(|arm| arm.union.is_empty()), self.kind.defects(), self.repeats);
+        let order = order(
+            self.arms.iter().filter(|arm| arm.union.is_empty()),
+            self.kind.defects(),
+            self.repeats,
+        );
         order.enumerate().map(|(index, (arm, defect, repeat))| Task { index, arm, defect, repeat })
     }
 
@@ -89,8 +95,8 @@ impl Plan {
         self.tasks().nth(index).ok_or(ExperimentError::NoTask { index, count })
     }
 
-    /// The task that is called so, `ARM/NNN` or `ARM/DEFECT/NNN`: its index may change when an arm is added, its name
-    /// never.
+    /// The task that is called so, `ARM/NNN` or `ARM/DEFECT/NNN`: its index may change when an arm
+    /// is added, its name never.
     ///
     /// # Errors
     /// [`ExperimentError::NoSuchRun`].
@@ -104,11 +110,13 @@ impl Plan {
         self.seed.wrapping_add(u64::from(repeat)).wrapping_sub(1)
     }
 
-    /// Checks that there are runs, that each has a seed, and that every arm has settings that are in range and end a run.
+    /// Checks that there are runs, that each has a seed, and that every arm has settings that are
+    /// in range and end a run.
     ///
     /// # Errors
     /// [`ExperimentError::NoRepeats`], [`ExperimentError::Seed`], [`ExperimentError::Config`],
-    /// [`ExperimentError::Endless`], [`ExperimentError::Triage`], [`ExperimentError::Hunt`], [`ExperimentError::Coverage`].
+    /// [`ExperimentError::Endless`], [`ExperimentError::Triage`], [`ExperimentError::Hunt`],
+    /// [`ExperimentError::Coverage`].
     pub(crate) fn check(&self) -> Result<(), ExperimentError> {
         if self.repeats == 0 {
             return Err(ExperimentError::NoRepeats);
@@ -127,7 +135,8 @@ impl Plan {
     /// Its kind, if that is a `K`. `Err` is for [`Kind::continues`].
     pub(super) fn kind_as<K: Kind>(&self) -> Result<&K, String> {
         let kind: &dyn Any = &*self.kind;
-        kind.downcast_ref().ok_or_else(|| format!("the kind of its runs: they were {}", self.kind.name()))
+        kind.downcast_ref()
+            .ok_or_else(|| format!("the kind of its runs: they were {}", self.kind.name()))
     }
 
     /// The kind of `earlier`, which must be a `K` at the scale of this plan.
@@ -139,8 +148,13 @@ impl Plan {
         }
     }
 
-    /// Checks that it has all repeats and arms of `earlier`. `same` compares an arm of this plan with its earlier form.
-    pub(super) fn check_extends(&self, earlier: &Plan, same: impl Fn(&Arm, &Arm) -> bool) -> Result<(), String> {
+    /// Checks that it has all repeats and arms of `earlier`. `same` compares an arm of this plan
+    /// with its earlier form.
+    pub(super) fn check_extends(
+        &self,
+        earlier: &Plan,
+        same: impl Fn(&Arm, &Arm) -> bool,
+    ) -> Result<(), String> {
         for arm in &earlier.arms {
             let now = self.arms.iter().find(|now| now.name == arm.name);
             let now = now.ok_or_else(|| format!("arm {} is gone", arm.name))?;

@@ -1,4 +1,5 @@
-//! The keys of a plan, those of all kinds side by side, and the one place where they choose the kind.
+//! The keys of a plan, those of all kinds side by side, and the one place where they choose the
+//! kind.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -12,8 +13,8 @@ use super::planted::{self, Planted};
 use super::reported::{self, Reported};
 use super::spec::Document;
 use super::{
-    Arm, Campaigns, CensusSettings, Compute, CoverageSettings, Coverages, Defect, ExperimentError, HuntSettings, Hunts,
-    Plan, Spec, TriageSettings,
+    Arm, Campaigns, CensusSettings, Compute, CoverageSettings, Coverages, Defect, ExperimentError,
+    HuntSettings, Hunts, Plan, Spec, TriageSettings,
 };
 use crate::fuzzing::config::RunOptions;
 use crate::support::duration;
@@ -114,11 +115,11 @@ impl TryFrom<PlanFile> for Plan {
             file.coverage.is_some(),
             file.baseline.is_some(),
         ];
-        if kinds.into_iter().filter(|&has| has).count() != 1 || file.baseline.is_some() != file.measure_limit.is_some()
+        if kinds.into_iter().filter(|&has| has).count() != 1
+            || file.baseline.is_some() != file.measure_limit.is_some()
         {
-            return Err(
-                "a plan has [hunt], or [coverage], or [planted], or [reported], or `baseline` and `measure-limit`",
-            );
+            return Err("a plan has [hunt], or [coverage], or [planted], or [reported], or \
+                        `baseline` and `measure-limit`");
         }
         Ok(file.plan())
     }
@@ -127,7 +128,16 @@ impl TryFrom<PlanFile> for Plan {
 impl From<Plan> for PlanFile {
     fn from(plan: Plan) -> PlanFile {
         let Plan { title, reproduces, compute, scale, seed, repeats, arms: arm, kind } = plan;
-        let mut file = PlanFile { title, reproduces, compute, scale, seed, repeats, arm, ..PlanFile::default() };
+        let mut file = PlanFile {
+            title,
+            reproduces,
+            compute,
+            scale,
+            seed,
+            repeats,
+            arm,
+            ..PlanFile::default()
+        };
         kind.store(&mut file);
         file
     }

@@ -1,7 +1,8 @@
-//! Experiments of planted causes: copies of a released solver in which named functions do nothing. They are ground truth for the
-//! grouping by cause, and for comparisons of searches.
+//! Experiments of planted causes: copies of a released solver in which named functions do nothing.
+//! They are ground truth for the grouping by cause, and for comparisons of searches.
 //!
-//! Only this experiment knows the plants. It runs `fuzz` as a user would, and labels the results afterwards.
+//! Only this experiment knows the plants. It runs `fuzz` as a user would, and labels the results
+//! afterwards.
 
 mod binary;
 mod comparison;
@@ -30,7 +31,8 @@ pub(crate) mod names {
     /// The result without searches, and with them.
     pub(crate) const SCORES: &str = "planted.md";
     pub(crate) const SEARCHES: &str = "searches.md";
-    /// In the folder of a set of plants: the planted solver, and its plants once it has passed the check.
+    /// In the folder of a set of plants: the planted solver, and its plants once it has passed the
+    /// check.
     pub(crate) const COPY: &str = "z3";
     pub(super) const CHECKED: &str = "plants.json";
     /// In the folder of a run: what `fuzz` writes.
@@ -45,7 +47,8 @@ pub(crate) mod names {
     pub(super) const FOUND: &str = "found.json";
 }
 
-/// What an experiment of planted causes has besides its arms. An arm is a set of plants, or `SET/SEARCH` if there are searches.
+/// What an experiment of planted causes has besides its arms. An arm is a set of plants, or
+/// `SET/SEARCH` if there are searches.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Planted {
@@ -57,7 +60,8 @@ pub(crate) struct Planted {
     pub(crate) program: Option<PathBuf>,
     /// With searches: nothing is planted, and the solver is compared with this one.
     pub(crate) reference: Option<String>,
-    /// The searches to compare, each a variant with further options of `fuzz`. The first is the baseline.
+    /// The searches to compare, each a variant with further options of `fuzz`. The first is the
+    /// baseline.
     pub(crate) searches: Vec<String>,
     pub(crate) plants: Vec<Plant>,
 }
@@ -161,12 +165,17 @@ impl Planted {
     /// The arms for the sets of plants with these names, or for all sets.
     fn arms(&self, names: &[String]) -> Result<Vec<Arm>, ExperimentError> {
         let mut sets: Vec<String> = self.sets().into_iter().map(|set| set.name).collect();
-        if let Some((_, name)) = sets.iter().enumerate().find(|(place, name)| sets[..*place].contains(name)) {
+        if let Some((_, name)) =
+            sets.iter().enumerate().find(|(place, name)| sets[..*place].contains(name))
+        {
             return Err(refusal(format!("two plants are called {name}: remove one")));
         }
         if self.reference.is_none() && !names.is_empty() {
             if let Some(name) = names.iter().find(|name| !sets.contains(name)) {
-                return Err(refusal(format!("there is no arm {name}; choose among {}", sets.join(", "))));
+                return Err(refusal(format!(
+                    "there is no arm {name}; choose among {}",
+                    sets.join(", ")
+                )));
             }
             sets.retain(|set| names.contains(set));
         }
@@ -178,14 +187,20 @@ impl Planted {
         if self.searches.is_empty() {
             return sets.iter().cloned().map(Arm::named).collect();
         }
-        let arm = |set: &String, search: &String| Arm::named(format!("{set}/{}", search_name(search)));
-        sets.iter().flat_map(|set| self.searches.iter().map(move |search| arm(set, search))).collect()
+        let arm =
+            |set: &String, search: &String| Arm::named(format!("{set}/{}", search_name(search)));
+        sets.iter()
+            .flat_map(|set| self.searches.iter().map(move |search| arm(set, search)))
+            .collect()
     }
 
     /// The name of an arm's set of plants, and its search.
     fn parts<'a>(&'a self, arm: &'a Arm) -> (&'a str, Option<&'a str>) {
         let with_search = arm.name.rsplit_once('/').and_then(|(set, name)| {
-            Some((set, Some(self.searches.iter().find(|search| search_name(search) == name)?.as_str())))
+            Some((
+                set,
+                Some(self.searches.iter().find(|search| search_name(search) == name)?.as_str()),
+            ))
         });
         with_search.unwrap_or((&arm.name, None))
     }

@@ -1,6 +1,8 @@
-//! The experiment of real regressions: does `fuzz --generator all` find what users have reported between two releases?
+//! The experiment of real regressions: does `fuzz --generator all` find what users have reported
+//! between two releases?
 //!
-//! Only this experiment knows the reports. It runs `fuzz` as a user would, and compares the defects with them afterwards.
+//! Only this experiment knows the reports. It runs `fuzz` as a user would, and compares the defects
+//! with them afterwards.
 
 mod feature;
 mod kind;
@@ -23,7 +25,8 @@ use feature::Feature;
 mod names {
     /// What `fuzz` writes.
     pub(super) const RUN: &str = "run";
-    /// The seconds after which each folder of `defects/` was first seen. It marks the end of the search.
+    /// The seconds after which each folder of `defects/` was first seen. It marks the end of the
+    /// search.
     pub(super) const TIMES: &str = "times.json";
     /// What became of each report.
     pub(super) const OUTCOMES: &str = "outcomes.json";
@@ -49,7 +52,8 @@ struct Report {
     /// A scale takes the reports of one set.
     set: String,
     solver: String,
-    /// The report's script is slow from `bad` to `last_bad`, and quick on the releases beside these.
+    /// The report's script is slow from `bad` to `last_bad`, and quick on the releases beside
+    /// these.
     good: String,
     bad: String,
     last_bad: String,
@@ -101,7 +105,10 @@ pub(super) fn keys_at(document: Document<'_>, name: &str) -> Result<PlanFile, Ex
     pairs.sort_unstable();
     pairs.dedup();
     if pairs.is_empty() || arms.iter().any(|arm| !pairs.contains(arm)) {
-        let reason = format!("the set {set} lacks a report for an arm of the scale {name}: an arm is SOLVER-GOOD-BAD");
+        let reason = format!(
+            "the set {set} lacks a report for an arm of the scale {name}: an arm is \
+             SOLVER-GOOD-BAD"
+        );
         return Err(ExperimentError::Planted { reason });
     }
     Ok(PlanFile {

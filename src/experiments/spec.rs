@@ -1,4 +1,5 @@
-//! What an experiment compares: a TOML file with arms, and with scales from minutes on a laptop to the paper's weeks.
+//! What an experiment compares: a TOML file with arms, and with scales from minutes on a laptop to
+//! the paper's weeks.
 
 mod check;
 mod document;
@@ -28,14 +29,16 @@ pub(super) use document::Document;
 pub(crate) struct Scale {
     /// Runs of each arm; of hunts, for each defect.
     pub(crate) repeats: u32,
-    /// Of campaigns: CPU time that both solvers have for each member of a result set, after the search.
+    /// Of campaigns: CPU time that both solvers have for each member of a result set, after the
+    /// search.
     #[serde(with = "duration::optional", default)]
     pub(crate) measure_limit: Option<Duration>,
-    /// Of campaigns: what the triage after each search may spend, over what the experiment says and under what the arm
-    /// does; without a `total` or `budget`, there is none.
+    /// Of campaigns: what the triage after each search may spend, over what the experiment says and
+    /// under what the arm does; without a `total` or `budget`, there is none.
     #[serde(default)]
     pub(crate) triage: TriageSettings,
-    /// Of campaigns: keys of a run's `config.toml`, over those of the experiment and under those of the arm.
+    /// Of campaigns: keys of a run's `config.toml`, over those of the experiment and under those of
+    /// the arm.
     #[serde(default)]
     pub(crate) settings: RunOptions,
     /// Of hunts: keys over those of the experiment and under those of the arm.
@@ -46,8 +49,8 @@ pub(crate) struct Scale {
     pub(crate) coverage: CoverageSettings,
 }
 
-/// An experiment as its file says it: of hunts if it has `[hunt]`, of coverage if it has `[coverage]`, of campaigns
-/// otherwise.
+/// An experiment as its file says it: of hunts if it has `[hunt]`, of coverage if it has
+/// `[coverage]`, of campaigns otherwise.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub(crate) struct Spec {
@@ -60,8 +63,8 @@ pub(crate) struct Spec {
     pub(crate) baseline: Option<String>,
     /// Which tables to make.
     pub(crate) compute: Vec<Compute>,
-    /// The master seed of the first repeat; each further repeat has the next. All arms of a repeat share it, so that
-    /// they begin with the same population.
+    /// The master seed of the first repeat; each further repeat has the next. All arms of a repeat
+    /// share it, so that they begin with the same population.
     #[serde(default = "first_seed")]
     pub(crate) seed: u64,
     /// What all campaigns have in common: keys of a run's `config.toml`.
@@ -96,7 +99,8 @@ impl Spec {
     /// Reads and checks a spec.
     ///
     /// # Errors
-    /// [`ExperimentError::Read`]; [`ExperimentError::Parse`] with line and column; [`ExperimentError::Spec`].
+    /// [`ExperimentError::Read`]; [`ExperimentError::Parse`] with line and column;
+    /// [`ExperimentError::Spec`].
     pub(crate) fn read(path: &Path) -> Result<Self, ExperimentError> {
         Document::read(path, Spec::of)
     }
@@ -110,10 +114,15 @@ impl Spec {
         let Spec { settings, hunt, coverage, scale, arm, .. } = &mut spec;
         let coverages = scale.values_mut().map(|scale| &mut scale.coverage).chain(coverage);
         coverages.for_each(|settings| settings.relative_to(folder));
-        let hunts = scale.values_mut().map(|scale| &mut scale.hunt).chain(arm.iter_mut().map(|arm| &mut arm.hunt));
+        let hunts = scale
+            .values_mut()
+            .map(|scale| &mut scale.hunt)
+            .chain(arm.iter_mut().map(|arm| &mut arm.hunt));
         hunts.chain(hunt).for_each(|settings| settings.relative_to(folder));
-        let all =
-            scale.values_mut().map(|scale| &mut scale.settings).chain(arm.iter_mut().map(|arm| &mut arm.settings));
+        let all = scale
+            .values_mut()
+            .map(|scale| &mut scale.settings)
+            .chain(arm.iter_mut().map(|arm| &mut arm.settings));
         all.chain([settings]).for_each(|settings| settings.relative_to(folder));
         spec.defect.iter_mut().for_each(|defect| defect.relative_to(folder));
         spec.check().map_err(|reason| ExperimentError::Spec { path: path.to_owned(), reason })?;
@@ -154,7 +163,10 @@ impl Spec {
 }
 
 /// The scale of this name.
-pub(super) fn scale_named<'a, S>(scales: &'a BTreeMap<String, S>, name: &str) -> Result<&'a S, ExperimentError> {
+pub(super) fn scale_named<'a, S>(
+    scales: &'a BTreeMap<String, S>,
+    name: &str,
+) -> Result<&'a S, ExperimentError> {
     scales.get(name).ok_or_else(|| ExperimentError::NoScale {
         scale: name.to_owned(),
         scales: scales.keys().cloned().collect::<Vec<_>>().join(", "),
@@ -175,9 +187,10 @@ mod tests {
     use super::*;
     use crate::experiments::{Campaigns, Plan};
 
-    pub(super) const SPEC: &str = "title = 'T'\nbaseline = 'a'\ncompute = ['results']\n[settings]\npopulation = 40\n\
-        [scale.small]\nrepeats = 2\nmeasure-limit = '2s'\nsettings = { solver-budget = '10s', population = 8 }\n\
-        [[arm]]\nname = 'a'\n[[arm]]\nname = 'b'\nsettings = { variant = 'random', population = 4 }\n";
+    pub(super) const SPEC: &str = "title = 'T'\nbaseline = 'a'\ncompute = ['results']\n[settings]\n\
+         population = 40\n[scale.small]\nrepeats = 2\nmeasure-limit = '2s'\n\
+         settings = { solver-budget = '10s', population = 8 }\n[[arm]]\nname = 'a'\n[[arm]]\n\
+         name = 'b'\nsettings = { variant = 'random', population = 4 }\n";
 
     pub(super) fn read(text: &str) -> Result<Spec, ExperimentError> {
         let folder = tempfile::tempdir().unwrap();
@@ -194,7 +207,11 @@ mod tests {
         assert_eq!((population(0), population(1)), (8, 4));
         assert_eq!(plan.tasks().count(), 4);
         let seeds: Vec<u64> = plan.tasks().map(|task| plan.seed_of(task.repeat)).collect();
-        assert_eq!(seeds, [1, 1, 2, 2], "repeat by repeat, so that an early end leaves whole repeats");
+        assert_eq!(
+            seeds,
+            [1, 1, 2, 2],
+            "repeat by repeat, so that an early end leaves whole repeats"
+        );
     }
 
     #[test]
@@ -210,7 +227,8 @@ mod tests {
             let text = SPEC.replace("repeats = 2", &format!("repeats = 2\n{triage}"));
             plan_beside_a_seed(&text).unwrap()
         };
-        let (none, first, second) = (plan(""), plan("triage = { total = '20s' }"), plan("triage = { total = '30s' }"));
+        let (none, first, second) =
+            (plan(""), plan("triage = { total = '20s' }"), plan("triage = { total = '30s' }"));
         assert!(first.check_continues(&none).is_ok());
         assert_eq!(none.check_continues(&first), Err("the settings of arm a".into()));
         assert_eq!(second.check_continues(&first), Err("the settings of arm a".into()));

@@ -16,7 +16,8 @@ pub enum Phase {
     Waiting,
     /// The search, or the hunt, is not over.
     Searching,
-    /// The search is over, its result set is not measured to the end; the hunt is, another reducer is not.
+    /// The search is over, its result set is not measured to the end; the hunt is, another reducer
+    /// is not.
     Measuring,
     /// The result set is measured, the candidates are not triaged.
     Triaging,
@@ -50,7 +51,8 @@ pub struct TaskState {
     pub evaluations: u64,
     /// CPU seconds that the search was charged with.
     pub charged_seconds: f64,
-    /// CPU seconds of all solver runs so far, of the search, of the measurement, and of a triage that is over.
+    /// CPU seconds of all solver runs so far, of the search, of the measurement, and of a triage
+    /// that is over.
     pub solver_seconds: f64,
     /// Members of the result set that were measured, and how many there are.
     pub measured: (usize, usize),
@@ -70,13 +72,18 @@ impl TaskState {
         }
     }
 
-    /// Reads the state of the run in `root`, whose result set is to be measured at `measure_limit`, and whose candidates
-    /// are to be triaged if `triages`.
+    /// Reads the state of the run in `root`, whose result set is to be measured at `measure_limit`,
+    /// and whose candidates are to be triaged if `triages`.
     ///
     /// # Errors
     /// [`ExperimentError::Record`] if what is there cannot be read.
-    pub fn of(root: &Path, measure_limit: Duration, triages: bool) -> Result<Self, ExperimentError> {
-        let mut state = TaskState { running: RunDirectory::is_in_use(root), ..TaskState::waiting() };
+    pub fn of(
+        root: &Path,
+        measure_limit: Duration,
+        triages: bool,
+    ) -> Result<Self, ExperimentError> {
+        let mut state =
+            TaskState { running: RunDirectory::is_in_use(root), ..TaskState::waiting() };
         if !root.join(names::CONFIG).is_file() {
             return Ok(state);
         }
@@ -93,12 +100,14 @@ impl TaskState {
         let limit = measure_limit.as_secs_f64();
         let own = |row: &&ResultRow| row.limit_seconds == limit && population.contains_key(&row.id);
         let done: Vec<_> = rows.iter().filter(own).collect();
-        state.solver_seconds += done.iter().map(|row| row.target_seconds + row.reference_seconds).sum::<f64>();
+        state.solver_seconds +=
+            done.iter().map(|row| row.target_seconds + row.reference_seconds).sum::<f64>();
         state.measured = (done.len(), population.len());
         if done.len() >= population.len() {
             let triaged = if triages { Triaged::read(root)? } else { None };
             state.solver_seconds += triaged.map_or(0.0, |triaged| triaged.solver_seconds);
-            state.phase = if triages && triaged.is_none() { Phase::Triaging } else { Phase::Finished };
+            state.phase =
+                if triages && triaged.is_none() { Phase::Triaging } else { Phase::Finished };
         }
         Ok(state)
     }
@@ -114,10 +123,15 @@ impl TaskState {
         Ok(())
     }
 
-    /// The part that is done, from 0 to 1, of a search, a measurement and a triage that take so many CPU seconds. A search
-    /// whose length is not known counts as one that takes as long as the measurement, and as nothing until it is over; a
-    /// triage counts as nothing until it is over.
-    pub fn fraction(&self, search_seconds: Option<f64>, measurement_seconds: f64, triage_seconds: f64) -> f64 {
+    /// The part that is done, from 0 to 1, of a search, a measurement and a triage that take so
+    /// many CPU seconds. A search whose length is not known counts as one that takes as long as the
+    /// measurement, and as nothing until it is over; a triage counts as nothing until it is over.
+    pub fn fraction(
+        &self,
+        search_seconds: Option<f64>,
+        measurement_seconds: f64,
+        triage_seconds: f64,
+    ) -> f64 {
         let search = search_seconds.unwrap_or(measurement_seconds);
         let all = search + measurement_seconds + triage_seconds;
         let (share, measurement) = (search / all, measurement_seconds / all);
@@ -150,10 +164,13 @@ mod tests {
         assert_eq!(phase(), Phase::Searching);
         let summary = serde_json::json!({
             "variant": "default", "seed": 1, "target": "t", "reference": "r", "evaluations": 2,
-            "evaluations_per_minute": 1.0, "generations": 0, "stop_reason": "interrupted", "population": 2,
-            "front_size": 1, "total_lines": 1, "mean_lines": 1.0, "mean_t_score": 1.0, "timeouts": 0, "defects": 0,
-            "candidates": 0, "refuted": 0, "mean_complexity": 1.0, "hypervolume": 0.0, "invalid": 0,
-            "wall_seconds": 1.0, "solver_core_seconds": 1.0, "total_core_seconds": 1.0, "solver_share": 1.0,
+            "evaluations_per_minute": 1.0, "generations": 0, "stop_reason": "interrupted",
+            "population": 2, "front_size": 1, "total_lines": 1, "mean_lines": 1.0,
+            "mean_t_score": 1.0, "timeouts": 0, "defects": 0, "candidates": 0, "refuted": 0,
+            "mean_complexity": 1.0, "hypervolume": 0.0, "invalid": 0, "wall_seconds": 1.0,
+            "solver_core_seconds": 1.0,
+            "total_core_seconds": 1.0,
+            "solver_share": 1.0,
         });
         std::fs::create_dir(root.join(names::POPULATION)).unwrap();
         for id in [3, 5] {
@@ -161,13 +178,22 @@ mod tests {
         }
         std::fs::write(root.join(names::SUMMARY), summary.to_string()).unwrap();
         assert_eq!(phase(), Phase::Searching);
-        std::fs::write(root.join(names::SUMMARY), summary.to_string().replace("interrupted", "budget")).unwrap();
+        std::fs::write(
+            root.join(names::SUMMARY),
+            summary.to_string().replace("interrupted", "budget"),
+        )
+        .unwrap();
         assert_eq!(phase(), Phase::Measuring);
         let header = <ResultRow as crate::support::storage::Row>::COLUMNS.join(",");
-        let measured = |rows: &str| std::fs::write(root.join(names::RESULT_SET), format!("{header}\n{rows}")).unwrap();
+        let measured = |rows: &str| {
+            std::fs::write(root.join(names::RESULT_SET), format!("{header}\n{rows}")).unwrap()
+        };
         measured("3,10,sat,4,1,sat,0.5,1\n5,20,sat,1,1,sat,1,1\n5,10,sat,1,1,sa");
         let state = TaskState::of(root, limit, false).unwrap();
-        assert_eq!((state.phase, state.measured, state.solver_seconds), (Phase::Measuring, (1, 2), 4.5));
+        assert_eq!(
+            (state.phase, state.measured, state.solver_seconds),
+            (Phase::Measuring, (1, 2), 4.5)
+        );
         assert!((state.fraction(None, 20.0, 0.0) - 0.75).abs() < 1e-12);
         assert!((state.fraction(Some(180.0), 20.0, 0.0) - 0.95).abs() < 1e-12);
         measured("3,10,sat,1,1,sat,1,1\n5,10,sat,1,1,sat,1,1\n");
@@ -175,7 +201,8 @@ mod tests {
         let state = || TaskState::of(root, limit, true).unwrap();
         assert_eq!(state().phase, Phase::Triaging);
         assert!((state().fraction(Some(60.0), 20.0, 20.0) - 0.8).abs() < 1e-12);
-        let triaged = serde_json::to_string(&Triaged { solver_seconds: 7.0, ..Triaged::default() }).unwrap();
+        let triaged =
+            serde_json::to_string(&Triaged { solver_seconds: 7.0, ..Triaged::default() }).unwrap();
         std::fs::write(root.join(names::TRIAGED), triaged).unwrap();
         assert_eq!((state().phase, state().solver_seconds), (Phase::Finished, 11.0));
     }

@@ -41,7 +41,8 @@ struct Row {
     fraction: f64,
     /// The last job of Slurm that was submitted for it.
     job: Option<String>,
-    /// `pending`, `requeued`, `running` or `failed`; none if it was never submitted, is finished, or Slurm is not asked.
+    /// `pending`, `requeued`, `running` or `failed`; none if it was never submitted, is finished,
+    /// or Slurm is not asked.
     queue: Option<&'static str>,
     /// Slurm's state and reason.
     queue_state: Option<String>,
@@ -53,7 +54,11 @@ struct Row {
 ///
 /// # Errors
 /// A run directory that cannot be read.
-pub(crate) fn status(folder: &ExperimentFolder, queue: Option<&Queue>, json: bool) -> anyhow::Result<String> {
+pub(crate) fn status(
+    folder: &ExperimentFolder,
+    queue: Option<&Queue>,
+    json: bool,
+) -> anyhow::Result<String> {
     let (overview, plan) = (Overview::read(folder)?, &folder.plan);
     if !json {
         let text = text(&overview, plan, queue);
@@ -126,12 +131,25 @@ fn rows(overview: &Overview<'_>, queue: Option<&Queue>) -> Vec<Row> {
     overview.tasks.iter().map(row).collect()
 }
 
-/// What is said of an arm, whatever runs it. A run that is triaged counts among those that are measured.
-const HEAD: [&str; 8] =
-    ["finished", "measuring", "searching", "waiting", "running", "evaluations", "solver time", "done"];
+/// What is said of an arm, whatever runs it. A run that is triaged counts among those that are
+/// measured.
+const HEAD: [&str; 8] = [
+    "finished",
+    "measuring",
+    "searching",
+    "waiting",
+    "running",
+    "evaluations",
+    "solver time",
+    "done",
+];
 /// What is said besides of an arm whose runs are in a queue.
-const QUEUE_HEAD: [(&str, &str); 4] =
-    [("queued", "pending"), ("requeued", "requeued"), ("on nodes", "running"), ("failed", "failed")];
+const QUEUE_HEAD: [(&str, &str); 4] = [
+    ("queued", "pending"),
+    ("requeued", "requeued"),
+    ("on nodes", "running"),
+    ("failed", "failed"),
+];
 
 /// One line an arm, and the sum; then the time left, and the runs that failed.
 fn text(overview: &Overview<'_>, plan: &Plan, queue: Option<&Queue>) -> String {
@@ -140,19 +158,28 @@ fn text(overview: &Overview<'_>, plan: &Plan, queue: Option<&Queue>) -> String {
     let head: Vec<&str> = HEAD.into_iter().chain(queue_head).collect();
     let mut lines = vec![format!("{:<width$}  {}\n", "arm", head.join("  "))];
     let entry = |standing: &Standing<'_>| queue?.of_run(&standing.task.to_string());
-    let with_runs = plan.arms.iter().filter(|arm| arm.union.is_empty()).map(|arm| arm.name.as_str());
+    let with_runs =
+        plan.arms.iter().filter(|arm| arm.union.is_empty()).map(|arm| arm.name.as_str());
     let arms = with_runs.map(|name| (name, Some(name))).chain([("all", None)]);
     for (name, only) in arms {
-        let own: Vec<&Standing<'_>> =
-            overview.tasks.iter().filter(|standing| only.is_none_or(|only| standing.task.arm.name == only)).collect();
+        let own: Vec<&Standing<'_>> = overview
+            .tasks
+            .iter()
+            .filter(|standing| only.is_none_or(|only| standing.task.arm.name == only))
+            .collect();
         let mut cells = cells(&own).to_vec();
         if queue.is_some() {
-            let places: Vec<_> = own.iter().filter_map(|standing| place(standing, entry(standing)?)).collect();
-            let count = |wanted: &str| places.iter().filter(|place| **place == wanted).count().to_string();
+            let places: Vec<_> =
+                own.iter().filter_map(|standing| place(standing, entry(standing)?)).collect();
+            let count =
+                |wanted: &str| places.iter().filter(|place| **place == wanted).count().to_string();
             cells.extend(QUEUE_HEAD.iter().map(|(_, wanted)| count(wanted)));
         }
-        let cells: Vec<String> =
-            cells.iter().zip(&head).map(|(cell, head)| format!("{cell:>width$}", width = head.len())).collect();
+        let cells: Vec<String> = cells
+            .iter()
+            .zip(&head)
+            .map(|(cell, head)| format!("{cell:>width$}", width = head.len()))
+            .collect();
         lines.push(format!("{name:<width$}  {}\n", cells.join("  ")));
     }
     lines.extend(time_left(overview).map(|left| left + "\n"));
@@ -170,13 +197,18 @@ fn text(overview: &Overview<'_>, plan: &Plan, queue: Option<&Queue>) -> String {
 
 /// The columns of [`HEAD`] for some runs.
 fn cells(runs: &[&Standing<'_>]) -> [String; HEAD.len()] {
-    let phase = |phase: Phase| runs.iter().filter(|standing| standing.state.phase == phase).count().to_string();
+    let phase = |phase: Phase| {
+        runs.iter().filter(|standing| standing.state.phase == phase).count().to_string()
+    };
     let measuring = [Phase::Measuring, Phase::Triaging];
     let seconds: f64 = runs.iter().map(|standing| standing.state.charged_seconds).sum();
     let done: f64 = runs.iter().map(|standing| standing.fraction).sum();
     [
         phase(Phase::Finished),
-        runs.iter().filter(|standing| measuring.contains(&standing.state.phase)).count().to_string(),
+        runs.iter()
+            .filter(|standing| measuring.contains(&standing.state.phase))
+            .count()
+            .to_string(),
         phase(Phase::Searching),
         phase(Phase::Waiting),
         runs.iter().filter(|standing| standing.state.running).count().to_string(),
@@ -193,11 +225,13 @@ mod tests {
 
     #[test]
     fn the_time_left_stands_below_the_arms() {
-        let plan = "title = ''\nreproduces = ''\nbaseline = 'a'\ncompute = []\nscale = 's'\nseed = 1\nrepeats = 2\n\
-                    measure-limit = '1s'\nsettings = {}\narm = [{ name = 'a' }]";
+        let plan = "title = ''\nreproduces = ''\nbaseline = 'a'\ncompute = []\nscale = 's'\n\
+                    seed = 1\nrepeats = 2\nmeasure-limit = '1s'\nsettings = {}\n\
+                    arm = [{ name = 'a' }]";
         let plan: Plan = toml::from_str(plan).unwrap();
         let nothing = TaskState::of(Path::new("/nonexistent"), Duration::ZERO, false).unwrap();
-        let state = TaskState { phase: Phase::Searching, running: true, solver_seconds: 1800.0, ..nothing };
+        let state =
+            TaskState { phase: Phase::Searching, running: true, solver_seconds: 1800.0, ..nothing };
         let standing = |task| Standing { task, state, fraction: 0.25, planned_seconds: 7150.0 };
         let mut overview = Overview { tasks: plan.tasks().map(standing).collect(), fraction: 0.25 };
         insta::assert_snapshot!(text(&overview, &plan, None), @r"

@@ -1,4 +1,5 @@
-//! One run of an experiment, from wherever it is to its end, and the jobs of the program that runs are made of.
+//! One run of an experiment, from wherever it is to its end, and the jobs of the program that runs
+//! are made of.
 
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
@@ -26,7 +27,8 @@ pub(crate) trait Jobs {
     /// Finds a solver, and fetches it if necessary.
     fn solver(&self, spec: &SolverSpec) -> anyhow::Result<Solver>;
 
-    /// The target and the reference of the search in `root`. It is an error if one has been replaced since.
+    /// The target and the reference of the search in `root`. It is an error if one has been
+    /// replaced since.
     fn solvers_of(&self, root: &Path) -> anyhow::Result<[Solver; 2]>;
 
     /// The script in a file of a run.
@@ -39,7 +41,12 @@ pub(crate) trait Jobs {
     fn fuzz(&self, root: &Path, settings: RunOptions, threads: NonZeroUsize) -> anyhow::Result<()>;
 
     /// Groups and confirms the candidates of the search in `root`, on one core.
-    fn triage(&self, root: &Path, budget: Duration, confirm_limit: Option<Duration>) -> anyhow::Result<List>;
+    fn triage(
+        &self,
+        root: &Path,
+        budget: Duration,
+        confirm_limit: Option<Duration>,
+    ) -> anyhow::Result<List>;
 
     /// The causes of all those candidates, on one core.
     fn causes(&self, root: &Path) -> anyhow::Result<Vec<CountedCause>>;
@@ -70,7 +77,8 @@ pub(crate) struct TaskRun<'a> {
 }
 
 impl TaskRun<'_> {
-    /// Makes the run, after waiting up to `patience` for another process in its folder. `false` after an interrupt.
+    /// Makes the run, after waiting up to `patience` for another process in its folder. `false`
+    /// after an interrupt.
     pub(crate) fn finish(&self, patience: Duration) -> anyhow::Result<bool> {
         wait_until_free(&self.root(), patience, self.interrupt);
         match self.folder.plan.kind.run(self) {
@@ -102,8 +110,8 @@ fn is_interrupt(error: &anyhow::Error) -> bool {
 /// How often it is looked whether a run directory is free.
 const LOOK_INTERVAL: Duration = Duration::from_millis(200);
 
-/// Waits for a process that works in the run directory: an orphan of a job that the cluster started again. Whoever finds
-/// the directory in use after that says so.
+/// Waits for a process that works in the run directory: an orphan of a job that the cluster started
+/// again. Whoever finds the directory in use after that says so.
 fn wait_until_free(root: &Path, patience: Duration, interrupt: &Interrupt) {
     let until = Instant::now() + patience;
     while RunDirectory::is_in_use(root) && Instant::now() < until && !interrupt.is_set() {

@@ -1,4 +1,5 @@
-//! The triage that follows the search of an experiment's run: what it may spend, and what it came to.
+//! The triage that follows the search of an experiment's run: what it may spend, and what it came
+//! to.
 
 use std::path::Path;
 use std::time::Duration;
@@ -15,7 +16,8 @@ use crate::support::storage::{names, read_json};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct TriageSettings {
-    /// CPU time of solvers for search and triage together: what the search was not charged with is the triage's.
+    /// CPU time of solvers for search and triage together: what the search was not charged with is
+    /// the triage's.
     #[serde(with = "duration::optional", default, skip_serializing_if = "Option::is_none")]
     pub total: Option<Duration>,
     /// CPU time of solvers for the triage alone, whatever the search was charged with.
@@ -27,7 +29,8 @@ pub struct TriageSettings {
 }
 
 impl TriageSettings {
-    /// These settings, and where they leave a key open, the other's; `total` and `budget` are one key.
+    /// These settings, and where they leave a key open, the other's; `total` and `budget` are one
+    /// key.
     #[must_use]
     pub fn or(self, other: Self) -> Self {
         let spends = if self.total.or(self.budget).is_some() { self } else { other };
@@ -46,7 +49,8 @@ impl TriageSettings {
     /// What a triage may spend after a search that was charged with so many CPU seconds.
     pub fn allowance(&self, charged_seconds: f64) -> Duration {
         let rest = |total: Duration| {
-            let charged = Duration::try_from_secs_f64(charged_seconds.max(0.0)).unwrap_or(Duration::MAX);
+            let charged =
+                Duration::try_from_secs_f64(charged_seconds.max(0.0)).unwrap_or(Duration::MAX);
             total.saturating_sub(charged)
         };
         self.budget.or(self.total.map(rest)).unwrap_or_default()
@@ -58,15 +62,17 @@ impl TriageSettings {
     /// What is wrong.
     pub(super) fn check(&self, stop: &Stop, limit: Duration) -> Result<(), String> {
         if self.confirm_limit.is_some_and(|confirm| confirm < limit) {
-            return Err(
-                "`confirm-limit` of `triage` is below the `limit` of the search, and so would confirm nothing".into()
-            );
+            return Err("`confirm-limit` of `triage` is below the `limit` of the search, and so \
+                        would confirm nothing"
+                .into());
         }
         match (self.total, self.budget, stop.solver_budget) {
-            (Some(_), Some(_), _) => {
-                Err("`triage` takes `total` (search and triage) or `budget` (triage only), not both".into())
+            (Some(_), Some(_), _) => Err("`triage` takes `total` (search and triage) or `budget` \
+                                          (triage only), not both"
+                .into()),
+            (Some(_), _, None) => {
+                Err("`total` of `triage` needs a `solver-budget` of the search".into())
             }
-            (Some(_), _, None) => Err("`total` of `triage` needs a `solver-budget` of the search".into()),
             (Some(total), _, Some(search)) if total <= search => {
                 Err("`total` of `triage` must be above the `solver-budget` of the search".into())
             }
@@ -95,9 +101,14 @@ pub struct Triaged {
 }
 
 impl Triaged {
-    /// What a finished triage came to that was allowed so much. A run without candidates has no list.
+    /// What a finished triage came to that was allowed so much. A run without candidates has no
+    /// list.
     pub(crate) fn of_list(list: Option<&List>, allowance: Duration) -> Self {
-        let none = Triaged { allowed_seconds: allowance.as_secs_f64(), complete: true, ..Triaged::default() };
+        let none = Triaged {
+            allowed_seconds: allowance.as_secs_f64(),
+            complete: true,
+            ..Triaged::default()
+        };
         list.map_or(none, |list| Triaged {
             instances: list.instances,
             defects: list.defects.len(),
@@ -134,7 +145,10 @@ mod tests {
         assert_eq!(budget.allowance(481.5), Duration::from_mins(1));
         let confirm = TriageSettings { confirm_limit: SECONDS(2), ..TriageSettings::default() };
         assert!(!confirm.is_wanted() && budget.or(total).is_wanted());
-        assert_eq!(confirm.or(total), TriageSettings { total: SECONDS(900), budget: None, confirm_limit: SECONDS(2) });
+        assert_eq!(
+            confirm.or(total),
+            TriageSettings { total: SECONDS(900), budget: None, confirm_limit: SECONDS(2) }
+        );
         assert_eq!(budget.or(total), budget, "an arm may have another way to share");
     }
 
@@ -152,7 +166,11 @@ mod tests {
     #[test]
     fn what_confirms_has_the_searchs_limit_at_least() {
         let stop = Stop { solver_budget: SECONDS(480), ..Stop::default() };
-        let confirm = |limit| TriageSettings { total: SECONDS(900), confirm_limit: limit, ..TriageSettings::default() };
+        let confirm = |limit| TriageSettings {
+            total: SECONDS(900),
+            confirm_limit: limit,
+            ..TriageSettings::default()
+        };
         assert!(confirm(SECONDS(1)).check(&stop, LIMIT).is_ok());
         let error = confirm(Some(Duration::from_millis(999))).check(&stop, LIMIT).unwrap_err();
         assert!(error.contains("`confirm-limit` of `triage` is below the `limit`"), "{error}");

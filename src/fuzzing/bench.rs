@@ -56,7 +56,8 @@ impl Bench {
         // A run of format 1 has not recorded whether its target writes traces.
         let fused = instrumented.as_ref().filter(|_| config.observe_runs == Fusion::Fused);
         let is_traced = !fused.map_or(&solvers.target, |it| &it.solver).profile.trace.is_empty();
-        let traces_names = config.variant == Variant::Niches && !solvers.target.profile.trace.is_empty();
+        let traces_names =
+            config.variant == Variant::Niches && !solvers.target.profile.trace.is_empty();
         let observe = Observe {
             instrumented,
             trace: (config.crowds_by_traces() && is_traced && config.variant != Variant::Niches)
@@ -88,7 +89,8 @@ impl Bench {
         })
     }
 
-    /// The general generator for the parts that the run's generator names, with what its solvers accept.
+    /// The general generator for the parts that the run's generator names, with what its solvers
+    /// accept.
     pub(crate) fn general(
         &self,
         config: &RunConfig,
@@ -109,13 +111,15 @@ impl Bench {
         anyhow::ensure!(
             !general.families.is_empty(),
             SolverUnusable(format!(
-                "{target} and {reference} do not both read the scripts of --generator {generator}: choose another, such as all"
+                "{target} and {reference} do not both read the scripts of --generator \
+                 {generator}: choose another, such as all"
             ))
         );
         Ok(general)
     }
 
-    /// The screening of a new run with a ladder, whose earlier runs have tried so many small scripts.
+    /// The screening of a new run with a ladder, whose earlier runs have tried so many small
+    /// scripts.
     pub(crate) fn calibrated(
         &self,
         config: &RunConfig,
@@ -127,8 +131,10 @@ impl Bench {
         let fresh = swarm.as_ref().map_or(general as &dyn Generator, |swarm| swarm);
         let scripts: Vec<Script> =
             (0..CALIBRATION_SCRIPTS).map(|slot| fresh.generate(&mut rng_for(0, 0, slot))).collect();
-        let (target, references) =
-            (self.session.target.screening(interrupt).solver(), self.session.references.screening(interrupt));
+        let (target, references) = (
+            self.session.target.screening(interrupt).solver(),
+            self.session.references.screening(interrupt),
+        );
         let (variant, scheduled) = (config.variant, parts::is_scheduled(&config.generator));
         let ranks_by_difference = !variant.ignores_reference() && !variant.screens();
         Ok(Screening {
@@ -141,8 +147,9 @@ impl Bench {
         })
     }
 
-    /// How many small scripts a generation has beside its population. Z3 takes three times as long for one as cvc5, and answers
-    /// most of those that seem slow. This is not calibrated, because which scripts a seed gives must not depend on a clock.
+    /// How many small scripts a generation has beside its population. Z3 takes three times as long
+    /// for one as cvc5, and answers most of those that seem slow. This is not calibrated, because
+    /// which scripts a seed gives must not depend on a clock.
     fn small_slots(&self, config: &RunConfig) -> u32 {
         let slots = match self.session.target.family() {
             "z3seq" | "z3str3" => config.population.div_ceil(4),
@@ -161,7 +168,8 @@ impl Bench {
         Bench { screening: config.screening, follows_work: config.variant.follows_work(), ..self }
     }
 
-    /// Sets breakpoints in the target of a new run that wants block coverage. The user is told if it cannot have any.
+    /// Sets breakpoints in the target of a new run that wants block coverage. The user is told if
+    /// it cannot have any.
     pub(crate) fn cover(
         &mut self,
         config: &RunConfig,
@@ -170,22 +178,32 @@ impl Bench {
         if !config.wants_blocks() {
             return Ok(None);
         }
-        let (target, references) =
-            (self.session.target.screening(interrupt), self.session.references.screening(interrupt));
+        let (target, references) = (
+            self.session.target.screening(interrupt),
+            self.session.references.screening(interrupt),
+        );
         let other_build = references.first().filter(|_| self.session.setting().has_versions);
         let covered = blocks::cover(target.solver(), other_build, interrupt);
         // Or the run would go without blocks for good.
-        if interrupt.is_set() { Err(EvaluateError::Interrupted) } else { Ok(self.keep_breakpoints(covered, interrupt)) }
+        if interrupt.is_set() {
+            Err(EvaluateError::Interrupted)
+        } else {
+            Ok(self.keep_breakpoints(covered, interrupt))
+        }
     }
 
     /// The same for a run that goes on, and has this map.
     pub(crate) fn cover_again(&mut self, recorded: Option<&CodeMap>, interrupt: &Interrupt) {
         let Some(recorded) = recorded else { return };
         let covered =
-            blocks::cover(self.session.target.screening(interrupt).solver(), None, interrupt).and_then(|it| {
-                anyhow::ensure!(it.0.functions == recorded.functions, "its code has changed since the run began");
-                Ok(it)
-            });
+            blocks::cover(self.session.target.screening(interrupt).solver(), None, interrupt)
+                .and_then(|it| {
+                    anyhow::ensure!(
+                        it.0.functions == recorded.functions,
+                        "its code has changed since the run began"
+                    );
+                    Ok(it)
+                });
         self.keep_breakpoints(covered, interrupt);
     }
 
@@ -195,7 +213,10 @@ impl Bench {
         interrupt: &Interrupt,
     ) -> Option<CodeMap> {
         if let (Err(why), false) = (&covered, interrupt.is_set()) {
-            note::once(&format!("{} gets no block coverage: {why:#}", self.session.target.solver().label()));
+            note::once(&format!(
+                "{} gets no block coverage: {why:#}",
+                self.session.target.solver().label()
+            ));
         }
         let code;
         (code, self.breakpoints) = covered.ok().unzip();
@@ -203,11 +224,21 @@ impl Bench {
     }
 
     /// Runs the solvers on a script, by the ladder if there is one.
-    fn run(&self, individual: &Individual, is_known: bool, interrupt: &Interrupt) -> Result<Screened, EvaluateError> {
-        let Some(screening) = self.screening else { return self.evaluator.screen(individual, is_known, interrupt) };
-        let (target, references) =
-            (self.session.target.screening(interrupt).solver(), self.session.references.screening(interrupt));
-        let reads_counters = screening.compares_work && (self.breakpoints.is_none() || self.has_added_objectives);
+    fn run(
+        &self,
+        individual: &Individual,
+        is_known: bool,
+        interrupt: &Interrupt,
+    ) -> Result<Screened, EvaluateError> {
+        let Some(screening) = self.screening else {
+            return self.evaluator.screen(individual, is_known, interrupt);
+        };
+        let (target, references) = (
+            self.session.target.screening(interrupt).solver(),
+            self.session.references.screening(interrupt),
+        );
+        let reads_counters =
+            screening.compares_work && (self.breakpoints.is_none() || self.has_added_objectives);
         Ladder {
             target,
             references,
@@ -224,13 +255,21 @@ impl Bench {
 
     /// These solvers as the source of a campaign's evaluations.
     pub(crate) fn source(&self, config: &RunConfig) -> Source<'_> {
-        let examiner = Examiner { solvers: &self.session, learns: config.learn, confirms: config.confirm.enabled };
+        let examiner = Examiner {
+            solvers: &self.session,
+            learns: config.learn,
+            confirms: config.confirm.enabled,
+        };
         Source::Solvers { evaluate: self, examiner }
     }
 }
 
 impl Evaluate for Bench {
-    fn observe(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
+    fn observe(
+        &self,
+        individual: &Individual,
+        interrupt: &Interrupt,
+    ) -> Result<Observation, EvaluateError> {
         Ok(self.screen(individual, false, interrupt)?.observation)
     }
 
@@ -243,9 +282,14 @@ impl Evaluate for Bench {
         let mut screened = self.run(individual, is_known, interrupt)?;
         let observation = &mut screened.observation;
         let slow_after = self.screening.map_or(self.limit(), |it| it.ladder.first);
-        let is_slow = ran_out(&observation.target, slow_after) && is_quick(&observation.reference, self.limit());
+        let is_slow = ran_out(&observation.target, slow_after)
+            && is_quick(&observation.reference, self.limit());
         if self.traces_names && is_slow && !is_known {
-            let names = self.evaluator.observe.names(&individual.script, &self.evaluator.target, interrupt)?;
+            let names = self.evaluator.observe.names(
+                &individual.script,
+                &self.evaluator.target,
+                interrupt,
+            )?;
             observation.trace = names.trace;
             observation.solver_seconds += names.cpu_seconds;
         }
@@ -258,9 +302,13 @@ impl Evaluate for Bench {
 
     fn check_solvers(&self, interrupt: &Interrupt) -> Result<(), EvaluateError> {
         let solvers = [&self.evaluator.target, &self.evaluator.reference];
-        solvers.into_iter().try_for_each(|solver| probe(solver, interrupt)).map_err(|error| match error {
-            ProvisionError::Interrupted | ProvisionError::InterruptedProbe => EvaluateError::Interrupted,
-            error => EvaluateError::Unusable(error),
+        solvers.into_iter().try_for_each(|solver| probe(solver, interrupt)).map_err(|error| {
+            match error {
+                ProvisionError::Interrupted | ProvisionError::InterruptedProbe => {
+                    EvaluateError::Interrupted
+                }
+                error => EvaluateError::Unusable(error),
+            }
         })
     }
 }

@@ -1,4 +1,5 @@
-//! Sets block coverage up for a run: finds the target's blocks, and the functions in which it differs from the reference.
+//! Sets block coverage up for a run: finds the target's blocks, and the functions in which it
+//! differs from the reference.
 
 use std::cell::Cell;
 use std::path::Path;
@@ -43,12 +44,24 @@ fn name_of(file: &Path) -> String {
     file.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
-fn try_out(target: &Solver, breakpoints: &Breakpoints, interrupt: &Interrupt) -> anyhow::Result<()> {
+fn try_out(
+    target: &Solver,
+    breakpoints: &Breakpoints,
+    interrupt: &Interrupt,
+) -> anyhow::Result<()> {
     let (script, hit) = (target.profile.self_test.satisfiable(), Cell::default());
     let watching = Watching { covering: Some(Covering { breakpoints, hit: &hit }), pause: None };
-    let (answer, _) =
-        target.solve_watching(&script, &Limits::cpu(TRIAL_SECONDS), watching, interrupt, RunOptions::default())?;
-    ensure!(answer == Answer::Sat, "it does not answer a trivial script with breakpoints: {answer}");
+    let (answer, _) = target.solve_watching(
+        &script,
+        &Limits::cpu(TRIAL_SECONDS),
+        watching,
+        interrupt,
+        RunOptions::default(),
+    )?;
+    ensure!(
+        answer == Answer::Sat,
+        "it does not answer a trivial script with breakpoints: {answer}"
+    );
     ensure!(!hit.take().is_empty(), "the system allows no breakpoints in its code");
     Ok(())
 }

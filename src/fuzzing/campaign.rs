@@ -1,8 +1,10 @@
-//! The campaign: ask → evaluate → tell → record, until there is a reason to stop (Algorithm 1 of the paper).
+//! The campaign: ask → evaluate → tell → record, until there is a reason to stop (Algorithm 1 of
+//! the paper).
 //!
-//! A run is a function of its configuration and of what its evaluations show. Both are recorded, so a run that was
-//! killed is resumed, and one that ended is replayed, by the same loop over recorded scripts and evaluations: what is in
-//! the record is neither bred nor evaluated again. How many jobs evaluate at once changes nothing.
+//! A run is a function of its configuration and of what its evaluations show. Both are recorded, so
+//! a run that was killed is resumed, and one that ended is replayed, by the same loop over recorded
+//! scripts and evaluations: what is in the record is neither bred nor evaluated again. How many
+//! jobs evaluate at once changes nothing.
 
 // A module uses only those above it. First come the parts of a search.
 mod clock;
@@ -78,7 +80,14 @@ impl Campaign<'_> {
             Source::Solvers { evaluate, .. } => {
                 let has_ladder = self.setup.config.ladder;
                 let search = |workers: &Workers| self.search(Some(workers));
-                Workers::beside(evaluate, pool.current_num_threads(), has_ladder, monitor, interrupt, search)
+                Workers::beside(
+                    evaluate,
+                    pool.current_num_threads(),
+                    has_ladder,
+                    monitor,
+                    interrupt,
+                    search,
+                )
             }
         };
         let reason = match searched {
@@ -114,7 +123,8 @@ impl Campaign<'_> {
         }
     }
 
-    /// Writes the results of what was finished, for a user who may not be able to resume, before an error ends the run.
+    /// Writes the results of what was finished, for a user who may not be able to resume, before an
+    /// error ends the run.
     fn give_up(self, error: CampaignError) -> Result<Report, CampaignError> {
         if let Err(second) = self.finish(StopReason::Failed) {
             tracing::error!(error = %second, "the results could not be written either");

@@ -1,7 +1,8 @@
 //! The one description of a run: defaults, then a TOML file, then the command line.
 //!
-//! [`RunOptions`] is what a user wrote, every key optional. [`RunConfig`] is what the run does, every key decided. Both have
-//! the same TOML shape, so a run's `config.toml` selects the same search wherever it is given to `--config`.
+//! [`RunOptions`] is what a user wrote, every key optional. [`RunConfig`] is what the run does,
+//! every key decided. Both have the same TOML shape, so a run's `config.toml` selects the same
+//! search wherever it is given to `--config`.
 
 mod error;
 mod options;
@@ -19,8 +20,8 @@ pub use options::absolute;
 pub(crate) use screening::Screening;
 pub(crate) use tables::Added;
 pub use tables::{
-    Confirm, ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings, Rescore, Resolved, Stop,
-    TraceSettings,
+    Confirm, ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings, Rescore,
+    Resolved, Stop, TraceSettings,
 };
 
 use crate::defects::known;
@@ -61,14 +62,15 @@ pub(crate) struct RunConfig {
     pub(crate) mutators: Mutators,
     /// CPU time of a timing run.
     pub(crate) limit: Duration,
-    /// How often the target is timed on each script, of which the median counts: 1 or more, and 1 in all but the
-    /// `StringFuzz` variants.
+    /// How often the target is timed on each script, of which the median counts: 1 or more, and 1
+    /// in all but the `StringFuzz` variants.
     pub(crate) timings: u32,
     /// CPU time of an observed run.
     pub(crate) observe_limit: Duration,
     /// Whether coverage and trace come from one run.
     pub(crate) observe_runs: Fusion,
-    /// The target's own limit of an observed run, in its own units; 0 for none, and `None` until its profile was asked.
+    /// The target's own limit of an observed run, in its own units; 0 for none, and `None` until
+    /// its profile was asked.
     pub(crate) observe_soft_limit: Option<u64>,
     /// Lines after which a trace is cut, and the observed run ended.
     pub(crate) trace_max_lines: Option<u64>,
@@ -131,7 +133,10 @@ impl RunConfig {
         let limit = positive("limit", options.limit.unwrap_or(LIMIT))?;
         let confirm = Confirm {
             enabled: options.confirm.enabled.unwrap_or(true),
-            limit: positive("confirm.limit", options.confirm.limit.unwrap_or(limit * CONFIRM_FACTOR))?,
+            limit: positive(
+                "confirm.limit",
+                options.confirm.limit.unwrap_or(limit * CONFIRM_FACTOR),
+            )?,
             share: fraction("confirm.share", options.confirm.share.unwrap_or(CONFIRM_SHARE))?,
         };
         let population = options.population.unwrap_or(POPULATION);
@@ -160,19 +165,29 @@ impl RunConfig {
             mutators: options.mutators.unwrap_or_default(),
             limit,
             timings,
-            observe_limit: positive("observe-limit", options.observe_limit.unwrap_or(OBSERVE_LIMIT))?,
+            observe_limit: positive(
+                "observe-limit",
+                options.observe_limit.unwrap_or(OBSERVE_LIMIT),
+            )?,
             observe_runs: options.observe.runs.unwrap_or_default(),
             observe_soft_limit: options.observe.soft_limit,
             trace_max_lines: match options.trace.max_lines {
                 Some(0) => {
                     let must = "1 or more; leave it out for whole traces";
-                    return Err(ConfigError::Range { key: "trace.max-lines", must, got: "0".into() });
+                    return Err(ConfigError::Range {
+                        key: "trace.max-lines",
+                        must,
+                        got: "0".into(),
+                    });
                 }
                 lines => lines,
             },
             stop: Stop {
                 budget: options.budget.map(|budget| positive("budget", budget)).transpose()?,
-                solver_budget: options.solver_budget.map(|budget| positive("solver-budget", budget)).transpose()?,
+                solver_budget: options
+                    .solver_budget
+                    .map(|budget| positive("solver-budget", budget))
+                    .transpose()?,
                 generations: options.generations,
                 evaluations: options.evaluations,
                 stagnation: options.stagnation,
@@ -196,9 +211,13 @@ impl RunConfig {
     pub(crate) fn check_new(&self) -> anyhow::Result<()> {
         let RunConfig { variant, generator, .. } = self;
         if variant.needs_ladder() {
-            ensure!(self.ladder, "--variant {variant} needs the ladder of limits: leave out --no-ladder");
             ensure!(
-                *variant != Variant::Smallest || !(parts::is_scheduled(generator) || generator::is_of_swarm(generator)),
+                self.ladder,
+                "--variant {variant} needs the ladder of limits: leave out --no-ladder"
+            );
+            ensure!(
+                *variant != Variant::Smallest
+                    || !(parts::is_scheduled(generator) || generator::is_of_swarm(generator)),
                 "--generator {generator} makes all scripts itself: leave out --variant {variant}"
             );
         }
@@ -209,37 +228,46 @@ impl RunConfig {
         );
         ensure!(
             self.ladder || self.further_references.is_empty(),
-            "only the ladder of limits asks several references: name one, or leave out --variant and --no-ladder"
+            "only the ladder of limits asks several references: name one, or leave out --variant \
+             and --no-ladder"
         );
         ensure!(
             self.ladder || generator::logic_of(generator).is_some(),
-            "--generator {generator} needs the variant corpus, diverse or work, without --no-ladder"
+            "--generator {generator} needs the variant corpus, diverse or work, without \
+             --no-ladder"
         );
         ensure!(
             !(self.has_papers_generator() && variant.is_ours()),
-            "--generator paper is for the paper's searches: choose a --variant such as paper, stringfuzz or random"
+            "--generator paper is for the paper's searches: choose a --variant such as paper, \
+             stringfuzz or random"
         );
-        ensure!(generator != parts::SEEDS || self.seeds.is_some(), "--generator seeds needs --seeds");
+        ensure!(
+            generator != parts::SEEDS || self.seeds.is_some(),
+            "--generator seeds needs --seeds"
+        );
         ensure!(
             self.added.objectives.is_empty() || variant.breeds_by_objectives(),
             "this variant does not breed by objectives, so it cannot take further ones: use work"
         );
         ensure!(
             self.added == Added::default() || !variant.is_stringfuzz(),
-            "the variant {variant} is StringFuzz's own search, and takes no further generators or mutators: use another"
+            "the variant {variant} is StringFuzz's own search, and takes no further generators or \
+             mutators: use another"
         );
         Ok(())
     }
 
-    /// Whether it has the paper's operators. The `StringFuzz` variants are then `stringbreak` as it was published.
+    /// Whether it has the paper's operators. The `StringFuzz` variants are then `stringbreak` as it
+    /// was published.
     pub(crate) fn has_papers_generator(&self) -> bool {
         self.generator == generator::PAPER
     }
 
-    /// Whether survivors are crowded by their traces. If the target writes none, all would be equally crowded, and the older
-    /// would always survive.
+    /// Whether survivors are crowded by their traces. If the target writes none, all would be
+    /// equally crowded, and the older would always survive.
     pub(crate) fn crowds_by_traces(&self) -> bool {
-        self.variant.uses_traces() && !self.resolved.as_ref().is_some_and(|resolved| resolved.traceless)
+        self.variant.uses_traces()
+            && !self.resolved.as_ref().is_some_and(|resolved| resolved.traceless)
     }
 
     /// What it says of the setting of the run's defect store.
@@ -271,7 +299,8 @@ impl RunConfig {
 
     /// Whether it measures block coverage, if the target allows that.
     pub(crate) fn wants_blocks(&self) -> bool {
-        self.variant.is_guided() || (self.variant == Variant::Fresh && parts::is_scheduled(&self.generator))
+        self.variant.is_guided()
+            || (self.variant == Variant::Fresh && parts::is_scheduled(&self.generator))
     }
 
     /// The calibrated limits of the ladder, if the run has one.
@@ -284,13 +313,15 @@ impl RunConfig {
         self.screening.is_some_and(|it| it.compares_work)
     }
 
-    /// Whether `evaluations.csv` has columns for that. The default search keeps them, because a release's had them.
+    /// Whether `evaluations.csv` has columns for that. The default search keeps them, because a
+    /// release's had them.
     pub(crate) fn has_columns_of_work(&self) -> bool {
         self.compares_work() || self.variant == Variant::Corpus
     }
 
-    /// The CPU time after which a target's timeout beside a quick reference makes a candidate. With a ladder, such a run went on
-    /// past the first limit, and a limit of work may have ended it before the last.
+    /// The CPU time after which a target's timeout beside a quick reference makes a candidate. With
+    /// a ladder, such a run went on past the first limit, and a limit of work may have ended it
+    /// before the last.
     pub(crate) fn slow_after(&self) -> Duration {
         self.rungs().map_or(self.limit, |rungs| rungs.first)
     }
@@ -321,7 +352,11 @@ fn fraction(key: &'static str, value: f64) -> Result<f64, ConfigError> {
 }
 
 fn positive(key: &'static str, value: Duration) -> Result<Duration, ConfigError> {
-    if value.is_zero() { Err(ConfigError::Range { key, must: "longer than 0", got: "0s".into() }) } else { Ok(value) }
+    if value.is_zero() {
+        Err(ConfigError::Range { key, must: "longer than 0", got: "0s".into() })
+    } else {
+        Ok(value)
+    }
 }
 
 #[cfg(test)]

@@ -1,7 +1,9 @@
 //! The ladder of limits: a script gets more solver time only while it may still be a candidate.
 //!
-//! 1. The target runs briefly. Most scripts end here, and our evaluator checks the model of a `sat`.
-//! 2. If the target is not quick, it is paused and the references are asked. They also check a share of its `unsat` answers.
+//! 1. The target runs briefly. Most scripts end here, and our evaluator checks the model of a
+//!    `sat`.
+//! 2. If the target is not quick, it is paused and the references are asked. They also check a
+//!    share of its `unsat` answers.
 //! 3. If one of them answers, the target goes on to the last limit.
 
 mod rungs;
@@ -27,16 +29,19 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Breakpoints, Interrupt, Pause};
 
-/// The references are asked about one of so many quick answers that our evaluator cannot check. Asking about all would
-/// double the cost of most scripts.
+/// The references are asked about one of so many quick answers that our evaluator cannot check.
+/// Asking about all would double the cost of most scripts.
 const SAMPLED_ONE_IN: u128 = 16;
-/// The references have their long limit while runs without an answer took at most one part in so many of all solver time.
+/// The references have their long limit while runs without an answer took at most one part in so
+/// many of all solver time.
 const WASTE_ONE_IN: u64 = 8;
-/// A script of at most so many tokens is nearly reduced, so its references have twice the short limit.
+/// A script of at most so many tokens is nearly reduced, so its references have twice the short
+/// limit.
 const SMALL_TOKENS: u64 = 16;
 /// From so many of the target's own units on, its work is compared with the reference's.
 const LEAST_WORK: u64 = 8000;
-/// What a breakpoint may cost with the copy of its page, and a share of a run's time that decides nothing.
+/// What a breakpoint may cost with the copy of its page, and a share of a run's time that decides
+/// nothing.
 const BREAKPOINT_SECONDS: f64 = 40e-6;
 const NEGLIGIBLE: f64 = 0.1;
 
@@ -48,11 +53,13 @@ pub(crate) struct Ladder<'a> {
     /// The form of the references that screens.
     pub(crate) references: &'a References,
     pub(crate) rungs: Rungs,
-    /// Whether the reference is another version of the target. It is then asked where the target gives up.
+    /// Whether the reference is another version of the target. It is then asked where the target
+    /// gives up.
     pub(crate) has_versions: bool,
     /// Whether the search needs the work of both solvers, also on a script that the target answers.
     pub(crate) compares_work: bool,
-    /// Whether the solvers are asked for all their counters too. That takes cvc5 longer than most scripts do.
+    /// Whether the solvers are asked for all their counters too. That takes cvc5 longer than most
+    /// scripts do.
     pub(crate) reads_counters: bool,
     pub(crate) account: &'a Account,
     /// Those of the target, if the search has block coverage.
@@ -73,7 +80,8 @@ pub(crate) struct Account {
 type Referred = (usize, Timed, f64);
 
 impl Ladder<'_> {
-    /// Takes a script as far up as it stays interesting. One in which a known defect occurs does not go past the first step.
+    /// Takes a script as far up as it stays interesting. One in which a known defect occurs does
+    /// not go past the first step.
     pub(crate) fn climb(
         &self,
         individual: &Individual,
@@ -88,19 +96,30 @@ impl Ladder<'_> {
         };
         let pause = Pause { after_seconds: first.as_secs_f64(), goes_on: &goes_on };
         let within = |most_work, breakpoints| {
-            let step =
-                target::Step { limit: last, most_work, pause: Some(pause), counts: self.reads_counters, breakpoints };
+            let step = target::Step {
+                limit: last,
+                most_work,
+                pause: Some(pause),
+                counts: self.reads_counters,
+                breakpoints,
+            };
             target::run(self.target, &individual.script, step, interrupt)
         };
         let (mut run, mut of_earlier_run) = (within(last_work, self.breakpoints)?, 0.0);
         let blocks = run.blocks.clone();
-        if self.breakpoints.is_some() && may_be_disturbed(&run, is_answered(referred.get()), first) {
+        if self.breakpoints.is_some() && may_be_disturbed(&run, is_answered(referred.get()), first)
+        {
             (of_earlier_run, run) = (run.timed.cpu_seconds, within(last_work, None)?);
         }
-        // Some loops count work so fast that its limit says nothing about time: the target may even be the quicker one.
-        let of_reference = referred.get().into_iter().flatten().map(|(_, timed, _)| timed.cpu_seconds);
+        // Some loops count work so fast that its limit says nothing about time: the target may even
+        // be the quicker one.
+        let of_reference =
+            referred.get().into_iter().flatten().map(|(_, timed, _)| timed.cpu_seconds);
         let too_short = of_reference.fold(pause.after_seconds, f64::max);
-        if run.timed.answer == Answer::Timeout && run.work.is_some() && run.timed.cpu_seconds < too_short {
+        if run.timed.answer == Answer::Timeout
+            && run.work.is_some()
+            && run.timed.cpu_seconds < too_short
+        {
             (of_earlier_run, run) = (of_earlier_run + run.timed.cpu_seconds, within(None, None)?);
         }
         let is_open = is_beyond_judgement(&individual.script);
@@ -125,31 +144,38 @@ impl Ladder<'_> {
         } else {
             Default::default()
         };
-        let referred = referred.or_else(|| wants_reference.then(|| self.refer(individual, interrupt)));
-        let (answered_by, mut reference, of_references) = referred.transpose()?.unwrap_or((0, Timed::skipped(), 0.0));
+        let referred =
+            referred.or_else(|| wants_reference.then(|| self.refer(individual, interrupt)));
+        let (answered_by, mut reference, of_references) =
+            referred.transpose()?.unwrap_or((0, Timed::skipped(), 0.0));
         // Tables and pages show each such pair of answers as a wrong one.
-        if is_open && Suspicion::of(&run.timed.answer, &reference.answer) == Some(Suspicion::Contradiction) {
+        if is_open
+            && Suspicion::of(&run.timed.answer, &reference.answer) == Some(Suspicion::Contradiction)
+        {
             reference = Timed::skipped();
         }
         let is_given_up = run.timed.answer == Answer::Timeout && !reference.answer.is_solved();
-        let Observed { coverage, trace, cpu_seconds: observed } = if is_valid(&run.timed) && !is_given_up {
-            self.observe.run(&individual.script, self.target, interrupt)?
-        } else {
-            Observed::default()
-        };
-        let solver_seconds = of_earlier_run + run.timed.cpu_seconds + of_references + of_comparison + observed;
+        let Observed { coverage, trace, cpu_seconds: observed } =
+            if is_valid(&run.timed) && !is_given_up {
+                self.observe.run(&individual.script, self.target, interrupt)?
+            } else {
+                Observed::default()
+            };
+        let solver_seconds =
+            of_earlier_run + run.timed.cpu_seconds + of_references + of_comparison + observed;
         let wasted = if reference.answer.is_solved() { 0.0 } else { of_references };
         self.account.all.fetch_add((solver_seconds * 1e6) as u64, Ordering::Relaxed);
         self.account.wasted.fetch_add((wasted * 1e6) as u64, Ordering::Relaxed);
-        let observation = Observation { target: run.timed, reference, coverage, trace, solver_seconds };
+        let observation =
+            Observation { target: run.timed, reference, coverage, trace, solver_seconds };
         Ok(Screened {
             behaviour: Behaviour { blocks, ..behaviour },
             ..Screened::new(observation, run.work, answered_by)
         })
     }
 
-    /// Counts the first reference's work beside the target's, and says how many CPU seconds that took. An answer stands in
-    /// for the references' if they were not asked yet.
+    /// Counts the first reference's work beside the target's, and says how many CPU seconds that
+    /// took. An answer stands in for the references' if they were not asked yet.
     fn compare(
         &self,
         individual: &Individual,
@@ -157,14 +183,20 @@ impl Ladder<'_> {
         referred: &mut Option<Result<Referred, EvaluateError>>,
         interrupt: &Interrupt,
     ) -> Result<(Behaviour, f64), EvaluateError> {
-        // A script with less work is seldom the parent of a slow one, and the reference's run would double its cost.
+        // A script with less work is seldom the parent of a slow one, and the reference's run would
+        // double its cost.
         let takes_long = run.timed.cpu_seconds >= self.rungs.first.as_secs_f64() / 2.0;
         let is_costly = run.counted_work().map_or(takes_long, |work| work >= LEAST_WORK);
         let is_worth = match referred {
             _ if run.counted_work().is_none() && share_of_breakpoints(run) > NEGLIGIBLE => false,
             // A quick script has been referred only because of breakpoints.
             Some(referred) if run.timed.cpu_seconds >= self.rungs.first.as_secs_f64() => {
-                matches!(referred, Ok((0, timed, _)) if timed.answer.is_solved() && timed.cpu_seconds < run.timed.cpu_seconds * 0.7)
+                matches!(
+                    referred,
+                    Ok((0, timed, _))
+                        if timed.answer.is_solved()
+                            && timed.cpu_seconds < run.timed.cpu_seconds * 0.7
+                )
             }
             _ => run.timed.answer.is_solved() && is_costly,
         };
@@ -179,25 +211,36 @@ impl Ladder<'_> {
             target::Step { limit, counts: self.reads_counters, ..target::Step::default() },
             interrupt,
         )?;
-        let both = other.timed.answer.is_solved().then(|| [run.work_or_time(), other.work_or_time()]);
+        let both =
+            other.timed.answer.is_solved().then(|| [run.work_or_time(), other.work_or_time()]);
         let (seconds, timed) = (other.timed.cpu_seconds, other.timed);
-        if timed.answer.is_solved() || matches!(timed.answer, Answer::Crash(_) | Answer::InvalidModel(_)) {
+        if timed.answer.is_solved()
+            || matches!(timed.answer, Answer::Crash(_) | Answer::InvalidModel(_))
+        {
             referred.get_or_insert(Ok((0, timed, 0.0)));
         }
         Ok((Behaviour::new(both, &run.counters), seconds))
     }
 
-    fn refer(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Referred, EvaluateError> {
+    fn refer(
+        &self,
+        individual: &Individual,
+        interrupt: &Interrupt,
+    ) -> Result<Referred, EvaluateError> {
         let limit = self.reference_limit(individual);
-        let question = Question { script: &individual.script, seed: None, limit, check_model: false };
-        let (index, reply, seconds) = self.references.first_answer(&question, interrupt).map_err(failure)?;
+        let question =
+            Question { script: &individual.script, seed: None, limit, check_model: false };
+        let (index, reply, seconds) =
+            self.references.first_answer(&question, interrupt).map_err(failure)?;
         Ok((index, reply.timed, seconds))
     }
 
-    /// A reference that answers most scripts gets all that a candidate allows. One that does not would take most of the time.
+    /// A reference that answers most scripts gets all that a candidate allows. One that does not
+    /// would take most of the time.
     fn reference_limit(&self, individual: &Individual) -> Duration {
         let Rungs { reference_short: short, reference_long: long, .. } = self.rungs;
-        let [all, wasted] = [&self.account.all, &self.account.wasted].map(|time| time.load(Ordering::Relaxed));
+        let [all, wasted] =
+            [&self.account.all, &self.account.wasted].map(|time| time.load(Ordering::Relaxed));
         match () {
             () if individual.generation == 0 || wasted <= all / WASTE_ONE_IN => long,
             () if individual.script.tokens() <= SMALL_TOKENS => long.min(2 * short),
@@ -215,8 +258,9 @@ fn share_of_breakpoints(run: &TargetRun) -> f64 {
     run.blocks.len() as f64 * BREAKPOINT_SECONDS / run.timed.cpu_seconds
 }
 
-/// Whether a run may have crashed, become a candidate, or passed the `first` limit only because of its breakpoints. A
-/// candidate is repeated at a smaller share of their time than other scripts, because it would be taken for a defect.
+/// Whether a run may have crashed, become a candidate, or passed the `first` limit only because of
+/// its breakpoints. A candidate is repeated at a smaller share of their time than other scripts,
+/// because it would be taken for a defect.
 fn may_be_disturbed(run: &TargetRun, reference_answers: bool, first: Duration) -> bool {
     match run.timed.answer {
         Answer::Crash(_) => true,

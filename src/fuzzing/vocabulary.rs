@@ -25,7 +25,8 @@ const TRIAL_SECONDS: f64 = 0.03;
 /// The file in a run's folder.
 const FILE: &str = "vocabulary.json";
 
-/// What the solvers have said. A trial has a time limit, so a resumed run takes these instead of asking again.
+/// What the solvers have said. A trial has a time limit, so a resumed run takes these instead of
+/// asking again.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Answers {
     settings: Option<Settings>,
@@ -43,7 +44,8 @@ impl Answers {
         if self.accepted.is_empty() { Ok(()) } else { directory.write_json(FILE, self) }
     }
 
-    /// What target and reference both accept of these parts. Versions of one solver also share options and tactics.
+    /// What target and reference both accept of these parts. Versions of one solver also share
+    /// options and tactics.
     pub(super) fn vocabulary(
         &mut self,
         solvers: [&Solver; 2],
@@ -60,12 +62,16 @@ impl Answers {
         let trials = [Trial::of(solvers[0], interrupt)?, Trial::of(solvers[1], interrupt)?];
         let (accepted, failure) = (RefCell::new(&mut self.accepted), RefCell::new(None));
         let ask = |script: &Script| {
-            let by_both =
-                trials.iter().try_fold(!interrupt.is_set(), |so_far, trial| Ok(so_far && trial.accepts(script)?));
+            let by_both = trials.iter().try_fold(!interrupt.is_set(), |so_far, trial| {
+                Ok(so_far && trial.accepts(script)?)
+            });
             by_both.map_err(|error| failure.replace(Some(error))).unwrap_or(false)
         };
         let accepts = |script: &Script| {
-            *accepted.borrow_mut().entry(format!("{:032x}", canonical_hash(script))).or_insert_with(|| ask(script))
+            *accepted
+                .borrow_mut()
+                .entry(format!("{:032x}", canonical_hash(script)))
+                .or_insert_with(|| ask(script))
         };
         let vocabulary = Vocabulary::accepted(fragment, parts, settings, &accepts);
         failure.into_inner().map_or(Ok(vocabulary), Err)
@@ -81,14 +87,24 @@ struct Trial<'a> {
 
 impl<'a> Trial<'a> {
     fn of(solver: &'a Solver, interrupt: &'a Interrupt) -> Result<Self, ProcessError> {
-        let (_, trivial) = solver.solve(solver.profile.self_test.script(), &Limits::cpu(1.0), interrupt)?;
-        Ok(Trial { solver, limits: Limits::cpu(2.0 * trivial.cpu_seconds + TRIAL_SECONDS), interrupt })
+        let (_, trivial) =
+            solver.solve(solver.profile.self_test.script(), &Limits::cpu(1.0), interrupt)?;
+        Ok(Trial {
+            solver,
+            limits: Limits::cpu(2.0 * trivial.cpu_seconds + TRIAL_SECONDS),
+            interrupt,
+        })
     }
 
     fn accepts(&self, script: &Script) -> Result<bool, ProcessError> {
         let solver = self.solver;
         // `text_for` would leave an unknown option out.
-        let is_unknown = |it: &Command| matches!(it, Command::Other(text) if it.is_other("set-option") && !solver.knows(text.as_str()));
+        let is_unknown = |it: &Command| {
+            matches!(
+                it,
+                Command::Other(text) if it.is_other("set-option") && !solver.knows(text.as_str())
+            )
+        };
         if undecided_operator(script, solver).is_some() || script.commands.iter().any(is_unknown) {
             return Ok(false);
         }
@@ -98,13 +114,24 @@ impl<'a> Trial<'a> {
     }
 }
 
-fn shared_settings([target, reference]: [&Solver; 2], interrupt: &Interrupt) -> Result<Settings, ProcessError> {
-    let (mut options, theirs) = (target.regular_options(interrupt)?, reference.regular_options(interrupt)?);
+fn shared_settings(
+    [target, reference]: [&Solver; 2],
+    interrupt: &Interrupt,
+) -> Result<Settings, ProcessError> {
+    let (mut options, theirs) =
+        (target.regular_options(interrupt)?, reference.regular_options(interrupt)?);
     options.retain(|ours| theirs.iter().any(|it| it.name == ours.name));
-    let (mut tactics, theirs) = (target.listed_tactics(interrupt)?, reference.listed_tactics(interrupt)?);
+    let (mut tactics, theirs) =
+        (target.listed_tactics(interrupt)?, reference.listed_tactics(interrupt)?);
     tactics.retain(|ours| theirs.contains(ours));
     let keeps_meaning = |command: &String| {
-        !has_option_of_meaning(&Script { commands: vec![Command::Other(Symbol::new(command))], ..Script::new() })
+        !has_option_of_meaning(&Script {
+            commands: vec![Command::Other(Symbol::new(command))],
+            ..Script::new()
+        })
     };
-    Ok(Settings { options: options.iter().map(Setting::command).filter(keeps_meaning).collect(), tactics })
+    Ok(Settings {
+        options: options.iter().map(Setting::command).filter(keeps_meaning).collect(),
+        tactics,
+    })
 }

@@ -28,9 +28,16 @@ pub(super) fn of(study: &Study) -> Vec<Vec<Reported<'_>>> {
     let defects: Vec<Reported<'_>> = study.runs().flat_map(of_run).collect();
     let compared: Vec<_> = defects
         .iter()
-        .map(|it| OfRun { run: &it.run.root, target: &it.run.description.target, key: it.key.clone() })
+        .map(|it| OfRun {
+            run: &it.run.root,
+            target: &it.run.description.target,
+            key: it.key.clone(),
+        })
         .collect();
-    across_runs(&compared).iter().map(|cause| cause.iter().map(|&it| defects[it].clone()).collect()).collect()
+    across_runs(&compared)
+        .iter()
+        .map(|cause| cause.iter().map(|&it| defects[it].clone()).collect())
+        .collect()
 }
 
 /// The possible causes that triages list, but have not confirmed.
@@ -54,22 +61,34 @@ fn cluster(run: &Run, defect: &Distinct) -> PathBuf {
 }
 
 fn of_run(run: &Run) -> Vec<Reported<'_>> {
-    let listed: Vec<&Distinct> = run.triaged.iter().flat_map(|it| &it.defects).filter(|it| it.is_confirmed()).collect();
+    let listed: Vec<&Distinct> =
+        run.triaged.iter().flat_map(|it| &it.defects).filter(|it| it.is_confirmed()).collect();
     let reported = |number: usize, script, folder| {
         let cause = run.causes.get(&number);
-        let key = cause
-            .map(Signature::from)
-            .or_else(|| Some(Signature::of(&parse(script, "", &ParseOptions::default()).ok()?).key()));
+        let key = cause.map(Signature::from).or_else(|| {
+            Some(Signature::of(&parse(script, "", &ParseOptions::default()).ok()?).key())
+        });
         let triaged = listed.iter().find(|it| it.number == number).copied();
         Reported { run, number, script, folder, triaged, cause, key }
     };
     if run.counts_by_triage {
-        return listed.iter().map(|it| reported(it.number, &it.instance, cluster(run, it))).collect();
+        return listed
+            .iter()
+            .map(|it| reported(it.number, &it.instance, cluster(run, it)))
+            .collect();
     }
     let folders = run.defects.iter().filter(|it| it.record.state == DefectState::Confirmed);
     let mut defects: Vec<_> = folders
-        .map(|it| reported(it.record.number as usize, it.reduced.as_ref().unwrap_or(&it.instance), it.folder.clone()))
+        .map(|it| {
+            reported(
+                it.record.number as usize,
+                it.reduced.as_ref().unwrap_or(&it.instance),
+                it.folder.clone(),
+            )
+        })
         .collect();
-    defects.sort_by_key(|defect| listed.iter().position(|it| it.number == defect.number).unwrap_or(usize::MAX));
+    defects.sort_by_key(|defect| {
+        listed.iter().position(|it| it.number == defect.number).unwrap_or(usize::MAX)
+    });
     defects
 }

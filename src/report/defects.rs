@@ -1,4 +1,5 @@
-//! The suspicions of performance defects of a study, in the order in which a reader wants to see them.
+//! The suspicions of performance defects of a study, in the order in which a reader wants to see
+//! them.
 
 use super::figure::Data;
 use super::study::{Run, Study};
@@ -45,8 +46,8 @@ impl Suspicion<'_> {
     }
 }
 
-/// An arm's suspicions, the most severe first: confirmed before candidates, then by the ratio of times, then the
-/// simplest; and how many were refuted.
+/// An arm's suspicions, the most severe first: confirmed before candidates, then by the ratio of
+/// times, then the simplest; and how many were refuted.
 pub(super) fn of_runs(runs: &[Run]) -> (Vec<Suspicion<'_>>, usize) {
     let all = || runs.iter().flat_map(|run| run.defects.iter().map(move |defect| (run, defect)));
     let refuted = all().filter(|(_, defect)| defect.record.state == DefectState::Refuted).count();
@@ -59,8 +60,20 @@ pub(super) fn of_runs(runs: &[Run]) -> (Vec<Suspicion<'_>>, usize) {
                 run,
                 defect,
                 evaluation: run.evaluation(record.id),
-                target: timing(&defect.runs, "target ", target, record.target_seconds, run.limit_seconds()),
-                reference: timing(&defect.runs, "reference ", reference, record.reference_seconds, run.limit_seconds()),
+                target: timing(
+                    &defect.runs,
+                    "target ",
+                    target,
+                    record.target_seconds,
+                    run.limit_seconds(),
+                ),
+                reference: timing(
+                    &defect.runs,
+                    "reference ",
+                    reference,
+                    record.reference_seconds,
+                    run.limit_seconds(),
+                ),
             }
         })
         .collect();
@@ -78,15 +91,23 @@ pub(super) fn of_runs(runs: &[Run]) -> (Vec<Suspicion<'_>>, usize) {
 }
 
 /// The slowest run among those at the highest limit: of a confirmation, or else the search's.
-fn timing<'a>(runs: &'a [DefectRun], purpose: &str, solver: &'a str, seconds: f64, limit: f64) -> Timing<'a> {
+fn timing<'a>(
+    runs: &'a [DefectRun],
+    purpose: &str,
+    solver: &'a str,
+    seconds: f64,
+    limit: f64,
+) -> Timing<'a> {
     let confirming = || runs.iter().filter(|run| run.purpose.starts_with(purpose));
     let mut searching = runs.iter().filter(|run| run.purpose == "search" && run.solver == solver);
     let slowest = confirming().max_by(|one, other| one.cpu_seconds.total_cmp(&other.cpu_seconds));
-    slowest.or(searching.next_back()).map_or(Timing { solver, answer: "", seconds, limit }, |run| Timing {
-        solver: &run.solver,
-        answer: &run.answer,
-        seconds: run.cpu_seconds,
-        limit: run.limit_seconds,
+    slowest.or(searching.next_back()).map_or(Timing { solver, answer: "", seconds, limit }, |run| {
+        Timing {
+            solver: &run.solver,
+            answer: &run.answer,
+            seconds: run.cpu_seconds,
+            limit: run.limit_seconds,
+        }
     })
 }
 
@@ -111,8 +132,9 @@ pub(super) fn data(study: &Study) -> Data {
     for arm in &study.arms {
         for found in of_runs(&arm.runs).0 {
             let record = &found.defect.record;
-            let measure =
-                |of: fn(&EvaluationRow) -> u64| found.evaluation.map_or(String::new(), |row| of(row).to_string());
+            let measure = |of: fn(&EvaluationRow) -> u64| {
+                found.evaluation.map_or(String::new(), |row| of(row).to_string())
+            };
             data.push([
                 arm.name.clone(),
                 found.run.label.clone(),
@@ -139,7 +161,8 @@ mod tests {
     use super::*;
 
     fn run(purpose: &str, solver: &str, cpu_seconds: f64) -> DefectRun {
-        let (purpose, solver, answer) = (purpose.to_owned(), solver.to_owned(), "timeout".to_owned());
+        let (purpose, solver, answer) =
+            (purpose.to_owned(), solver.to_owned(), "timeout".to_owned());
         DefectRun { purpose, solver, limit_seconds: cpu_seconds.floor(), answer, cpu_seconds }
     }
 

@@ -12,21 +12,27 @@ use crate::support::storage::RecordError;
 pub enum ReportError {
     /// A folder holds neither a run nor an experiment.
     #[error(
-        "{path} is neither a run directory (with config.toml and evaluations.csv) nor an experiment (with runs/ARM/NNN); \
-         a triage has its reports in triage.md, a hunt in findings/"
+        "{path} is neither a run directory (with config.toml and evaluations.csv) nor an \
+         experiment (with runs/ARM/NNN); a triage has its reports in triage.md, a hunt in \
+         findings/"
     )]
     NotResults {
         /// The folder.
         path: PathBuf,
     },
     /// An experiment in which no run has begun.
-    #[error("{path} holds no started run: expected run directories runs/ARM/NNN with evaluations.csv")]
+    #[error(
+        "{path} holds no started run: expected run directories runs/ARM/NNN with evaluations.csv"
+    )]
     NoRuns {
         /// The experiment's folder.
         path: PathBuf,
     },
     /// An experiment whose runs have no generations to plot.
-    #[error("{path} is an experiment of {what}, which has no plots: `experiment tables {path}` has its tables")]
+    #[error(
+        "{path} is an experiment of {what}, which has no plots: `experiment tables {path}` has \
+         its tables"
+    )]
     NoPlots {
         /// The experiment's folder.
         path: PathBuf,

@@ -2,8 +2,8 @@
 
 use std::borrow::Cow;
 
-/// The text with everything replaced that HTML and XML give a meaning to, and what XML forbids, so that it can stand
-/// between tags and in quoted attributes.
+/// The text with everything replaced that HTML and XML give a meaning to, and what XML forbids, so
+/// that it can stand between tags and in quoted attributes.
 pub(super) fn escape(text: &str) -> Cow<'_, str> {
     let special = |c: char| matches!(c, '<' | '>' | '&' | '"' | '\'') || is_forbidden(c);
     if !text.contains(special) {
@@ -28,7 +28,8 @@ fn is_forbidden(c: char) -> bool {
     (c.is_control() && !matches!(c, '\n' | '\t')) || matches!(c, '\u{fffe}' | '\u{ffff}')
 }
 
-/// A sentence for people, escaped, with what stands between two backticks as code; a backtick without a second one stays.
+/// A sentence for people, escaped, with what stands between two backticks as code; a backtick
+/// without a second one stays.
 pub(super) fn prose(text: &str) -> String {
     let escaped = escape(text);
     let mut parts: Vec<&str> = escaped.split('`').collect();
@@ -67,8 +68,14 @@ mod tests {
 
     #[test]
     fn what_stands_between_backticks_is_code() {
-        assert_eq!(prose("the same `str.<`, `<b>`"), "the same <code>str.&lt;</code>, <code>&lt;b&gt;</code>");
-        assert_eq!((prose("a `b` c ` d").as_str(), prose("plain").as_str()), ("a <code>b</code> c ` d", "plain"));
+        assert_eq!(
+            prose("the same `str.<`, `<b>`"),
+            "the same <code>str.&lt;</code>, <code>&lt;b&gt;</code>"
+        );
+        assert_eq!(
+            (prose("a `b` c ` d").as_str(), prose("plain").as_str()),
+            ("a <code>b</code> c ` d", "plain")
+        );
     }
 
     #[test]

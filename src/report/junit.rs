@@ -36,8 +36,12 @@ pub(crate) fn junit(suite: &str, cases: &[Case]) -> String {
             escape(name)
         );
     }
-    let counts = format!("tests=\"{}\" failures=\"{failures}\" errors=\"0\" skipped=\"{skipped}\"", cases.len());
+    let counts = format!(
+        "tests=\"{}\" failures=\"{failures}\" errors=\"0\" skipped=\"{skipped}\"",
+        cases.len()
+    );
     format!(
-        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n<testsuite name=\"mulstringfuzz {suite}\" {counts}>\n{body}</testsuite>\n</testsuites>\n"
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n\
+         <testsuite name=\"mulstringfuzz {suite}\" {counts}>\n{body}</testsuite>\n</testsuites>\n"
     )
 }

@@ -28,11 +28,13 @@ impl Releases {
             comparison: Option<Comparison>,
         }
         let report = read_json::<Report>(&defect.folder.join(REPORT_JSON)).ok().flatten();
-        let (versions, comparison) = report.map(|it| (it.versions, it.comparison)).unwrap_or_default();
+        let (versions, comparison) =
+            report.map(|it| (it.versions, it.comparison)).unwrap_or_default();
         let lucky = comparison.filter(|it| !it.significant).map(|it| it.other);
         let (run, mut releases) = (defect.run, Releases { lucky, ..Releases::default() });
         let label = |role: &str, named: &str| {
-            let recorded = run.environment.as_ref().and_then(|environment| environment.solvers.get(role));
+            let recorded =
+                run.environment.as_ref().and_then(|environment| environment.solvers.get(role));
             let Ok(mut spec) = SolverSpec::parse(named) else { return named.to_owned() };
             spec.version = spec.version.or_else(|| recorded?.version.parse().ok());
             spec.to_string()
@@ -55,13 +57,23 @@ impl Releases {
             self.note(&culprit.last_good, false);
         }
         if let Some(onset) = &cause.onset {
-            onset.also_bad.iter().chain([&onset.bad]).for_each(|version| self.note(version.as_str(), true));
-            onset.also_good.iter().chain([&onset.good]).for_each(|version| self.note(version.as_str(), false));
+            onset
+                .also_bad
+                .iter()
+                .chain([&onset.bad])
+                .for_each(|version| self.note(version.as_str(), true));
+            onset
+                .also_good
+                .iter()
+                .chain([&onset.good])
+                .for_each(|version| self.note(version.as_str(), false));
         }
     }
 
     fn note_matrix(&mut self, matrix: &Matrix) {
-        for (solver, cell) in matrix.rows.iter().take(1).flat_map(|row| matrix.solvers.iter().zip(&row.cells)) {
+        for (solver, cell) in
+            matrix.rows.iter().take(1).flat_map(|row| matrix.solvers.iter().zip(&row.cells))
+        {
             if let Some(is_affected) = cell.verdict.is_bad(matrix.measure) {
                 self.note(solver, is_affected);
             }
@@ -71,10 +83,13 @@ impl Releases {
     /// The first word on a release counts. A bare version is the same as a name with that version.
     fn note(&mut self, release: &str, is_affected: bool) {
         let is_same = |known: &String| {
-            known == release || known.ends_with(&format!("@{release}")) || release.ends_with(&format!("@{known}"))
+            known == release
+                || known.ends_with(&format!("@{release}"))
+                || release.ends_with(&format!("@{known}"))
         };
         if !self.affected.iter().chain(&self.unaffected).chain(&self.lucky).any(is_same) {
-            if is_affected { &mut self.affected } else { &mut self.unaffected }.push(release.to_owned());
+            if is_affected { &mut self.affected } else { &mut self.unaffected }
+                .push(release.to_owned());
         }
     }
 }

@@ -1,4 +1,5 @@
-//! A file as people save it → its text. Every reader of users' files starts here, and line numbers stay those of the file.
+//! A file as people save it → its text. Every reader of users' files starts here, and line numbers
+//! stay those of the file.
 
 mod compression;
 mod encoding;

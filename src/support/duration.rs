@@ -8,12 +8,15 @@ use std::time::Duration;
 pub struct DurationError(pub String);
 
 /// The units, in milliseconds, the longest first.
-const UNITS: [(&str, u64); 5] = [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1)];
+const UNITS: [(&str, u64); 5] =
+    [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1)];
 
-/// The longest duration in milliseconds, some 270 years: sums and multiples of durations must not overflow.
+/// The longest duration in milliseconds, some 270 years: sums and multiples of durations must not
+/// overflow.
 const LONGEST: f64 = 1e5 * 86_400_000.0;
 
-/// Reads `5s`, `1.5s`, `10m`, `1h30m`, `500ms`, `2d`, `5min`, `1 h`. A number without a unit is refused: it would be a guess.
+/// Reads `5s`, `1.5s`, `10m`, `1h30m`, `500ms`, `2d`, `5min`, `1 h`. A number without a unit is
+/// refused: it would be a guess.
 ///
 /// # Errors
 /// [`DurationError`] holds the text.
@@ -49,7 +52,8 @@ pub fn parse_duration(text: &str) -> Result<Duration, DurationError> {
     Duration::try_from_secs_f64((milliseconds * 1e3).round() / 1e6).map_err(|_| bad())
 }
 
-/// Writes a duration so that [`parse_duration`] reads it back, to the microsecond: `1h30m`, `5s`, `0.5ms`.
+/// Writes a duration so that [`parse_duration`] reads it back, to the microsecond: `1h30m`, `5s`,
+/// `0.5ms`.
 pub fn format_duration(duration: Duration) -> String {
     let microseconds = duration.as_micros() as u64;
     let (mut rest, below) = (microseconds / 1000, microseconds % 1000);
@@ -96,14 +100,19 @@ pub(crate) mod optional {
     use serde::{Deserialize, Deserializer, Serializer, de::Error};
 
     #[expect(clippy::ref_option, reason = "serde's `with` passes a reference to the field")]
-    pub(crate) fn serialize<S: Serializer>(duration: &Option<Duration>, serializer: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(
+        duration: &Option<Duration>,
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
         match duration {
             Some(duration) => serializer.serialize_str(&format_duration(*duration)),
             None => serializer.serialize_none(),
         }
     }
 
-    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Duration>, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Option<Duration>, D::Error> {
         let text = Option::<String>::deserialize(deserializer)?;
         text.map(|text| parse_duration(&text).map_err(D::Error::custom)).transpose()
     }
@@ -126,7 +135,11 @@ mod tests {
             ("1.5s", 1.5),
             ("2d", 172_800.0),
         ] {
-            assert_eq!(parse_duration(text).map(|duration| duration.as_secs_f64()), Ok(seconds), "{text}");
+            assert_eq!(
+                parse_duration(text).map(|duration| duration.as_secs_f64()),
+                Ok(seconds),
+                "{text}"
+            );
         }
         for text in ["", "5", "s", "5 5s", "5x", "-5s", "5s5", "1..2s", "9999999999d"] {
             assert_eq!(parse_duration(text), Err(DurationError(text.into())), "{text}");

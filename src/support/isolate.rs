@@ -38,10 +38,12 @@ impl Panic {
     }
 }
 
-/// Does `work`; a panic becomes an `Err` that says what the panic said and where it was: `index out of bounds: …
-/// (src/x.rs:12)`. Nothing is printed of it, unless another thread panicked that worked for this one.
+/// Does `work`; a panic becomes an `Err` that says what the panic said and where it was:
+/// `index out of bounds: … (src/x.rs:12)`. Nothing is printed of it, unless another thread panicked
+/// that worked for this one.
 ///
-/// What `work` had begun to change is left as it was at that moment: it should change only what is its own.
+/// What `work` had begun to change is left as it was at that moment: it should change only what is
+/// its own.
 ///
 /// # Errors
 /// The message and the place of the panic.
@@ -87,7 +89,8 @@ fn install_hook() {
 
 fn message_of(payload: &(dyn Any + Send)) -> String {
     let text = payload.downcast_ref::<&str>().map(|text| (*text).to_owned());
-    text.or_else(|| payload.downcast_ref::<String>().cloned()).unwrap_or_else(|| "a panic without a message".to_owned())
+    text.or_else(|| payload.downcast_ref::<String>().cloned())
+        .unwrap_or_else(|| "a panic without a message".to_owned())
 }
 
 #[cfg(test)]

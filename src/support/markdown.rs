@@ -1,7 +1,8 @@
-//! Texts of others in the Markdown that we write: scripts, names and messages of solvers, which may hold anything.
+//! Texts of others in the Markdown that we write: scripts, names and messages of solvers, which may
+//! hold anything.
 
-/// A block of code in this language. Its fence is longer than any run of backticks inside, which a symbol or a string may hold.
-/// Ends with a line break.
+/// A block of code in this language. Its fence is longer than any run of backticks inside, which a
+/// symbol or a string may hold. Ends with a line break.
 pub fn fenced(language: &str, text: &str) -> String {
     let longest = text.split(|each| each != '`').map(str::len).max().unwrap_or(0);
     let fence = "`".repeat(longest.max(2) + 1);

@@ -2,7 +2,8 @@
 
 use std::str::FromStr;
 
-/// A decimal number with its whole part in groups of three digits: of `-1234.5` and a comma, `-1,234.5`.
+/// A decimal number with its whole part in groups of three digits: of `-1234.5` and a comma,
+/// `-1,234.5`.
 pub fn grouped(decimal: &str, separator: char) -> String {
     let (sign, digits) = decimal.strip_prefix('-').map_or(("", decimal), |digits| ("-", digits));
     let (whole, fraction) = digits.find('.').map_or((digits, ""), |point| digits.split_at(point));
@@ -28,7 +29,8 @@ pub fn tallied(count: u64, thing: &str) -> String {
     format!("{} {thing}{plural}", grouped(&count.to_string(), ','))
 }
 
-/// Reads a number of the command line, in words that people know: of `NonZeroUsize`, or where 0 is refused later.
+/// Reads a number of the command line, in words that people know: of `NonZeroUsize`, or where 0 is
+/// refused later.
 ///
 /// # Errors
 /// What is expected instead.
@@ -50,7 +52,10 @@ mod tests {
 
     #[test]
     fn one_is_no_plural() {
-        assert_eq!([0, 1, 2].map(|count| counted(count, "defect")), ["0 defects", "1 defect", "2 defects"]);
+        assert_eq!(
+            [0, 1, 2].map(|count| counted(count, "defect")),
+            ["0 defects", "1 defect", "2 defects"]
+        );
         assert_eq!([1, 15_332].map(|count| tallied(count, "line")), ["1 line", "15,332 lines"]);
     }
 
@@ -59,12 +64,21 @@ mod tests {
         use std::num::NonZeroUsize;
         assert_eq!(positive::<NonZeroUsize>("3"), Ok(NonZeroUsize::MIN.saturating_add(2)));
         assert_eq!(positive::<NonZeroUsize>("0"), Err("expected a whole number from 1".to_owned()));
-        assert_eq!((whole::<u32>("0"), whole::<u32>("abc")), (Ok(0), Err("expected a whole number".to_owned())));
+        assert_eq!(
+            (whole::<u32>("0"), whole::<u32>("abc")),
+            (Ok(0), Err("expected a whole number".to_owned()))
+        );
     }
 
     #[test]
     fn thousands_are_grouped() {
-        let cases = [("0", "0"), ("999", "999"), ("1000.0", "1,000.0"), ("1234567", "1,234,567"), ("-123.5", "-123.5")];
+        let cases = [
+            ("0", "0"),
+            ("999", "999"),
+            ("1000.0", "1,000.0"),
+            ("1234567", "1,234,567"),
+            ("-123.5", "-123.5"),
+        ];
         for (decimal, text) in cases {
             assert_eq!(grouped(decimal, ','), text);
         }

@@ -3,11 +3,12 @@
 use rand::{Rng, SeedableRng};
 use rand_distr::{Distribution, Geometric};
 
-/// The generator that every random decision draws from: portable across machines and versions, and serialisable.
+/// The generator that every random decision draws from: portable across machines and versions, and
+/// serialisable.
 pub type FuzzRng = rand_xoshiro::Xoshiro256PlusPlus;
 
-/// The generator of one place of a run. Equal arguments give the same stream and different ones unrelated streams, so
-/// that no draw depends on how work is spread over threads.
+/// The generator of one place of a run. Equal arguments give the same stream and different ones
+/// unrelated streams, so that no draw depends on how work is spread over threads.
 pub fn rng_for(seed: u64, generation: u32, slot: u32) -> FuzzRng {
     let place = (u64::from(generation) << 32) | u64::from(slot);
     FuzzRng::seed_from_u64(mix(mix(seed).wrapping_add(mix(place ^ PLACE))))
@@ -43,11 +44,13 @@ pub fn chance(rng: &mut FuzzRng, probability: f64) -> bool {
     ((rng.next_u64() >> 11) as f64) < probability * 9_007_199_254_740_992.0
 }
 
-/// How many times in a row something happens that has this probability (0 to 1) each time, but at most `most`: a
-/// geometric distribution, cut off. The numbers of further arguments are drawn from it.
+/// How many times in a row something happens that has this probability (0 to 1) each time, but at
+/// most `most`: a geometric distribution, cut off. The numbers of further arguments are drawn from
+/// it.
 #[inline]
 pub fn repeats(rng: &mut FuzzRng, probability: f64, most: usize) -> usize {
-    let times = Geometric::new(1.0 - probability).map_or(0, |distribution| distribution.sample(rng));
+    let times =
+        Geometric::new(1.0 - probability).map_or(0, |distribution| distribution.sample(rng));
     usize::try_from(times).unwrap_or(most).min(most)
 }
 
@@ -73,7 +76,9 @@ mod tests {
     fn a_place_has_one_stream_and_neighbours_have_others() {
         assert_eq!(rng_for(7, 3, 5).next_u64(), rng_for(7, 3, 5).next_u64());
         let firsts: std::collections::BTreeSet<u64> = (0..10)
-            .flat_map(|seed| (0..10).flat_map(move |g| (0..10).map(move |s| rng_for(seed, g, s).next_u64())))
+            .flat_map(|seed| {
+                (0..10).flat_map(move |g| (0..10).map(move |s| rng_for(seed, g, s).next_u64()))
+            })
             .collect();
         assert_eq!(firsts.len(), 1000);
     }
@@ -100,13 +105,19 @@ mod tests {
         assert_eq!(pick::<u8>(&mut rng, &[]), None);
     }
 
-    /// Of 10,000 draws with a probability of 0.3, 7,000 are 0 and 2,100 are 1 on average (σ 46 and 41).
+    /// Of 10,000 draws with a probability of 0.3, 7,000 are 0 and 2,100 are 1 on average (σ 46 and
+    /// 41).
     #[test]
     fn repeats_are_geometric_and_bounded() {
         let mut rng = rng_for(3, 0, 0);
         let drawn: Vec<usize> = (0..10_000).map(|_| repeats(&mut rng, 0.3, 5)).collect();
         let count = |times: usize| drawn.iter().filter(|each| **each == times).count();
-        assert!((6800..7200).contains(&count(0)) && (1950..2250).contains(&count(1)), "{} {}", count(0), count(1));
+        assert!(
+            (6800..7200).contains(&count(0)) && (1950..2250).contains(&count(1)),
+            "{} {}",
+            count(0),
+            count(1)
+        );
         assert!(drawn.iter().all(|times| *times <= 5) && count(5) > 0);
         assert_eq!([repeats(&mut rng, 0.0, 9), repeats(&mut rng, 1.0, 9)], [0, 9]);
     }

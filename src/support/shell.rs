@@ -1,4 +1,5 @@
-//! Words as a POSIX shell reads them: for the scripts and commands that we write, and the names of solvers that we read.
+//! Words as a POSIX shell reads them: for the scripts and commands that we write, and the names of
+//! solvers that we read.
 
 /// The word, in single quotes unless the shell takes it as it is.
 pub fn quote(word: &str) -> String {
@@ -10,8 +11,8 @@ pub fn quote(word: &str) -> String {
     }
 }
 
-/// The words of a text, separated by blanks. What stands in quotes, or behind a backslash, is as it is; nothing is expanded.
-/// `None` if a quote is not closed.
+/// The words of a text, separated by blanks. What stands in quotes, or behind a backslash, is as it
+/// is; nothing is expanded. `None` if a quote is not closed.
 pub fn words(text: &str) -> Option<Vec<String>> {
     let mut found = Vec::new();
     let mut word: Option<String> = None;
@@ -62,7 +63,10 @@ mod tests {
     #[test]
     fn words_are_read_as_the_shell_reads_them() {
         let read = |text: &str| words(text).unwrap_or_default();
-        assert_eq!(read(" a  'b c' d\\ e \"f \\\" \\n\"g '' "), ["a", "b c", "d e", "f \" \\ng", ""]);
+        assert_eq!(
+            read(" a  'b c' d\\ e \"f \\\" \\n\"g '' "),
+            ["a", "b c", "d e", "f \" \\ng", ""]
+        );
         assert_eq!(["'a", "\"a", "a\\"].map(words), [None, None, None]);
         for word in ["a b", "it's", "$(x)", "", "\t", "a\\b", "\"", "ü"] {
             assert_eq!(read(&format!("x {} y", quote(word))), ["x", word, "y"]);

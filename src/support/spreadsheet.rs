@@ -1,4 +1,5 @@
-//! Names and messages of others in the CSV that we write, which a spreadsheet must not take for formulas.
+//! Names and messages of others in the CSV that we write, which a spreadsheet must not take for
+//! formulas.
 
 /// The same table with an apostrophe before each cell that a spreadsheet would compute.
 pub(crate) fn without_formulas(csv: &[u8]) -> Vec<u8> {

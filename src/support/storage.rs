@@ -1,4 +1,5 @@
-//! Stored folders: their names, lock and format version, and files that neither a crash nor a full disk leaves half written.
+//! Stored folders: their names, lock and format version, and files that neither a crash nor a full
+//! disk leaves half written.
 
 mod directory;
 mod error;

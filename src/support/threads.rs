@@ -13,18 +13,24 @@ pub(crate) fn cores() -> NonZeroUsize {
     std::thread::available_parallelism().unwrap_or(NonZeroUsize::MIN)
 }
 
-/// Lowers a number of jobs that would stall the machine. It is not refused, because releases accepted it.
+/// Lowers a number of jobs that would stall the machine. It is not refused, because releases
+/// accepted it.
 pub(crate) fn bounded(jobs: usize) -> usize {
     let most = MOST_ANYWHERE.max(MOST_PER_CORE * cores().get());
     if jobs > most {
-        crate::support::note::warn_once(&format!("--jobs {jobs} is too many for this machine; using {most}"));
+        crate::support::note::warn_once(&format!(
+            "--jobs {jobs} is too many for this machine; using {most}"
+        ));
     }
     jobs.min(most)
 }
 
 /// A pool of [`bounded`] `jobs` worker threads, or of one per core for 0.
 pub(crate) fn thread_pool(jobs: usize) -> anyhow::Result<rayon::ThreadPool> {
-    rayon::ThreadPoolBuilder::new().num_threads(bounded(jobs)).build().context("cannot start threads")
+    rayon::ThreadPoolBuilder::new()
+        .num_threads(bounded(jobs))
+        .build()
+        .context("cannot start threads")
 }
 
 #[cfg(test)]

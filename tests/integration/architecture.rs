@@ -1,12 +1,14 @@
-//! The rules of the house, checked: which module may use which, who may spawn, write, print or read a clock, how much a file
-//! and the verbs may hold, and that ARCHITECTURE.md names only paths and functions that exist.
+//! The rules of the house, checked: which module may use which, who may spawn, write, print or read
+//! a clock, how much a file and the verbs may hold, and that ARCHITECTURE.md names only paths and
+//! functions that exist.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// All Rust files below `folder` but those of unit tests, sorted.
 fn rust_files(folder: &Path) -> Vec<PathBuf> {
-    let is_test = |path: &Path| relative(&path.with_extension("")).split('/').any(|step| step == "tests");
+    let is_test =
+        |path: &Path| relative(&path.with_extension("")).split('/').any(|step| step == "tests");
     all_rust_files(folder).into_iter().filter(|path| !is_test(path)).collect()
 }
 
@@ -53,8 +55,11 @@ fn module(path: &Path) -> Vec<String> {
 /// The modules that a file declares, in its order.
 fn declared(file: &str) -> Vec<String> {
     let text = fs::read_to_string(root().join("src").join(file)).expect("a module's file");
-    let lines = text.lines().map(|line| line.trim_start_matches("pub ").trim_start_matches("pub(crate) "));
-    lines.filter_map(|line| Some(line.strip_prefix("mod ")?.split_once(';')?.0.to_owned())).collect()
+    let lines =
+        text.lines().map(|line| line.trim_start_matches("pub ").trim_start_matches("pub(crate) "));
+    lines
+        .filter_map(|line| Some(line.strip_prefix("mod ")?.split_once(';')?.0.to_owned()))
+        .collect()
 }
 
 /// The paths that begin a text: `a::{b, c::d}` gives `a::b` and `a::c::d`.
@@ -73,9 +78,14 @@ fn paths(text: &str) -> Vec<Vec<String>> {
         }
         return found;
     }
-    let (name, rest) = text.split_at(text.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(text.len()));
+    let (name, rest) =
+        text.split_at(text.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(text.len()));
     let below = rest.strip_prefix("::").map_or_else(|| vec![Vec::new()], paths);
-    below.into_iter().filter(|_| !name.is_empty()).map(|path| [vec![name.to_owned()], path].concat()).collect()
+    below
+        .into_iter()
+        .filter(|_| !name.is_empty())
+        .map(|path| [vec![name.to_owned()], path].concat())
+        .collect()
 }
 
 /// What a file names by `crate::` or `super::`, from the crate's root.
@@ -102,7 +112,8 @@ fn used(file: &Path) -> Vec<Vec<String>> {
     used
 }
 
-/// The uses that go against the order in which the file of the module `parent` declares its modules.
+/// The uses that go against the order in which the file of the module `parent` declares its
+/// modules.
 fn uses_from_below(parent: &[&str], file: &str) -> Vec<String> {
     let order = declared(file);
     assert!(order.len() > 3, "{file} lists its modules: {order:?}");
@@ -113,9 +124,11 @@ fn uses_from_below(parent: &[&str], file: &str) -> Vec<String> {
         let own = module(&path);
         let Some(own) = is_within(&own).then(|| place(&own)).flatten() else { continue };
         // An item of the parent may come from any of its modules.
-        let is_below = |used: &&Vec<String>| is_within(used) && place(used).is_none_or(|used| used > own);
+        let is_below =
+            |used: &&Vec<String>| is_within(used) && place(used).is_none_or(|used| used > own);
         // Another test has the rule for `compat`, which also uses the released paths.
-        let is_allowed = |used: &&Vec<String>| used[0] == "compat" || relative(&path).starts_with("compat");
+        let is_allowed =
+            |used: &&Vec<String>| used[0] == "compat" || relative(&path).starts_with("compat");
         for used in used(&path).iter().filter(is_below).filter(|used| !is_allowed(used)) {
             wrong.push(format!("{} uses {}", relative(&path), used.join("::")));
         }
@@ -125,7 +138,8 @@ fn uses_from_below(parent: &[&str], file: &str) -> Vec<String> {
 
 #[test]
 fn imports_are_read_in_all_their_forms() {
-    let read: Vec<String> = paths("a::{b, c::{d, self},\n e as f,};").iter().map(|path| path.join("::")).collect();
+    let read: Vec<String> =
+        paths("a::{b, c::{d, self},\n e as f,};").iter().map(|path| path.join("::")).collect();
     assert_eq!(read, ["a::b", "a::c::d", "a::c::self", "a::e"]);
 }
 
@@ -143,23 +157,37 @@ fn within_a_folder_a_module_uses_only_those_above_it() {
     }
 }
 
-/// The only files beside the library's root that may use `compat`. Each reads folders that a release may have written.
+/// The only files beside the library's root that may use `compat`. Each reads folders that a
+/// release may have written.
 const READERS_OF_OLD_FOLDERS: [(&str, &str); 6] = [
-    ("commands/cmd/experiment.rs", "experiments with plants, which had no plan, and built-in ones that have changed"),
+    (
+        "commands/cmd/experiment.rs",
+        "experiments with plants, which had no plan, and built-in ones that have changed",
+    ),
     ("commands/job/fuzz/campaign.rs", "resumes and replays runs of formats 1 and 2"),
     ("defects/store/import.rs", "candidates that a release kept as folders"),
     ("fuzzing/record/beginning.rs", "screening.toml"),
-    ("fuzzing/record/recorder.rs", "the folders of candidates, for the released methods that return them"),
-    ("report/study/run.rs", "a run's configuration, which a released field offers as the released type"),
+    (
+        "fuzzing/record/recorder.rs",
+        "the folders of candidates, for the released methods that return them",
+    ),
+    (
+        "report/study/run.rs",
+        "a run's configuration, which a released field offers as the released type",
+    ),
 ];
 
 #[test]
 fn only_the_root_and_the_readers_of_old_folders_use_compat() {
     // The root exports the released paths, so `crate::config::Config` would lead there too.
     let folders = declared("lib.rs");
-    let leads_to_compat = |path: &Vec<String>| path.first().is_some_and(|it| it == "compat" || !folders.contains(it));
-    let files = rust_files(&root().join("src")).into_iter().filter(|file| used(file).iter().any(leads_to_compat));
-    let users: Vec<String> = files.map(|file| relative(&file)).filter(|file| !file.starts_with("compat")).collect();
+    let leads_to_compat =
+        |path: &Vec<String>| path.first().is_some_and(|it| it == "compat" || !folders.contains(it));
+    let files = rust_files(&root().join("src"))
+        .into_iter()
+        .filter(|file| used(file).iter().any(leads_to_compat));
+    let users: Vec<String> =
+        files.map(|file| relative(&file)).filter(|file| !file.starts_with("compat")).collect();
     assert_eq!(users, READERS_OF_OLD_FOLDERS.map(|(file, _)| file));
 }
 
@@ -167,7 +195,11 @@ fn only_the_root_and_the_readers_of_old_folders_use_compat() {
 fn smtlib_stands_alone() {
     for path in rust_files(&root().join("src/smt/smtlib")) {
         let used = used(&path);
-        assert!(used.iter().all(|it| it.starts_with(&["smt".into(), "smtlib".into()])), "{}: {used:?}", path.display());
+        assert!(
+            used.iter().all(|it| it.starts_with(&["smt".into(), "smtlib".into()])),
+            "{}: {used:?}",
+            path.display()
+        );
     }
 }
 
@@ -180,7 +212,12 @@ fn only_in(words: &[&str], allowed: &[&str], why: &str) {
             continue;
         }
         let code = code(&path);
-        wrong.extend(words.iter().filter(|word| code.contains(**word)).map(|word| format!("{relative}: {word}")));
+        wrong.extend(
+            words
+                .iter()
+                .filter(|word| code.contains(**word))
+                .map(|word| format!("{relative}: {word}")),
+        );
     }
     assert!(wrong.is_empty(), "{why}: {wrong:#?}");
 }
@@ -199,7 +236,13 @@ fn only_the_console_and_the_verbs_print() {
     only_in(
         &["println!", "print!(", "io::stderr()", "io::stdout()"],
         // Scripts that are made go to standard output if the user names no folder.
-        &["support/stderr.rs", "commands/console", "commands/cmd/", "main.rs", "commands/job/destination.rs"],
+        &[
+            "support/stderr.rs",
+            "commands/console",
+            "commands/cmd/",
+            "main.rs",
+            "commands/job/destination.rs",
+        ],
         "only console and cmd print",
     );
     // Work that takes hours tells how far it is.
@@ -226,7 +269,9 @@ fn the_verbs_stay_below_4000_lines() {
 fn the_search_never_sees_a_path_a_clock_or_a_process() {
     for path in rust_files(&root().join("src/fuzzing/search")) {
         let code = code(&path);
-        for word in ["std::path", "PathBuf", "std::fs", "std::time", "Instant", "std::process", "std::env"] {
+        for word in
+            ["std::path", "PathBuf", "std::fs", "std::time", "Instant", "std::process", "std::env"]
+        {
             assert!(!code.contains(word), "{}: {word}", path.display());
         }
     }
@@ -241,19 +286,36 @@ const WRITERS: [(&str, &str); 13] = [
     ("report/", "the page and its plots"),
     ("commands/job/", "what a user named a file for, and folders that are copied as a whole"),
     ("experiments/", "the lock on an experiment's folder, and what its tasks leave"),
-    ("solvers/solver/process/scratch.rs", "what a solver is given, in a folder that goes with its run"),
+    (
+        "solvers/solver/process/scratch.rs",
+        "what a solver is given, in a folder that goes with its run",
+    ),
     ("solvers/solver/process/cgroup.rs", "orders to the kernel"),
     ("solvers/solver/provision", "the cache of solvers"),
     ("solvers/coverage/cache_file.rs", "the cache of maps of builds"),
     ("solvers/coverage/data_folder.rs", "counters in the compiler's own format, for its own tools"),
-    ("defects/reduce/property/command.rs", "what a user's command is shown, in a folder that goes with its run"),
+    (
+        "defects/reduce/property/command.rs",
+        "what a user's command is shown, in a folder that goes with its run",
+    ),
 ];
 
 #[test]
 fn results_are_written_by_few() {
-    let words =
-        ["fs::write", "fs::copy", "File::create", "File::options", "OpenOptions", "NamedTempFile", "tempfile::"];
-    only_in(&words, &WRITERS.map(|(place, _)| place), "whoever has a result gives it to record or report");
+    let words = [
+        "fs::write",
+        "fs::copy",
+        "File::create",
+        "File::options",
+        "OpenOptions",
+        "NamedTempFile",
+        "tempfile::",
+    ];
+    only_in(
+        &words,
+        &WRITERS.map(|(place, _)| place),
+        "whoever has a result gives it to record or report",
+    );
     for (place, files) in WRITERS {
         let path = root().join("src").join(place);
         assert!(path.exists(), "{place} ({files}) is gone, and needs no permission to write");
@@ -289,10 +351,17 @@ fn paths_named_in(map: &str) -> usize {
 #[test]
 fn main_stays_short_and_every_file_says_what_it_is() {
     let main = fs::read_to_string(root().join("src/main.rs")).expect("src/main.rs");
-    assert!(main.lines().count() <= 60, "main.rs parses, dispatches, and maps errors to exit codes");
+    assert!(
+        main.lines().count() <= 60,
+        "main.rs parses, dispatches, and maps errors to exit codes"
+    );
     for path in rust_files(&root().join("src")) {
         let text = fs::read_to_string(&path).expect("a readable source file");
-        assert!(text.starts_with("//!"), "{}: the first line says what the file is", path.display());
+        assert!(
+            text.starts_with("//!"),
+            "{}: the first line says what the file is",
+            path.display()
+        );
     }
 }
 
@@ -310,8 +379,8 @@ fn no_file_is_above_400_lines() {
     }
     assert!(
         wrong.is_empty(),
-        "a file is one idea, in at most {MOST_LINES} lines: give the second idea a file of its own, and its tests with it: \
-         {wrong:#?}"
+        "a file is one idea, in at most {MOST_LINES} lines: give the second idea a file of its \
+         own, and its tests with it: {wrong:#?}"
     );
 }
 
@@ -324,10 +393,16 @@ fn every_function_on_the_way_of_one_instance_is_in_its_file() {
     let (mut file, mut found) = (String::new(), 0);
     for word in way.split('`').skip(1).step_by(2) {
         if word.starts_with("src/") {
-            file = fs::read_to_string(root().join(word)).unwrap_or_else(|_| panic!("{word} is no file"));
+            file = fs::read_to_string(root().join(word))
+                .unwrap_or_else(|_| panic!("{word} is no file"));
         } else if let Some(name) = word.strip_suffix("()") {
-            let is_there = [format!("fn {name}("), format!("fn {name}<")].iter().any(|form| file.contains(form));
-            assert!(is_there, "there is no function {name} in the file that ARCHITECTURE.md names before it");
+            let is_there = [format!("fn {name}("), format!("fn {name}<")]
+                .iter()
+                .any(|form| file.contains(form));
+            assert!(
+                is_there,
+                "there is no function {name} in the file that ARCHITECTURE.md names before it"
+            );
             found += 1;
         }
     }

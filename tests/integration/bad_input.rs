@@ -1,8 +1,9 @@
-//! Unusual input, to every subcommand that reads scripts: read right, or refused with its file, line and column,
-//! in bounded memory and without a panic.
+//! Unusual input, to every subcommand that reads scripts: read right, or refused with its file,
+//! line and column, in bounded memory and without a panic.
 //!
-//! Each verb runs under a limit of address space. There is none of time that a test could fail by on a slow machine, but
-//! [`PATIENCE`]: what takes time that grows with the square, or doubles, is far beyond it.
+//! Each verb runs under a limit of address space. There is none of time that a test could fail by
+//! on a slow machine, but [`PATIENCE`]: what takes time that grows with the square, or doubles, is
+//! far beyond it.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -53,8 +54,11 @@ fn nested(before: &str, inner: &str, after: &str) -> String {
 /// Inputs of a few lines that stand for something large, or have odd bytes.
 fn small() -> Vec<Input> {
     let doubled = |index: usize| format!("((a{} (str.++ a{index} a{index})))", index + 1);
-    let lets = (0..40).map(|index| format!("(let {} ", doubled(index))).collect::<Vec<_>>().concat();
-    let double = |index: usize| format!("(define-fun a{} () String (str.++ a{index} a{index}))\n", index + 1);
+    let lets =
+        (0..40).map(|index| format!("(let {} ", doubled(index))).collect::<Vec<_>>().concat();
+    let double = |index: usize| {
+        format!("(define-fun a{} () String (str.++ a{index} a{index}))\n", index + 1)
+    };
     let defined: String = (0..40).map(double).collect();
     let with = |place: usize, byte: &[u8]| {
         let text = asserted("(= x \"ab\")");
@@ -62,31 +66,64 @@ fn small() -> Vec<Input> {
     };
     let literal = asserted("(= x \"a").len() - ")\n(check-sat)\n".len();
     vec![
-        input("let-2-40", asserted(&format!("(let ((a0 x)) {lets}(= a40 x){})", ")".repeat(40))), Well),
-        input("define-2-40", format!("{DECLARATIONS}(define-fun a0 () String x)\n{defined}(assert (= a40 x))\n"), Well),
         input(
-            "wide",
-            "(declare-const v (_ BitVec 2147483648))\n(assert (= v (bvmul v (bvnot v))))\n(check-sat)\n",
+            "let-2-40",
+            asserted(&format!("(let ((a0 x)) {lets}(= a40 x){})", ")".repeat(40))),
             Well,
         ),
-        input("wide-literal", asserted("(= (_ bv1 2147483648) (bvadd (_ bv2 2147483648) (_ bv3 2147483648)))"), Well),
-        input("wide-extended", asserted("(= ((_ zero_extend 2147483640) #x01) ((_ repeat 268435456) #x01))"), Well),
-        input("too-wide", "(declare-const v (_ BitVec 99999999999999999999))\n(check-sat)\n", At(1, 28)),
+        input(
+            "define-2-40",
+            format!("{DECLARATIONS}(define-fun a0 () String x)\n{defined}(assert (= a40 x))\n"),
+            Well,
+        ),
+        input(
+            "wide",
+            "(declare-const v (_ BitVec 2147483648))\n(assert (= v (bvmul v (bvnot v))))\n\
+             (check-sat)\n",
+            Well,
+        ),
+        input(
+            "wide-literal",
+            asserted("(= (_ bv1 2147483648) (bvadd (_ bv2 2147483648) (_ bv3 2147483648)))"),
+            Well,
+        ),
+        input(
+            "wide-extended",
+            asserted("(= ((_ zero_extend 2147483640) #x01) ((_ repeat 268435456) #x01))"),
+            Well,
+        ),
+        input(
+            "too-wide",
+            "(declare-const v (_ BitVec 99999999999999999999))\n(check-sat)\n",
+            At(1, 28),
+        ),
         input(
             "too-wide-together",
-            "(declare-const v (_ BitVec 4294967295))\n(assert (= (concat v v) (concat v v)))\n(check-sat)\n",
+            "(declare-const v (_ BitVec 4294967295))\n(assert (= (concat v v) (concat v v)))\n\
+             (check-sat)\n",
             At(2, 12),
         ),
-        input("wide-float", "(declare-const v (_ FloatingPoint 2147483648 2147483648))\n(assert (fp.isNaN v))\n", Well),
+        input(
+            "wide-float",
+            "(declare-const v (_ FloatingPoint 2147483648 2147483648))\n(assert (fp.isNaN v))\n",
+            Well,
+        ),
         input("char", asserted("(= x (_ char #x30000))"), At(3, 22)),
         input("char-escaped", asserted("(= x \"\\u{30000}\")"), Well),
         input("power", asserted("(str.in_re x ((_ re.^ 1000000000) (str.to_re \"ab\")))"), Well),
         input(
             "loop",
-            asserted("(str.in_re x ((_ re.loop 1000000000 2000000000) ((_ re.loop 0 1000000000) re.allchar)))"),
+            asserted(
+                "(str.in_re x ((_ re.loop 1000000000 2000000000) ((_ re.loop 0 1000000000) \
+                 re.allchar)))",
+            ),
             Well,
         ),
-        input("power-of-a-power", asserted("(str.in_re x ((_ re.^ 99999999999999999999) re.allchar))"), At(3, 31)),
+        input(
+            "power-of-a-power",
+            asserted("(str.in_re x ((_ re.^ 99999999999999999999) re.allchar))"),
+            At(3, 31),
+        ),
         input("code", asserted("(= x (str.from_code 99999999999999999999999999))"), Well),
         input("nul-in-literal", with(literal, b"\0"), Well),
         input("nul", with(DECLARATIONS.len(), b"\0"), At(3, 1)),
@@ -106,8 +143,10 @@ fn small() -> Vec<Input> {
 
 /// Inputs of some megabytes.
 fn large() -> Vec<Input> {
-    let lets = (0..LEVELS).map(|index| format!("(let ((v{index} p)) ")).collect::<Vec<_>>().concat();
-    let bound = (0..LEVELS).map(|index| format!("(forall ((v{index} Int)) ")).collect::<Vec<_>>().concat();
+    let lets =
+        (0..LEVELS).map(|index| format!("(let ((v{index} p)) ")).collect::<Vec<_>>().concat();
+    let bound =
+        (0..LEVELS).map(|index| format!("(forall ((v{index} Int)) ")).collect::<Vec<_>>().concat();
     vec![
         input("nots", nested("(not ", "p", ")"), Well),
         input(
@@ -117,15 +156,27 @@ fn large() -> Vec<Input> {
         ),
         input(
             "regexes",
-            asserted(&format!("(str.in_re x {}re.allchar{})", "(re.* ".repeat(LEVELS), ")".repeat(LEVELS))),
+            asserted(&format!(
+                "(str.in_re x {}re.allchar{})",
+                "(re.* ".repeat(LEVELS),
+                ")".repeat(LEVELS)
+            )),
             Well,
         ),
         input("lets", asserted(&format!("{lets}p{}", ")".repeat(LEVELS))), Well),
         input("quantifiers", asserted(&format!("{bound}p{}", ")".repeat(LEVELS))), Well),
-        input("attributes", format!("(set-info :x {}{})\n(check-sat)\n", "(".repeat(LEVELS), ")".repeat(LEVELS)), Well),
+        input(
+            "attributes",
+            format!("(set-info :x {}{})\n(check-sat)\n", "(".repeat(LEVELS), ")".repeat(LEVELS)),
+            Well,
+        ),
         input(
             "sorts",
-            format!("(declare-const y {}Int{})\n", "(Array Int ".repeat(LEVELS), ")".repeat(LEVELS)),
+            format!(
+                "(declare-const y {}Int{})\n",
+                "(Array Int ".repeat(LEVELS),
+                ")".repeat(LEVELS)
+            ),
             At(1, 2225),
         ),
         input("opened", "(".repeat(LEVELS), At(1, 2)),
@@ -133,14 +184,23 @@ fn large() -> Vec<Input> {
         input("numeral", asserted(&format!("(= {} (+ 1 2))", "7".repeat(2_000_000))), Well),
         input("decimal", asserted(&format!("(= 0.{} (+ 1.0 2.0))", "7".repeat(2_000_000))), Well),
         input("hexadecimal", asserted(&format!("(= #x{0} #x{0})", "7".repeat(2_000_000))), Well),
-        input("to-int", asserted(&format!("(= 1 (str.to_int \"{}\"))", "7".repeat(2_000_000))), Well),
+        input(
+            "to-int",
+            asserted(&format!("(= 1 (str.to_int \"{}\"))", "7".repeat(2_000_000))),
+            Well,
+        ),
     ]
 }
 
 /// Runs the program under a limit of memory; its end, which is no panic and no signal.
 fn program(folder: &Path, arguments: &[&str]) -> Output {
     let mut child = std::process::Command::new("/bin/sh")
-        .args(["-c", &format!("ulimit -v {MEMORY} && exec \"$@\""), "sh", env!("CARGO_BIN_EXE_mulstringfuzz")])
+        .args([
+            "-c",
+            &format!("ulimit -v {MEMORY} && exec \"$@\""),
+            "sh",
+            env!("CARGO_BIN_EXE_mulstringfuzz"),
+        ])
         .args(arguments)
         .current_dir(folder)
         .stdin(Stdio::null())
@@ -172,7 +232,8 @@ fn stderr(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).into_owned()
 }
 
-/// A folder with solvers `mine` and `other` that answer `sat` to everything, a model, and the scripts in a folder.
+/// A folder with solvers `mine` and `other` that answer `sat` to everything, a model, and the
+/// scripts in a folder.
 struct Ground {
     folder: tempfile::TempDir,
 }
@@ -241,7 +302,8 @@ fn small_inputs_are_read_or_refused_with_their_place_by_every_verb() {
                 assert_read(input, arguments[0], &output);
             }
         }
-        // As a pattern of what is known, a file of theories, profiles of solvers, and the specification of an experiment.
+        // As a pattern of what is known, a file of theories, profiles of solvers, and the
+        // specification of an experiment.
         for arguments in [
             &["reduce", "--keep", "script:true", "--known", &name, "scripts/windows.smt2"][..],
             &["check", "--theory", &name, "scripts/windows.smt2"],
@@ -265,7 +327,11 @@ fn large_inputs_are_read_or_refused_with_their_place() {
     for input in &inputs {
         let name = file(input);
         assert_read(input, "check", &program(&ground.path(), &["check", &name]));
-        assert_read(input, "convert", &program(&ground.path(), &["convert", "--dialect", "smtlib-2.6", &name]));
+        assert_read(
+            input,
+            "convert",
+            &program(&ground.path(), &["convert", "--dialect", "smtlib-2.6", &name]),
+        );
         let eval = program(&ground.path(), &["eval", "--model", "x.model", &name]);
         let mutate = program(&ground.path(), &["mutate", "mulstringfuzz", "--jobs", "1", &name]);
         if let At(..) = input.read {
@@ -289,19 +355,25 @@ fn a_line_of_fifty_megabytes_is_read() {
         assert_read(input, "check", &program(&ground.path(), &["check", &file(input)]));
     }
     // STORM repeats what it takes from a seed hundreds of times.
-    let storm = program(&ground.path(), &["mutate", "storm", "--jobs", "1", "scripts/literal.smt2"]);
+    let storm =
+        program(&ground.path(), &["mutate", "storm", "--jobs", "1", "scripts/literal.smt2"]);
     assert!(stderr(&storm).contains("no subformula is short enough"), "{}", stderr(&storm));
 }
 
 #[test]
 fn deep_scripts_end_no_verb_that_runs_solvers() {
-    let inputs: Vec<Input> = large().into_iter().filter(|it| ["nots", "lets"].contains(&it.name)).collect();
+    let inputs: Vec<Input> =
+        large().into_iter().filter(|it| ["nots", "lets"].contains(&it.name)).collect();
     let ground = Ground::with(&inputs);
     let pair = "--profiles own.toml --target mine --reference other --limit 5s";
     for verb in [
-        format!("fuzz {pair} --variant no-coverage --pop 4 --generations 1 --no-hunt --seeds scripts --out run"),
+        format!(
+            "fuzz {pair} --variant no-coverage --pop 4 --generations 1 --no-hunt --seeds scripts \
+             --out run"
+        ),
         format!("triage {pair} --out triage scripts"),
-        "hunt --profiles own.toml --solver mine --instances 20 --seeds scripts --out hunt".to_owned(),
+        "hunt --profiles own.toml --solver mine --instances 20 --seeds scripts --out hunt"
+            .to_owned(),
         "mutate typefuzz -n 5 scripts/lets.smt2".to_owned(),
         "matrix --profiles own.toml --solver mine --out matrix scripts".to_owned(),
         "reduce --keep script:true scripts/lets.smt2".to_owned(),
@@ -311,29 +383,76 @@ fn deep_scripts_end_no_verb_that_runs_solvers() {
     }
 }
 
-/// The verbs that take a folder of scripts go on after those that they cannot read, and say which these are.
+/// The verbs that take a folder of scripts go on after those that they cannot read, and say which
+/// these are.
 #[test]
 fn folders_of_bad_scripts_end_no_search() {
-    // Without the two that a seed is made of by expanding them as far as allowed: half a minute without optimisation.
-    let inputs: Vec<Input> = small().into_iter().filter(|input| !input.name.ends_with("-2-40")).collect();
+    // Without the two that a seed is made of by expanding them as far as allowed: half a minute
+    // without optimisation.
+    let inputs: Vec<Input> =
+        small().into_iter().filter(|input| !input.name.ends_with("-2-40")).collect();
     let ground = Ground::with(&inputs);
-    let solvers =
-        ["--profiles", "own.toml", "--target", "mine", "--reference", "other", "--limit", "1s", "--jobs", "2"];
-    let fuzz =
-        ["fuzz", "--out", "run", "--variant", "no-coverage", "--pop", "4", "--generations", "1", "--seeds", "scripts"];
+    let solvers = [
+        "--profiles",
+        "own.toml",
+        "--target",
+        "mine",
+        "--reference",
+        "other",
+        "--limit",
+        "1s",
+        "--jobs",
+        "2",
+    ];
+    let fuzz = [
+        "fuzz",
+        "--out",
+        "run",
+        "--variant",
+        "no-coverage",
+        "--pop",
+        "4",
+        "--generations",
+        "1",
+        "--seeds",
+        "scripts",
+    ];
     let output = program(&ground.path(), &[&fuzz[..], &solvers].concat());
     assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
     for arguments in [
-        &["hunt", "--seeds", "scripts", "--solver", "mine", "--solver", "other", "--out", "hunt", "--instances", "40"]
-            [..],
+        &[
+            "hunt",
+            "--seeds",
+            "scripts",
+            "--solver",
+            "mine",
+            "--solver",
+            "other",
+            "--out",
+            "hunt",
+            "--instances",
+            "40",
+        ][..],
         &["matrix", "--solver", "mine", "--out", "matrix", "scripts"],
         &["triage", "--target", "mine", "--reference", "other", "--out", "triage", "scripts"],
     ] {
-        let output = program(&ground.path(), &[arguments, &["--profiles", "own.toml", "--limit", "1s"]].concat());
+        let output = program(
+            &ground.path(),
+            &[arguments, &["--profiles", "own.toml", "--limit", "1s"]].concat(),
+        );
         assert_eq!(output.status.code(), Some(0), "{arguments:?}: {}", stderr(&output));
     }
     // Refuses the whole, and names all that it cannot read.
-    let evaluate = ["evaluate", "--profiles", "own.toml", "--target", "mine", "--reference", "other", "scripts"];
+    let evaluate = [
+        "evaluate",
+        "--profiles",
+        "own.toml",
+        "--target",
+        "mine",
+        "--reference",
+        "other",
+        "scripts",
+    ];
     let output = program(&ground.path(), &evaluate);
     assert_eq!(output.status.code(), Some(2), "{}", stderr(&output));
     for input in &inputs {

@@ -14,12 +14,19 @@ const Z3: &str = "--target z3@5.5.0 --reference z3@5.4.2";
 type Row = BTreeMap<String, String>;
 
 fn rows(folder: &Folder, table: &str) -> Vec<Row> {
-    csv::Reader::from_path(folder.path(table)).expect("a table").deserialize().map(|row| row.expect("a row")).collect()
+    csv::Reader::from_path(folder.path(table))
+        .expect("a table")
+        .deserialize()
+        .map(|row| row.expect("a row"))
+        .collect()
 }
 
 /// A column of `blocks.csv`.
 fn counts(folder: &Folder, run: &str, column: &str) -> Vec<u64> {
-    rows(folder, &format!("{run}/blocks.csv")).iter().map(|row| row[column].parse().expect("a count")).collect()
+    rows(folder, &format!("{run}/blocks.csv"))
+        .iter()
+        .map(|row| row[column].parse().expect("a count"))
+        .collect()
 }
 
 #[test]
@@ -30,9 +37,13 @@ fn a_run_says_what_it_has_reached_and_resumes_and_replays_exactly() {
     has(&said, &["reached in z3: ", "changed functions, see"]);
     folder.run("fuzz --resume run --generations 7");
     let blocks = counts(&folder, "run", "blocks");
-    assert!(blocks.len() == 8 && blocks.is_sorted() && blocks[0] > 5000 && blocks[7] > blocks[3], "{blocks:?}");
+    assert!(
+        blocks.len() == 8 && blocks.is_sorted() && blocks[0] > 5000 && blocks[7] > blocks[3],
+        "{blocks:?}"
+    );
     let evaluations = rows(&folder, "run/evaluations.csv");
-    // Generation 4 is the first after the resume, and only offspring of the corpus record their parents.
+    // Generation 4 is the first after the resume, and only offspring of the corpus record their
+    // parents.
     let is_child_of_first_part = |row: &Row| row["generation"] == "4" && !row["parents"].is_empty();
     assert!(evaluations.iter().any(is_child_of_first_part), "the corpus outlasts a resume");
     let changed = rows(&folder, "run/changed.csv");
@@ -42,25 +53,41 @@ fn a_run_says_what_it_has_reached_and_resumes_and_replays_exactly() {
 
     folder.run("fuzz --replay run --out again");
     for file in ["evaluations.csv", "blocks.csv", "changed.csv", "corpus.json"] {
-        assert!(folder.read(&format!("run/{file}")) == folder.read(&format!("again/{file}")), "{file}");
+        assert!(
+            folder.read(&format!("run/{file}")) == folder.read(&format!("again/{file}")),
+            "{file}"
+        );
     }
     folder.run("report run");
-    has(&folder.read("run/report/report.html"), &["Blocks of the target reached so far", "Changed functions reached"]);
-    let missed =
-        changed.iter().find(|row| row["reached"] == "false" && !row["function"].contains(['<', '>', '&', '"', '\'']));
-    for (file, part) in [("report/report.html", &*missed.expect("a function")["function"]), ("summary.md", "blocks")] {
+    has(
+        &folder.read("run/report/report.html"),
+        &["Blocks of the target reached so far", "Changed functions reached"],
+    );
+    let missed = changed.iter().find(|row| {
+        row["reached"] == "false" && !row["function"].contains(['<', '>', '&', '"', '\''])
+    });
+    for (file, part) in [
+        ("report/report.html", &*missed.expect("a function")["function"]),
+        ("summary.md", "blocks"),
+    ] {
         has(&folder.read(&format!("run/{file}")), &["not reached: ", part]);
     }
 
     let next = search.replace("--no-learn", "--known run");
-    has(&folder.run(&format!("{next} --generations 0 --out next")), &["from the corpus of --known"]);
-    let seeds = rows(&folder, "next/evaluations.csv").into_iter().filter(|it| it["seed_file"].starts_with("corpus-"));
+    has(
+        &folder.run(&format!("{next} --generations 0 --out next")),
+        &["from the corpus of --known"],
+    );
+    let seeds = rows(&folder, "next/evaluations.csv")
+        .into_iter()
+        .filter(|it| it["seed_file"].starts_with("corpus-"));
     assert!(seeds.count() > 10 && counts(&folder, "next", "blocks")[0] > blocks[0]);
 }
 
 #[test]
 fn breakpoints_make_no_script_slow_and_find_the_library_of_a_launcher() {
-    let script = "(set-logic ALL)(declare-const a String)(assert (= (str.len (str.++ a a)) 4))(check-sat)";
+    let script =
+        "(set-logic ALL)(declare-const a String)(assert (= (str.len (str.++ a a)) 4))(check-sat)";
     let folder = Folder::new(script, &["cvc5@1.4.2", "z3@5.5.0"]);
     let solvers = "--target cvc5@1.4.2 --reference z3@5.5.0";
     let search = format!("fuzz --generator seeds --seeds a.smt2 {solvers} {ONLY_SEARCH}");
@@ -76,29 +103,50 @@ fn a_stripped_build_differs_from_the_release_in_its_one_changed_function() {
     let mut bytes = std::fs::read(solver("z3@5.5.0").executable).expect("the solver");
     let file = object::File::parse(&*bytes).expect("an executable");
     let is_unused = |name: &str| name.contains("mk_magic_sets") && !name.contains('.');
-    let mut functions = file.symbols().filter(|it| it.kind() == SymbolKind::Text && it.size() > 500);
-    let address = functions.find(|it| it.name().is_ok_and(is_unused)).expect("a function of Datalog").address();
+    let mut functions =
+        file.symbols().filter(|it| it.kind() == SymbolKind::Text && it.size() > 500);
+    let address = functions
+        .find(|it| it.name().is_ok_and(is_unused))
+        .expect("a function of Datalog")
+        .address();
     let text = file.section_by_name(".text").expect("code");
     let offset = text.file_range().expect("its place").0 + address - text.address();
     // The function returns at once.
     bytes[offset as usize] = 0xc3;
     folder.write("patched", bytes);
-    let build =
-        Command::new("sh").args(["-c", "strip -o mine patched && chmod +x mine"]).current_dir(folder.path("")).status();
+    let build = Command::new("sh")
+        .args(["-c", "strip -o mine patched && chmod +x mine"])
+        .current_dir(folder.path(""))
+        .status();
     assert!(build.expect("binutils").success());
     let search = "fuzz --generator seeds --seeds a.smt2 --target ./mine --reference z3@5.5.0";
-    has(&folder.run(&format!("{search} {ONLY_SEARCH} --evaluations 1 --out run")), &["1 of 1 changed function"]);
-    assert_eq!(folder.read("run/changed.csv"), format!("function,address,reached\n,{address:#x},false\n"));
+    has(
+        &folder.run(&format!("{search} {ONLY_SEARCH} --evaluations 1 --out run")),
+        &["1 of 1 changed function"],
+    );
+    assert_eq!(
+        folder.read("run/changed.csv"),
+        format!("function,address,reached\n,{address:#x},false\n")
+    );
     assert!(counts(&folder, "run", "functions")[0] > 500);
 }
 
 #[test]
 fn without_a_fork_server_one_line_says_so_and_the_search_goes_on() {
-    let folder = Folder::new("(declare-const a Int)(assert (> (* a a) 4))(check-sat)", &["z3@5.5.0", "z3@5.4.2"]);
+    let folder = Folder::new(
+        "(declare-const a Int)(assert (> (* a a) 4))(check-sat)",
+        &["z3@5.5.0", "z3@5.4.2"],
+    );
     let search = format!("fuzz --executor process --generator seeds --seeds a.smt2 --pop 4 {Z3}");
     let said = folder.run(&format!("{search} {ONLY_SEARCH} --generations 1 --out run"));
-    assert_eq!(said.matches("z3@5.5.0 gets no block coverage: it has no fork server").count(), 1, "{said}");
-    assert!(rows(&folder, "run/evaluations.csv").len() > 2 && !folder.path("run/blocks.csv").exists());
+    assert_eq!(
+        said.matches("z3@5.5.0 gets no block coverage: it has no fork server").count(),
+        1,
+        "{said}"
+    );
+    assert!(
+        rows(&folder, "run/evaluations.csv").len() > 2 && !folder.path("run/blocks.csv").exists()
+    );
     folder.run("fuzz --resume run --generations 2");
     folder.run("report run");
     has(&folder.read("run/report/plots/pareto-space.svg"), &["work ratio", "counters reached"]);
@@ -108,12 +156,19 @@ fn without_a_fork_server_one_line_says_so_and_the_search_goes_on() {
 fn each_seed_runs_once_although_a_generation_cannot_hold_all() {
     let folder = Folder::new("", &["z3@5.5.0", "z3@5.4.2"]);
     for number in 0..20 {
-        let script = format!("(declare-const a String)(assert (> (str.len a) {number}))(check-sat)");
+        let script =
+            format!("(declare-const a String)(assert (> (str.len a) {number}))(check-sat)");
         folder.write(&format!("seeds/{number}.smt2"), script);
     }
     folder.run(&format!("fuzz --seeds seeds --pop 1 {Z3} {ONLY_SEARCH} --generations 1 --out run"));
     folder.run("fuzz --resume run --generations 4");
-    assert_eq!(rows(&folder, "run/evaluations.csv").iter().filter(|row| !row["seed_file"].is_empty()).count(), 20);
+    assert_eq!(
+        rows(&folder, "run/evaluations.csv")
+            .iter()
+            .filter(|row| !row["seed_file"].is_empty())
+            .count(),
+        20
+    );
 }
 
 #[test]
@@ -121,8 +176,9 @@ fn many_files_that_are_no_seeds_get_one_line() {
     let folder = Folder::new("", &["z3@5.5.0", "z3@5.4.2"]);
     (0..5).for_each(|number| folder.write(&format!("seeds/{number}.smt2"), "(check-sat)"));
     folder.write("seeds/good.smt2", "(declare-const p Bool)(assert p)(check-sat)");
-    let said =
-        folder.run(&format!("fuzz --generator seeds --seeds seeds {Z3} {ONLY_SEARCH} --evaluations 1 --out run"));
+    let said = folder.run(&format!(
+        "fuzz --generator seeds --seeds seeds {Z3} {ONLY_SEARCH} --evaluations 1 --out run"
+    ));
     has(&said, &["5 of 6 files are skipped", "0.smt2 is not used as a seed: nothing is asserted"]);
     assert!(!said.contains("1.smt2"), "{said}");
 }

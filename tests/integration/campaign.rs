@@ -1,4 +1,5 @@
-//! Whole campaigns on a scripted evaluator: what an evaluation shows follows from the script's fingerprint alone.
+//! Whole campaigns on a scripted evaluator: what an evaluation shows follows from the script's
+//! fingerprint alone.
 
 mod damage;
 mod determinism;

@@ -27,7 +27,9 @@ const FROM_INT: [&str; 2] = [
 const TO_INT: &str = r#"(assert (= (str.to_int (str.++ b "a")) 0))"#;
 
 fn script(assertions: &str) -> String {
-    format!("(set-logic QF_S)(declare-const a String)(declare-const b String){assertions}(check-sat)")
+    format!(
+        "(set-logic QF_S)(declare-const a String)(declare-const b String){assertions}(check-sat)"
+    )
 }
 
 fn limit() -> String {
@@ -36,7 +38,11 @@ fn limit() -> String {
 
 fn printed(folder: &Path, words: &str) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-    let output = command.current_dir(folder).args(words.split_whitespace()).output().expect("the program starts");
+    let output = command
+        .current_dir(folder)
+        .args(words.split_whitespace())
+        .output()
+        .expect("the program starts");
     assert!(output.status.success(), "{words}: {output:?}");
     String::from_utf8_lossy(&output.stdout).into_owned()
 }
@@ -54,7 +60,8 @@ fn planted(scripts: &[&str]) -> TempDir {
     assert!(table.contains("| `all-strings` | 0 | 0 |"), "{table}");
     fs::create_dir(folder.path().join("in")).expect("a folder");
     for (number, assertions) in scripts.iter().enumerate() {
-        fs::write(folder.path().join(format!("in/{number}.smt2")), script(assertions)).expect("a file");
+        fs::write(folder.path().join(format!("in/{number}.smt2")), script(assertions))
+            .expect("a file");
     }
     folder
 }
@@ -71,8 +78,10 @@ fn planted_in(script: &str, specification: &str) -> Folder {
 fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
     let folder = planted(&[FROM_INT[1], &format!("{}{TO_INT}", FROM_INT[0])]);
     let (at, limit) = (folder.path(), limit());
-    let fuzz =
-        format!("fuzz {SOLVERS} --limit {limit} --confirm-limit {limit} --seeds in --pop 2 --generations 0 --no-hunt");
+    let fuzz = format!(
+        "fuzz {SOLVERS} --limit {limit} --confirm-limit {limit} --seeds in --pop 2 --generations \
+         0 --no-hunt"
+    );
     let read = |name: &str| fs::read_to_string(at.join(name)).expect(name);
     printed(at, &format!("{fuzz} --no-confirm --out run"));
     printed(at, "triage run --out run/triage --no-explain --limit 900ms --budget 1ms");
@@ -80,12 +89,26 @@ fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
     let triage = json(at, "triage run --out run/triage --no-explain");
     assert_eq!(read("run/triage-1/defects.jsonl"), other, "a triage with other options is kept");
     let defects = triage["defects"].as_array().expect("a list");
-    let mut causes: Vec<_> =
-        defects.iter().map(|it| format!("{} {}", it["cause"]["summary"], it["severity"]["members"])).collect();
+    let mut causes: Vec<_> = defects
+        .iter()
+        .map(|it| format!("{} {}", it["cause"]["summary"], it["severity"]["members"]))
+        .collect();
     causes.sort();
-    assert_eq!(causes, ["\"a missing rewrite of `str.from_int`\" 2", "\"a missing rewrite of `str.to_int`\" 1"]);
-    for file in ["001/reduced.smt2", "002/reduced.smt2", "001/report.md", "002/issue.md", "002/flamegraph.svg"] {
-        assert_eq!(read(&format!("run/defects/{file}")), read(&format!("run/triage/clusters/{file}")));
+    assert_eq!(
+        causes,
+        ["\"a missing rewrite of `str.from_int`\" 2", "\"a missing rewrite of `str.to_int`\" 1"]
+    );
+    for file in [
+        "001/reduced.smt2",
+        "002/reduced.smt2",
+        "001/report.md",
+        "002/issue.md",
+        "002/flamegraph.svg",
+    ] {
+        assert_eq!(
+            read(&format!("run/defects/{file}")),
+            read(&format!("run/triage/clusters/{file}"))
+        );
     }
     let issues = read("run/defects/001/issue.md") + &read("run/defects/002/issue.md");
     assert!(issues.contains("; the reference simplifies it to\n(- 1)"), "{issues}");
@@ -101,8 +124,14 @@ fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
         assert_eq!(count, 2);
     }
     printed(at, "report run again --out page");
-    assert!(read("page/report.html").contains("has 2 confirmed performance defects;"), "two runs have each cause once");
-    assert_eq!(json(at, &format!("{fuzz} --known run/triage --fail-on-defect --out next"))["defects"], 0);
+    assert!(
+        read("page/report.html").contains("has 2 confirmed performance defects;"),
+        "two runs have each cause once"
+    );
+    assert_eq!(
+        json(at, &format!("{fuzz} --known run/triage --fail-on-defect --out next"))["defects"],
+        0
+    );
 }
 
 #[test]
@@ -112,34 +141,53 @@ fn the_search_aims_at_the_rewrites_that_the_target_has_lost() {
     printed(folder.path(), &format!("fuzz {SOLVERS} {size} --no-confirm --no-hunt --out run"));
     printed(folder.path(), "fuzz --resume run --generations 4 --no-hunt");
     printed(folder.path(), "fuzz --replay run --out again");
-    let [run, again] =
-        ["run", "again"].map(|run| fs::read_to_string(folder.path().join(run).join("evaluations.csv")).expect("rows"));
+    let [run, again] = ["run", "again"].map(|run| {
+        fs::read_to_string(folder.path().join(run).join("evaluations.csv")).expect("rows")
+    });
     let probes: Vec<&str> = run.lines().filter(|row| row.contains(",probe,")).collect();
-    assert!(!probes.is_empty() && probes.iter().all(|row| !row.contains(",sat,")) && run == again, "{run}");
+    assert!(
+        !probes.is_empty() && probes.iter().all(|row| !row.contains(",sat,")) && run == again,
+        "{run}"
+    );
 }
 
 #[test]
 fn a_quick_seed_with_a_lost_rewrite_of_arrays_gives_slow_probes() {
     let seed = "(declare-const m (Array Int Int))(declare-const n (Array Int Int))\
-        (assert (= n (store m 0 (select m 0))))(check-sat)";
-    let folder = planted_in(seed, &SPECIFICATION.replace("seq_rewriter::mk_str_itos", "array_rewriter::mk_store_core"));
+                (assert (= n (store m 0 (select m 0))))(check-sat)";
+    let folder = planted_in(
+        seed,
+        &SPECIFICATION.replace("seq_rewriter::mk_str_itos", "array_rewriter::mk_store_core"),
+    );
     let size = format!("--limit {} --pop 4 --generations 1 --jobs 1", limit());
-    folder.run(&format!("fuzz {SOLVERS} --generator seeds --seeds a.smt2 {size} --no-confirm --no-hunt --out run"));
+    folder.run(&format!(
+        "fuzz {SOLVERS} --generator seeds --seeds a.smt2 {size} --no-confirm --no-hunt --out run"
+    ));
     let rows = folder.read("run/evaluations.csv");
     let is_candidate = |row: &str| row.contains(",probe,,timeout,") && row.contains(",unsat,");
     assert!(rows.lines().any(is_candidate), "{rows}");
-    has(&folder.read("run/summary.md"), &["differs from the reference's in `array_rewriter::mk_store_core`, `seq_"]);
+    has(
+        &folder.read("run/summary.md"),
+        &["differs from the reference's in `array_rewriter::mk_store_core`, `seq_"],
+    );
 }
 
 #[test]
 fn a_build_that_gives_up_on_two_operators_because_of_one_function_has_one_defect() {
-    let rotation =
-        |side| format!("(declare-const a (_ BitVec 8))(assert (bvult ((_ rotate_{side} 1) a) (bvmul a a)))(check-sat)");
-    let plants = SPECIFICATION.replace("seq_rewriter::mk_str_itos", "bv_rewriter::mk_bv_rotate_left");
+    let rotation = |side| {
+        format!(
+            "(declare-const a (_ BitVec 8))(assert (bvult ((_ rotate_{side} 1) a) (bvmul a a)))\
+             (check-sat)"
+        )
+    };
+    let plants =
+        SPECIFICATION.replace("seq_rewriter::mk_str_itos", "bv_rewriter::mk_bv_rotate_left");
     let folder = planted_in(&rotation("left"), &plants);
     folder.write("b.smt2", rotation("right"));
-    let triage =
-        |rest| folder.json(&format!("triage {SOLVERS} --limit {} --no-explain {rest}", limit()))["defects"].take();
+    let triage = |rest| {
+        folder.json(&format!("triage {SOLVERS} --limit {} --no-explain {rest}", limit()))["defects"]
+            .take()
+    };
     let both = triage("a.smt2 b.smt2 --out both");
     assert_eq!(both.as_array().map(Vec::len), Some(1), "{both}");
     assert_eq!(
@@ -147,8 +195,14 @@ fn a_build_that_gives_up_on_two_operators_because_of_one_function_has_one_defect
         ["gives-up", "bv_rewriter::mk_bv_rotate_left"]
     );
     assert_eq!(both[0]["severity"]["members"], 2);
-    has(&folder.read("both/clusters/001/report.md"), &["reason for `unknown` is `operator rotate_"]);
-    has(&folder.read("both/clusters/001/issue.md"), &["you must simplify", "has the same version number, and fails"]);
+    has(
+        &folder.read("both/clusters/001/report.md"),
+        &["reason for `unknown` is `operator rotate_"],
+    );
+    has(
+        &folder.read("both/clusters/001/issue.md"),
+        &["you must simplify", "has the same version number, and fails"],
+    );
     triage("a.smt2 --out left");
     assert_eq!(triage("b.smt2 --known left --out right").as_array().map(Vec::len), Some(0));
 }
@@ -156,16 +210,26 @@ fn a_build_that_gives_up_on_two_operators_because_of_one_function_has_one_defect
 #[test]
 fn a_binary_with_symbols_names_its_loop_and_a_stripped_one_has_counters() {
     let folder = planted(&[TO_INT]);
-    let explain =
-        || json(folder.path(), &format!("explain in/0.smt2 {SOLVERS} --limit 1s --budget 1s"))["stuck"].clone();
+    let explain = || {
+        json(folder.path(), &format!("explain in/0.smt2 {SOLVERS} --limit 1s --budget 1s"))["stuck"]
+            .clone()
+    };
     let stuck = explain();
     assert!(
-        stuck["functions"].to_string().contains("smt::") && stuck["functions"][0]["reference_share"].is_number(),
+        stuck["functions"].to_string().contains("smt::")
+            && stuck["functions"][0]["reference_share"].is_number(),
         "{stuck}"
     );
     assert!(
-        Command::new("strip").arg(folder.path().join("planted/all-strings/z3")).status().expect("binutils").success()
+        Command::new("strip")
+            .arg(folder.path().join("planted/all-strings/z3"))
+            .status()
+            .expect("binutils")
+            .success()
     );
     let stuck = explain();
-    assert!(stuck["not_sampled"].to_string().contains("stripped") && stuck["counters"][0].is_object(), "{stuck}");
+    assert!(
+        stuck["not_sampled"].to_string().contains("stripped") && stuck["counters"][0].is_object(),
+        "{stuck}"
+    );
 }

@@ -30,8 +30,9 @@ fn text(path: &Path) -> &str {
 
 /// One line that starts with `error:` and holds all of `words`.
 fn assert_one_clear_line(stderr: &str, words: &[&str]) {
-    let is_note =
-        |line: &str| line.trim().is_empty() || line.starts_with("note: ") || line.contains("gets no fork server");
+    let is_note = |line: &str| {
+        line.trim().is_empty() || line.starts_with("note: ") || line.contains("gets no fork server")
+    };
     let errors: Vec<&str> = stderr.lines().filter(|line| !is_note(line)).collect();
     assert_eq!(errors.len(), 1, "one line: {stderr}");
     for word in words {
@@ -60,7 +61,11 @@ fn an_unknown_sort_is_reported_by_name() {
 #[test]
 fn check_is_silent_on_success() {
     let folder = folder_with("good.smt2", WELL_FORMED);
-    let output = program().arg("check").arg(folder.path().join("good.smt2")).output().expect("the program starts");
+    let output = program()
+        .arg("check")
+        .arg(folder.path().join("good.smt2"))
+        .output()
+        .expect("the program starts");
     assert_eq!((output.status.code(), output.stdout.len(), output.stderr.len()), (Some(0), 0, 0));
 }
 
@@ -78,9 +83,15 @@ fn check_goes_on_after_a_file_that_cannot_be_read_and_searches_folders() {
     let files = files.as_array().expect("an entry for each file");
     let valid: Vec<_> = files.iter().map(|file| file["valid"].as_bool()).collect();
     assert_eq!(valid, [false, false, true, false, true].map(Some), "{files:?}");
-    assert!(files[0]["error"].as_str().is_some_and(|error| error.contains("cannot read")), "{files:?}");
+    assert!(
+        files[0]["error"].as_str().is_some_and(|error| error.contains("cannot read")),
+        "{files:?}"
+    );
     assert!(files[1]["errors"][0]["line"].is_u64() && files[1]["error"].is_null(), "{files:?}");
-    assert!(files[3]["error"].as_str().is_some_and(|error| error.contains("not UTF-8")), "{files:?}");
+    assert!(
+        files[3]["error"].as_str().is_some_and(|error| error.contains("not UTF-8")),
+        "{files:?}"
+    );
     assert_eq!(output.status.code(), Some(2));
 }
 
@@ -89,7 +100,10 @@ fn evaluate_goes_on_after_a_bad_file_and_tells_why_the_reference_refuses() {
     let folder = folder_with("good.smt2", WELL_FORMED);
     fs::write(folder.path().join("bad.smt2"), "(assert\n").expect("a file");
     let refusing = "echo '(error \"no models today\")'; exit 1";
-    let solvers = [solver_that(folder.path(), "ready", "echo sat"), solver_that(folder.path(), "refusing", refusing)];
+    let solvers = [
+        solver_that(folder.path(), "ready", "echo sat"),
+        solver_that(folder.path(), "refusing", refusing),
+    ];
     let profiles = folder.path().join("own.toml");
     fs::write(&profiles, solvers.concat()).expect("a file");
     let evaluate = ["evaluate", "--no-coverage", "--profiles", text(&profiles)];
@@ -101,15 +115,31 @@ fn evaluate_goes_on_after_a_bad_file_and_tells_why_the_reference_refuses() {
     assert_eq!(output.status.code(), Some(2));
     assert!(rows[0]["error"].as_str().is_some_and(|error| error.contains("bad.smt2:")), "{rows}");
     for row in [&rows[1], &rows[2]] {
-        assert_eq!((row["target_result"].as_str(), row["reference_result"].as_str()), (Some("sat"), Some("error")));
-        assert!(row["reference_detail"].as_str().is_some_and(|detail| detail.contains("no models today")), "{rows}");
+        assert_eq!(
+            (row["target_result"].as_str(), row["reference_result"].as_str()),
+            (Some("sat"), Some("error"))
+        );
+        assert!(
+            row["reference_detail"]
+                .as_str()
+                .is_some_and(|detail| detail.contains("no models today")),
+            "{rows}"
+        );
         assert!(row["target_seconds"].is_number() && row["reference_seconds"].is_null(), "{rows}");
     }
-    let output = program().args(evaluate).args(solvers).arg(folder.path().join("good.smt2")).output();
+    let output =
+        program().args(evaluate).args(solvers).arg(folder.path().join("good.smt2")).output();
     let output = output.expect("the program starts");
     let printed = String::from_utf8_lossy(&output.stdout);
-    assert!(printed.lines().any(|line| line.contains("reference_result") && line.contains("no models today")));
-    assert!(printed.lines().any(|line| line.split_whitespace().eq(["reference_seconds", "-"])), "{printed}");
+    assert!(
+        printed
+            .lines()
+            .any(|line| line.contains("reference_result") && line.contains("no models today"))
+    );
+    assert!(
+        printed.lines().any(|line| line.split_whitespace().eq(["reference_seconds", "-"])),
+        "{printed}"
+    );
     assert_eq!(output.status.code(), Some(0), "{printed}");
 }
 
@@ -120,19 +150,30 @@ fn evaluate_tells_what_is_finished_when_it_is_interrupted() {
     fs::write(folder.path().join("2.smt2"), last).expect("a file");
     // At the second script the solver has the program itself interrupted, as Ctrl-C would.
     let interrupts = "if grep -q '= 1 2' \"$1\"; then kill -INT $PPID; sleep 100; fi; echo sat";
-    let solvers = [solver_that(folder.path(), "ready", "echo sat"), solver_that(folder.path(), "slow", interrupts)];
+    let solvers = [
+        solver_that(folder.path(), "ready", "echo sat"),
+        solver_that(folder.path(), "slow", interrupts),
+    ];
     let profiles = folder.path().join("own.toml");
     fs::write(&profiles, solvers.concat()).expect("a file");
     let evaluate = ["evaluate", "--no-coverage", "--profiles", text(&profiles), "--target", "slow"];
     for json in [false, true] {
         let mut program = program();
         program.args(evaluate).args(["--reference", "ready", text(folder.path())]);
-        let output = if json { program.arg("--json") } else { &mut program }.output().expect("the program starts");
+        let output = if json { program.arg("--json") } else { &mut program }
+            .output()
+            .expect("the program starts");
         let printed = String::from_utf8_lossy(&output.stdout).into_owned();
         let said = String::from_utf8_lossy(&output.stderr).into_owned();
         assert_eq!(output.status.code(), Some(130), "{said}");
-        assert!(printed.contains("1.smt2") && printed.contains("sat") && !printed.contains("2.smt2"), "{printed}");
-        assert!(!json || serde_json::from_slice::<serde_json::Value>(&output.stdout).is_ok(), "{printed}");
+        assert!(
+            printed.contains("1.smt2") && printed.contains("sat") && !printed.contains("2.smt2"),
+            "{printed}"
+        );
+        assert!(
+            !json || serde_json::from_slice::<serde_json::Value>(&output.stdout).is_ok(),
+            "{printed}"
+        );
     }
 }
 
@@ -151,11 +192,18 @@ fn standard_output_that_is_full_is_told_and_has_an_exit_code_of_its_own() {
         vec!["convert", "--dialect", "smtlib-2.6", text(&good)],
         vec!["check", "--json", text(&good)],
         vec!["mutate", "mulstringfuzz", text(&good)],
-        [&["evaluate", "--no-coverage", "--target", "ready", "--reference", "ready"], &with_solver[..]].concat(),
+        [
+            &["evaluate", "--no-coverage", "--target", "ready", "--reference", "ready"],
+            &with_solver[..],
+        ]
+        .concat(),
         [&["matrix", "--solver", "ready"], &with_solver[..]].concat(),
     ];
     for arguments in verbs {
-        let full = fs::OpenOptions::new().write(true).open("/dev/full").expect("a device that is always full");
+        let full = fs::OpenOptions::new()
+            .write(true)
+            .open("/dev/full")
+            .expect("a device that is always full");
         let mut command = std::process::Command::new(program().get_program());
         let output = command.args(&arguments).stdout(full).output().expect("the program starts");
         let stderr = String::from_utf8_lossy(&output.stderr);
@@ -173,7 +221,10 @@ fn a_missing_file_is_named() {
 
 #[test]
 fn convert_prints_the_other_dialect() {
-    let folder = folder_with("old.smt2", "(declare-fun x () String)\n(assert (= (str.to.int x) 3))\n(check-sat)\n");
+    let folder = folder_with(
+        "old.smt2",
+        "(declare-fun x () String)\n(assert (= (str.to.int x) 3))\n(check-sat)\n",
+    );
     let output = program()
         .args(["convert", "--dialect", "smtlib-2.6"])
         .arg(folder.path().join("old.smt2"))
@@ -185,10 +236,18 @@ fn convert_prints_the_other_dialect() {
 
 #[test]
 fn an_empty_seed_folder_is_refused() {
-    let (seeds, out) = (tempfile::tempdir().expect("a folder"), tempfile::tempdir().expect("a folder"));
+    let (seeds, out) =
+        (tempfile::tempdir().expect("a folder"), tempfile::tempdir().expect("a folder"));
     let run_folder = out.path().join("run");
-    let (code, stderr) =
-        run(&["fuzz", "--variant", "no-coverage", "--seeds", text(seeds.path()), "--out", text(&run_folder)]);
+    let (code, stderr) = run(&[
+        "fuzz",
+        "--variant",
+        "no-coverage",
+        "--seeds",
+        text(seeds.path()),
+        "--out",
+        text(&run_folder),
+    ]);
     assert_eq!(code, 2, "{stderr}");
     assert_one_clear_line(&stderr, &["seed", text(seeds.path())]);
     assert!(!run_folder.exists(), "nothing is left behind");
@@ -199,7 +258,8 @@ fn an_unwritable_output_folder_is_reported() {
     // A file where a folder is wanted is unwritable even for root.
     let folder = folder_with("file", "");
     let out = folder.path().join("file").join("run");
-    let (code, stderr) = run(&["fuzz", "--variant", "no-coverage", "--generations", "1", "--out", text(&out)]);
+    let (code, stderr) =
+        run(&["fuzz", "--variant", "no-coverage", "--generations", "1", "--out", text(&out)]);
     assert_eq!(code, 4, "{stderr}");
     assert_one_clear_line(&stderr, &[text(&out)]);
 }
@@ -217,10 +277,21 @@ fn a_missing_solver_is_named() {
 #[test]
 fn an_existing_run_directory_is_never_overwritten() {
     let folder = folder_with("summary.json", "{\"mine\": true}");
-    let (code, stderr) = run(&["fuzz", "--variant", "no-coverage", "--generations", "1", "--out", text(folder.path())]);
+    let (code, stderr) = run(&[
+        "fuzz",
+        "--variant",
+        "no-coverage",
+        "--generations",
+        "1",
+        "--out",
+        text(folder.path()),
+    ]);
     assert_eq!(code, 2, "{stderr}");
     assert_one_clear_line(&stderr, &[text(folder.path()), "--resume"]);
-    assert_eq!(fs::read_to_string(folder.path().join("summary.json")).expect("still there"), "{\"mine\": true}");
+    assert_eq!(
+        fs::read_to_string(folder.path().join("summary.json")).expect("still there"),
+        "{\"mine\": true}"
+    );
 }
 
 #[test]
@@ -233,8 +304,10 @@ fn generated_scripts_never_overwrite_files() {
 
 #[test]
 fn the_same_seed_generates_the_same_scripts() {
-    let generate = |seed: &str| program().args(["generate", "strings", "-n", "20", "--seed", seed]).output();
-    let (first, second, other) = (generate("7").unwrap(), generate("7").unwrap(), generate("8").unwrap());
+    let generate =
+        |seed: &str| program().args(["generate", "strings", "-n", "20", "--seed", seed]).output();
+    let (first, second, other) =
+        (generate("7").unwrap(), generate("7").unwrap(), generate("8").unwrap());
     assert!(first.status.success());
     assert_eq!(first.stdout, second.stdout);
     assert_ne!(first.stdout, other.stdout);
@@ -256,20 +329,42 @@ fn printed(arguments: &[&str]) -> String {
 
 #[test]
 fn every_generator_of_stringfuzz_has_a_kind_with_parameters_of_its_own() {
-    let kinds = ["concats", "lengths", "overlaps", "equality", "regex", "random-text", "random-ast"];
+    let kinds =
+        ["concats", "lengths", "overlaps", "equality", "regex", "random-text", "random-ast"];
     let help = printed(&["generate", "--help"]);
     for kind in kinds {
         let kind = format!("stringfuzz-{kind}");
         assert!(help.contains(&kind), "{kind} is in the help");
         let folder = tempfile::tempdir().expect("a scratch folder");
-        let arguments = ["generate", &kind, "-n", "3", "--seed", "5", "--jobs", "2", "--out", text(folder.path())];
+        let arguments = [
+            "generate",
+            &kind,
+            "-n",
+            "3",
+            "--seed",
+            "5",
+            "--jobs",
+            "2",
+            "--out",
+            text(folder.path()),
+        ];
         assert_eq!(printed(&arguments), "");
         assert_eq!(fs::read_dir(folder.path()).expect("the folder").count(), 3);
-        let first = fs::read_to_string(folder.path().join("000001.smt2")).expect("the first of them");
+        let first =
+            fs::read_to_string(folder.path().join("000001.smt2")).expect("the first of them");
         assert_eq!(first, printed(&["generate", "--seed", "5", &kind]));
         assert_eq!(first.starts_with("(set-logic QF_S)"), kind != "stringfuzz-random-text");
     }
-    let regex = printed(&["generate", "stringfuzz-regex", "--terms", "1", "--lit-min", "3", "--membership", "not-in"]);
+    let regex = printed(&[
+        "generate",
+        "stringfuzz-regex",
+        "--terms",
+        "1",
+        "--lit-min",
+        "3",
+        "--membership",
+        "not-in",
+    ]);
     assert!(regex.contains("(assert (not (str.in.re var0 (str.to.re \""), "{regex}");
     assert!(printed(&["generate", "stringfuzz-random-ast", "--meaningful"]).contains("(assert "));
 }
@@ -287,8 +382,12 @@ fn a_swarm_is_a_kind_whose_scripts_the_seed_decides() {
 fn generate_and_fuzz_know_the_same_generators() {
     let program = mulstringfuzz::args::CommandLine::command();
     let verb = |name| program.find_subcommand(name).expect("a subcommand");
-    let option = verb("fuzz").get_arguments().find(|it| it.get_long() == Some("generator")).expect("the option");
-    let mut of_fuzz: Vec<String> = option.get_possible_values().iter().map(|it| it.get_name().to_owned()).collect();
+    let option = verb("fuzz")
+        .get_arguments()
+        .find(|it| it.get_long() == Some("generator"))
+        .expect("the option");
+    let mut of_fuzz: Vec<String> =
+        option.get_possible_values().iter().map(|it| it.get_name().to_owned()).collect();
     // It makes no fresh scripts.
     let mut kinds = vec!["seeds"];
     kinds.extend(verb("generate").get_subcommands().map(clap::Command::get_name));
@@ -296,8 +395,16 @@ fn generate_and_fuzz_know_the_same_generators() {
     kinds.sort_unstable();
     assert_eq!(of_fuzz, kinds);
     assert_one_clear_line(&run(&["generate", "seeds"]).1, &["mulstringfuzz mutate"]);
-    assert_one_clear_line(&run(&["fuzz", "--generator", "stringfuzz-random-text"]).1, &["writes no scripts"]);
-    assert_eq!(printed(&["generate", "mixed", "-n", "100", "--dialect", "smtlib-2.5"]).matches("(reset)").count(), 99);
+    assert_one_clear_line(
+        &run(&["fuzz", "--generator", "stringfuzz-random-text"]).1,
+        &["writes no scripts"],
+    );
+    assert_eq!(
+        printed(&["generate", "mixed", "-n", "100", "--dialect", "smtlib-2.5"])
+            .matches("(reset)")
+            .count(),
+        99
+    );
     for kind in kinds.into_iter().filter(|it| !["seeds", "stringfuzz-random-text"].contains(it)) {
         let folder = tempfile::tempdir().expect("a scratch folder");
         printed(&["generate", kind, "-n", "5", "--out", text(folder.path())]);
@@ -323,13 +430,17 @@ fn transformers_are_named_and_follow_one_another() {
                   (assert (= (str.to.int x) (str.len (str.++ x \"ab\"))))\n(check-sat)\n";
     let folder = folder_with("seed.smt2", script);
     let file = folder.path().join("seed.smt2");
-    let mutate = |arguments: &[&str]| printed(&[&["mutate", "stringfuzz", text(&file)], arguments].concat());
+    let mutate =
+        |arguments: &[&str]| printed(&[&["mutate", "stringfuzz", text(&file)], arguments].concat());
     let both = mutate(&["--transformer", "reverse", "--transformer", "multiply", "--factor", "3"]);
     assert!(both.contains(r#"(str.++ "bbbaaa" x)"#) && !both.contains(":status"), "{both}");
     assert!(both.starts_with("(set-logic QF_S)\n"), "{both}");
     // One that has nothing to work on changes nothing.
     assert!(mutate(&["--transformer", "multiply", "--factor", "1"]).contains(r#"(str.++ x "ab")"#));
-    assert_eq!(mutate(&["-n", "9", "--seed", "3"]), mutate(&["-n", "9", "--seed", "3", "--jobs", "2"]));
+    assert_eq!(
+        mutate(&["-n", "9", "--seed", "3"]),
+        mutate(&["-n", "9", "--seed", "3", "--jobs", "2"])
+    );
     let (code, stderr) = run(&["mutate", "stringfuzz", text(&file), "--transformer", "shuffle"]);
     assert_eq!(code, 2, "{stderr}");
     assert!(stderr.contains("unprintable"), "{stderr}");
@@ -343,25 +454,36 @@ fn type_aware_mutants_are_drawn_or_enumerated() {
     let script = "(declare-fun x () String)\n(assert (= (str.replace x \"B\" x) x))\n(check-sat)\n";
     let folder = folder_with("seed.smt2", script);
     let (file, rules) = (folder.path().join("seed.smt2"), folder.path().join("rules"));
-    let mutate = |way: &str, arguments: &[&str]| printed(&[&["mutate", way, text(&file)], arguments].concat());
+    let mutate = |way: &str, arguments: &[&str]| {
+        printed(&[&["mutate", way, text(&file)], arguments].concat())
+    };
     // Chains are the same however many threads make them, and wherever one begins.
     let options = ["-n", "2500", "--chain", "7", "--seed", "3"];
-    assert_eq!(mutate("typefuzz", &options), mutate("typefuzz", &[&options[..], &["--jobs", "2"]].concat()));
+    assert_eq!(
+        mutate("typefuzz", &options),
+        mutate("typefuzz", &[&options[..], &["--jobs", "2"]].concat())
+    );
     let exchanged = mutate("opfuzz", &["-n", "100", "--exhaustive"]);
     assert!(exchanged.contains("(= (str.replace_all x \"B\" x) x)"), "{exchanged}");
     assert_eq!(exchanged.matches("(reset)").count() + 1, exchanged.matches("(check-sat)").count());
     // z3str3 4.8.10 reads no `str.rev`, and rules say what may be exchanged.
-    assert!(!mutate("typefuzz", &["-n", "300", "--exhaustive", "--solver", "z3str3"]).contains("str.rev"));
+    assert!(
+        !mutate("typefuzz", &["-n", "300", "--exhaustive", "--solver", "z3str3"])
+            .contains("str.rev")
+    );
     std::fs::write(&rules, "; only this\nstr.replace -> str.replace_all\n").expect("a file");
     assert_eq!(
-        mutate("opfuzz", &["-n", "9", "--exhaustive", "--exchange", text(&rules)]).matches("(check-sat)").count(),
+        mutate("opfuzz", &["-n", "9", "--exhaustive", "--exchange", text(&rules)])
+            .matches("(check-sat)")
+            .count(),
         1
     );
     std::fs::write(&rules, "str.replace, str.swap\n").expect("a file");
     let (code, stderr) = run(&["mutate", "opfuzz", text(&file), "--exchange", text(&rules)]);
     assert_eq!(code, 2, "{stderr}");
     assert_one_clear_line(&stderr, &["rules:1:14", "str.swap"]);
-    let (code, stderr) = run(&["mutate", "fuzzchick", text(&folder_with("a", "(assert true)").path().join("a"))]);
+    let (code, stderr) =
+        run(&["mutate", "fuzzchick", text(&folder_with("a", "(assert true)").path().join("a"))]);
     assert_eq!(code, 2, "{stderr}");
     assert_one_clear_line(&stderr, &["no mutation applies"]);
 }
@@ -370,9 +492,21 @@ fn type_aware_mutants_are_drawn_or_enumerated() {
 fn help_names_every_verb_and_exit_code() {
     let output = program().arg("--help").output().expect("the program starts");
     let help = String::from_utf8_lossy(&output.stdout);
-    let verbs =
-        ["setup", "fuzz", "evaluate", "explain", "reduce", "triage", "matrix", "similarity", "generate", "mutate"];
-    for word in verbs.into_iter().chain(["check", "convert", "eval", "completions", "manual", "130"]) {
+    let verbs = [
+        "setup",
+        "fuzz",
+        "evaluate",
+        "explain",
+        "reduce",
+        "triage",
+        "matrix",
+        "similarity",
+        "generate",
+        "mutate",
+    ];
+    for word in
+        verbs.into_iter().chain(["check", "convert", "eval", "completions", "manual", "130"])
+    {
         assert!(help.contains(word), "{word} is in the help");
     }
 }
@@ -400,7 +534,8 @@ fn manual_pages_are_written_for_the_program_and_each_verb() {
     assert_one_clear_line(&stderr, &["/proc/nowhere"]);
 }
 
-/// A solver that answers everything, and has no limit of its own to be told: its script and its profile.
+/// A solver that answers everything, and has no limit of its own to be told: its script and its
+/// profile.
 fn own_solver(folder: &Path) {
     fs::write(folder.join("own.toml"), solver_that(folder, "mine", "echo sat")).expect("a file");
 }
@@ -409,8 +544,11 @@ fn own_solver(folder: &Path) {
 fn a_limit_that_the_solver_does_not_have_is_refused_by_every_verb() {
     let folder = folder_with("good.smt2", WELL_FORMED);
     own_solver(folder.path());
-    let (script, out, profiles) =
-        (folder.path().join("good.smt2"), folder.path().join("run"), folder.path().join("own.toml"));
+    let (script, out, profiles) = (
+        folder.path().join("good.smt2"),
+        folder.path().join("run"),
+        folder.path().join("own.toml"),
+    );
     let solvers = ["--target", "mine", "--reference", "mine", "--profiles", text(&profiles)];
     let evaluate = ["evaluate", text(&script), "--no-coverage"];
     let fuzz = ["fuzz", "--variant", "no-coverage", "--evaluations", "1", "--out", text(&out)];
@@ -443,7 +581,8 @@ fn explain_tells_at_once_what_it_cannot_read_find_or_write() {
 fn a_property_that_anything_has_is_doubted() {
     let folder = folder_with("input.smt2", WELL_FORMED);
     let command = "script:echo told >&2; true";
-    let (code, stderr) = run(&["reduce", text(&folder.path().join("input.smt2")), "--keep", command]);
+    let (code, stderr) =
+        run(&["reduce", text(&folder.path().join("input.smt2")), "--keep", command]);
     assert_eq!(code, 0, "{stderr}");
     assert!(stderr.contains("warning: an empty script has the property too"), "{stderr}");
     assert!(stderr.contains("for the input, it wrote to standard error:\ntold\n"), "{stderr}");
@@ -462,15 +601,21 @@ fn reduce_refuses_places_and_limits_before_anything_runs() {
         assert_one_clear_line(&stderr, &["is the script to reduce"]);
         assert_eq!(fs::read_to_string(&script).expect("still there"), WELL_FORMED);
     }
-    let (code, stderr) = run(&[&reduce[..], &["--out", text(&folder.path().join("missing/x.smt2"))]].concat());
+    let (code, stderr) =
+        run(&[&reduce[..], &["--out", text(&folder.path().join("missing/x.smt2"))]].concat());
     assert_eq!(code, 4, "{stderr}");
     assert_one_clear_line(&stderr, &["missing/x.smt2"]);
     let (code, stderr) = run(&[&reduce[..], &["--out", text(folder.path())]].concat());
     assert_eq!(code, 4, "{stderr}");
-    let (code, stderr) = run(&[&reduce[..], &["--limit", "500ms", "--confirm-limit", "100ms"]].concat());
+    let (code, stderr) =
+        run(&[&reduce[..], &["--limit", "500ms", "--confirm-limit", "100ms"]].concat());
     assert_eq!(code, 2, "{stderr}");
     assert_one_clear_line(&stderr, &["--confirm-limit 100ms", "--limit 500ms"]);
-    assert_eq!(fs::read_dir(folder.path()).expect("the folder").count(), 2, "nothing is left behind");
+    assert_eq!(
+        fs::read_dir(folder.path()).expect("the folder").count(),
+        2,
+        "nothing is left behind"
+    );
 }
 
 #[test]
@@ -489,7 +634,16 @@ fn reduce_says_who_does_not_have_the_property_and_why() {
         // Only the endless solver uses its limit up.
         let limit = if target == "spinning" { "300ms" } else { "30s" };
         let (code, stderr) = run(&[
-            &["reduce", text(&script), "--keep", keep, "--limit", limit, "--profiles", text(&profiles)][..],
+            &[
+                "reduce",
+                text(&script),
+                "--keep",
+                keep,
+                "--limit",
+                limit,
+                "--profiles",
+                text(&profiles),
+            ][..],
             &["--target", target, "--reference", reference],
         ]
         .concat());
@@ -501,11 +655,26 @@ fn reduce_says_who_does_not_have_the_property_and_why() {
         &refused("slow", "ready", "rejecting"),
         &["rejecting@1.2.3 does not accept the script: error", where_it_is],
     );
-    assert_one_clear_line(&refused("slow", "rejecting", "ready"), &["rejecting@1.2.3 does not accept", where_it_is]);
-    assert_one_clear_line(&refused("slow", "ready", "unsure"), &["unsure@1.2.3 is not quick: unknown", "--reference"]);
-    assert_one_clear_line(&refused("slow", "ready", "ready"), &["ready@1.2.3 is not slow: sat", "30 s"]);
-    assert_one_clear_line(&refused("crash", "spinning", "ready"), &["nothing to keep", "--keep slow"]);
-    assert_one_clear_line(&refused("result", "rejecting", "ready"), &["does not accept the script", where_it_is]);
+    assert_one_clear_line(
+        &refused("slow", "rejecting", "ready"),
+        &["rejecting@1.2.3 does not accept", where_it_is],
+    );
+    assert_one_clear_line(
+        &refused("slow", "ready", "unsure"),
+        &["unsure@1.2.3 is not quick: unknown", "--reference"],
+    );
+    assert_one_clear_line(
+        &refused("slow", "ready", "ready"),
+        &["ready@1.2.3 is not slow: sat", "30 s"],
+    );
+    assert_one_clear_line(
+        &refused("crash", "spinning", "ready"),
+        &["nothing to keep", "--keep slow"],
+    );
+    assert_one_clear_line(
+        &refused("result", "rejecting", "ready"),
+        &["does not accept the script", where_it_is],
+    );
 }
 
 #[test]
@@ -519,14 +688,28 @@ fn explain_says_if_there_is_nothing_to_explain() {
     let profiles = folder.path().join("own.toml");
     fs::write(&profiles, solvers.concat()).expect("a file");
     let script = folder.path().join("s.smt2");
-    let explain =
-        ["explain", text(&script), "--profiles", text(&profiles), "--budget", "10ms", "--against", text(&script)];
-    let (code, stderr) = run(&[&explain[..], &["--target", "rejecting", "--reference", "ready"]].concat());
+    let explain = [
+        "explain",
+        text(&script),
+        "--profiles",
+        text(&profiles),
+        "--budget",
+        "10ms",
+        "--against",
+        text(&script),
+    ];
+    let (code, stderr) =
+        run(&[&explain[..], &["--target", "rejecting", "--reference", "ready"]].concat());
     assert_eq!(code, 2, "{stderr}");
     assert_one_clear_line(&stderr, &["s.smt2: rejecting@1.2.3 does not accept the script"]);
-    let (code, stderr) = run(&[&explain[..], &["--target", "ready", "--reference", "unsure"]].concat());
+    let (code, stderr) =
+        run(&[&explain[..], &["--target", "ready", "--reference", "unsure"]].concat());
     assert_eq!(code, 0, "{stderr}");
-    for words in ["is not slow for ready@1.2.3: sat", "unsure@1.2.3 does not answer", "is the same script as"] {
+    for words in [
+        "is not slow for ready@1.2.3: sat",
+        "unsure@1.2.3 does not answer",
+        "is the same script as",
+    ] {
         assert!(stderr.contains(words), "{words}: {stderr}");
     }
 }
@@ -558,7 +741,10 @@ fn triage_never_mixes_its_result_with_what_is_there() {
     assert_one_clear_line(&stderr, &["--confirm-limit 500ms is below --limit 1s"]);
     let (code, stderr) = triage(&other, &folder.path().join("new"), &[]);
     assert_eq!(code, 2, "{stderr}");
-    assert_one_clear_line(&stderr, &["no scripts to triage in", text(&other), "found no .smt2 files"]);
+    assert_one_clear_line(
+        &stderr,
+        &["no scripts to triage in", text(&other), "found no .smt2 files"],
+    );
     assert_eq!(fs::read_dir(&input).expect("the folder").count(), 1, "nothing is left behind");
 }
 
@@ -566,32 +752,46 @@ fn triage_never_mixes_its_result_with_what_is_there() {
 fn matrix_goes_on_past_a_bad_script_and_replaces_nothing() {
     let folder = folder_with("good.smt2", WELL_FORMED);
     fs::write(folder.path().join("bad.smt2"), "(assert\n").expect("a file");
-    let solvers = [solver_that(folder.path(), "ready", "echo sat"), solver_that(folder.path(), "other", "echo unsat")];
+    let solvers = [
+        solver_that(folder.path(), "ready", "echo sat"),
+        solver_that(folder.path(), "other", "echo unsat"),
+    ];
     let profiles = folder.path().join("own.toml");
     fs::write(&profiles, solvers.concat()).expect("a file");
     let out = folder.path().join("out");
     let matrix = |solvers: [&str; 2]| {
-        let arguments = ["matrix", text(folder.path()), "--profiles", text(&profiles), "--out", text(&out)];
+        let arguments =
+            ["matrix", text(folder.path()), "--profiles", text(&profiles), "--out", text(&out)];
         let solvers = ["--solver", solvers[0], "--solver", solvers[1]];
         program().args(arguments).args(solvers).output().expect("the program starts")
     };
     for solvers in [["ready", "ready"], ["ready", "ready@1.2.3"]] {
         let twice = matrix(solvers);
         assert_eq!(twice.status.code(), Some(2));
-        assert_one_clear_line(&String::from_utf8_lossy(&twice.stderr), &["--solver ready", "is given twice"]);
+        assert_one_clear_line(
+            &String::from_utf8_lossy(&twice.stderr),
+            &["--solver ready", "is given twice"],
+        );
     }
     let done = matrix(["ready", "other"]);
-    let (table, stderr) = (String::from_utf8_lossy(&done.stdout), String::from_utf8_lossy(&done.stderr));
+    let (table, stderr) =
+        (String::from_utf8_lossy(&done.stdout), String::from_utf8_lossy(&done.stderr));
     assert!(done.status.success(), "{stderr}");
     for words in ["| good | sat! ", "Left out:", "- bad: ", "bad.smt2:"] {
         assert!(table.contains(words), "{words}: {table}");
     }
     let runs = fs::read_to_string(out.join("runs.csv")).expect("the runs");
-    assert!(runs.starts_with("instance,solver,result,seconds,verdict,detail\ngood,ready@1.2.3,sat,"), "{runs}");
+    assert!(
+        runs.starts_with("instance,solver,result,seconds,verdict,detail\ngood,ready@1.2.3,sat,"),
+        "{runs}"
+    );
     let first = fs::read_to_string(out.join("matrix.md")).expect("the table");
     let again = matrix(["other", "ready"]);
     assert_eq!(again.status.code(), Some(2));
-    assert_one_clear_line(&String::from_utf8_lossy(&again.stderr), &["out is not empty", "choose a new folder"]);
+    assert_one_clear_line(
+        &String::from_utf8_lossy(&again.stderr),
+        &["out is not empty", "choose a new folder"],
+    );
     assert_eq!(fs::read_to_string(out.join("matrix.md")).expect("the table"), first);
 }
 
@@ -614,7 +814,11 @@ fn eval_prints_a_value_and_its_evidence_for_each_assertion() {
         let mut eval = program();
         eval.current_dir(folder.path()).args(["eval", "s.smt2", "--model", "m"]).args(arguments);
         let output = eval.output().expect("the program starts");
-        assert!(output.status.success(), "whatever the values: {}", String::from_utf8_lossy(&output.stderr));
+        assert!(
+            output.status.success(),
+            "whatever the values: {}",
+            String::from_utf8_lossy(&output.stderr)
+        );
         String::from_utf8(output.stdout).expect("UTF-8")
     };
     insta::assert_snapshot!(eval(&[]), @r"
@@ -648,11 +852,13 @@ fn eval_refuses_what_is_no_model() {
     let folder = folder_with("s.smt2", EVALUATED);
     let model = folder.path().join("m");
     fs::write(&model, "unsat\n").expect("no model");
-    let (code, stderr) = run(&["eval", text(&folder.path().join("s.smt2")), "--model", text(&model)]);
+    let (code, stderr) =
+        run(&["eval", text(&folder.path().join("s.smt2")), "--model", text(&model)]);
     assert_eq!(code, 2, "{stderr}");
     assert_one_clear_line(&stderr, &["m:1:1", "unsat"]);
     fs::write(&model, "\n; nothing\n").expect("an empty model");
-    let (code, stderr) = run(&["eval", text(&folder.path().join("s.smt2")), "--model", text(&model)]);
+    let (code, stderr) =
+        run(&["eval", text(&folder.path().join("s.smt2")), "--model", text(&model)]);
     assert_eq!(code, 2, "{stderr}");
     assert_one_clear_line(&stderr, &["/m is empty"]);
     // Without variables there is nothing that a model could say.

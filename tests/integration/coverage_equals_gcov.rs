@@ -1,5 +1,6 @@
-//! Our line counts are gcov's: on a C++ program that uses what makes counting hard, however it ends, and on a real
-//! solver when `MULSTRINGFUZZ_GCOV_BUILD` names its build folder (see `gcov-tools/compare-with-gcov.sh`).
+//! Our line counts are gcov's: on a C++ program that uses what makes counting hard, however it
+//! ends, and on a real solver when `MULSTRINGFUZZ_GCOV_BUILD` names its build folder (see
+//! `gcov-tools/compare-with-gcov.sh`).
 
 use std::io::Read;
 use std::os::fd::AsRawFd;
@@ -8,8 +9,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
 use mulstringfuzz::coverage::{
-    CounterChannel, CoverageError, CoverageMap, CumulativeCoverage, FlowMap, SourceFilter, read_data_folder,
-    write_data_folder,
+    CounterChannel, CoverageError, CoverageMap, CumulativeCoverage, FlowMap, SourceFilter,
+    read_data_folder, write_data_folder,
 };
 use mulstringfuzz::solver::process::Interrupt;
 use mulstringfuzz::solver::provision::preload_library;
@@ -33,7 +34,12 @@ impl Running {
     /// Waits until the program, started with `POINT=wait`, says that it is at that point.
     fn until_ready(&mut self) {
         let mut ready = [0; 6];
-        self.0.stdout.take().expect("a pipe").read_exact(&mut ready).expect("the program says it is ready");
+        self.0
+            .stdout
+            .take()
+            .expect("a pipe")
+            .read_exact(&mut ready)
+            .expect("the program says it is ready");
     }
 
     fn wait(&mut self) -> std::process::ExitStatus {
@@ -65,7 +71,8 @@ fn a_finished_run_counts_as_in_gcov() {
         assert_same(&table(&map, &map.line_counts(&counters)), &gcov);
         for name in ["shared", "shared-pie", "shared"] {
             let channel = CounterChannel::new(&map).expect("shared memory");
-            let status = spawn(Command::new(program.path().join(name)).env_remove("POINT"), &channel).wait();
+            let status =
+                spawn(Command::new(program.path().join(name)).env_remove("POINT"), &channel).wait();
             assert!(status.success());
             let counters = channel.collect(&map).expect("counters");
             assert_same(&table(&map, &map.line_counts(&counters)), &gcov);
@@ -78,7 +85,8 @@ fn runs_cover_the_functions_and_branches_that_they_do_in_gcov() {
     for program in Program::of_every_compiler(&["-O0", "-O1", "-O2"]) {
         let map = whole_map(program.path());
         let cache = tempfile::tempdir().expect("a scratch folder");
-        let flow = FlowMap::load_or_build(program.path(), cache.path(), &map).expect("a map of branches");
+        let flow =
+            FlowMap::load_or_build(program.path(), cache.path(), &map).expect("a map of branches");
         let mut together = CumulativeCoverage::new(&map, &flow);
         // The run that is cut short covers less, and nothing that the whole one does not.
         let mut totals = Vec::new();
@@ -92,7 +100,10 @@ fn runs_cover_the_functions_and_branches_that_they_do_in_gcov() {
             assert_same_flow(&map, &flow, program.path(), &alone, &gcov);
             let lines = gcov_table_of(data.path());
             let executed = lines.values().filter(|count| **count > 0).count();
-            assert_eq!((alone.totals().lines.covered, alone.totals().lines.total), (executed, lines.len()));
+            assert_eq!(
+                (alone.totals().lines.covered, alone.totals().lines.total),
+                (executed, lines.len())
+            );
             together.merge(&alone);
             together.add(&counters);
             totals.push(alone.totals());
@@ -121,7 +132,8 @@ fn the_cached_map_of_branches_is_kept_true() {
     }
     // A header of the system has functions and branches too, but they are not the program's.
     let everything = whole_map(program.path());
-    let of_all = FlowMap::load_or_build(program.path(), cache.path(), &everything).expect("a map of branches");
+    let of_all = FlowMap::load_or_build(program.path(), cache.path(), &everything)
+        .expect("a map of branches");
     assert!(flow.functions() > 0 && flow.functions() < of_all.functions());
     assert!(flow.branches() > 0 && flow.branches() < of_all.branches());
     // After a rebuild, the notes are no longer those of the map.
@@ -138,7 +150,8 @@ fn a_killed_run_counts_as_a_dump_at_the_same_point() {
         let map = whole_map(program.path());
         for signal in [Signal::SIGKILL, Signal::SIGTERM, Signal::SIGXCPU] {
             let channel = CounterChannel::new(&map).expect("shared memory");
-            let mut child = spawn(Command::new(program.path().join("shared")).env("POINT", "wait"), &channel);
+            let mut child =
+                spawn(Command::new(program.path().join("shared")).env("POINT", "wait"), &channel);
             child.until_ready();
             let live = channel.collect(&map).expect("counters of a running program");
             kill(Pid::from_raw(child.0.id().cast_signed()), signal).expect("it is alive");
@@ -148,7 +161,9 @@ fn a_killed_run_counts_as_a_dump_at_the_same_point() {
             let written = tempfile::tempdir().expect("a scratch folder");
             write_data_folder(&counters, &map, program.path(), written.path()).expect("writable");
             assert_same(&gcov_table_of(written.path()), &gcov);
-            let version = |file: &str| std::fs::read(written.path().join(file)).expect("a file")[4..8].to_vec();
+            let version = |file: &str| {
+                std::fs::read(written.path().join(file)).expect("a file")[4..8].to_vec()
+            };
             assert_eq!(version("main.gcda"), version("main.gcno"));
             assert_eq!(read_data_folder(written.path(), &map).expect("data files"), counters);
             assert_same(&table(&map, &map.line_counts(&counters)), &gcov);
@@ -156,8 +171,14 @@ fn a_killed_run_counts_as_a_dump_at_the_same_point() {
     }
 }
 
-/// The same with the library that makes a stock program share its counters; its data files would go to `data`.
-fn spawn_preloaded(command: &mut Command, channel: &CounterChannel, library: &Path, data: &Path) -> Running {
+/// The same with the library that makes a stock program share its counters; its data files would go
+/// to `data`.
+fn spawn_preloaded(
+    command: &mut Command,
+    channel: &CounterChannel,
+    library: &Path,
+    data: &Path,
+) -> Running {
     spawn(command.env("LD_PRELOAD", library).env("GCOV_PREFIX", data), channel)
 }
 
@@ -215,7 +236,8 @@ fn a_killed_stock_program_with_the_library_counts_as_a_dump_at_the_same_point() 
             let data = tempfile::tempdir().expect("a scratch folder");
             let channel = CounterChannel::new(&map).expect("shared memory");
             let mut command = Command::new(program.path().join(name));
-            let mut child = spawn_preloaded(command.env("POINT", "wait"), &channel, &library, data.path());
+            let mut child =
+                spawn_preloaded(command.env("POINT", "wait"), &channel, &library, data.path());
             child.until_ready();
             kill(Pid::from_raw(child.0.id().cast_signed()), signal).expect("it is alive");
             assert_eq!(child.wait().signal(), Some(signal as i32));
@@ -234,12 +256,17 @@ fn a_program_whose_units_cannot_be_found_is_told_what_to_do() {
     let run = |mut command: Command| {
         let data = tempfile::tempdir().expect("a scratch folder");
         let channel = CounterChannel::new(&map).expect("shared memory");
-        assert!(spawn_preloaded(command.env_remove("POINT"), &channel, &library, data.path()).wait().success());
+        assert!(
+            spawn_preloaded(command.env_remove("POINT"), &channel, &library, data.path())
+                .wait()
+                .success()
+        );
         channel.collect(&map).map(|counters| map.line_counts(&counters).len())
     };
     let uninstrumented = run(Command::new("true")).expect_err("nothing is counted").to_string();
     assert!(uninstrumented.contains("gcc --coverage"), "{uninstrumented}");
-    let linked_statically = run(Command::new(program.path().join("stock-static"))).expect_err("no loader").to_string();
+    let linked_statically =
+        run(Command::new(program.path().join("stock-static"))).expect_err("no loader").to_string();
     assert!(linked_statically.contains("link it dynamically"), "{linked_statically}");
     let in_a_library = Command::new(program.path().join(program.link_with_library()));
     let in_a_library = run(in_a_library).expect_err("not all is counted").to_string();
@@ -250,8 +277,8 @@ fn a_program_whose_units_cannot_be_found_is_told_what_to_do() {
     assert!(run(script).is_ok_and(|lines| lines > 0));
 }
 
-/// Whichever way the counters come, the fuzzer's observed runs have the same counts; only data files need a run that
-/// ends by itself.
+/// Whichever way the counters come, the fuzzer's observed runs have the same counts; only data
+/// files need a run that ends by itself.
 #[test]
 fn observed_runs_have_coverage_by_every_way() {
     const QUICK: &str = "(set-logic ALL)\n(check-sat)\n";
@@ -270,7 +297,9 @@ fn observed_runs_have_coverage_by_every_way() {
     // The lines of the loop, and what led there.
     for instrumented in [&shared, &preload] {
         let endless = observe(instrumented, ENDLESS);
-        assert!(endless.coverage.is_some_and(|counts| counts.iter().any(|(_, count)| count > 1000)));
+        assert!(
+            endless.coverage.is_some_and(|counts| counts.iter().any(|(_, count)| count > 1000))
+        );
     }
     assert!(observe(&files, ENDLESS).coverage.is_none(), "it was killed");
     assert!(observe(&polite, ENDLESS).coverage.is_some_and(|counts| counts.len() > quick.len()));
@@ -282,7 +311,8 @@ fn observed_runs_have_coverage_by_every_way() {
         assert!(observe(&killed, QUICK).coverage.is_none(), "{end}");
     }
     // A build that cannot yield counts is refused before anything is evaluated.
-    let refusal = |executable, counters| open(executable, counters, "").expect_err("no counts").to_string();
+    let refusal =
+        |executable, counters| open(executable, counters, "").expect_err("no counts").to_string();
     assert!(refusal("shared", "data-files").contains("wrote no .gcda files"));
     assert!(refusal("missing-units", "preload").contains("gcc --coverage"));
     assert_eq!(solver.data_files(), Vec::<PathBuf>::new());
@@ -295,7 +325,12 @@ fn own_sources_only_by_default_and_the_cache_is_kept_true() {
     let map = CoverageMap::load_or_build(program.path(), cache.path()).expect("a map");
     let own: Vec<_> = (0..map.files() as u32).collect();
     assert_eq!(own.len(), 3, "main.cpp, other.cpp, shapes.h");
-    let file = std::fs::read_dir(cache.path()).expect("the cache").next().expect("a file").expect("an entry").path();
+    let file = std::fs::read_dir(cache.path())
+        .expect("the cache")
+        .next()
+        .expect("a file")
+        .expect("an entry")
+        .path();
     let again = CoverageMap::load_or_build(program.path(), cache.path()).expect("the cached map");
     assert_eq!(format!("{again:?}"), format!("{map:?}"));
     // Damage: any flipped byte is noticed, and the map is built anew.
@@ -304,7 +339,8 @@ fn own_sources_only_by_default_and_the_cache_is_kept_true() {
         let mut damaged = sound.clone();
         damaged[position] ^= 0x40;
         std::fs::write(&file, damaged).expect("writable");
-        let rebuilt = CoverageMap::load_or_build(program.path(), cache.path()).expect("a rebuilt map");
+        let rebuilt =
+            CoverageMap::load_or_build(program.path(), cache.path()).expect("a rebuilt map");
         assert_eq!(format!("{rebuilt:?}"), format!("{map:?}"));
         assert_eq!(std::fs::read(&file).expect("the cache file"), sound);
     }
@@ -328,11 +364,14 @@ fn programs_that_share_nothing_are_told_apart() {
     let channel = CounterChannel::new(&map).expect("shared memory");
     spawn(&mut Command::new("true"), &channel).wait();
     assert!(matches!(channel.collect(&map), Err(CoverageError::NotShared(_))));
-    // A descriptor that is something else is left alone, and without the variable the program simply runs.
+    // A descriptor that is something else is left alone, and without the variable the program
+    // simply runs.
     let file = tempfile::NamedTempFile::new().expect("a file");
     std::fs::write(file.path(), "precious").expect("writable");
     let inherited = nix::unistd::dup(file.as_file()).expect("a descriptor");
-    for value in [inherited.as_raw_fd().to_string(), "99999999999".to_owned(), "x".to_owned(), String::new()] {
+    for value in
+        [inherited.as_raw_fd().to_string(), "99999999999".to_owned(), "x".to_owned(), String::new()]
+    {
         let mut command = Command::new(program.path().join("shared"));
         command.env(mulstringfuzz::coverage::COUNTERS_VARIABLE, &value).env_remove("POINT");
         assert!(command.status().expect("it ends").success(), "{value}");
@@ -341,11 +380,13 @@ fn programs_that_share_nothing_are_told_apart() {
     assert!(!program.path().join("main.gcda").exists());
 }
 
-/// A project that knows nothing of us, sets its own optimisation, links all statically and has a project within.
+/// A project that knows nothing of us, sets its own optimisation, links all statically and has a
+/// project within.
 const CMAKE_LISTS: &str = "cmake_minimum_required(VERSION 3.15)
 project(solver)
 set(CMAKE_CXX_FLAGS \"${CMAKE_CXX_FLAGS} -O3\")
-file(WRITE ${CMAKE_BINARY_DIR}/part/CMakeLists.txt \"project(part)\\nadd_library(other STATIC ../../other.cpp)\")
+file(WRITE ${CMAKE_BINARY_DIR}/part/CMakeLists.txt \"project(part)\\nadd_library(other STATIC \
+                           ../../other.cpp)\")
 add_subdirectory(${CMAKE_BINARY_DIR}/part)
 add_executable(solver main.cpp point.c)
 target_link_libraries(solver other -static)
@@ -359,11 +400,20 @@ fn a_cmake_project_is_instrumented_from_outside() {
         return;
     }
     std::fs::write(program.path().join("CMakeLists.txt"), CMAKE_LISTS).expect("writable");
-    let include = concat!("-DCMAKE_PROJECT_INCLUDE=", env!("CARGO_MANIFEST_DIR"), "/gcov-tools/instrument.cmake");
+    let include = concat!(
+        "-DCMAKE_PROJECT_INCLUDE=",
+        env!("CARGO_MANIFEST_DIR"),
+        "/gcov-tools/instrument.cmake"
+    );
     let compiler = format!("-DCMAKE_CXX_COMPILER={}", compiler().compiler);
     let build = program.path().join("build");
-    for (runtime, kept) in [("-DMULSTRINGFUZZ_RUNTIME=OFF", "stock"), ("-DMULSTRINGFUZZ_RUNTIME=ON", "shared")] {
-        program.run("cmake", &["-S", ".", "-B", "build", "--log-level=WARNING", include, &compiler, runtime]);
+    for (runtime, kept) in
+        [("-DMULSTRINGFUZZ_RUNTIME=OFF", "stock"), ("-DMULSTRINGFUZZ_RUNTIME=ON", "shared")]
+    {
+        program.run(
+            "cmake",
+            &["-S", ".", "-B", "build", "--log-level=WARNING", include, &compiler, runtime],
+        );
         program.run("cmake", &["--build", "build"]);
         std::fs::rename(build.join("solver"), build.join(kept)).expect("the solver was linked");
     }
@@ -384,9 +434,9 @@ fn a_cmake_project_is_instrumented_from_outside() {
     assert_same(&table(&map, &map.line_counts(&counters)), &gcov);
 }
 
-/// On a real build: `MULSTRINGFUZZ_GCOV_BUILD` is its folder, `MULSTRINGFUZZ_GCOV_COMMAND` a command of a program
-/// of that build with the ordinary gcov runtime, which must end by itself and do the same each time;
-/// `MULSTRINGFUZZ_GCOV_SHARED`, if set, the same program linked with ours.
+/// On a real build: `MULSTRINGFUZZ_GCOV_BUILD` is its folder, `MULSTRINGFUZZ_GCOV_COMMAND` a
+/// command of a program of that build with the ordinary gcov runtime, which must end by itself and
+/// do the same each time; `MULSTRINGFUZZ_GCOV_SHARED`, if set, the same program linked with ours.
 #[test]
 fn a_real_build_counts_as_in_gcov() {
     let Some(build) = std::env::var_os("MULSTRINGFUZZ_GCOV_BUILD") else { return };
@@ -399,7 +449,11 @@ fn a_real_build_counts_as_in_gcov() {
         stock.args(words);
         stock
     };
-    let status = stock().env("GCOV_PREFIX", data.path()).stdout(Stdio::null()).status().expect("the program starts");
+    let status = stock()
+        .env("GCOV_PREFIX", data.path())
+        .stdout(Stdio::null())
+        .status()
+        .expect("the program starts");
     let map = whole_map(&build);
     let counters = read_data_folder(data.path(), &map).expect("data files");
     let gcov = gcov_table(&build, data.path());

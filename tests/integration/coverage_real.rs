@@ -1,14 +1,16 @@
-//! On the instrumented Z3, our line counts are gcov's for the same run, whatever ended it, and so are the functions that
-//! were entered and the branches that were taken.
+//! On the instrumented Z3, our line counts are gcov's for the same run, whatever ended it, and so
+//! are the functions that were entered and the branches that were taken.
 //!
-//! gcov reads data files; a killed or crashed solver leaves none, so they are written from the counters that reached us
-//! through shared memory. That these counters are what libgcov would have written is what `coverage_equals_gcov` tests.
-//! Three runs are compared; with `MULSTRINGFUZZ_COMPARE_ALL=1` (see `gcov-tools/compare-with-gcov.sh`) thirty are.
+//! gcov reads data files; a killed or crashed solver leaves none, so they are written from the
+//! counters that reached us through shared memory. That these counters are what libgcov would have
+//! written is what `coverage_equals_gcov` tests. Three runs are compared; with
+//! `MULSTRINGFUZZ_COMPARE_ALL=1` (see `gcov-tools/compare-with-gcov.sh`) thirty are.
 
 use std::time::Duration;
 
 use mulstringfuzz::coverage::{
-    CounterChannel, Counters, CoverageMap, CumulativeCoverage, FlowMap, SourceFilter, write_data_folder,
+    CounterChannel, Counters, CoverageMap, CumulativeCoverage, FlowMap, SourceFilter,
+    write_data_folder,
 };
 use mulstringfuzz::evaluate::{Fusion, Instrumented, Observe};
 use mulstringfuzz::solver::answer::Answer;
@@ -46,15 +48,22 @@ fn run(solver: &Solver, map: &CoverageMap, text: &str, limits: &Limits) -> (Answ
     let (name, value) = channel.environment_for(10);
     options.environment.push((name.into(), value.into()));
     options.inherited.push((10, channel.inheritable().expect("a descriptor")));
-    let (answer, _) = solver.solve_with(text, limits, &Interrupt::new(), options).expect("the solver runs");
+    let (answer, _) =
+        solver.solve_with(text, limits, &Interrupt::new(), options).expect("the solver runs");
     (answer, channel.collect(map).expect("counters"))
 }
 
-/// Asserts that lines, functions and branches of each run are gcov's, those of system headers too if `all`. Returns the answers.
-fn compared_with_gcov(instrumented: &Solver, runs: Vec<(String, Limits)>, all: bool) -> Vec<Answer> {
+/// Asserts that lines, functions and branches of each run are gcov's, those of system headers too
+/// if `all`. Returns the answers.
+fn compared_with_gcov(
+    instrumented: &Solver,
+    runs: Vec<(String, Limits)>,
+    all: bool,
+) -> Vec<Answer> {
     let notes = instrumented.notes().expect("it is instrumented");
     let filter = if all { SourceFilter::All } else { SourceFilter::Own };
-    let map = CoverageMap::load_or_build_with(&notes, &map_folder(), filter).expect("a sound build");
+    let map =
+        CoverageMap::load_or_build_with(&notes, &map_folder(), filter).expect("a sound build");
     let flow = FlowMap::load_or_build(&notes, &map_folder(), &map).expect("a sound build");
 
     let mut kinds = Vec::new();
@@ -78,21 +87,27 @@ fn compared_with_gcov(instrumented: &Solver, runs: Vec<(String, Limits)>, all: b
     kinds
 }
 
-/// Boolector, which is built in a minute, or the solvers that `MULSTRINGFUZZ_COMPARE_SOLVERS` names.
+/// Boolector, which is built in a minute, or the solvers that `MULSTRINGFUZZ_COMPARE_SOLVERS`
+/// names.
 #[test]
 fn other_solvers_that_setup_builds_count_as_in_gcov() {
     let factors = |width: u32, product: u64| {
         let variable = |name| {
             format!(
-                "(declare-fun {name} () (_ BitVec {width}))\n(assert (bvult (_ bv1 {width}) {name}))\n\
+                "(declare-fun {name} () (_ BitVec {width}))\n\
+                 (assert (bvult (_ bv1 {width}) {name}))\n\
                  (assert (bvult {name} (_ bv{} {width})))\n",
                 1_u64 << (width / 2)
             )
         };
         let (x, y) = (variable("x"), variable("y"));
-        format!("(set-logic QF_BV)\n{x}{y}(assert (= (bvmul x y) (_ bv{product} {width})))\n(check-sat)\n")
+        format!(
+            "(set-logic QF_BV)\n{x}{y}(assert (= (bvmul x y) (_ bv{product} {width})))\n\
+             (check-sat)\n"
+        )
     };
-    let names = std::env::var("MULSTRINGFUZZ_COMPARE_SOLVERS").unwrap_or_else(|_| "boolector-gcov".to_owned());
+    let names = std::env::var("MULSTRINGFUZZ_COMPARE_SOLVERS")
+        .unwrap_or_else(|_| "boolector-gcov".to_owned());
     for name in names.split_whitespace() {
         let runs = vec![
             (factors(8, 35), Limits::cpu(AMPLE)),
@@ -126,22 +141,36 @@ fn a_real_run_counts_as_in_gcov_whatever_ended_it() {
     if all {
         let [target, reference] = ["z3str3", "cvc4"].map(solver);
         let scripts = random_scripts(&target, &reference);
-        runs.extend(scripts.take(18).map(|script| (text(&script, &instrumented), Limits::cpu(1.0))));
+        runs.extend(
+            scripts.take(18).map(|script| (text(&script, &instrumented), Limits::cpu(1.0))),
+        );
     }
 
     let kinds = compared_with_gcov(&instrumented, runs, all);
     let count = |kind: fn(&Answer) -> bool| kinds.iter().filter(|answer| kind(answer)).count();
-    assert_eq!(count(|answer| matches!(answer, Answer::Crash(_))), usize::from(per_kind), "{kinds:?}");
+    assert_eq!(
+        count(|answer| matches!(answer, Answer::Crash(_))),
+        usize::from(per_kind),
+        "{kinds:?}"
+    );
     assert!(count(|answer| *answer == Answer::Timeout) >= 2 * usize::from(per_kind), "{kinds:?}");
-    assert!(!all || count(|answer| *answer == Answer::Sat) > 0 && count(|answer| *answer == Answer::Unsat) > 0);
+    assert!(
+        !all || count(|answer| *answer == Answer::Sat) > 0
+            && count(|answer| *answer == Answer::Unsat) > 0
+    );
 }
 
 #[test]
 fn the_three_ways_from_a_run_to_its_counts_agree() {
     let observed = |counters: CounterSource| {
-        let mut solver = built(if counters == CounterSource::SharedMemory { "z3str3-gcov" } else { "z3str3-libgcov" });
+        let mut solver = built(if counters == CounterSource::SharedMemory {
+            "z3str3-gcov"
+        } else {
+            "z3str3-libgcov"
+        });
         solver.profile.instrumented.as_mut().expect("it is instrumented").counters = counters;
-        let instrumented = Instrumented::open(solver, &map_folder(), &Interrupt::new()).expect("a sound build");
+        let instrumented =
+            Instrumented::open(solver, &map_folder(), &Interrupt::new()).expect("a sound build");
         let observe = Observe {
             instrumented: Some(instrumented.clone()),
             trace: None,
@@ -152,7 +181,8 @@ fn the_three_ways_from_a_run_to_its_counts_agree() {
             max_trace_lines: None,
         };
         let script = script("(assert (> (str.indexof \"kL?]q7mm4x\" t n) (str.to.int s)))");
-        let seen = observe.run(&script, &instrumented.solver, &Interrupt::new()).expect("the solver runs");
+        let seen =
+            observe.run(&script, &instrumented.solver, &Interrupt::new()).expect("the solver runs");
         (*seen.coverage.expect("coverage")).clone()
     };
     let shared = observed(CounterSource::SharedMemory);

@@ -1,5 +1,6 @@
-//! Each kind of file in the folder of a run, a hunt or an experiment is emptied, cut, changed and overwritten: every verb that reads it says which file it is, or
-//! does without it, and never fails by a fault of its own.
+//! Each kind of file in the folder of a run, a hunt or an experiment is emptied, cut, changed and
+//! overwritten: every verb that reads it says which file it is, or does without it, and never fails
+//! by a fault of its own.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -10,13 +11,18 @@ use crate::support::shell_solver::{EXPERIMENT, solver_that};
 
 /// Answers as a solver does to what it is asked besides.
 const READY: &str = "echo sat; if grep -q get-model \"$1\"; then echo '()'; fi";
-/// Out of memory on some scripts, and wrong on others. A timeout would need a limit so short that the reference might miss it.
+/// Out of memory on some scripts, and wrong on others. A timeout would need a limit so short that
+/// the reference might miss it.
 const FAULTY: &str = "if grep -q 'str.replace_re ' \"$1\"; then echo 'out of memory'; exit 1; fi
 if grep -q str.prefixof \"$1\"; then echo unsat; exit; fi";
 
 fn program(folder: &Path, arguments: &str) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-    command.current_dir(folder).args(arguments.split_whitespace()).output().expect("the program starts")
+    command
+        .current_dir(folder)
+        .args(arguments.split_whitespace())
+        .output()
+        .expect("the program starts")
 }
 
 /// The files below a folder, by kind: their paths, in which numbers are `#`.
@@ -33,7 +39,8 @@ fn files_by_kind(root: &Path) -> BTreeMap<String, PathBuf> {
             let name = path.strip_prefix(root).expect("it is below").to_string_lossy().into_owned();
             let parts = name.split('/').map(|part| {
                 let stem = part.split('.').next().unwrap_or_default();
-                let is_number = stem.len() > 2 && stem.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
+                let is_number = stem.len() > 2
+                    && stem.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
                 if is_number { part.replacen(stem, "#", 1) } else { part.to_owned() }
             });
             let kind = parts.collect::<Vec<_>>().join("/");
@@ -77,12 +84,17 @@ fn damage(path: &Path, how: &str) {
 
 /// A folder with the solvers, in which this command has made `whole`.
 fn after(command: &str) -> tempfile::TempDir {
-    let scratch = tempfile::tempdir_in("/dev/shm").or_else(|_| tempfile::tempdir()).expect("a scratch folder");
+    let scratch = tempfile::tempdir_in("/dev/shm")
+        .or_else(|_| tempfile::tempdir())
+        .expect("a scratch folder");
     let folder = scratch.path();
     let mine = solver_that(folder, "mine", &format!("{FAULTY}\n{READY}"));
-    fs::write(folder.join("own.toml"), mine + &solver_that(folder, "other", READY)).expect("a file");
-    // A run that has lost its measurements is unfinished again, and tables need one that is finished.
-    fs::write(folder.join("tiny.toml"), EXPERIMENT.replace("repeats = 1", "repeats = 2")).expect("a file");
+    fs::write(folder.join("own.toml"), mine + &solver_that(folder, "other", READY))
+        .expect("a file");
+    // A run that has lost its measurements is unfinished again, and tables need one that is
+    // finished.
+    fs::write(folder.join("tiny.toml"), EXPERIMENT.replace("repeats = 1", "repeats = 2"))
+        .expect("a file");
     let seed = "(declare-const s String)(assert (str.prefixof s s))(check-sat)";
     fs::write(folder.join("seed.smt2"), seed).expect("a file");
     let begun = program(folder, command);
@@ -92,23 +104,29 @@ fn after(command: &str) -> tempfile::TempDir {
 
 #[test]
 fn damage_to_any_file_of_a_hunt_is_told_by_every_verb_that_reads_it() {
-    let folder =
-        after("hunt --seeds seed.smt2 --strategy none --solver mine --solver other --profiles own.toml --out whole");
+    let folder = after(
+        "hunt --seeds seed.smt2 --strategy none --solver mine --solver other --profiles own.toml \
+         --out whole",
+    );
     assert!(times_told(folder.path(), &["status run", "hunt --resume run --quiet"]) > 2);
 }
 
 #[test]
 fn damage_to_any_file_of_an_experiment_is_told_by_every_verb_that_reads_it() {
     let folder = after("experiment run tiny.toml --profiles own.toml --limit 50ms --out whole");
-    let verbs = ["experiment status run", "experiment tables run", "experiment run run --profiles own.toml --quiet"];
+    let verbs = [
+        "experiment status run",
+        "experiment tables run",
+        "experiment run run --profiles own.toml --quiet",
+    ];
     assert!(times_told(folder.path(), &verbs) > 5);
 }
 
 #[test]
 fn damage_to_any_file_of_a_run_is_told_by_every_verb_that_reads_it() {
     let folder = after(
-        "fuzz --profiles own.toml --target mine --reference other --variant no-coverage --limit 5s --confirm-limit 6s \
-         --pop 6 --generations 2 --jobs 2 --seed 3 --quiet --out whole",
+        "fuzz --profiles own.toml --target mine --reference other --variant no-coverage --limit \
+         5s --confirm-limit 6s --pop 6 --generations 2 --jobs 2 --seed 3 --quiet --out whole",
     );
     let kinds = files_by_kind(&folder.path().join("whole"));
     assert!(kinds.len() > 25 && kinds.contains_key("triage/triage.json"), "{kinds:?}");
@@ -117,12 +135,14 @@ fn damage_to_any_file_of_a_run_is_told_by_every_verb_that_reads_it() {
         "report run --out page",
         "fuzz --replay run --out again --quiet",
         "fuzz --resume run --profiles own.toml --no-triage --no-hunt --quiet",
-        "triage run --target mine --reference other --profiles own.toml --limit 5s --budget 0s --no-explain --out run/triage",
+        "triage run --target mine --reference other --profiles own.toml --limit 5s --budget 0s \
+         --no-explain --out run/triage",
     ];
     assert!(times_told(folder.path(), &verbs) > 20);
 }
 
-/// Runs the verbs on damaged copies of `whole`, which are named `run`. Returns how often one failed, naming the file.
+/// Runs the verbs on damaged copies of `whole`, which are named `run`. Returns how often one
+/// failed, naming the file.
 fn times_told(folder: &Path, verbs: &[&str]) -> u32 {
     let mut told = 0;
     for (number, (kind, file)) in files_by_kind(&folder.join("whole")).iter().enumerate() {

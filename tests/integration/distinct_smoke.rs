@@ -1,4 +1,5 @@
-//! Distinct defects at the smallest scale, on the real solvers: killed in the middle of a triage, started again, tables.
+//! Distinct defects at the smallest scale, on the real solvers: killed in the middle of a triage,
+//! started again, tables.
 
 use std::fs;
 use std::os::unix::process::CommandExt;
@@ -23,7 +24,9 @@ fn run_again(folder: &Path, arm: &str) -> Command {
 
 /// Whether the triage of an arm has stored what a step cost.
 fn keeps_a_cost(home: &Path) -> bool {
-    let store = |arm: &str| fs::read_to_string(home.join(arm).join("001/triage/defects.jsonl")).unwrap_or_default();
+    let store = |arm: &str| {
+        fs::read_to_string(home.join(arm).join("001/triage/defects.jsonl")).unwrap_or_default()
+    };
     ["random", "diverse-learn"].iter().any(|arm| store(arm).contains("{\"spent\":"))
 }
 
@@ -34,7 +37,11 @@ fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
     let scratch = tempfile::tempdir().expect("a folder");
     let folder = scratch.path();
 
-    let mut first = run_again(folder, "random").process_group(0).stdout(Stdio::null()).spawn().expect("it starts");
+    let mut first = run_again(folder, "random")
+        .process_group(0)
+        .stdout(Stdio::null())
+        .spawn()
+        .expect("it starts");
     let home = folder.join("runs/distinct-smoke/runs");
     wait_until("a step of a triage", || keeps_a_cost(&home) || has_ended(&mut first));
     let group = Pid::from_raw(i32::try_from(first.id()).expect("a process number"));
@@ -55,19 +62,35 @@ fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
         assert!(triaged.solver_seconds < triaged.allowed_seconds + 6.0, "{triaged:?}");
         let discovery = Discovery::read(&root).expect("what was found when");
         assert_eq!(discovery.found.len(), triaged.distinct, "{discovery:?}");
-        assert!(discovery.found.iter().all(|moment| *moment > 0.0 && *moment <= discovery.end), "{discovery:?}");
+        assert!(
+            discovery.found.iter().all(|moment| *moment > 0.0 && *moment <= discovery.end),
+            "{discovery:?}"
+        );
     }
     let tables = folder.join("runs/distinct-smoke/tables");
     let curve = fs::read_to_string(tables.join("discovery.csv")).expect("the curve");
     assert!(curve.starts_with("arm,runs,seconds,distinct\nrandom,1,0,0\n"), "{curve}");
     let before = fs::read_to_string(tables.join("runs.csv")).expect("the runs");
     assert!(
-        before.lines().next().is_some_and(|head| head.ends_with("distinct,distinct_unlike,all_seconds")),
+        before
+            .lines()
+            .next()
+            .is_some_and(|head| head.ends_with("distinct,distinct_unlike,all_seconds")),
         "{before}"
     );
     assert!(before.contains("\nrandom,1,1,,,"), "lines that nobody counted are not 0: {before}");
     assert!(!tables.join("compare-timeouts.csv").exists(), "only distinct defects are compared");
     // The arm `random` stays in the folder although it is not named.
-    assert!(run_again(folder, "diverse-learn").stdout(Stdio::null()).status().expect("it starts").success());
-    assert_eq!(fs::read_to_string(tables.join("runs.csv")).expect("the runs"), before, "nothing is left to do");
+    assert!(
+        run_again(folder, "diverse-learn")
+            .stdout(Stdio::null())
+            .status()
+            .expect("it starts")
+            .success()
+    );
+    assert_eq!(
+        fs::read_to_string(tables.join("runs.csv")).expect("the runs"),
+        before,
+        "nothing is left to do"
+    );
 }

@@ -39,11 +39,14 @@ fn anchor(heading: &str) -> String {
 
 fn read(path: &Path) -> Page {
     let markdown = fs::read_to_string(path).expect("a page");
-    let (mut page, mut text, mut language) = (Page { path: path.to_owned(), ..Page::default() }, String::new(), None);
+    let (mut page, mut text, mut language) =
+        (Page { path: path.to_owned(), ..Page::default() }, String::new(), None);
     for event in Parser::new_ext(&markdown, Options::ENABLE_TABLES) {
         match event {
             Event::Start(Tag::Heading { .. }) => text.clear(),
-            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(name))) => (text, language) = (String::new(), Some(name)),
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(name))) => {
+                (text, language) = (String::new(), Some(name))
+            }
             Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
                 page.links.push(dest_url.to_string());
             }
@@ -63,19 +66,34 @@ fn read(path: &Path) -> Page {
 }
 
 fn entries(folder: &str) -> impl Iterator<Item = PathBuf> {
-    fs::read_dir(root().join(folder)).expect("a folder").map(|entry| entry.expect("an entry").path())
+    fs::read_dir(root().join(folder))
+        .expect("a folder")
+        .map(|entry| entry.expect("an entry").path())
 }
 
 fn pages() -> Vec<Page> {
     let results = entries("results").map(|folder| folder.join("README.md"));
-    let all = ["", "docs", "results", "gcov-tools"].into_iter().chain(DOCS).flat_map(entries).chain(results);
-    all.filter(|path| path.is_file() && path.extension().is_some_and(|it| it == "md")).map(|path| read(&path)).collect()
+    let all = ["", "docs", "results", "gcov-tools"]
+        .into_iter()
+        .chain(DOCS)
+        .flat_map(entries)
+        .chain(results);
+    all.filter(|path| path.is_file() && path.extension().is_some_and(|it| it == "md"))
+        .map(|path| read(&path))
+        .collect()
 }
 
 /// The blocks in a language, each with its page's path.
 fn blocks(language: &str) -> Vec<(PathBuf, String)> {
-    let of = |page: Page| page.blocks.into_iter().map(move |(name, text)| (page.path.clone(), name, text));
-    pages().into_iter().flat_map(of).filter(|it| it.1 == language).map(|(path, _, text)| (path, text)).collect()
+    let of = |page: Page| {
+        page.blocks.into_iter().map(move |(name, text)| (page.path.clone(), name, text))
+    };
+    pages()
+        .into_iter()
+        .flat_map(of)
+        .filter(|it| it.1 == language)
+        .map(|(path, _, text)| (path, text))
+        .collect()
 }
 
 /// The arguments of each call of our program in a block. A substitution stands as one word.
@@ -83,9 +101,16 @@ fn calls(block: &str) -> Vec<Vec<String>> {
     let mut calls = Vec::new();
     for line in block.replace("\\\n", " ").lines() {
         let words = shlex::split(line).unwrap_or_else(|| panic!("unbalanced quotes: {line}"));
-        let ends = |word: &String| ["|", "||", "&&", ";", ">", ">>", "<", "2>", "&"].contains(&word.as_str());
+        let ends = |word: &String| {
+            ["|", "||", "&&", ";", ">", ">>", "<", "2>", "&"].contains(&word.as_str())
+        };
         for command in words.split(ends) {
-            calls.extend(command.iter().position(|word| word == PROGRAM).map(|first| command[first..].to_vec()));
+            calls.extend(
+                command
+                    .iter()
+                    .position(|word| word == PROGRAM)
+                    .map(|first| command[first..].to_vec()),
+            );
         }
     }
     calls
@@ -95,12 +120,14 @@ fn calls(block: &str) -> Vec<Vec<String>> {
 fn workflow_calls() -> (PathBuf, String) {
     let path = root().join("docs/guides/nightly.yml");
     let text = fs::read_to_string(&path).expect("the workflow").replace("\\\n", " ");
-    let lines: Vec<&str> = text.lines().filter(|line| line.trim_start().starts_with(PROGRAM)).collect();
+    let lines: Vec<&str> =
+        text.lines().filter(|line| line.trim_start().starts_with(PROGRAM)).collect();
     assert!(!lines.is_empty());
     (path, lines.join("\n"))
 }
 
-/// Running text has parts of commands, with placeholders for values, so only the names can be checked.
+/// Running text has parts of commands, with placeholders for values, so only the names can be
+/// checked.
 #[test]
 fn every_command_in_running_text_has_only_options_that_exist() {
     let mut program = CommandLine::command();
@@ -109,11 +136,19 @@ fn every_command_in_running_text_has_only_options_that_exist() {
     for page in pages() {
         for span in &page.spans {
             let mut words = span.split_whitespace().skip_while(|word| *word == PROGRAM);
-            let Some(mut command) = words.next().and_then(|name| program.find_subcommand(name)) else { continue };
+            let Some(mut command) = words.next().and_then(|name| program.find_subcommand(name))
+            else {
+                continue;
+            };
             for word in words {
                 command = command.find_subcommand(word).unwrap_or(command);
-                let Some(option) = word.trim_matches(['[', ']']).strip_prefix("--") else { continue };
-                let mut known = command.get_subcommands().chain([command]).flat_map(clap::Command::get_arguments);
+                let Some(option) = word.trim_matches(['[', ']']).strip_prefix("--") else {
+                    continue;
+                };
+                let mut known = command
+                    .get_subcommands()
+                    .chain([command])
+                    .flat_map(clap::Command::get_arguments);
                 count += 1;
                 if !known.any(|it| it.get_long() == option.split('=').next()) {
                     wrong.push(format!("{}: {span}", page.path.display()));
@@ -134,11 +169,22 @@ fn every_command_of_the_manual_parses() {
         }
         for call in calls(&block) {
             count += 1;
-            let error = CommandLine::command().try_get_matches_from(&call).err().filter(clap::Error::use_stderr);
-            wrong.extend(error.map(|error| format!("{}: {}: {error}", page.display(), call.join(" "))));
+            let error = CommandLine::command()
+                .try_get_matches_from(&call)
+                .err()
+                .filter(clap::Error::use_stderr);
+            wrong.extend(
+                error.map(|error| format!("{}: {}: {error}", page.display(), call.join(" "))),
+            );
         }
-        let scripts = block.split_whitespace().filter(|word| word.starts_with("scripts/") || word.starts_with(".ci/"));
-        wrong.extend(scripts.filter(|it| !root().join(it).exists()).map(|it| format!("{}: no {it}", page.display())));
+        let scripts = block
+            .split_whitespace()
+            .filter(|word| word.starts_with("scripts/") || word.starts_with(".ci/"));
+        wrong.extend(
+            scripts
+                .filter(|it| !root().join(it).exists())
+                .map(|it| format!("{}: no {it}", page.display())),
+        );
     }
     assert!(wrong.is_empty() && count > 50, "{count} commands: {wrong:#?}");
 }
@@ -147,7 +193,9 @@ fn every_command_of_the_manual_parses() {
 fn every_script_of_the_manual_is_read() {
     let scripts = blocks("smt2");
     let error = |(page, text): &(PathBuf, String)| {
-        parse(text, &page.display().to_string(), &ParseOptions::default()).err().map(|error| error.to_string())
+        parse(text, &page.display().to_string(), &ParseOptions::default())
+            .err()
+            .map(|error| error.to_string())
     };
     let wrong: Vec<String> = scripts.iter().filter_map(error).collect();
     assert!(wrong.is_empty() && !scripts.is_empty(), "{wrong:#?}");
@@ -159,10 +207,15 @@ fn every_block_names_its_language_and_rust_is_from_an_example() {
     for (page, block) in blocks("toml") {
         assert!(block.parse::<toml::Table>().is_ok(), "{}: {block}", page.display());
     }
-    let examples: Vec<String> = entries("examples").map(|path| fs::read_to_string(path).expect("an example")).collect();
+    let examples: Vec<String> =
+        entries("examples").map(|path| fs::read_to_string(path).expect("an example")).collect();
     let squeezed = |text: &str| text.split_whitespace().collect::<String>();
     for (page, block) in blocks("rust") {
-        assert!(examples.iter().any(|it| squeezed(it).contains(&squeezed(&block))), "{}: {block}", page.display());
+        assert!(
+            examples.iter().any(|it| squeezed(it).contains(&squeezed(&block))),
+            "{}: {block}",
+            page.display()
+        );
     }
 }
 
@@ -171,8 +224,10 @@ fn every_link_of_the_manual_leads_somewhere() {
     let mut wrong = Vec::new();
     for page in pages() {
         for link in page.links.iter().filter(|link| !link.contains("://")) {
-            let (file, heading) = link.split_once('#').map_or((link.as_str(), None), |(file, it)| (file, Some(it)));
-            let target = if file.is_empty() { page.path.clone() } else { page.path.with_file_name(file) };
+            let (file, heading) =
+                link.split_once('#').map_or((link.as_str(), None), |(file, it)| (file, Some(it)));
+            let target =
+                if file.is_empty() { page.path.clone() } else { page.path.with_file_name(file) };
             if !target.exists() || heading.is_some_and(|it| !read(&target).anchors.contains(it)) {
                 wrong.push(format!("{}: {link}", page.path.display()));
             }
@@ -183,14 +238,21 @@ fn every_link_of_the_manual_leads_somewhere() {
 
 #[test]
 fn the_indexes_list_every_page_and_every_result() {
-    let pages = DOCS.into_iter().flat_map(entries).filter(|path| path.extension().is_some_and(|it| it == "md"));
+    let pages = DOCS
+        .into_iter()
+        .flat_map(entries)
+        .filter(|path| path.extension().is_some_and(|it| it == "md"));
     let results = entries("results").filter(|path| path.is_dir());
     for (folder, listed) in [("docs", pages.collect::<Vec<_>>()), ("results", results.collect())] {
         let folder = root().join(folder);
         let links = read(&folder.join("README.md")).links;
         for path in listed {
             let name = path.strip_prefix(&folder).expect("inside").display().to_string();
-            assert!(links.iter().any(|link| link.starts_with(&name)), "{} does not link to {name}", folder.display());
+            assert!(
+                links.iter().any(|link| link.starts_with(&name)),
+                "{} does not link to {name}",
+                folder.display()
+            );
         }
     }
 }

@@ -1,5 +1,5 @@
-//! An experiment on this machine that is interrupted and killed at all sorts of points, and started again each time: in
-//! the end it holds what one that was left alone would hold.
+//! An experiment on this machine that is interrupted and killed at all sorts of points, and started
+//! again each time: in the end it holds what one that was left alone would hold.
 
 use std::fs::{self, File};
 use std::os::unix::process::CommandExt;
@@ -27,7 +27,8 @@ impl<'a> Running<'a> {
         let said = experiment.scratch_file(name);
         let stream = || File::create(&said).expect("a file for what it says");
         let mut command = experiment.command("run", &["--jobs", "2"]);
-        let child = command.process_group(0).stdout(stream()).stderr(stream()).spawn().expect("it starts");
+        let child =
+            command.process_group(0).stdout(stream()).stderr(stream()).spawn().expect("it starts");
         Running { experiment, child, said }
     }
 
@@ -41,7 +42,12 @@ impl<'a> Running<'a> {
         let said = &self.said;
         let child = &mut self.child;
         let ended = || fs::read_to_string(said).unwrap_or_default();
-        until(what, PATIENCE, || look().map(Some).or_else(|| child.try_wait().expect("our child").map(|_| None)), ended)
+        until(
+            what,
+            PATIENCE,
+            || look().map(Some).or_else(|| child.try_wait().expect("our child").map(|_| None)),
+            ended,
+        )
     }
 
     /// Waits for its end; how it ended and what it said.
@@ -66,7 +72,8 @@ fn assert_nothing_lost(before: &[(&str, Recorded)], experiment: &Experiment) {
 }
 
 fn evaluations(experiment: &Experiment) -> u64 {
-    let last = |run: &&str| experiment.generations(run).last().map_or(0, |row| row.total_evaluations);
+    let last =
+        |run: &&str| experiment.generations(run).last().map_or(0, |row| row.total_evaluations);
     RUNS.iter().map(last).sum()
 }
 
@@ -76,14 +83,17 @@ fn an_experiment_that_is_killed_again_and_again_ends_as_planned() {
 
     // The whole process group, at once.
     let mut first = Running::start(&experiment, "first.out");
-    let recorded = first.until("two recorded generations", || (evaluations(&experiment) >= 10).then_some(()));
+    let recorded =
+        first.until("two recorded generations", || (evaluations(&experiment) >= 10).then_some(()));
     assert!(recorded.is_some(), "it goes on");
     first.signal_group(Signal::SIGKILL);
     first.wait();
     // Started again while its workers may still be dying: none of their runs is left out.
     let mut second = Running::start(&experiment, "second.out");
     let done = evaluations(&experiment);
-    second.until("progress", || (evaluations(&experiment) > done).then_some(())).expect("it goes on");
+    second
+        .until("progress", || (evaluations(&experiment) > done).then_some(()))
+        .expect("it goes on");
 
     // Ctrl-C.
     second.signal_group(Signal::SIGINT);
@@ -125,13 +135,18 @@ fn begun(runs: Vec<(&'static str, Recorded)>) -> Vec<(&'static str, Recorded)> {
 fn nothing_is_left_to_do(experiment: &Experiment) {
     let files = [names::EVALUATIONS, names::GENERATIONS, names::RESULT_SET, names::SUMMARY];
     let content = || -> Vec<Vec<u8>> {
-        let paths = RUNS.iter().flat_map(|run| files.map(|file| experiment.run_folder(run).join(file)));
+        let paths =
+            RUNS.iter().flat_map(|run| files.map(|file| experiment.run_folder(run).join(file)));
         paths.map(|path| fs::read(path).expect("a finished run's file")).collect()
     };
     let before = content();
     let output = experiment.ask("run", &["--jobs", "2"]);
     assert!(output.status.success(), "{}", text(&output));
-    assert!(text(&output).contains("| default |    2 |"), "the first table is printed: {}", text(&output));
+    assert!(
+        text(&output).contains("| default |    2 |"),
+        "the first table is printed: {}",
+        text(&output)
+    );
     assert!(content() == before, "no evaluation is made again");
     experiment.assert_complete();
 }
@@ -141,7 +156,10 @@ fn another_experiment_is_refused(experiment: &Experiment) {
     let output = experiment.ask("run", &[]);
     let said = text(&output);
     assert_eq!(output.status.code(), Some(2), "{said}");
-    assert!(said.contains("differs in the settings of arm default; choose another folder for --out"), "{said}");
+    assert!(
+        said.contains("differs in the settings of arm default; choose another folder for --out"),
+        "{said}"
+    );
     experiment.write_spec("300ms");
     experiment.assert_complete();
 }

@@ -33,7 +33,11 @@ fn finished(specification: &str) -> Folder {
 }
 
 fn measured(folder: &Folder) -> Vec<u32> {
-    read_rows::<ResultRow>(&folder.path(RESULTS)).expect("a result set").iter().map(|row| row.id).collect()
+    read_rows::<ResultRow>(&folder.path(RESULTS))
+        .expect("a result set")
+        .iter()
+        .map(|row| row.id)
+        .collect()
 }
 
 /// The folders in `/proc` of the solvers that this process has started.
@@ -41,8 +45,13 @@ fn solvers_of(parent: u32) -> Vec<PathBuf> {
     let says = |process: &Path, file: &str, part: &str| {
         fs::read_to_string(process.join(file)).is_ok_and(|it| it.contains(part))
     };
-    let processes = fs::read_dir("/proc").expect("the processes").flatten().map(|entry| entry.path());
-    processes.filter(|it| says(it, "status", &format!("PPid:\t{parent}\n")) && says(it, "cmdline", ".smt2")).collect()
+    let processes =
+        fs::read_dir("/proc").expect("the processes").flatten().map(|entry| entry.path());
+    processes
+        .filter(|it| {
+            says(it, "status", &format!("PPid:\t{parent}\n")) && says(it, "cmdline", ".smt2")
+        })
+        .collect()
 }
 
 #[test]
@@ -54,7 +63,8 @@ fn several_jobs_search_and_then_measure_each_missing_member_once() {
         has(&folder.run(&format!("{TASK} --jobs 3")), &["default/001 is finished"]);
         let mut ids = measured(&folder);
         ids.sort_unstable();
-        let members: Vec<u32> = read_population(&folder.path(RUN)).expect("a population").into_keys().collect();
+        let members: Vec<u32> =
+            read_population(&folder.path(RUN)).expect("a population").into_keys().collect();
         assert_eq!((ids.len(), ids), (6, members));
     };
     finish();
@@ -74,8 +84,14 @@ fn several_jobs_search_and_then_measure_each_missing_member_once() {
 #[test]
 fn a_mistyped_folder_is_named_as_it_was_typed() {
     let folder = Folder::new("", &[]);
-    has(&folder.ends(2, "experiment tables runs/tabel1-evening"), &["no folder or file runs/tabel1-evening,"]);
-    has(&folder.ends(2, "experiment tables table1"), &["runs/table1-workstation is not an experiment"]);
+    has(
+        &folder.ends(2, "experiment tables runs/tabel1-evening"),
+        &["no folder or file runs/tabel1-evening,"],
+    );
+    has(
+        &folder.ends(2, "experiment tables table1"),
+        &["runs/table1-workstation is not an experiment"],
+    );
 }
 
 #[test]
@@ -86,10 +102,19 @@ fn members_are_measured_at_once_and_an_interrupt_records_none_of_them() {
     for path in read_population(&folder.path(RUN)).expect("a population").into_values() {
         fs::write(path, SLOW).expect("a script");
     }
-    let task = folder.command(&format!("{TASK} --jobs 3")).stderr(Stdio::piped()).spawn().expect("it starts");
-    let solvers =
-        until("three solvers", PATIENCE, || Some(solvers_of(task.id())).filter(|it| it.len() == 3), String::new);
-    kill(Pid::from_raw(i32::try_from(task.id()).expect("a process number")), Signal::SIGINT).expect("it runs");
+    let task = folder
+        .command(&format!("{TASK} --jobs 3"))
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("it starts");
+    let solvers = until(
+        "three solvers",
+        PATIENCE,
+        || Some(solvers_of(task.id())).filter(|it| it.len() == 3),
+        String::new,
+    );
+    kill(Pid::from_raw(i32::try_from(task.id()).expect("a process number")), Signal::SIGINT)
+        .expect("it runs");
     let output = task.wait_with_output().expect("it ends");
     assert_eq!(output.status.code(), Some(130));
     has(&text(&output), &["interrupted; run the same command to resume"]);

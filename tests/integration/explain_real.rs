@@ -1,4 +1,5 @@
-//! Explains slow scripts with the real solvers: which functions are named, what is scaled, and what the verb writes.
+//! Explains slow scripts with the real solvers: which functions are named, what is scaled, and what
+//! the verb writes.
 
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
@@ -14,8 +15,10 @@ use mulstringfuzz::solver::process::Interrupt;
 
 use crate::support::installed::{built, map_folder, script, solver};
 
-/// Z3str3 4.8.10 does not solve this; CVC4 1.6 says `sat` at once. The shape of the paper's Fig. 1(c).
-const SLOW: &str = "(assert (< (str.to.int \"5c5\") 9))\n(assert (> (str.indexof \"-[QWERT5c5\" t n) (str.to.int s)))";
+/// Z3str3 4.8.10 does not solve this; CVC4 1.6 says `sat` at once. The shape of the paper's Fig.
+/// 1(c).
+const SLOW: &str = "(assert (< (str.to.int \"5c5\") 9))\n\
+                    (assert (> (str.indexof \"-[QWERT5c5\" t n) (str.to.int s)))";
 /// Both solve this at once. The shape of the paper's Fig. 1(a).
 const QUICK: &str = "(assert (< (str.to.int t) (str.to.int s)))";
 /// Z3's deterministic limit: about two seconds of work, the same on every machine.
@@ -25,17 +28,29 @@ const WORK: u64 = 80_000;
 fn observe() -> (Observe, FunctionTable) {
     let solver = built("z3str3-gcov");
     let notes = solver.notes().expect("it is instrumented");
-    let instrumented = Instrumented::open(solver, &map_folder(), &Interrupt::new()).expect("a sound build");
+    let instrumented =
+        Instrumented::open(solver, &map_folder(), &Interrupt::new()).expect("a sound build");
     let table = FunctionTable::read(&notes, &instrumented.map).expect("sound notes");
     let (trace, fusion) = (None, Fusion::default());
     let limit = Duration::from_secs(60);
     let instrumented = Some(instrumented);
-    (Observe { instrumented, trace, fusion, limit, soft_limit: Some(WORK), max_trace_lines: None }, table)
+    (
+        Observe {
+            instrumented,
+            trace,
+            fusion,
+            limit,
+            soft_limit: Some(WORK),
+            max_trace_lines: None,
+        },
+        table,
+    )
 }
 
 fn hottest(observe: &Observe, table: &FunctionTable, fast: Option<&str>) -> Hot {
     let fast = fast.map(script);
-    let found = hot(observe, table, &script(SLOW), fast.as_ref(), &Interrupt::new()).expect("the solver runs");
+    let found = hot(observe, table, &script(SLOW), fast.as_ref(), &Interrupt::new())
+        .expect("the solver runs");
     found.expect("the run was counted")
 }
 
@@ -46,7 +61,10 @@ fn the_string_theory_is_among_the_five_hottest_and_containers_are_not() {
         let found = hottest(&observe, &table, fast);
         let five = &found.ranking.functions[..5];
         assert!(five.iter().any(|each| each.name.starts_with("smt::theory_str::")), "{five:?}");
-        assert!(five.iter().all(|each| !each.file.starts_with("util/") && each.line > 0), "{five:?}");
+        assert!(
+            five.iter().all(|each| !each.file.starts_with("util/") && each.line > 0),
+            "{five:?}"
+        );
         assert!(five.is_sorted_by(|one, other| one.share >= other.share));
         let generic = &found.ranking.generic;
         assert!(generic.iter().any(|each| each.file.starts_with("util/")), "{generic:?}");
@@ -68,9 +86,11 @@ fn a_ranking_is_the_same_each_time() {
 fn the_lines_of_all_functions_make_the_lines_of_the_run() {
     let (observe, table) = observe();
     let map = &observe.instrumented.as_ref().expect("the build").map;
-    let counters = observe.counters(&script(QUICK), &Interrupt::new()).expect("it runs").expect("counters");
+    let counters =
+        observe.counters(&script(QUICK), &Interrupt::new()).expect("it runs").expect("counters");
     let lines = map.line_counts(&counters);
-    let of_functions = map.function_counts(&counters).flat_map(|(_, lines)| lines.iter().collect::<Vec<_>>());
+    let of_functions =
+        map.function_counts(&counters).flat_map(|(_, lines)| lines.iter().collect::<Vec<_>>());
     assert_eq!(of_functions.collect::<mulstringfuzz::coverage::LineCounts>(), lines);
     // Every function that ran has a name and a place.
     for (function, _) in map.function_counts(&counters) {
@@ -102,7 +122,8 @@ fn arguments(file: PathBuf, target: &str) -> ExplainArgs {
 /// Writes a script into a file of `folder`.
 fn written(folder: &Path, assertions: &str) -> PathBuf {
     let file = folder.join("instance.smt2");
-    let text = printer::print(&script(assertions), Dialect::SmtLib25, &PrintOptions::default()).expect("printable");
+    let text = printer::print(&script(assertions), Dialect::SmtLib25, &PrintOptions::default())
+        .expect("printable");
     std::fs::write(&file, text).expect("writable");
     file
 }
@@ -118,20 +139,28 @@ fn the_verb_prints_both_answers_and_writes_the_plot() {
     let (_, _) = (solver("z3str3"), solver("cvc4"));
     let folder = tempfile::tempdir().expect("a folder");
     let out = folder.path().join("new/folder");
-    let args = ExplainArgs { out: Some(out.clone()), ..arguments(written(folder.path(), SLOW), "z3str3") };
+    let args =
+        ExplainArgs { out: Some(out.clone()), ..arguments(written(folder.path(), SLOW), "z3str3") };
     let found: serde_json::Value = serde_json::from_str(&explained(&args)).expect("JSON");
     assert_eq!(found["where_time_goes"]["kind"], "counted");
     assert_eq!(found["where_time_goes"]["functions"].as_array().map(Vec::len), Some(10));
     let dimensions = found["growth"]["dimensions"].as_array().expect("an array");
     let names: Vec<_> = dimensions.iter().filter_map(|along| along["dimension"].as_str()).collect();
     assert_eq!(names, ["string-lengths", "integers", "assertions"], "there is no n-ary operator");
-    let itself = dimensions[0]["points"].as_array().expect("an array").iter().find(|point| point["factor"] == 1.0);
+    let itself = dimensions[0]["points"]
+        .as_array()
+        .expect("an array")
+        .iter()
+        .find(|point| point["factor"] == 1.0);
     let itself = itself.expect("the instance is a size of its own");
     assert_eq!((&itself["size"], &itself["target"]["ran_out"]), (&13.0.into(), &true.into()));
     let svg = std::fs::read_to_string(out.join("growth.svg")).expect("the plot");
     roxmltree::Document::parse(&svg).expect("well-formed");
     let rows = std::fs::read_to_string(out.join("growth.csv")).expect("the numbers");
-    assert!(rows.starts_with("dimension,factor,size,target_result") && rows.lines().count() > 4, "{rows}");
+    assert!(
+        rows.starts_with("dimension,factor,size,target_result") && rows.lines().count() > 4,
+        "{rows}"
+    );
 }
 
 #[test]
@@ -139,8 +168,12 @@ fn without_an_instrumented_build_growth_is_left_and_the_reader_is_told() {
     let (_, _) = (solver("z3seq"), solver("cvc4"));
     let folder = tempfile::tempdir().expect("a folder");
     let reference = "z3seq".parse().expect("a name");
-    let args = ExplainArgs { json: false, reference, ..arguments(written(folder.path(), QUICK), "cvc4") };
+    let args =
+        ExplainArgs { json: false, reference, ..arguments(written(folder.path(), QUICK), "cvc4") };
     let text = explained(&args);
-    assert!(text.contains("## Where the time goes") && text.contains("no instrumented build"), "{text}");
+    assert!(
+        text.contains("## Where the time goes") && text.contains("no instrumented build"),
+        "{text}"
+    );
     assert!(text.contains("## How it grows") && text.contains("### By assertions"), "{text}");
 }

@@ -4,8 +4,8 @@ use std::num::NonZeroUsize;
 use std::sync::{Arc, Mutex};
 
 use mulstringfuzz::{
-    Command, FuzzRng, Fuzzer, Generator, MutationContext, MutationResult, Mutator, ParseOptions, Sample, Script, below,
-    parse,
+    Command, FuzzRng, Fuzzer, Generator, MutationContext, MutationResult, Mutator, ParseOptions,
+    Sample, Script, below, parse,
 };
 
 use crate::support::folder::{Folder, has};
@@ -30,7 +30,12 @@ impl Mutator for Negate {
         "negate"
     }
 
-    fn mutate(&self, script: &mut Script, _: &mut FuzzRng, _: &MutationContext<'_>) -> MutationResult {
+    fn mutate(
+        &self,
+        script: &mut Script,
+        _: &mut FuzzRng,
+        _: &MutationContext<'_>,
+    ) -> MutationResult {
         for command in &mut script.commands {
             if let Command::Assert(term) = command {
                 *term = script.terms.applied("not", &[*term]).expect("a Bool");
@@ -43,7 +48,9 @@ impl Mutator for Negate {
 /// Z3 against itself, so that no script is a candidate.
 fn plain(folder: &Folder) -> Fuzzer {
     folder.link("same", "z3@5.4.2");
-    Fuzzer::new(&folder.path("same").to_string_lossy(), "z3@5.4.2").generations(2).jobs(NonZeroUsize::MIN)
+    Fuzzer::new(&folder.path("same").to_string_lossy(), "z3@5.4.2")
+        .generations(2)
+        .jobs(NonZeroUsize::MIN)
 }
 
 #[test]
@@ -59,8 +66,9 @@ fn added_parts_make_and_rank_scripts_and_a_stateful_objective_comes_to_the_same_
         }
     };
     let seen = || std::mem::take(&mut *told.lock().expect("no panic"));
-    let without_mutator =
-        plain(&folder).add_generator("lengths", Asserting("(= (str.len x) N)")).stateful_objective("newest", newest);
+    let without_mutator = plain(&folder)
+        .add_generator("lengths", Asserting("(= (str.len x) N)"))
+        .stateful_objective("newest", newest);
     let (fuzzer, run) = (without_mutator.clone().add_mutator(Negate), folder.path("run"));
 
     let summary = fuzzer.run(&run).expect("a run").summary;
@@ -84,15 +92,24 @@ fn added_parts_make_and_rank_scripts_and_a_stateful_objective_comes_to_the_same_
 fn a_generator_that_the_run_cannot_use_is_refused_before_it_begins() {
     let folder = Folder::new("", &["z3@5.4.2"]);
     let fuzzer = plain(&folder).add_generator("bits", Asserting("(= (bvnot (_ bvN 8)) #x00)"));
-    has(&format!("{:#}", fuzzer.run(folder.path("run")).expect_err("a refusal")), &["generator `bits`"]);
-    has(&fuzzer.variant("stringfuzz").run(folder.path("run")).expect_err("a refusal").to_string(), &["no further"]);
+    has(
+        &format!("{:#}", fuzzer.run(folder.path("run")).expect_err("a refusal")),
+        &["generator `bits`"],
+    );
+    has(
+        &fuzzer.variant("stringfuzz").run(folder.path("run")).expect_err("a refusal").to_string(),
+        &["no further"],
+    );
     assert!(!folder.path("run").exists());
 }
 
 #[test]
 fn a_profile_of_the_callers_names_a_solver() {
     let folder = Folder::new("", &["z3@5.4.2"]);
-    folder.write("mine.toml", "[[solver]]\nname = 'mine'\nlike = 'z3@5.4.2'\nsummary = 'Z3 by another name'\n");
+    folder.write(
+        "mine.toml",
+        "[[solver]]\nname = 'mine'\nlike = 'z3@5.4.2'\nsummary = 'Z3 by another name'\n",
+    );
     let fuzzer = Fuzzer::new("mine", "z3@5.4.2").generations(0);
     assert!(fuzzer.run(folder.path("run")).is_err());
     let outcome = fuzzer.profiles(folder.path("mine.toml")).run(folder.path("run")).expect("a run");

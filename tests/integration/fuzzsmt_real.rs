@@ -1,5 +1,5 @@
-//! Formulas in layers, shown to the real solvers: all that is made is read, and what an old solver gets wrong is found
-//! without seeds.
+//! Formulas in layers, shown to the real solvers: all that is made is read, and what an old solver
+//! gets wrong is found without seeds.
 
 use std::time::Duration;
 
@@ -41,14 +41,16 @@ fn solvers_of(preset: &Preset) -> &'static [&'static str] {
 fn read_by(provers: &[InstalledProver], logic: &str) -> Fragment {
     let unread = provers.iter().flat_map(|prover| prover.solver().profile.unread());
     let known = unread.filter(|name| OperatorSet::from_names([*name]).is_ok());
-    Fragment::for_pair(known, &[Dialect::SmtLib26], logic).expect("only names of the table are left")
+    Fragment::for_pair(known, &[Dialect::SmtLib26], logic)
+        .expect("only names of the table are left")
 }
 
 #[test]
 fn every_solver_of_a_logic_reads_all_of_its_formulas() {
     let interrupt = Interrupt::new();
     for preset in PRESETS {
-        let provers: Vec<InstalledProver> = solvers_of(preset).iter().map(|name| prover(name)).collect();
+        let provers: Vec<InstalledProver> =
+            solvers_of(preset).iter().map(|name| prover(name)).collect();
         let fragment = read_by(&provers, preset.logic);
         let parameters = Parameters {
             max_array_equalities: 2,
@@ -67,10 +69,19 @@ fn every_solver_of_a_logic_reads_all_of_its_formulas() {
                 text += &text_for(&script, prover.solver()).expect("the dialect spells it");
                 text += "(reset)\n";
             }
-            let (_, run) = prover.solver().solve(&text, &Limits::cpu(60.0), &interrupt).expect("the solver runs");
+            let (_, run) = prover
+                .solver()
+                .solve(&text, &Limits::cpu(60.0), &interrupt)
+                .expect("the solver runs");
             let said = run.stdout_text() + &run.stderr_text();
             assert!(!said.contains("error"), "{} on {}: {said}", prover.name(), preset.name);
-            assert!(matches!(run.exit, Exit::Code(_)), "{} on {}: {:?}", prover.name(), preset.name, run.exit);
+            assert!(
+                matches!(run.exit, Exit::Code(_)),
+                "{} on {}: {:?}",
+                prover.name(),
+                preset.name,
+                run.exit
+            );
         }
     }
 }
@@ -78,9 +89,12 @@ fn every_solver_of_a_logic_reads_all_of_its_formulas() {
 #[test]
 fn answers_of_one_process_are_those_of_a_process_each() {
     let preset = Preset::named("qf-bv").expect("a preset");
-    let generator = Layered::new(preset, Parameters::small(), &Fragment::standard()).expect("sound parameters");
-    let scripts: Vec<Script> = (0..30).map(|slot| generator.generate(&mut rng_for(9, 0, slot))).collect();
-    let (all, limit, interrupt) = (scripts.iter().collect::<Vec<_>>(), Duration::from_secs(20), Interrupt::new());
+    let generator =
+        Layered::new(preset, Parameters::small(), &Fragment::standard()).expect("sound parameters");
+    let scripts: Vec<Script> =
+        (0..30).map(|slot| generator.generate(&mut rng_for(9, 0, slot))).collect();
+    let (all, limit, interrupt) =
+        (scripts.iter().collect::<Vec<_>>(), Duration::from_secs(20), Interrupt::new());
     // Boolector takes no (reset).
     for name in ["z3", "cvc4", "cvc5", "yices", "boolector"] {
         let prover = prover(name);
@@ -98,7 +112,8 @@ fn answers_of_one_process_are_those_of_a_process_each() {
     }
 }
 
-/// Z3 4.8.7 replaces terms that its tactic takes for invertible: <https://github.com/Z3Prover/z3/issues/4428>.
+/// Z3 4.8.7 replaces terms that its tactic takes for invertible:
+/// <https://github.com/Z3Prover/z3/issues/4428>.
 #[test]
 fn what_an_old_tactic_gets_wrong_is_found_without_seeds() {
     let old = prover("z3@4.8.7 'tactic.default_tactic=(then simplify reduce-invertible smt)'");
@@ -112,14 +127,17 @@ fn what_an_old_tactic_gets_wrong_is_found_without_seeds() {
         ..Parameters::default()
     };
     let preset = Preset::named("qf-bv").expect("a preset");
-    let generator = Layered::new(preset, parameters, &Fragment::standard()).expect("sound parameters");
+    let generator =
+        Layered::new(preset, parameters, &Fragment::standard()).expect("sound parameters");
     let source = Fresh::new(generator, preset.name, 40, 11);
     let pool = rayon::ThreadPoolBuilder::new().num_threads(2).build().expect("threads");
     let plan = Plan { instances: 80, ..Plan::new(Duration::from_secs(10), &pool) };
     let (mut list, mut state) = (List::default(), State::default());
     let provers: [&dyn Prover; 2] = [&old, &yices];
-    hunt(&source, &provers, &plan, &mut list, &mut state, &Interrupt::new()).expect("the solvers run");
-    let found: Vec<(Kind, &str)> = list.0.iter().map(|found| (found.finding.kind, found.case.seed.as_str())).collect();
+    hunt(&source, &provers, &plan, &mut list, &mut state, &Interrupt::new())
+        .expect("the solvers run");
+    let found: Vec<(Kind, &str)> =
+        list.0.iter().map(|found| (found.finding.kind, found.case.seed.as_str())).collect();
     assert_eq!(found, [(Kind::RefutationUnsoundness, "qf-bv 46")]);
     assert_eq!(state.tally.instances, 80);
 }

@@ -1,8 +1,9 @@
 //! Our values of random ground terms, over all operators of each theory, against Z3, cvc5 and CVC4.
 //!
-//! A term's value counts as confirmed when two solvers say that the term may equal it and cannot differ from it. Without
-//! more ado, 600 terms of each domain are asked about; `MULSTRINGFUZZ_GROUND_TERMS=20000` asks about so many (some five
-//! minutes of CPU in all), and `--nocapture` shows the tables. `MULSTRINGFUZZ_GROUND_SAMPLE=tests/data/ground_terms` records
+//! A term's value counts as confirmed when two solvers say that the term may equal it and cannot
+//! differ from it. Without more ado, 600 terms of each domain are asked about;
+//! `MULSTRINGFUZZ_GROUND_TERMS=20000` asks about so many (some five minutes of CPU in all), and
+//! `--nocapture` shows the tables. `MULSTRINGFUZZ_GROUND_SAMPLE=tests/data/ground_terms` records
 //! confirmed terms anew: the sample that is checked without a solver.
 
 mod faults;
@@ -69,11 +70,13 @@ struct Drawn {
 fn drawn(domain: &Domain, generator: &GroundTerms, first: usize, count: usize) -> Vec<Drawn> {
     let mut script = Script::new();
     let operators = generator.operators();
-    let place = DOMAINS.iter().position(|each| each.name == domain.name).expect("one of the table") as u32;
+    let place =
+        DOMAINS.iter().position(|each| each.name == domain.name).expect("one of the table") as u32;
     let roots: Vec<(Op, TermId)> = (first..first + count)
         .map(|number| {
             let about = number % operators.len();
-            let term = generator.draw(about, &mut script.terms, &mut rng_for(6, place, number as u32));
+            let term =
+                generator.draw(about, &mut script.terms, &mut rng_for(6, place, number as u32));
             (operators[about], term.expect("every operator can be drawn"))
         })
         .collect();
@@ -81,7 +84,9 @@ fn drawn(domain: &Domain, generator: &GroundTerms, first: usize, count: usize) -
     let mut evaluator = Evaluator::new(&script, &interpretation);
     let outcomes: Vec<Outcome> = roots.iter().map(|&(_, root)| evaluator.value(root)).collect();
     drop(evaluator);
-    let printed = |script: &Script, term| print_term(&script.terms, term, Dialect::SmtLib26).expect("the standard's");
+    let printed = |script: &Script, term| {
+        print_term(&script.terms, term, Dialect::SmtLib26).expect("the standard's")
+    };
     let mut all = Vec::new();
     for ((about, root), outcome) in roots.into_iter().zip(outcomes) {
         let operators = operators_of(&script.terms, root);
@@ -109,7 +114,8 @@ fn operators_of(terms: &Terms, root: TermId) -> Vec<Op> {
 /// What a solver's profile says that it does not read, or gets wrong.
 fn rejected(solver: &Solver) -> OperatorSet {
     let names = solver.profile.rejects.values().flatten().map(String::as_str);
-    OperatorSet::from_names(names.filter(|name| OperatorSet::from_names([*name]).is_ok())).expect("known names")
+    OperatorSet::from_names(names.filter(|name| OperatorSet::from_names([*name]).is_ok()))
+        .expect("known names")
 }
 
 /// A solver, with the operators that it is not asked about.
@@ -123,7 +129,9 @@ struct Asked {
 fn shown(op: Op) -> String {
     let indices = op.signature().indices.len();
     let overloaded = op.name() == "re.loop";
-    let unary = op.name() == "-" && op.signature().parameters.len() == 1 && op.signature().associativity.is_none();
+    let unary = op.name() == "-"
+        && op.signature().parameters.len() == 1
+        && op.signature().associativity.is_none();
     match (overloaded, unary) {
         (true, _) => format!("{}/{indices}", op.name()),
         (_, true) => "- (unary)".to_owned(),
@@ -138,11 +146,13 @@ fn compared(domain: &Domain, count: usize) -> (Tally, BTreeMap<String, Vec<Strin
         Asked { name, rejected: rejected(&solver), solver }
     });
     let read = |op: &Op| asked.iter().filter(|solver| !solver.rejected.contains(*op)).count();
-    let generator = GroundTerms::new(domain, &table().operators().filter(|op| read(op) >= 2).collect());
+    let generator =
+        GroundTerms::new(domain, &table().operators().filter(|op| read(op) >= 2).collect());
     let (mut tally, mut sample) = (Tally::default(), BTreeMap::<String, Vec<String>>::new());
     for first in (0..count).step_by(BATCH) {
         let terms = drawn(domain, &generator, first, BATCH.min(count - first));
-        let mut thought: Vec<Vec<(&'static str, Opinion)>> = terms.iter().map(|_| Vec::new()).collect();
+        let mut thought: Vec<Vec<(&'static str, Opinion)>> =
+            terms.iter().map(|_| Vec::new()).collect();
         for Asked { name, solver, rejected } in &asked {
             let readable = |term: &Drawn| !term.operators.iter().any(|&op| rejected.contains(op));
             let (places, equations): (Vec<usize>, Vec<&str>) = terms
@@ -159,7 +169,10 @@ fn compared(domain: &Domain, count: usize) -> (Tally, BTreeMap<String, Vec<Strin
             if count_opinions(&mut tally, domain, term, opinions) {
                 let kept = sample.entry(shown(term.about)).or_default();
                 let equation = term.equation.clone().unwrap_or_default();
-                if kept.len() < RECORDED && equation.len() <= LONGEST_RECORDED && !kept.contains(&equation) {
+                if kept.len() < RECORDED
+                    && equation.len() <= LONGEST_RECORDED
+                    && !kept.contains(&equation)
+                {
                     kept.push(equation);
                 }
             }
@@ -169,7 +182,12 @@ fn compared(domain: &Domain, count: usize) -> (Tally, BTreeMap<String, Vec<Strin
 }
 
 /// Counts what the solvers think of a term; whether two confirm its value and none contradicts it.
-fn count_opinions(tally: &mut Tally, domain: &Domain, term: &Drawn, opinions: Vec<(&'static str, Opinion)>) -> bool {
+fn count_opinions(
+    tally: &mut Tally,
+    domain: &Domain,
+    term: &Drawn,
+    opinions: Vec<(&'static str, Opinion)>,
+) -> bool {
     let own = |op: &&Op| domain.theories.contains(&op.signature().theory.as_str());
     for &op in term.operators.iter().filter(own) {
         tally.operators.entry(shown(op)).or_default().occurs += 1;
@@ -199,10 +217,15 @@ fn count_opinions(tally: &mut Tally, domain: &Domain, term: &Drawn, opinions: Ve
             Opinion::Holds => {}
             Opinion::Fails => {
                 let fault = faults::explained(solver, equation);
-                tally.contradictions.push(Contradiction { solver, equation: equation.clone(), fault });
+                tally.contradictions.push(Contradiction {
+                    solver,
+                    equation: equation.clone(),
+                    fault,
+                });
             }
             Opinion::Unsure(why) => {
-                let entry = tally.unsure.entry((solver, why)).or_insert_with(|| (0, equation.clone()));
+                let entry =
+                    tally.unsure.entry((solver, why)).or_insert_with(|| (0, equation.clone()));
                 entry.0 += 1;
             }
         }
@@ -213,12 +236,14 @@ fn count_opinions(tally: &mut Tally, domain: &Domain, term: &Drawn, opinions: Ve
 /// Checks a domain.
 fn check(name: &str) {
     let domain = DOMAINS.iter().find(|domain| domain.name == name).expect("one of the table");
-    let count = std::env::var("MULSTRINGFUZZ_GROUND_TERMS").map_or(TERMS, |text| text.parse().expect("a number"));
+    let count = std::env::var("MULSTRINGFUZZ_GROUND_TERMS")
+        .map_or(TERMS, |text| text.parse().expect("a number"));
     let (tally, sample) = compared(domain, count);
     println!("{}", tally.shown(name));
     if let Some(folder) = std::env::var_os("MULSTRINGFUZZ_GROUND_SAMPLE") {
         let lines = sample.iter().flat_map(|(operator, equations)| {
-            std::iter::once(format!("; {operator}\n")).chain(equations.iter().map(|each| format!("(assert {each})\n")))
+            std::iter::once(format!("; {operator}\n"))
+                .chain(equations.iter().map(|each| format!("(assert {each})\n")))
         });
         let text = format!(
             "; Ground terms of {name} with their values, each confirmed by two solvers.\n{}",
@@ -228,9 +253,17 @@ fn check(name: &str) {
     }
     for op in GroundTerms::new(domain, &OperatorSet::new()).operators() {
         let counts = &tally.operators[&shown(*op)];
-        let confirmed =
-            if ONE_SOLVER.contains(&shown(*op).as_str()) { &counts.confirmed[1..] } else { &counts.confirmed[2..] };
-        assert!(confirmed.iter().sum::<usize>() > 0, "{}: nothing is confirmed\n{}", shown(*op), tally.shown(name));
+        let confirmed = if ONE_SOLVER.contains(&shown(*op).as_str()) {
+            &counts.confirmed[1..]
+        } else {
+            &counts.confirmed[2..]
+        };
+        assert!(
+            confirmed.iter().sum::<usize>() > 0,
+            "{}: nothing is confirmed\n{}",
+            shown(*op),
+            tally.shown(name)
+        );
     }
     let unexplained = tally.contradictions.iter().filter(|each| each.fault.is_none()).count();
     assert_eq!(unexplained, 0, "{}", tally.shown(name));
@@ -275,17 +308,30 @@ fn arrays() {
 fn recorded_terms_have_the_values_that_solvers_confirmed() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/ground_terms");
     for domain in &DOMAINS {
-        let text = std::fs::read_to_string(folder.join(format!("{}.smt2", domain.name))).expect("a recorded sample");
-        let script = parse(&text, domain.name, &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a script");
+        let text = std::fs::read_to_string(folder.join(format!("{}.smt2", domain.name)))
+            .expect("a recorded sample");
+        let script = parse(&text, domain.name, &ParseOptions { dialect: Some(Dialect::SmtLib26) })
+            .expect("a script");
         let interpretation = Interpretation::new();
         let mut evaluator = Evaluator::new(&script, &interpretation);
         for assertion in script.assertions() {
             let holds = evaluator.value(assertion).is_ok_and(|value| value.is_bool(true));
-            assert!(holds, "{}", print_term(&script.terms, assertion, Dialect::SmtLib26).expect("the standard's"));
+            assert!(
+                holds,
+                "{}",
+                print_term(&script.terms, assertion, Dialect::SmtLib26).expect("the standard's")
+            );
         }
         let two_solvers = |op: &&Op| !ONE_SOLVER.contains(&shown(**op).as_str());
-        for op in GroundTerms::new(domain, &OperatorSet::new()).operators().iter().filter(two_solvers) {
-            assert!(text.contains(&format!("; {}\n", shown(*op))), "{}: nothing about {}", domain.name, shown(*op));
+        for op in
+            GroundTerms::new(domain, &OperatorSet::new()).operators().iter().filter(two_solvers)
+        {
+            assert!(
+                text.contains(&format!("; {}\n", shown(*op))),
+                "{}: nothing about {}",
+                domain.name,
+                shown(*op)
+            );
         }
     }
 }

@@ -1,4 +1,5 @@
-//! `regress`, `bisect`, `export` and the nightly job, on releases of Z3 and on copies with planted causes.
+//! `regress`, `bisect`, `export` and the nightly job, on releases of Z3 and on copies with planted
+//! causes.
 
 use std::process::Command;
 use std::time::Duration;
@@ -16,17 +17,31 @@ const WITNESSES: [&str; 2] = [
 ];
 const PLANTS: [&str; 2] = ["mk_str_itos", "mk_str_stoi"];
 
-/// A folder with the witnesses in `in/`, and with Z3s that have no, one and two plants as `z0`, `z1` and `z2`.
+/// A folder with the witnesses in `in/`, and with Z3s that have no, one and two plants as `z0`,
+/// `z1` and `z2`.
 fn planted() -> Folder {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5", "cvc4@1.8"]);
     folder.link("z0", "z3@5.4.2");
-    let plants =
-        PLANTS.map(|it| format!("{{ function = 'seq_rewriter::{it}', returns = 5, generator = 'strings' }}")).join(",");
+    let plants = PLANTS
+        .map(|it| {
+            format!("{{ function = 'seq_rewriter::{it}', returns = 5, generator = 'strings' }}")
+        })
+        .join(",");
     let arms = [PLANTS[0], "all-strings"];
-    folder.write("plants.toml", format!("title = 'Plants'\nplants = [{plants}]\nscale.tiny = {{ solver = 'z3@5.4.2', budget = '200ms', arms = {arms:?} }}"));
+    folder.write(
+        "plants.toml",
+        format!(
+            "title = 'Plants'\nplants = [{plants}]\n\
+             scale.tiny = {{ solver = 'z3@5.4.2', budget = '200ms', arms = {arms:?} }}"
+        ),
+    );
     folder.run("experiment run plants.toml --scale tiny --out planted");
     for ((count, witness), arm) in (1..).zip(WITNESSES).zip(arms) {
-        std::fs::rename(folder.path(&format!("planted/{arm}/z3")), folder.path(&format!("z{count}"))).expect("a copy");
+        std::fs::rename(
+            folder.path(&format!("planted/{arm}/z3")),
+            folder.path(&format!("z{count}")),
+        )
+        .expect("a copy");
         folder.write(&format!("in/{count}.smt2"), format!("{HEAD}{witness}(check-sat)"));
     }
     folder
@@ -39,7 +54,8 @@ fn limit(assertions: &[&str]) -> String {
 }
 
 fn git(folder: &Folder, words: &str) -> String {
-    let identity = ["-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"];
+    let identity =
+        ["-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"];
     let output = Command::new("git")
         .current_dir(folder.path("repo"))
         .args(identity)
@@ -59,11 +75,15 @@ fn regress_judges_every_answer_and_has_the_exit_codes_of_git_bisect() {
         &["no answer in 0.3 s"],
     );
     has(&folder.read("j.xml"), &["<failure"]);
-    folder.write("b.smt2", "; EXPECT: unsat\n; EXPECT: unsat\n(check-sat)(assert false)(check-sat)");
+    folder
+        .write("b.smt2", "; EXPECT: unsat\n; EXPECT: unsat\n(check-sat)(assert false)(check-sat)");
     has(&folder.ends(1, "regress b.smt2 --target z3@5.4.2"), &["sat to query 1", "expected unsat"]);
     folder.write("own/instance.smt2", "(check-sat)");
     folder.write("own/other.smt2", "; COMMAND-LINE: smt.relevancy=0\n; EXPECT: sat\n(check-sat)");
-    has(&folder.ends(1, "regress own --target z3@5.4.2"), &["ERROR", "COMMAND-LINE has smt.relevancy=0"]);
+    has(
+        &folder.ends(1, "regress own --target z3@5.4.2"),
+        &["ERROR", "COMMAND-LINE has smt.relevancy=0"],
+    );
     has(&folder.run("regress own --target 'z3@5.4.2 smt.relevancy=0'"), &["passes 2 of 2"]);
     for (code, line) in [
         (3, "a.smt2 --target ./none"),
@@ -78,20 +98,29 @@ fn regress_judges_every_answer_and_has_the_exit_codes_of_git_bisect() {
 
 #[test]
 fn an_exported_test_fails_from_the_release_that_bisect_names() {
-    let folder = Folder::new(&format!("{HEAD}{REGRESSION}(check-sat)"), &["z3@5.4.2", "z3@5.5.0", "cvc5", "cvc4@1.8"]);
+    let folder = Folder::new(
+        &format!("{HEAD}{REGRESSION}(check-sat)"),
+        &["z3@5.4.2", "z3@5.5.0", "cvc5", "cvc4@1.8"],
+    );
     let limit = limit(&[REGRESSION]);
     for format in ["z3", "cvc5"] {
-        let said = folder.run(&format!("export a.smt2 --limit {limit} --format {format} --out {format}"));
+        let said =
+            folder.run(&format!("export a.smt2 --limit {limit} --format {format} --out {format}"));
         let name = said.split(".smt2").next().expect("a name");
         if format == "z3" {
             assert_eq!(folder.read(&format!("{name}.expected.out")), "sat\n");
         } else {
-            assert!(folder.read(&format!("{name}.smt2")).starts_with("; EXPECT: sat\n(set-logic QF_SLIA)\n"));
+            assert!(
+                folder
+                    .read(&format!("{name}.smt2"))
+                    .starts_with("; EXPECT: sat\n(set-logic QF_SLIA)\n")
+            );
         }
         folder.run(&format!("regress {format} --target z3@5.4.2"));
     }
     assert_eq!(
-        folder.json(&format!("bisect z3 --good z3@5.4.2 --bad z3@5.5.0 --limit {limit}"))["tests"][0]["first_bad"],
+        folder.json(&format!("bisect z3 --good z3@5.4.2 --bad z3@5.5.0 --limit {limit}"))["tests"]
+            [0]["first_bad"],
         "z3@5.5.0"
     );
 }
@@ -104,7 +133,10 @@ fn an_exported_test_limits_the_work_so_that_the_bad_release_fails_it_however_lon
     has(&folder.ends(1, "regress tests --target z3@5.5.0 --limit 1m"), &["unknown"]);
     folder.run("regress tests --target z3@5.4.2");
     has(&folder.run(&format!("{export} --target z3@5.4.2 --out idle")), &["guards nothing"]);
-    has(&folder.ends(2, "export a.smt2 --format cvc5 --reference z3@5.4.2 --out other"), &["no version of cvc5"]);
+    has(
+        &folder.ends(2, "export a.smt2 --format cvc5 --reference z3@5.4.2 --out other"),
+        &["no version of cvc5"],
+    );
 }
 
 #[test]
@@ -125,13 +157,16 @@ fn bisect_marks_a_merge_and_refuses_a_clone_that_lacks_objects() {
     git(&folder, "checkout main");
     git(&folder, "merge --no-ff -m joined side");
     let limit = limit(&[REGRESSION]);
-    let bisect =
-        format!("bisect a.smt2 --limit {limit} --good HEAD~1 --bad HEAD --build 'sh build' --target z3 --work work");
+    let bisect = format!(
+        "bisect a.smt2 --limit {limit} --good HEAD~1 --bad HEAD --build 'sh build' --target z3 \
+         --work work"
+    );
     has(&folder.run(&format!("{bisect} --repo repo")), &["(joined); it is a merge"]);
     git(&folder, "config uploadpack.allowFilter true");
-    for (name, option, hint) in
-        [("shallow", "--depth=1", "--unshallow"), ("partial", "--filter=blob:none", "without --filter")]
-    {
+    for (name, option, hint) in [
+        ("shallow", "--depth=1", "--unshallow"),
+        ("partial", "--filter=blob:none", "without --filter"),
+    ] {
         git(&folder, &format!("clone {option} file://{} ../{name}", folder.path("repo").display()));
         has(&folder.ends(2, &format!("{bisect} --repo {name}")), &[hint]);
     }
@@ -143,7 +178,8 @@ fn a_night_fails_only_for_a_new_cause_and_bisect_names_its_commit() {
     std::fs::create_dir(folder.path("nights")).expect("a folder");
     let limit = limit(&WITNESSES);
     let fuzz = format!(
-        "fuzz --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} --seeds in --pop 2 --generations 0 --no-hunt --known nights --fail-on-regression"
+        "fuzz --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} --seeds in --pop 2 \
+         --generations 0 --no-hunt --known nights --fail-on-regression"
     );
     for (night, (target, code, summary)) in [
         ("z1", 1, "New defect 001: a missing rewrite of `str.from_int`"),
@@ -155,24 +191,42 @@ fn a_night_fails_only_for_a_new_cause_and_bisect_names_its_commit() {
     .enumerate()
     {
         folder.ends(code, &format!("{fuzz} --target ./{target} --out nights/{night}"));
-        has(&folder.read(&format!("nights/{night}/summary.md")), &[summary, &format!("# {code} new defect")]);
-        assert_eq!(folder.read(&format!("nights/{night}/junit.xml")).contains("<failure"), code == 1);
+        has(
+            &folder.read(&format!("nights/{night}/summary.md")),
+            &[summary, &format!("# {code} new defect")],
+        );
+        assert_eq!(
+            folder.read(&format!("nights/{night}/junit.xml")).contains("<failure"),
+            code == 1
+        );
     }
 
-    has(&folder.ends(1, &format!("{fuzz} --target ./z1 --out nights/4")), &["fails again: defect 001 of nights/0"]);
-    has(&folder.read("nights/4/summary.md"), &["1 fixed defect back", "; returned/001.smt2\n", "str.from_int"]);
-    has(&folder.ends(1, &format!("regress nights/4 --target ./z1 --limit {limit}")), &["FAIL  nights/4/returned/001"]);
+    has(
+        &folder.ends(1, &format!("{fuzz} --target ./z1 --out nights/4")),
+        &["fails again: defect 001 of nights/0"],
+    );
+    has(
+        &folder.read("nights/4/summary.md"),
+        &["1 fixed defect back", "; returned/001.smt2\n", "str.from_int"],
+    );
+    has(
+        &folder.ends(1, &format!("regress nights/4 --target ./z1 --limit {limit}")),
+        &["FAIL  nights/4/returned/001"],
+    );
     folder.run(&format!("{fuzz} --target ./z1 --out nights/5"));
 
     folder.write("repo/build", "");
     git(&folder, "init");
-    for (number, solver) in ["z0", "z0", "z1", "z1", "missing", "z1", "z2", "z2"].into_iter().enumerate() {
+    for (number, solver) in
+        ["z0", "z0", "z1", "z1", "missing", "z1", "z2", "z2"].into_iter().enumerate()
+    {
         folder.write("repo/build", format!("cp '{}' z3 # {number}", folder.path(solver).display()));
         git(&folder, "add .");
         git(&folder, &format!("commit -m change-{number}"));
     }
     folder.write("repo/build", "not committed");
-    let bisect = "bisect nights --repo repo --good HEAD~7 --bad HEAD --build 'sh build' --target z3 --work work";
+    let bisect = "bisect nights --repo repo --good HEAD~7 --bad HEAD --build 'sh build' --target \
+                  z3 --work work";
     has(&folder.run(bisect), &["skipped: the build failed"]);
     has(&folder.read("nights/0/defects/001/report.md"), &["change-2"]);
     has(&folder.read("nights/2/defects/001/report.md"), &["change-6"]);
@@ -186,12 +240,26 @@ fn a_night_fails_only_for_a_new_cause_and_bisect_names_its_commit() {
 #[test]
 fn all_theories_get_their_turn_and_the_run_can_be_replayed() {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
-    folder.run("fuzz --generator all --target z3@5.4.2 --reference cvc5@1.4.2 --limit 200ms --generations 1 --no-hunt --no-learn --no-confirm --out run");
+    folder.run(
+        "fuzz --generator all --target z3@5.4.2 --reference cvc5@1.4.2 --limit 200ms \
+         --generations 1 --no-hunt --no-learn --no-confirm --out run",
+    );
     folder.run("fuzz --resume run --generations 2");
     let rows = folder.read("run/evaluations.csv");
     has(
         &rows,
-        &["qf-nia", "qf-lra", "qf-fp", "qf-ax", "datatypes", "sequences", "uflia", "incremental", "strings", "qf-bv"],
+        &[
+            "qf-nia",
+            "qf-lra",
+            "qf-fp",
+            "qf-ax",
+            "datatypes",
+            "sequences",
+            "uflia",
+            "incremental",
+            "strings",
+            "qf-bv",
+        ],
     );
     folder.run("fuzz --replay run --out again");
     assert_eq!(folder.read("again/evaluations.csv"), rows);
@@ -199,11 +267,13 @@ fn all_theories_get_their_turn_and_the_run_can_be_replayed() {
 
 #[test]
 fn a_version_that_says_unknown_has_a_regression() {
-    let script = "(declare-const a Int)(declare-const b (Seq Int))(assert (not (seq.contains b (seq.++ b (seq.extract b 1 a)))))(check-sat)";
+    let script = "(declare-const a Int)(declare-const b (Seq Int))\
+                  (assert (not (seq.contains b (seq.++ b (seq.extract b 1 a)))))(check-sat)";
     let folder = Folder::new(script, &["z3@5.4.2", "z3@5.5.0", "cvc5@1.4.2"]);
     let limit = option(limit_for("z3@5.4.2", script, Duration::from_secs(2)));
     folder.run(&format!(
-        "triage a.smt2 --target z3@5.5.0 --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} --out out"
+        "triage a.smt2 --target z3@5.5.0 --reference z3@5.4.2 --limit {limit} --confirm-limit \
+         {limit} --out out"
     ));
     has(&folder.read("out/clusters/001/report.json"), &[r#""kind": "gives-up""#]);
     has(&folder.ends(1, "regress out --target z3@5.5.0"), &["unknown"]);
@@ -212,15 +282,26 @@ fn a_version_that_says_unknown_has_a_regression() {
 
 #[test]
 fn a_large_query_is_cut_to_its_unsat_core_in_three_steps() {
-    let axiom =
-        |n| format!("(declare-fun f{n} (Int) Int)(assert (forall ((x Int)) (! (> (f{n} x) {n}) :pattern ((f{n} x)))))");
-    let queries =
-        "(push 1)(assert (< (f1 0) 0))(check-sat)(pop 1)(assert (< (+ (f7 0) (f150 0) (f299 0)) 0))(check-sat)";
+    let axiom = |n| {
+        format!(
+            "(declare-fun f{n} (Int) Int)\
+             (assert (forall ((x Int)) (! (> (f{n} x) {n}) :pattern ((f{n} x)))))"
+        )
+    };
+    let queries = "(push 1)(assert (< (f1 0) 0))(check-sat)(pop 1)\
+                   (assert (< (+ (f7 0) (f150 0) (f299 0)) 0))(check-sat)";
     let folder = Folder::new(
         &((0..300).map(axiom).collect::<String>() + "(set-info :status unsat)" + queries),
         &["z3@5.4.2", "cvc5@1.4.2"],
     );
-    folder.run("reduce a.smt2 --keep result --target z3@5.4.2 --reference cvc5@1.4.2 --max-tests 3 --out b.smt2");
+    folder.run(
+        "reduce a.smt2 --keep result --target z3@5.4.2 --reference cvc5@1.4.2 --max-tests 3 --out \
+         b.smt2",
+    );
     let reduced = folder.read("b.smt2");
-    assert_eq!((reduced.matches("(assert").count(), reduced.matches("(check-sat").count()), (4, 1), "{reduced}");
+    assert_eq!(
+        (reduced.matches("(assert").count(), reduced.matches("(check-sat").count()),
+        (4, 1),
+        "{reduced}"
+    );
 }

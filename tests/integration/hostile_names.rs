@@ -1,5 +1,5 @@
-//! Names of files, symbols, literals and a solver's messages that look like markup and commands: in every page that a verb
-//! writes they stay text, and no shell runs them.
+//! Names of files, symbols, literals and a solver's messages that look like markup and commands: in
+//! every page that a verb writes they stay text, and no shell runs them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -13,22 +13,33 @@ use crate::support::shell_solver::{EXPERIMENT, solver_that};
 const EVIL: &str = "<evil>[a](evil)$(touch broken)`touch broken`";
 
 fn files(folder: &Path) -> Vec<PathBuf> {
-    let paths = fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("an entry").path());
+    let paths =
+        fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("an entry").path());
     paths.flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()
 }
 
-/// What of [`EVIL`] a reader of Markdown takes for markup. The page's commands are run in `folder`, with `touch` as the only
-/// program on the path.
+/// What of [`EVIL`] a reader of Markdown takes for markup. The page's commands are run in `folder`,
+/// with `touch` as the only program on the path.
 fn markup_in(page: &str, folder: &Path) -> Vec<String> {
     let (mut found, mut is_shell) = (Vec::new(), false);
     for event in Parser::new_ext(page, Options::ENABLE_TABLES) {
         match event {
-            Event::Html(text) | Event::InlineHtml(text) if text.contains("<evil") => found.push(text.to_string()),
-            Event::Start(Tag::Link { dest_url, .. }) if &*dest_url == "evil" => found.push("a link".to_owned()),
-            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) => is_shell = &*language == "sh",
+            Event::Html(text) | Event::InlineHtml(text) if text.contains("<evil") => {
+                found.push(text.to_string())
+            }
+            Event::Start(Tag::Link { dest_url, .. }) if &*dest_url == "evil" => {
+                found.push("a link".to_owned())
+            }
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) => {
+                is_shell = &*language == "sh"
+            }
             Event::Text(commands) if is_shell => {
                 let script = format!("PATH=/nowhere; touch() {{ : >\"$1\"; }}\n{commands}");
-                Command::new("/bin/sh").args(["-c", &script]).current_dir(folder).output().expect("a shell");
+                Command::new("/bin/sh")
+                    .args(["-c", &script])
+                    .current_dir(folder)
+                    .output()
+                    .expect("a shell");
             }
             _ => is_shell = false,
         }
@@ -53,8 +64,10 @@ fn hostile_text_stays_text_in_every_file_that_is_written() {
 
     let ready = "echo sat; if grep -q get-model \"$1\"; then echo '()'; fi";
     let mine = format!(
-        "if grep -q 'str.prefixof' \"$1\" && grep -qF '<evil>' \"$1\"; then echo 'out of memory'; exit 1; fi
-         if grep -q str.suffixof \"$1\"; then printf '%s\\n' 'Fatal failure {EVIL}' '```' '{EVIL}' >&2; kill -SEGV $$; fi
+        "if grep -q 'str.prefixof' \"$1\" && grep -qF '<evil>' \"$1\"; then echo 'out of memory'; \
+         exit 1; fi
+         if grep -q str.suffixof \"$1\"; then printf '%s\\n' 'Fatal failure {EVIL}' '```' '{EVIL}' \
+         >&2; kill -SEGV $$; fi
          if grep -q str.contains \"$1\"; then echo '(error \"{EVIL}\")'; exit; fi
          if grep -q 'str.<=' \"$1\"; then echo unsat; exit; fi
          {ready}"
@@ -63,8 +76,13 @@ fn hostile_text_stays_text_in_every_file_that_is_written() {
     fs::write(folder.join("own.toml"), profiles).expect("a file");
     fs::create_dir(folder.join("seeds")).expect("a folder");
     let symbol = format!("|{EVIL}\n```\n{EVIL}|");
-    for (number, operator) in ["str.prefixof", "str.suffixof", "str.contains", "str.<=", "unknown"].iter().enumerate() {
-        let text = format!("(declare-const {symbol} String)\n(assert ({operator} {symbol} \"{EVIL}\"))\n(check-sat)\n");
+    for (number, operator) in
+        ["str.prefixof", "str.suffixof", "str.contains", "str.<=", "unknown"].iter().enumerate()
+    {
+        let text = format!(
+            "(declare-const {symbol} String)\n(assert ({operator} {symbol} \"{EVIL}\"))\n\
+             (check-sat)\n"
+        );
         fs::write(folder.join(format!("seeds/{number}'{EVIL}.smt2")), text).expect("a file");
     }
     let pair = "--profiles own.toml --target mine --reference other --limit 5s --confirm-limit 5s";
@@ -72,7 +90,10 @@ fn hostile_text_stays_text_in_every_file_that_is_written() {
     for (name, verb) in [
         (
             "run",
-            format!("fuzz {pair} --seeds seeds --variant no-coverage --pop 6 --generations 1 --no-learn --no-triage"),
+            format!(
+                "fuzz {pair} --seeds seeds --variant no-coverage --pop 6 --generations 1 \
+                 --no-learn --no-triage"
+            ),
         ),
         ("triage", format!("triage seeds {pair} --no-explain")),
         ("hunt", format!("hunt --seeds seeds --strategy none {both}")),
@@ -80,20 +101,25 @@ fn hostile_text_stays_text_in_every_file_that_is_written() {
         ("report", "report".to_owned()),
     ] {
         let input = (name == "report").then(|| format!("run{EVIL}"));
-        let names: Vec<String> = input.into_iter().chain(["--out".to_owned(), format!("{name}{EVIL}")]).collect();
+        let names: Vec<String> =
+            input.into_iter().chain(["--out".to_owned(), format!("{name}{EVIL}")]).collect();
         succeed(folder, &verb, &names);
     }
 
     assert!(folder.join(format!("run{EVIL}/defects/001/report.md")).is_file());
 
-    let arms = format!("name = \"only\", label = \"{EVIL}\" }}, {{ name = \"second\", label = \"2{EVIL}\"");
+    let arms = format!(
+        "name = \"only\", label = \"{EVIL}\" }}, {{ name = \"second\", label = \"2{EVIL}\""
+    );
     let experiment = EXPERIMENT
         .replace("Tiny", EVIL)
         .replace("name = \"only\"", &arms)
         .replace("[\"results\"]", "[\"results\", \"comparison\", \"relative\"]")
         .replace("\"1s\"", "\"80ms\"");
     fs::write(folder.join("tiny.toml"), experiment).expect("a file");
-    for verb in ["experiment run tiny.toml --profiles own.toml --out", "experiment tables --out", "report"] {
+    for verb in
+        ["experiment run tiny.toml --profiles own.toml --out", "experiment tables --out", "report"]
+    {
         succeed(folder, verb, &[format!("experiment{EVIL}")]);
     }
 

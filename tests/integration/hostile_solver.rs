@@ -1,5 +1,6 @@
-//! A solver that does its worst (`tests/hostile/solver.c`): every limit holds, its answer is read as what it is, and nothing
-//! of it is left, neither a process nor a file nor a descriptor nor a thread.
+//! A solver that does its worst (`tests/hostile/solver.c`): every limit holds, its answer is read
+//! as what it is, and nothing of it is left, neither a process nor a file nor a descriptor nor a
+//! thread.
 //!
 //! Few tests, because each looks at all that this process holds: each has a process of its own.
 
@@ -24,7 +25,8 @@ use crate::support::own_process::{passed_in_own_process, running, test_name};
 use crate::support::shell_solver::solver_that;
 use crate::support::timing::{PATIENCE, wait_until};
 
-/// The hostile solver, copied to a folder of its own, so that its processes are known by their executable.
+/// The hostile solver, copied to a folder of its own, so that its processes are known by their
+/// executable.
 struct Hostile {
     folder: tempfile::TempDir,
 }
@@ -50,9 +52,11 @@ impl Hostile {
         let (file, program) = (self.folder.path().join("profiles.toml"), self.program());
         let source = format!("{{ kind = \"path\", path = \"{}\" }}", program.display());
         let rest = "version = \"1.0\"\nprobe = [\"--version\"]\ndialect = \"smtlib-2.6\"";
-        fs::write(&file, format!("[[solver]]\nname = \"hostile\"\nsource = {source}\n{rest}\n")).expect("a file");
+        fs::write(&file, format!("[[solver]]\nname = \"hostile\"\nsource = {source}\n{rest}\n"))
+            .expect("a file");
         let profiles = known_profiles(Some(&file), &cache()).expect("a profile");
-        find(&format!("hostile {option}").parse().expect("a name"), &profiles, &cache()).expect("it is there")
+        find(&format!("hostile {option}").parse().expect("a name"), &profiles, &cache())
+            .expect("it is there")
     }
 
     /// It with a fork server that runs.
@@ -70,7 +74,8 @@ impl Hostile {
     fn alive(&self) -> BTreeSet<String> {
         let ours = self.program();
         let entries = fs::read_dir("/proc").expect("the processes").flatten();
-        let is_ours = |folder: &Path| fs::read_link(folder.join("exe")).is_ok_and(|program| program == ours);
+        let is_ours =
+            |folder: &Path| fs::read_link(folder.join("exe")).is_ok_and(|program| program == ours);
         entries
             .filter(|entry| is_ours(&entry.path()))
             .map(|entry| entry.file_name().to_string_lossy().into_owned())
@@ -112,7 +117,9 @@ impl Held {
     fn now() -> Self {
         let count = |folder: &str| fs::read_dir(folder).expect("our entries").count();
         let threads = fs::read_dir("/proc/self/task").expect("our threads").flatten();
-        let children = |thread: fs::DirEntry| fs::read_to_string(thread.path().join("children")).unwrap_or_default();
+        let children = |thread: fs::DirEntry| {
+            fs::read_to_string(thread.path().join("children")).unwrap_or_default()
+        };
         let children: String = threads.map(children).collect();
         Held {
             descriptors: count("/proc/self/fd"),
@@ -131,12 +138,16 @@ impl Held {
 fn cgroups_of(process: u32) -> Vec<PathBuf> {
     let groups = fs::read_to_string("/proc/self/cgroup").unwrap_or_default();
     let ours = groups.lines().find_map(|line| line.strip_prefix("0::")).unwrap_or_default();
-    let folders = ["", "/unified"].map(|mount| fs::read_dir(format!("/sys/fs/cgroup{mount}{ours}")));
+    let folders =
+        ["", "/unified"].map(|mount| fs::read_dir(format!("/sys/fs/cgroup{mount}{ours}")));
     let paths = folders.into_iter().flatten().flatten().flatten().map(|entry| entry.path());
-    paths.filter(|path| path.to_string_lossy().contains(&format!("/mulstringfuzz-{process}-"))).collect()
+    paths
+        .filter(|path| path.to_string_lossy().contains(&format!("/mulstringfuzz-{process}-")))
+        .collect()
 }
 
-/// Below the two CPU minutes and the ten minutes of sleep after which the hostile solver ends by itself.
+/// Below the two CPU minutes and the ten minutes of sleep after which the hostile solver ends by
+/// itself.
 fn patient() -> Limits {
     Limits { wall_seconds: 500.0, ..Limits::cpu(100.0) }
 }
@@ -168,15 +179,27 @@ fn each_limit_holds_for_the_children_of_a_fork_server() {
     let (servers, cgroups) = (hostile.alive(), cgroups_of(std::process::id()));
     let run = |mode: &str, limits: &Limits| {
         let held = Held::now();
-        let (_, run) = solver.solve(&format!("mode-{mode}\n"), limits, &Interrupt::new()).expect("it starts");
-        assert_eq!((hostile.alive(), cgroups_of(std::process::id())), (servers.clone(), cgroups.clone()), "{mode}");
-        assert_eq!((Held::now().descriptors, held.new_children()), (held.descriptors, BTreeSet::new()), "{mode}");
+        let (_, run) =
+            solver.solve(&format!("mode-{mode}\n"), limits, &Interrupt::new()).expect("it starts");
+        assert_eq!(
+            (hostile.alive(), cgroups_of(std::process::id())),
+            (servers.clone(), cgroups.clone()),
+            "{mode}"
+        );
+        assert_eq!(
+            (Held::now().descriptors, held.new_children()),
+            (held.descriptors, BTreeSet::new()),
+            "{mode}"
+        );
         run
     };
     each_limit_holds(run);
     if Following::here() == Following::Cgroup {
         assert_eq!(Answer::of(&run("leaves-without-its-brand", &patient())), Answer::Sat);
-        assert_eq!(run("works-in-children-that-nobody-waits-for", &cpu(0.5)).stopped, Some(Stopped::Cpu));
+        assert_eq!(
+            run("works-in-children-that-nobody-waits-for", &cpu(0.5)).stopped,
+            Some(Stopped::Cpu)
+        );
     }
     drop(solver);
     assert_eq!((hostile.alive(), cgroups_of(std::process::id())), (BTreeSet::new(), Vec::new()));
@@ -191,7 +214,13 @@ fn a_server_that_dies_is_started_again_and_no_run_is_lost() {
     let solver = hostile.served();
     let before = hostile.alive();
     for server in &before {
-        assert!(std::process::Command::new("kill").args(["-KILL", server]).status().expect("kill").success());
+        assert!(
+            std::process::Command::new("kill")
+                .args(["-KILL", server])
+                .status()
+                .expect("kill")
+                .success()
+        );
     }
     for _ in 0..3 {
         assert_eq!(
@@ -226,8 +255,18 @@ fn each_limit_holds(run: impl Fn(&str, &Limits) -> Run) {
         ("sleeps", wall(0.3), Some(Stopped::Wall), timeout.clone()),
         ("ignores-signals", wall(0.3), Some(Stopped::Wall), timeout.clone()),
         ("first-thread-ends", wall(0.3), Some(Stopped::Wall), timeout),
-        ("allocates", Limits { memory_bytes: 200_000_000, ..patient() }, Some(Stopped::Memory), Answer::MemoryOut),
-        ("prints", Limits { printed_bytes: 10 << 20, ..patient() }, Some(Stopped::Output), unknown("too much output")),
+        (
+            "allocates",
+            Limits { memory_bytes: 200_000_000, ..patient() },
+            Some(Stopped::Memory),
+            Answer::MemoryOut,
+        ),
+        (
+            "prints",
+            Limits { printed_bytes: 10 << 20, ..patient() },
+            Some(Stopped::Output),
+            unknown("too much output"),
+        ),
         (
             "prints-errors",
             Limits { printed_bytes: 1 << 20, ..patient() },
@@ -246,14 +285,24 @@ fn each_limit_holds(run: impl Fn(&str, &Limits) -> Run) {
             Some(Stopped::Output),
             unknown("too much output"),
         ),
-        ("spreads", Limits { threads: 50, ..patient() }, Some(Stopped::Threads), unknown("too many processes")),
+        (
+            "spreads",
+            Limits { threads: 50, ..patient() },
+            Some(Stopped::Threads),
+            unknown("too many processes"),
+        ),
         (
             "spreads-and-leaves",
             Limits { threads: 50, ..patient() },
             Some(Stopped::Threads),
             unknown("too many processes"),
         ),
-        ("spreads-threads", Limits { threads: 50, ..patient() }, Some(Stopped::Threads), unknown("too many processes")),
+        (
+            "spreads-threads",
+            Limits { threads: 50, ..patient() },
+            Some(Stopped::Threads),
+            unknown("too many processes"),
+        ),
         ("leaves", patient(), None, Answer::Sat),
         ("leaves-without-environment", patient(), None, Answer::Sat),
         ("leaves-to-a-parent-of-its-own", patient(), None, Answer::Sat),
@@ -314,7 +363,9 @@ fn death_by_each_signal_is_the_right_verdict() {
             libc::SIGSTOP | libc::SIGTSTP | libc::SIGTTIN | libc::SIGTTOU => Answer::Timeout,
             libc::SIGXFSZ => Answer::Unknown("too much output".to_owned()),
             // Somebody else's: the kernel's limits of CPU time lie above ours.
-            libc::SIGHUP | libc::SIGINT | libc::SIGKILL | libc::SIGTERM | libc::SIGXCPU => Answer::Killed,
+            libc::SIGHUP | libc::SIGINT | libc::SIGKILL | libc::SIGTERM | libc::SIGXCPU => {
+                Answer::Killed
+            }
             _ => Answer::Crash(format!("signal {signal}")),
         };
         let limits = if answer == Answer::Timeout { wall(0.5) } else { patient() };
@@ -344,7 +395,10 @@ fn an_answer_after_the_limit_is_none() {
     let mut command = hostile.command("answers-late");
     command.graceful = Some((Signal::SIGTERM, PATIENCE));
     let run = hostile.run_command(command, &wall(1.0));
-    assert_eq!((run.stopped, run.exit, run.stdout_text().as_str()), (Some(Stopped::Wall), Exit::Code(0), "sat\n"));
+    assert_eq!(
+        (run.stopped, run.exit, run.stdout_text().as_str()),
+        (Some(Stopped::Wall), Exit::Code(0), "sat\n")
+    );
     assert_eq!(Answer::of(&run), Answer::Timeout);
 }
 
@@ -373,7 +427,11 @@ fn a_pipe_that_an_escaped_process_holds_open_ends_with_the_run() {
     }
     let hostile = Hostile::compiled();
     let (mut reader, writer) = std::io::pipe().expect("a pipe");
-    let run = run(hostile.command("leaves").inherit(9, OwnedFd::from(writer)), &patient(), &Interrupt::new());
+    let run = run(
+        hostile.command("leaves").inherit(9, OwnedFd::from(writer)),
+        &patient(),
+        &Interrupt::new(),
+    );
     assert_eq!(Answer::of(&run.expect("it starts")), Answer::Sat);
     // Would wait for ten minutes otherwise.
     assert_eq!(reader.read(&mut [0]).expect("the end"), 0);
@@ -389,12 +447,19 @@ fn runs_beside_each_other_end_their_own_processes_only() {
     std::thread::scope(|scope| {
         for _ in 0..4 {
             scope.spawn(|| {
-                let stopped = || run(hostile.command("leaves-busy"), &cpu(0.3), &Interrupt::new()).expect("it starts");
+                let stopped = || {
+                    run(hostile.command("leaves-busy"), &cpu(0.3), &Interrupt::new())
+                        .expect("it starts")
+                };
                 // While others begin and end.
-                let quick = || run(hostile.command("leaves"), &patient(), &Interrupt::new()).expect("it starts");
+                let quick = || {
+                    run(hostile.command("leaves"), &patient(), &Interrupt::new())
+                        .expect("it starts")
+                };
                 for _ in 0..3 {
                     assert_eq!(quick().stopped, None);
-                    // It only sleeps once what it started is killed, and would end by itself after ten minutes.
+                    // It only sleeps once what it started is killed, and would end by itself after
+                    // ten minutes.
                     assert_eq!(stopped().stopped, Some(Stopped::Cpu));
                 }
             });
@@ -418,14 +483,16 @@ const TERMINAL: &str = "MULSTRINGFUZZ_TEST_TERMINAL";
 #[test]
 fn victim() {
     let Some(program) = std::env::var_os(VICTIM) else { return };
-    run(Command::new(program).arg("leaves-busy"), &patient(), &Interrupt::new()).expect("it starts");
+    run(Command::new(program).arg("leaves-busy"), &patient(), &Interrupt::new())
+        .expect("it starts");
 }
 
 /// The first run of a process.
 #[test]
 fn next() {
     let Some(program) = std::env::var_os(NEXT) else { return };
-    let run = run(Command::new(program).arg("reads"), &patient(), &Interrupt::new()).expect("it starts");
+    let run =
+        run(Command::new(program).arg("reads"), &patient(), &Interrupt::new()).expect("it starts");
     assert_eq!(run.stopped, None);
 }
 
@@ -455,7 +522,8 @@ fn what_a_killed_process_of_ours_left_is_ended_by_the_next_one() {
 fn on_a_terminal() {
     let Some(program) = std::env::var_os(TERMINAL) else { return };
     fs::File::open("/dev/tty").expect("this process has a terminal");
-    let run = run(Command::new(program).arg("reads-the-terminal"), &patient(), &Interrupt::new()).expect("it starts");
+    let run = run(Command::new(program).arg("reads-the-terminal"), &patient(), &Interrupt::new())
+        .expect("it starts");
     assert_eq!((run.stopped, run.stdout_text().as_str()), (None, "unsat\n"));
 }
 
@@ -465,7 +533,8 @@ fn a_solver_has_no_terminal_even_if_we_have_one() {
         return;
     }
     let hostile = Hostile::compiled();
-    let script = "import os, pty, sys\nsys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))";
+    let script =
+        "import os, pty, sys\nsys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))";
     let status = std::process::Command::new(find_program("python3").expect("python3"))
         .args(["-c", script])
         .arg(std::env::current_exe().expect("our own path"))
@@ -502,24 +571,38 @@ fn a_matrix_of_a_hostile_solver_has_the_right_verdicts_and_leaves_nothing() {
     let mode = r#"mode=$(sed -n 's/.*"mode-\([a-z-]*\)".*/\1/p' "$1")"#;
     // Writing the gigabyte that a run may write would take long.
     let does = format!("{mode}\nulimit -f 2048\n{} $mode", hostile.program().display());
-    fs::write(folder.path().join("own.toml"), solver_that(folder.path(), "mine", &does)).expect("a file");
+    fs::write(folder.path().join("own.toml"), solver_that(folder.path(), "mine", &does))
+        .expect("a file");
     // Starting more processes than a run may have takes many seconds on a loaded machine.
     for (limit, modes) in [("500ms", &endless[..]), ("100s", &others)] {
         fs::create_dir(folder.path().join(limit)).expect("a folder");
         for (mode, _) in modes {
-            let text = format!("(declare-const x String)\n(assert (= x \"mode-{mode}\"))\n(check-sat)\n");
+            let text =
+                format!("(declare-const x String)\n(assert (= x \"mode-{mode}\"))\n(check-sat)\n");
             fs::write(folder.path().join(format!("{limit}/{mode}.smt2")), text).expect("a script");
         }
         let out = folder.path().join(format!("matrix-{limit}"));
         let output = std::process::Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"))
             .current_dir(folder.path())
-            .args(["matrix", limit, "--profiles", "own.toml", "--solver", "mine", "--limit", limit, "--jobs", "2"])
+            .args([
+                "matrix",
+                limit,
+                "--profiles",
+                "own.toml",
+                "--solver",
+                "mine",
+                "--limit",
+                limit,
+                "--jobs",
+                "2",
+            ])
             .arg("--out")
             .arg(&out)
             .env("TMPDIR", &scratch)
             .output()
             .expect("the program starts");
-        let said = String::from_utf8_lossy(&output.stderr).into_owned() + &String::from_utf8_lossy(&output.stdout);
+        let said = String::from_utf8_lossy(&output.stderr).into_owned()
+            + &String::from_utf8_lossy(&output.stdout);
         assert_eq!(output.status.code(), Some(0), "{said}");
         let table = fs::read_to_string(out.join("matrix.csv")).expect("a table");
         for (mode, verdict) in modes {

@@ -1,4 +1,5 @@
-//! Hunts that are killed, interrupted and bounded, and go on: with solvers that are a few lines of the shell.
+//! Hunts that are killed, interrupted and bounded, and go on: with solvers that are a few lines of
+//! the shell.
 
 use std::fs;
 use std::path::Path;
@@ -12,9 +13,11 @@ use tempfile::TempDir;
 use crate::support::shell_solver::solver_that;
 use crate::support::timing::{PATIENCE, option, runs_after, wait_until, with_enough_time};
 
-/// Crashes in each operator with a small odd number in a way of its own, and takes a moment for each script.
+/// Crashes in each operator with a small odd number in a way of its own, and takes a moment for
+/// each script.
 const FRAGILE: &str = "sleep 0.01; for op in add mul and or xor; do
-    if grep -q \"bv$op x #x0[13579bdf]\" \"$1\"; then echo \"Fatal failure within bv$op\" >&2; kill -SEGV $$; fi
+    if grep -q \"bv$op x #x0[13579bdf]\" \"$1\"; then echo \"Fatal failure within bv$op\" >&2; \
+                       kill -SEGV $$; fi
 done; echo sat";
 
 /// Seeds, and the profile of a solver that does this.
@@ -23,13 +26,14 @@ fn place(seeds: usize, does: &str) -> TempDir {
     fs::create_dir(folder.path().join("seeds")).expect("a folder");
     for number in 0..seeds {
         let text = format!(
-            "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n(assert (bvult x #x{number:02x}))\n\
-             (assert (= x (bv{} x #x03)))\n(check-sat)\n",
+            "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n\
+             (assert (bvult x #x{number:02x}))\n(assert (= x (bv{} x #x03)))\n(check-sat)\n",
             ["add", "mul", "and", "or", "xor"][number % 5]
         );
         fs::write(folder.path().join(format!("seeds/{number:03}.smt2")), text).expect("a file");
     }
-    fs::write(folder.path().join("own.toml"), solver_that(folder.path(), "mine", does)).expect("a file");
+    fs::write(folder.path().join("own.toml"), solver_that(folder.path(), "mine", does))
+        .expect("a file");
     folder
 }
 
@@ -50,7 +54,11 @@ fn output(mut command: Command) -> Output {
 }
 
 fn said(output: &Output) -> String {
-    format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr))
+    format!(
+        "{}{}",
+        String::from_utf8_lossy(&output.stdout),
+        String::from_utf8_lossy(&output.stderr)
+    )
 }
 
 fn spawned(mut command: Command) -> Child {
@@ -77,7 +85,10 @@ fn findings(folder: &Path, out: &str) -> Vec<(String, String)> {
         let defect = defect.expect("an entry").path();
         for name in ["instance.smt2", "reduced.smt2"] {
             let text = fs::read_to_string(defect.join(name)).unwrap_or_default();
-            files.push((format!("{}/{name}", defect.file_name().unwrap_or_default().display()), text));
+            files.push((
+                format!("{}/{name}", defect.file_name().unwrap_or_default().display()),
+                text,
+            ));
         }
     }
     files.sort();
@@ -90,7 +101,10 @@ fn a_hunt_that_is_killed_at_any_moment_comes_to_what_one_does_that_is_not() {
     let folder = folder.path();
     let whole = output(begin(folder, "whole", &[]));
     assert_eq!(whole.status.code(), Some(0), "{}", said(&whole));
-    assert!(json(folder, "whole").is_some_and(|hunt| hunt["defects"].as_array().map_or(0, Vec::len) > 2));
+    assert!(
+        json(folder, "whole")
+            .is_some_and(|hunt| hunt["defects"].as_array().map_or(0, Vec::len) > 2)
+    );
     let mut kills = 0;
     let mut process = spawned(begin(folder, "killed", &["--jobs", "2"]));
     wait_until("its start", || folder.join("killed/hunt.toml").is_file());
@@ -121,10 +135,14 @@ fn an_interrupted_hunt_keeps_what_it_found_and_finds_the_same_when_it_goes_on() 
     let folder = folder.path();
     output(begin(folder, "whole", &[]));
     let mut process = begin(folder, "stopped", &[]);
-    let process = process.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
+    let process =
+        process.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
     // While the first finding is made small.
-    wait_until("a finding", || json(folder, "stopped").is_some_and(|hunt| hunt["defects"] != serde_json::json!([])));
-    kill(Pid::from_raw(i32::try_from(process.id()).expect("a number")), Signal::SIGINT).expect("it is ours");
+    wait_until("a finding", || {
+        json(folder, "stopped").is_some_and(|hunt| hunt["defects"] != serde_json::json!([]))
+    });
+    kill(Pid::from_raw(i32::try_from(process.id()).expect("a number")), Signal::SIGINT)
+        .expect("it is ours");
     let stopped = process.wait_with_output().expect("it is ours");
     assert_eq!(stopped.status.code(), Some(130), "{}", said(&stopped));
     assert!(
@@ -151,9 +169,12 @@ fn bounds_are_those_of_the_whole_hunt_and_more_may_be_given() {
     assert_eq!(first.status.code(), Some(0), "{}", said(&first));
     let instances = || json(folder, "out").expect("a summary")["instances"].clone();
     assert_eq!(instances(), 10);
-    for (more, expected) in
-        [(&["-n", "13"][..], 13), (&[], 13), (&["-n", "100", "--budget", "0s"], 13), (&["--budget", "1h"], 30)]
-    {
+    for (more, expected) in [
+        (&["-n", "13"][..], 13),
+        (&[], 13),
+        (&["-n", "100", "--budget", "0s"], 13),
+        (&["--budget", "1h"], 30),
+    ] {
         let resumed = output(command(folder, &[&["--resume", "out"], more].concat()));
         assert_eq!(resumed.status.code(), Some(0), "{}", said(&resumed));
         assert_eq!(instances(), expected, "{more:?}");
@@ -164,15 +185,25 @@ fn bounds_are_those_of_the_whole_hunt_and_more_may_be_given() {
     let changed = output(command(folder, &["--resume", "out"]));
     assert_eq!(changed.status.code(), Some(2));
     assert!(
-        said(&changed)
-            .contains("the seed files have changed in number or name since the hunt started: it had 30 and now has 31"),
+        said(&changed).contains(
+            "the seed files have changed in number or name since the hunt started: it had 30 and \
+             now has 31"
+        ),
         "{}",
         said(&changed)
     );
     let begun = output(begin(folder, "out", &[]));
-    assert!(said(&begun).contains("out exists already: continue with --resume out"), "{}", said(&begun));
+    assert!(
+        said(&begun).contains("out exists already: continue with --resume out"),
+        "{}",
+        said(&begun)
+    );
     let none = output(command(folder, &["--resume", "seeds"]));
-    assert!(said(&none).contains("seeds is not a run directory: it has no hunt.toml"), "{}", said(&none));
+    assert!(
+        said(&none).contains("seeds is not a run directory: it has no hunt.toml"),
+        "{}",
+        said(&none)
+    );
 }
 
 #[test]
@@ -184,7 +215,11 @@ fn a_folder_in_which_somebody_works_is_refused() {
     process.kill().expect("it is ours");
     process.wait().expect("it is ours");
     assert_eq!(other.status.code(), Some(2), "{}", said(&other));
-    assert!(said(&other).contains(&format!("out is in use by process {}", process.id())), "{}", said(&other));
+    assert!(
+        said(&other).contains(&format!("out is in use by process {}", process.id())),
+        "{}",
+        said(&other)
+    );
 }
 
 #[test]
@@ -195,7 +230,10 @@ fn time_ends_a_hunt_whatever_is_being_done() {
     assert!(begun.elapsed() < PATIENCE, "{:?}", begun.elapsed());
     assert_eq!(ended.status.code(), Some(0), "{}", said(&ended));
     let hunt = json(folder.path(), "out").expect("a summary");
-    assert_eq!((&hunt["ended"], &hunt["complete"], &hunt["instances"]), (&"time".into(), &true.into(), &0.into()));
+    assert_eq!(
+        (&hunt["ended"], &hunt["complete"], &hunt["instances"]),
+        (&"time".into(), &true.into(), &0.into())
+    );
     assert!(hunt["wall_seconds"].as_f64() >= Some(1.0));
     let again = output(command(folder.path(), &["--resume", "out"]));
     assert_eq!(again.status.code(), Some(0), "nothing is left of the time: {}", said(&again));
@@ -214,7 +252,11 @@ fn what_was_asked_before_the_end_of_time_is_counted() {
         let ended = output(begin(folder.path(), "out", &options));
         assert_eq!(ended.status.code(), Some(0), "{}", said(&ended));
         let hunt = json(folder.path(), "out").expect("a summary");
-        assert_eq!((&hunt["ended"], &hunt["instances"]), (&"time".into(), &hunt["position"]["case"]), "{hunt}");
+        assert_eq!(
+            (&hunt["ended"], &hunt["instances"]),
+            (&"time".into(), &hunt["position"]["case"]),
+            "{hunt}"
+        );
         (hunt["instances"] != 0).then_some(folder)
     });
     fs::write(folder.path().join("open"), "").expect("a file");
@@ -230,12 +272,17 @@ fn a_minimisation_gives_way_to_time_and_its_finding_is_kept() {
     let stalls = r#"[ "$(grep -c '^(assert' "$1")" = 2 ] || exec sleep 3600; kill -SEGV $$"#;
     let (folder, hunt) = with_enough_time(Duration::from_secs(1), |time| {
         let folder = place(2, stalls);
-        let ended = output(begin(folder.path(), "out", &["--limit", "1h", "--time", &option(time)]));
+        let ended =
+            output(begin(folder.path(), "out", &["--limit", "1h", "--time", &option(time)]));
         assert_eq!(ended.status.code(), Some(0), "{}", said(&ended));
         let hunt = json(folder.path(), "out").expect("a summary");
         hunt["defects"][0].is_object().then_some((folder, hunt))
     });
-    assert_eq!((&hunt["defects"][0]["unfinished"], &hunt["instances"]), (&true.into(), &0.into()), "{hunt}");
+    assert_eq!(
+        (&hunt["defects"][0]["unfinished"], &hunt["instances"]),
+        (&true.into(), &0.into()),
+        "{hunt}"
+    );
     assert!(folder.path().join("out/findings/001/reduced.smt2").is_file());
     let note = hunt["defects"][0]["size_note"].as_str().unwrap_or_default();
     assert!(note.contains("the hunt was stopped"), "{hunt}");

@@ -1,5 +1,5 @@
-//! Kills, full disks, lost rights, signals and a calendar that jumps, while the program searches, learns, triages and hunts with
-//! solvers that are a few lines of the shell.
+//! Kills, full disks, lost rights, signals and a calendar that jumps, while the program searches,
+//! learns, triages and hunts with solvers that are a few lines of the shell.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -10,7 +10,9 @@ use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
 use mulstringfuzz::random::rng_for;
-use mulstringfuzz::record::{OBSERVATION_LOG, ObservationLog, RunDirectory, names, read_defects, read_suspects};
+use mulstringfuzz::record::{
+    OBSERVATION_LOG, ObservationLog, RunDirectory, names, read_defects, read_suspects,
+};
 use mulstringfuzz::solver::process::{Following, Interrupt};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
@@ -24,17 +26,22 @@ use crate::support::timing::{PATIENCE, has_ended, runs_after, wait_until};
 
 /// Answers as a solver does to what it is asked besides.
 const READY: &str = "echo sat; if grep -q get-model \"$1\"; then echo '()'; fi";
-/// Out of memory on some scripts, and wrong on others. A timeout would need a limit so short that the reference might miss it.
+/// Out of memory on some scripts, and wrong on others. A timeout would need a limit so short that
+/// the reference might miss it.
 const FAULTY: &str = "if grep -q 'str.replace_re ' \"$1\"; then echo 'out of memory'; exit 1; fi
 if grep -q str.prefixof \"$1\"; then echo unsat; exit; fi";
-const SEARCH: &str = "fuzz --profiles own.toml --target mine --reference other --variant no-coverage --limit 5s \
-                      --confirm-limit 6s --pop 6 --generations 2 --jobs 1 --seed 3 --quiet";
+const SEARCH: &str = "fuzz --profiles own.toml --target mine --reference other --variant \
+                      no-coverage --limit 5s --confirm-limit 6s --pop 6 --generations 2 --jobs 1 \
+                      --seed 3 --quiet";
 
 /// A folder in memory, where nobody waits for thousands of writes, with these solvers.
 fn place(mine: &str) -> TempDir {
-    let folder = tempfile::tempdir_in("/dev/shm").or_else(|_| tempfile::tempdir()).expect("a scratch folder");
+    let folder = tempfile::tempdir_in("/dev/shm")
+        .or_else(|_| tempfile::tempdir())
+        .expect("a scratch folder");
     let mine = solver_that(folder.path(), "mine", &format!("{mine}\n{READY}"));
-    fs::write(folder.path().join("own.toml"), mine + &solver_that(folder.path(), "other", READY)).expect("a file");
+    fs::write(folder.path().join("own.toml"), mine + &solver_that(folder.path(), "other", READY))
+        .expect("a file");
     folder
 }
 
@@ -50,7 +57,11 @@ fn output(mut command: Command) -> Output {
 }
 
 fn said(output: &Output) -> String {
-    format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr))
+    format!(
+        "{}{}",
+        String::from_utf8_lossy(&output.stdout),
+        String::from_utf8_lossy(&output.stderr)
+    )
 }
 
 fn assert_done(output: &Output) {
@@ -70,14 +81,17 @@ fn is_told(output: &Output, what: &str) -> bool {
 }
 
 fn json(path: &Path) -> Value {
-    let text = fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+    let text =
+        fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
     serde_json::from_str(&text).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
 /// The fingerprints of all evaluations that are in the log of a run; none before it is one.
 fn evaluated(root: &Path) -> BTreeSet<u128> {
     let log = root.join(names::OBSERVATIONS).join(OBSERVATION_LOG);
-    ObservationLog::read(&log).map(|log| log.fingerprints_before(u32::MAX).collect()).unwrap_or_default()
+    ObservationLog::read(&log)
+        .map(|log| log.fingerprints_before(u32::MAX).collect())
+        .unwrap_or_default()
 }
 
 /// How many folders are in one of a run.
@@ -86,7 +100,8 @@ fn folders(root: &Path, name: &str) -> usize {
 }
 
 fn rows(root: &Path, name: &str) -> Vec<String> {
-    let text = fs::read_to_string(root.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"));
+    let text =
+        fs::read_to_string(root.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"));
     text.lines().skip(1).map(str::to_owned).collect()
 }
 
@@ -94,14 +109,20 @@ fn rows(root: &Path, name: &str) -> Vec<String> {
 fn assert_sound(folder: &Path, run: &str) {
     let root = folder.join(run);
     let summary = json(&root.join(names::SUMMARY));
-    assert_eq!(json(&root.join("environment.json"))["following"], serde_json::json!(Following::here()));
+    assert_eq!(
+        json(&root.join("environment.json"))["following"],
+        serde_json::json!(Following::here())
+    );
     let evaluations = rows(&root, names::EVALUATIONS);
     let ids: BTreeSet<&str> = evaluations.iter().filter_map(|row| row.split(',').next()).collect();
     assert_eq!(ids.len(), evaluations.len(), "no evaluation has two rows");
     assert_eq!(summary["evaluations"], evaluations.len(), "{summary}");
     let suspicions = folders(&root, names::CANDIDATES) + folders(&root, names::DEFECTS);
     let triage = json(&root.join("triage/triage.json"));
-    assert_eq!(triage["instances"], suspicions, "the triage was told of each suspicion once: {triage}");
+    assert_eq!(
+        triage["instances"], suspicions,
+        "the triage was told of each suspicion once: {triage}"
+    );
     let members: usize = triage["defects"]
         .as_array()
         .expect("defects")
@@ -112,11 +133,17 @@ fn assert_sound(folder: &Path, run: &str) {
     assert!(suspicions > 0 && root.join(names::KNOWN).exists(), "{summary}");
     let suspects = read_suspects(&root).expect("suspects");
     let judged = json(&root.join("hunt/hunt.json"));
-    assert_eq!(judged["asked"].as_object().map(serde_json::Map::len), Some(suspects.len()), "{judged}");
+    assert_eq!(
+        judged["asked"].as_object().map(serde_json::Map::len),
+        Some(suspects.len()),
+        "{judged}"
+    );
 
     let again = format!("{run}-again");
     assert_done(&output(program(folder, &format!("fuzz --replay {run} --out {again} --quiet"))));
-    for name in [names::EVALUATIONS, names::GENERATIONS, names::FRONT, names::KNOWN, names::SUSPECT_TABLE] {
+    for name in
+        [names::EVALUATIONS, names::GENERATIONS, names::FRONT, names::KNOWN, names::SUSPECT_TABLE]
+    {
         let read = |root: &Path| fs::read_to_string(root.join(name)).unwrap_or_default();
         assert_eq!(read(&root), read(&folder.join(&again)), "{name}");
     }
@@ -142,7 +169,8 @@ struct Kept {
 
 impl Kept {
     fn assert_grows(&mut self, root: &Path) {
-        let suspicions = read_defects(root).expect("whole folders").iter().map(|it| it.record.id).collect();
+        let suspicions =
+            read_defects(root).expect("whole folders").iter().map(|it| it.record.id).collect();
         let folders = folders(root, names::CANDIDATES) + folders(root, names::DEFECTS);
         let now = Kept { evaluated: evaluated(root), suspicions, folders };
         assert!(now.evaluated.is_superset(&self.evaluated), "an evaluation is lost");
@@ -179,7 +207,9 @@ fn a_run_that_is_killed_at_its_changes_loses_nothing_and_counts_nothing_twice() 
     let after = json(&root.join(names::SUMMARY));
     assert_done(&output(program(folder, "fuzz --resume run --profiles own.toml --quiet")));
     let once_more = json(&root.join(names::SUMMARY));
-    for key in ["evaluations", "defects", "candidates", "refuted", "wrong_answers", "learned_patterns"] {
+    for key in
+        ["evaluations", "defects", "candidates", "refuted", "wrong_answers", "learned_patterns"]
+    {
         assert_eq!(after[key], once_more[key], "{key}");
     }
 }
@@ -196,19 +226,24 @@ enum Phase {
     Hunt,
 }
 
-/// Whether the command line of any process names something in this folder, as those of its solvers do.
+/// Whether the command line of any process names something in this folder, as those of its solvers
+/// do.
 fn is_any_process_of(folder: &Path) -> bool {
     let processes = fs::read_dir("/proc").expect("a process table").flatten();
-    let mut commands = processes.filter_map(|process| fs::read_to_string(process.path().join("cmdline")).ok());
+    let mut commands =
+        processes.filter_map(|process| fs::read_to_string(process.path().join("cmdline")).ok());
     commands.any(|command| command.contains(&*folder.to_string_lossy()))
 }
 
 /// Kills the run, `delay` after it has begun `phase`. False if it came to its end before.
 fn is_killed_in(folder: &Path, phase: Phase, delay: Duration) -> bool {
     let mut child = spawned(program(folder, &begun_or_resumed(folder)));
-    let (locked, number) =
-        (folder.join(if phase == Phase::Search { "run" } else { "run/triage" }), child.id().to_string());
-    let took_lock = || fs::read_to_string(locked.join(names::LOCK)).is_ok_and(|holder| holder.trim() == number);
+    let (locked, number) = (
+        folder.join(if phase == Phase::Search { "run" } else { "run/triage" }),
+        child.id().to_string(),
+    );
+    let took_lock =
+        || fs::read_to_string(locked.join(names::LOCK)).is_ok_and(|holder| holder.trim() == number);
     // The hunt after a run begins when the triage releases its lock.
     let has_begun = || took_lock() && (phase != Phase::Hunt || !RunDirectory::is_in_use(&locked));
     wait_until(&format!("{phase:?}"), || has_begun() || has_ended(&mut child));
@@ -232,7 +267,11 @@ fn a_run_that_is_killed_at_random_moments_of_search_triage_and_hunt_ends_as_its_
             kills.iter_mut().zip([(Phase::Search, 600), (Phase::Triage, 600), (Phase::Hunt, 150)])
         {
             for _ in 0..in_a_row {
-                if !is_killed_in(folder, phase, Duration::from_millis(rng.random_range(0..milliseconds))) {
+                if !is_killed_in(
+                    folder,
+                    phase,
+                    Duration::from_millis(rng.random_range(0..milliseconds)),
+                ) {
                     break;
                 }
                 *kills += 1;
@@ -257,11 +296,16 @@ fn in_turn(changes: impl Iterator<Item = u32>, kinds: &[Kind]) -> Vec<(u32, Kind
 
 /// A sample, or if there is time a full disk and lost rights at every change.
 fn every_change_or(sample: Vec<(u32, Kind)>) -> Vec<(u32, Kind)> {
-    if is_thorough() { in_turn((1..).flat_map(|at| [at, at]), &[Kind::Full, Kind::Denied]) } else { sample }
+    if is_thorough() {
+        in_turn((1..).flat_map(|at| [at, at]), &[Kind::Full, Kind::Denied])
+    } else {
+        sample
+    }
 }
 
-/// Does `work` once for each of these changes, in a folder of its own, with a program in which it is faulty; until several in a
-/// row cause no error, because the program makes fewer changes. `begun` runs the faulty program, `goes_on` is to bring it to its end.
+/// Does `work` once for each of these changes, in a folder of its own, with a program in which it
+/// is faulty; until several in a row cause no error, because the program makes fewer changes.
+/// `begun` runs the faulty program, `goes_on` is to bring it to its end.
 fn with_faults(
     changes: Vec<(u32, Kind)>,
     mine: &str,
@@ -274,7 +318,8 @@ fn with_faults(
         let mut command = program(folder.path(), &begun(folder.path()));
         at_change(&mut command, folder.path(), at, kind);
         let ended = output(command);
-        let is_met = ended.status.signal() == Some(9) || is_told(&ended, &format!("{kind:?} at change {at}"));
+        let is_met = ended.status.signal() == Some(9)
+            || is_told(&ended, &format!("{kind:?} at change {at}"));
         // That a file was not removed in passing is told by nobody.
         untold = if is_met { 0 } else { untold + 1 };
         if untold > if is_thorough() { 9 } else { 3 } {
@@ -291,8 +336,11 @@ fn with_faults(
 #[test]
 fn a_run_ends_with_its_code_at_whatever_change_a_fault_comes_and_goes_on_without_it() {
     // Each fault costs a whole run.
-    let search =
-        if is_thorough() { SEARCH.to_owned() } else { SEARCH.replace("6 --generations 2", "2 --generations 1") };
+    let search = if is_thorough() {
+        SEARCH.to_owned()
+    } else {
+        SEARCH.replace("6 --generations 2", "2 --generations 1")
+    };
     let begin = format!("{search} --out run");
     let goes_on = |folder: &Path, at: u32| {
         if !folder.join("run").join(names::CONFIG).exists() {
@@ -302,7 +350,10 @@ fn a_run_ends_with_its_code_at_whatever_change_a_fault_comes_and_goes_on_without
         let report = output(program(folder, "report run --out page"));
         // Before its first evaluation there is nothing to report.
         assert!(report.status.success() || at < 50, "{}", said(&report));
-        assert_done(&output(program(folder, "fuzz --resume run --profiles own.toml --quiet --jobs 2")));
+        assert_done(&output(program(
+            folder,
+            "fuzz --resume run --profiles own.toml --quiet --jobs 2",
+        )));
     };
     let stride = if is_thorough() { 7 } else { 2 };
     let faults = with_faults(
@@ -319,27 +370,37 @@ fn seeds(folder: &Path) {
     fs::create_dir(folder.join("seeds")).expect("a folder");
     for (number, operator) in ["add", "mul", "and"].iter().enumerate() {
         let text = format!(
-            "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n(assert (= x (bv{operator} x #x03)))\n(check-sat)\n"
+            "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n\
+             (assert (= x (bv{operator} x #x03)))\n(check-sat)\n"
         );
         fs::write(folder.join(format!("seeds/{number}.smt2")), text).expect("a file");
     }
 }
 
-const CRASHING: &str = "if grep -q bvmul \"$1\"; then echo 'Fatal failure within mul' >&2; kill -SEGV $$; fi";
+const CRASHING: &str =
+    "if grep -q bvmul \"$1\"; then echo 'Fatal failure within mul' >&2; kill -SEGV $$; fi";
 
 #[test]
 fn a_hunt_ends_with_its_code_at_whatever_change_a_fault_comes_and_goes_on_without_it() {
-    let begin = "hunt --seeds seeds --solver mine --profiles own.toml --strategy none --out out --quiet";
+    let begin =
+        "hunt --seeds seeds --solver mine --profiles own.toml --strategy none --out out --quiet";
     let begun = |folder: &Path| {
         seeds(folder);
         begin.to_owned()
     };
     let goes_on = |folder: &Path, at: u32| {
         let is_begun = folder.join("out/hunt.toml").exists();
-        assert_done(&output(program(folder, if is_begun { "hunt --resume out --quiet" } else { begin })));
+        assert_done(&output(program(
+            folder,
+            if is_begun { "hunt --resume out --quiet" } else { begin },
+        )));
         let hunt = json(&folder.join("out/hunt.json"));
         let defects = hunt["defects"].as_array().map(Vec::len);
-        assert_eq!((&hunt["instances"], defects), (&3.into(), Some(1)), "after change {at}: {hunt}");
+        assert_eq!(
+            (&hunt["instances"], defects),
+            (&3.into(), Some(1)),
+            "after change {at}: {hunt}"
+        );
     };
     let faults = with_faults(every_change_or(in_turn(1.., &KINDS)), CRASHING, begun, goes_on);
     assert!(faults > 20, "{faults}");
@@ -347,11 +408,14 @@ fn a_hunt_ends_with_its_code_at_whatever_change_a_fault_comes_and_goes_on_withou
 
 #[test]
 fn a_triage_ends_with_its_code_at_whatever_change_a_fault_comes_and_is_completed_without_it() {
-    // Out of memory is as slow as out of time, and needs no limit so short that the reference might miss a tenth of it.
+    // Out of memory is as slow as out of time, and needs no limit so short that the reference might
+    // miss a tenth of it.
     let slow = "if grep -q str.replace_re \"$1\"; then echo 'out of memory'; exit 1; fi";
-    let verb = "triage a.smt2 --target mine --reference other --profiles own.toml --limit 5s --out out --no-explain";
+    let verb = "triage a.smt2 --target mine --reference other --profiles own.toml --limit 5s \
+                --out out --no-explain";
     let begun = |folder: &Path| {
-        let text = "(declare-fun s () String)\n(assert (= s (str.replace_re s re.allchar s)))\n(check-sat)\n";
+        let text = "(declare-fun s () String)\n(assert (= s (str.replace_re s re.allchar s)))\n\
+                    (check-sat)\n";
         fs::write(folder.join("a.smt2"), text).expect("a file");
         verb.to_owned()
     };
@@ -359,11 +423,19 @@ fn a_triage_ends_with_its_code_at_whatever_change_a_fault_comes_and_is_completed
         assert_done(&output(program(folder, verb)));
         let triage = json(&folder.join("out/triage.json"));
         let defects = triage["defects"].as_array().map(Vec::len);
-        assert_eq!((&triage["instances"], defects), (&1.into(), Some(1)), "after change {at}: {triage}");
+        assert_eq!(
+            (&triage["instances"], defects),
+            (&1.into(), Some(1)),
+            "after change {at}: {triage}"
+        );
         assert!(folder.join("out/clusters/001/report.md").is_file());
     };
-    let faults =
-        with_faults(every_change_or(in_turn((0..).map(|step| 1 + step * (step + 1)), &KINDS)), slow, begun, goes_on);
+    let faults = with_faults(
+        every_change_or(in_turn((0..).map(|step| 1 + step * (step + 1)), &KINDS)),
+        slow,
+        begun,
+        goes_on,
+    );
     assert!(faults > 5, "{faults}");
 }
 
@@ -378,9 +450,16 @@ fn an_experiment_ends_with_its_code_at_whatever_change_a_fault_comes_and_is_comp
         assert_done(&output(program(folder, verb)));
         let tables = fs::read_to_string(folder.join("out/tables/tables.md")).expect("tables");
         assert!(tables.contains("1 of 1 run"), "after change {at}: {tables}");
-        assert_eq!(rows(&folder.join("out/runs/only/001"), names::EVALUATIONS).len(), 8, "after change {at}");
+        assert_eq!(
+            rows(&folder.join("out/runs/only/001"), names::EVALUATIONS).len(),
+            8,
+            "after change {at}"
+        );
     };
-    let sample = in_turn((0..).map(|step| 1 + step * (step + 1) / 2), &[Kind::Full, Kind::Broken, Kind::Denied]);
+    let sample = in_turn(
+        (0..).map(|step| 1 + step * (step + 1) / 2),
+        &[Kind::Full, Kind::Broken, Kind::Denied],
+    );
     let faults = with_faults(every_change_or(sample), "", begun, goes_on);
     assert!(faults > 5, "{faults}");
 }
@@ -389,16 +468,19 @@ fn spawned(mut command: Command) -> Child {
     command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts")
 }
 
-/// A program that is to hear `SIGHUP`. Under `nohup` it would inherit that the tests ignore it, and never end.
+/// A program that is to hear `SIGHUP`. Under `nohup` it would inherit that the tests ignore it, and
+/// never end.
 fn hearing_hangups(program: impl AsRef<std::ffi::OsStr>) -> Command {
     let mut command = Command::new("env");
     command.arg("--default-signal=HUP").arg(program);
     command
 }
 
-/// Runs an experiment of three runs, one after the other, with this program. Returns its exit code and the runs that began.
+/// Runs an experiment of three runs, one after the other, with this program. Returns its exit code
+/// and the runs that began.
 fn three_runs(folder: &Path, program: &Path) -> (Option<i32>, usize) {
-    fs::write(folder.join("tiny.toml"), EXPERIMENT.replace("repeats = 1", "repeats = 3")).expect("a file");
+    fs::write(folder.join("tiny.toml"), EXPERIMENT.replace("repeats = 1", "repeats = 3"))
+        .expect("a file");
     let mut command = Command::new(program);
     command
         .args("experiment run tiny.toml --profiles own.toml --out out --jobs 1 --quiet".split(' '))
@@ -410,7 +492,8 @@ fn three_runs(folder: &Path, program: &Path) -> (Option<i32>, usize) {
 fn one_run_that_cannot_write_spares_the_others_and_a_second_one_ends_the_experiment() {
     for (blocked, begun) in [("001", 3), ("001 002", 2)] {
         let folder = place(&format!(
-            "for run in {blocked}; do mkdir \"${{0%/*}}/out/runs/only/$run/summary.json.new\"; done 2>&-"
+            "for run in {blocked}; do mkdir \"${{0%/*}}/out/runs/only/$run/summary.json.new\"; \
+             done 2>&-"
         ));
         assert_eq!(
             three_runs(folder.path(), env!("CARGO_BIN_EXE_mulstringfuzz").as_ref()),
@@ -425,7 +508,8 @@ fn an_experiment_goes_on_after_its_program_was_removed() {
     let home = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).expect("a folder");
     let program = home.path().join("mulstringfuzz");
     fs::hard_link(env!("CARGO_BIN_EXE_mulstringfuzz"), &program).expect("a link");
-    let folder = place(&format!("[ -d \"${{0%/*}}/out/runs/only/001\" ] && rm -f '{}'", program.display()));
+    let folder =
+        place(&format!("[ -d \"${{0%/*}}/out/runs/only/001\" ] && rm -f '{}'", program.display()));
     assert_eq!(three_runs(folder.path(), &program), (Some(0), 3));
     assert!(!program.exists());
 }
@@ -434,13 +518,19 @@ fn an_experiment_goes_on_after_its_program_was_removed() {
 fn two_processes_share_the_runs_of_one_experiment() {
     let folder = place("while [ -e \"${0%/*}/closed\" ]; do sleep 0.1; done");
     let folder = folder.path();
-    fs::write(folder.join("tiny.toml"), EXPERIMENT.replace("repeats = 1", "repeats = 3").replace("1s", "10m"))
-        .expect("a file");
+    fs::write(
+        folder.join("tiny.toml"),
+        EXPERIMENT.replace("repeats = 1", "repeats = 3").replace("1s", "10m"),
+    )
+    .expect("a file");
     fs::write(folder.join("closed"), "").expect("a file");
     let run = |repeat: usize| folder.join(format!("out/runs/only/00{repeat}"));
     // The first is held up in its run, so the second must leave that alone and take the next.
     let both = [1, 2].map(|repeat| {
-        let child = spawned(program(folder, "experiment run tiny.toml --profiles own.toml --out out --jobs 1 --quiet"));
+        let child = spawned(program(
+            folder,
+            "experiment run tiny.toml --profiles own.toml --out out --jobs 1 --quiet",
+        ));
         wait_until("its run", || run(repeat).join(names::CONFIG).exists());
         child
     });
@@ -499,10 +589,15 @@ fn a_signal_ends_a_run_with_its_results_and_a_second_one_at_once() {
                 said(&ended)
             );
             if ended.status.code() == Some(130) && times == 1 {
-                assert_eq!(json(&folder.join(&name).join(names::SUMMARY))["stop_reason"], "interrupted");
+                assert_eq!(
+                    json(&folder.join(&name).join(names::SUMMARY))["stop_reason"],
+                    "interrupted"
+                );
             }
-            let more =
-                output(program(folder, &format!("fuzz --resume {name} --evaluations 3 --profiles own.toml --quiet")));
+            let more = output(program(
+                folder,
+                &format!("fuzz --resume {name} --evaluations 3 --profiles own.toml --quiet"),
+            ));
             assert_done(&more);
         }
     }
@@ -528,7 +623,8 @@ fn one_signal_ends_a_comparison_that_says_it_takes_long() {
     let folder = place("");
     for (slot, name) in [(0, "a"), (1, "b")] {
         let mut rng = rng_for(1, 0, slot);
-        let lines: Vec<u8> = (0..3_000_000).flat_map(|_| [rng.random_range(b'a'..=b'g'), b'\n']).collect();
+        let lines: Vec<u8> =
+            (0..3_000_000).flat_map(|_| [rng.random_range(b'a'..=b'g'), b'\n']).collect();
         fs::write(folder.path().join(name), lines).expect("a file");
     }
     let mut child = spawned(program(folder.path(), "similarity a b"));
@@ -585,14 +681,20 @@ sys.exit(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
 fn a_run_whose_terminal_is_closed_ends_with_its_results() {
     let folder = place("");
     let folder = folder.path();
-    let arguments = SEARCH.replace("--generations 2", "--generations 4000").replace("--quiet", "--out run");
+    let arguments =
+        SEARCH.replace("--generations 2", "--generations 4000").replace("--quiet", "--out run");
     let mut command = hearing_hangups("python3");
-    command.args(["-c", CLOSES_THE_TERMINAL, env!("CARGO_BIN_EXE_mulstringfuzz")]).args(arguments.split_whitespace());
+    command
+        .args(["-c", CLOSES_THE_TERMINAL, env!("CARGO_BIN_EXE_mulstringfuzz")])
+        .args(arguments.split_whitespace());
     command.current_dir(folder).env("TERM", "xterm");
     let ended = output(command);
     assert_eq!(json(&folder.join("run").join(names::SUMMARY))["stop_reason"], "interrupted");
     assert_eq!(ended.status.code(), Some(130), "{}", said(&ended));
-    assert_done(&output(program(folder, "fuzz --resume run --generations 2 --profiles own.toml --quiet")));
+    assert_done(&output(program(
+        folder,
+        "fuzz --resume run --generations 2 --profiles own.toml --quiet",
+    )));
 }
 
 #[test]
@@ -605,8 +707,14 @@ fn hours_in_which_the_machine_sleeps_are_no_timeouts_and_cost_no_budget() {
     assert_done(&output(command));
     assert!(fs::read(folder.join("hours")).expect("it slept").len() >= 18);
     let summary = json(&folder.join("run").join(names::SUMMARY));
-    assert_eq!((&summary["stop_reason"], &summary["candidates"]), (&"generations".into(), &0.into()), "{summary}");
-    assert!(rows(&folder.join("run"), names::EVALUATIONS).iter().all(|row| !row.contains("timeout")));
+    assert_eq!(
+        (&summary["stop_reason"], &summary["candidates"]),
+        (&"generations".into(), &0.into()),
+        "{summary}"
+    );
+    assert!(
+        rows(&folder.join("run"), names::EVALUATIONS).iter().all(|row| !row.contains("timeout"))
+    );
 }
 
 #[test]
@@ -616,7 +724,9 @@ fn a_resumed_run_says_that_its_solver_was_built_again() {
     let run = || said(&output(program(folder, &begun_or_resumed(folder))));
     run();
     assert!(!run().contains("has changed"));
-    fs::File::open(folder.join("mine")).and_then(|file| file.set_modified(std::time::UNIX_EPOCH)).expect("a new date");
+    fs::File::open(folder.join("mine"))
+        .and_then(|file| file.set_modified(std::time::UNIX_EPOCH))
+        .expect("a new date");
     assert!(run().contains("mine, has changed since the run began"));
 }
 
@@ -625,7 +735,10 @@ fn a_budget_is_of_time_that_passes_whatever_the_calendar_says() {
     let folder = place("");
     let folder = folder.path();
     let ten_years = 10 * 365 * 24 * 3600;
-    let mut command = program(folder, &format!("{} --budget 4s --out run", SEARCH.replace("--generations 2", "")));
+    let mut command = program(
+        folder,
+        &format!("{} --budget 4s --out run", SEARCH.replace("--generations 2", "")),
+    );
     with_jumping_calendar(&mut command, ten_years);
     let begun = Instant::now();
     assert_done(&output(command));
@@ -633,7 +746,9 @@ fn a_budget_is_of_time_that_passes_whatever_the_calendar_says() {
     let summary = json(&folder.join("run").join(names::SUMMARY));
     assert_eq!(summary["stop_reason"], "budget", "{summary}");
     assert!(
-        summary["wall_seconds"].as_f64().is_some_and(|seconds| seconds > 1.0 && seconds < PATIENCE.as_secs_f64()),
+        summary["wall_seconds"]
+            .as_f64()
+            .is_some_and(|seconds| seconds > 1.0 && seconds < PATIENCE.as_secs_f64()),
         "{summary}"
     );
     let mut command = program(folder, "status run");
@@ -643,10 +758,15 @@ fn a_budget_is_of_time_that_passes_whatever_the_calendar_says() {
 
 #[test]
 fn a_folder_in_which_somebody_searches_is_refused_to_all_who_would_change_it() {
-    let folder =
-        place("if grep -qi 'str\\|re\\.' \"$1\"; then touch \"${0%/*}/asked\"; while :; do sleep 0.1; done; fi");
+    let folder = place(
+        "if grep -qi 'str\\|re\\.' \"$1\"; then touch \"${0%/*}/asked\"; while :; do sleep 0.1; \
+         done; fi",
+    );
     let folder = folder.path();
-    let mut child = spawned(program(folder, &format!("{} --out run", SEARCH.replace("5s", "1h").replace("6s", "1h"))));
+    let mut child = spawned(program(
+        folder,
+        &format!("{} --out run", SEARCH.replace("5s", "1h").replace("6s", "1h")),
+    ));
     wait_until("its solver", || folder.join("asked").exists());
     for (arguments, words) in [
         ("fuzz --resume run --profiles own.toml".to_owned(), "is in use by process"),
@@ -664,10 +784,12 @@ fn a_folder_in_which_somebody_searches_is_refused_to_all_who_would_change_it() {
 
 #[test]
 fn a_folder_in_which_somebody_triages_is_refused_to_a_second_triage() {
-    let folder = place("if grep -q bvadd \"$1\"; then touch \"${0%/*}/asked\"; exec sleep 3600; fi");
+    let folder =
+        place("if grep -q bvadd \"$1\"; then touch \"${0%/*}/asked\"; exec sleep 3600; fi");
     let folder = folder.path();
     seeds(folder);
-    let verb = "triage seeds --target mine --reference other --profiles own.toml --limit 1h --out out --no-explain";
+    let verb = "triage seeds --target mine --reference other --profiles own.toml --limit 1h --out \
+                out --no-explain";
     let mut child = spawned(program(folder, verb));
     wait_until("its solver", || folder.join("asked").exists());
     let refused = output(program(folder, verb));

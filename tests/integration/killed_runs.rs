@@ -1,4 +1,5 @@
-//! A solver that is killed at its CPU limit yields its coverage and its trace every time, and leaves nothing behind.
+//! A solver that is killed at its CPU limit yields its coverage and its trace every time, and
+//! leaves nothing behind.
 //!
 //! One test, alone in its process: it looks at all that the process holds.
 
@@ -17,7 +18,9 @@ const RUNS: usize = 100;
 
 fn names(folder: &Path) -> Vec<String> {
     let entries = fs::read_dir(folder).expect("a folder");
-    entries.map(|entry| entry.expect("an entry").file_name().to_string_lossy().into_owned()).collect()
+    entries
+        .map(|entry| entry.expect("an entry").file_name().to_string_lossy().into_owned())
+        .collect()
 }
 
 /// Our open descriptors and mappings that are shared memory.
@@ -52,7 +55,8 @@ fn a_run_killed_at_its_limit_always_shows_its_coverage_and_trace_and_leaves_noth
     if passed_in_own_process() {
         return;
     }
-    let instrumented = Instrumented::open(built("z3str3-gcov"), &map_folder(), &Interrupt::new()).expect("sound");
+    let instrumented =
+        Instrumented::open(built("z3str3-gcov"), &map_folder(), &Interrupt::new()).expect("sound");
     let solver = instrumented.solver.clone();
     let mut observe = Observe {
         instrumented: Some(instrumented),
@@ -63,16 +67,23 @@ fn a_run_killed_at_its_limit_always_shows_its_coverage_and_trace_and_leaves_noth
         max_trace_lines: None,
     };
     let script = script("(assert (> (str.indexof \"kL?]q7mm4x\" t n) (str.to.int s)))");
-    let run = |observe: &Observe| observe.run(&script, &solver, &Interrupt::new()).expect("the solver runs");
+    let run = |observe: &Observe| {
+        observe.run(&script, &solver, &Interrupt::new()).expect("the solver runs")
+    };
     // Z3's deterministic limit shows how long this machine needs to get far enough.
-    let mut by_work = (0..8).map(|step| run(&Observe { soft_limit: Some(250 << step), ..observe.clone() }));
+    let mut by_work =
+        (0..8).map(|step| run(&Observe { soft_limit: Some(250 << step), ..observe.clone() }));
     let needed = by_work.find(is_complete).expect("a run that gets far enough").cpu_seconds;
     observe.limit = Duration::from_secs_f64(2.5 * needed);
     let (before, held) = (left_behind(), shared_memory());
     let mut complete = 0;
     for _ in 0..RUNS {
         let seen = run(&observe);
-        assert!(seen.cpu_seconds >= observe.limit.as_secs_f64(), "it was not killed: {} s", seen.cpu_seconds);
+        assert!(
+            seen.cpu_seconds >= observe.limit.as_secs_f64(),
+            "it was not killed: {} s",
+            seen.cpu_seconds
+        );
         complete += usize::from(is_complete(&seen));
     }
     assert_eq!(complete, RUNS);

@@ -12,7 +12,8 @@ use mulstringfuzz::solver::process::{Interrupt, Limits};
 use crate::support::installed::{random_scripts, solver, text};
 use crate::support::shell_solver::solver_that;
 
-/// Answers nothing to a script with `str.at`, and a model that does not hold to one with `str.replace`.
+/// Answers nothing to a script with `str.at`, and a model that does not hold to one with
+/// `str.replace`.
 const TARGET: &str = r#"grep -q 'str.at' "$1" && while :; do :; done
 if grep -q '"wrong"' "$1"; then echo 'sat'; echo '((define-fun var0 () String "right"))'; exit; fi
 echo unknown"#;
@@ -49,7 +50,8 @@ fn json(file: &Path) -> serde_json::Value {
 /// A folder with the solvers `mine`, `late`, `mute` and `other`, and seeds with these assertions.
 fn with_shell_solvers(assertions: &[&str]) -> tempfile::TempDir {
     let folder = tempfile::tempdir().expect("a folder");
-    let solvers = [("mine", TARGET), ("late", LATE), ("mute", "echo unknown"), ("other", "echo unsat")];
+    let solvers =
+        [("mine", TARGET), ("late", LATE), ("mute", "echo unknown"), ("other", "echo unsat")];
     let profiles = solvers.map(|(name, does)| solver_that(folder.path(), name, does)).concat();
     fs::write(folder.path().join("own.toml"), profiles).expect("a file");
     fs::create_dir(folder.path().join("seeds")).expect("a folder");
@@ -68,18 +70,30 @@ fn a_forked_solver_prints_what_a_new_process_prints() {
         let served = plain.for_screening(&interrupt);
         assert!(served.is_served() && !plain.is_served(), "{name}");
         let test = plain.profile.self_test;
-        let mut texts = vec![test.unsatisfiable(), test.satisfiable() + "(assert y)\n", test.satisfiable()];
+        let mut texts =
+            vec![test.unsatisfiable(), test.satisfiable() + "(assert y)\n", test.satisfiable()];
         if !name.starts_with('b') {
-            texts.extend(random_scripts(&plain, &solver("cvc4")).take(5).map(|script| text(&script, &plain)));
+            texts.extend(
+                random_scripts(&plain, &solver("cvc4")).take(5).map(|script| text(&script, &plain)),
+            );
             // What a header prints belongs to each run.
-            texts.extend(std::iter::repeat_n(format!("(set-option :no-such 1)\n{}", test.satisfiable()), 4));
+            texts.extend(std::iter::repeat_n(
+                format!("(set-option :no-such 1)\n{}", test.satisfiable()),
+                4,
+            ));
         }
         for text in texts.iter().chain(&texts[..3]) {
             let [new, forked] = [&plain, &served].map(|solver| {
-                solver.solve_with(text, &Limits::cpu(0.3), &interrupt, RunOptions::default()).expect("a run")
+                solver
+                    .solve_with(text, &Limits::cpu(0.3), &interrupt, RunOptions::default())
+                    .expect("a run")
             });
             if ![&new.0, &forked.0].contains(&&Answer::Timeout) {
-                assert_eq!((new.0, new.1.stdout_text()), (forked.0, forked.1.stdout_text()), "{name}: {text}");
+                assert_eq!(
+                    (new.0, new.1.stdout_text()),
+                    (forked.0, forked.1.stdout_text()),
+                    "{name}: {text}"
+                );
             }
         }
     }
@@ -93,10 +107,18 @@ fn a_search_with_a_ladder_screens_records_work_and_is_replayed_and_resumed() {
     let _installed = [solver("z3@5.4.1"), solver("cvc4")];
     let said = told(
         folder,
-        &format!("fuzz --variant diverse --target z3@5.4.1 {alone} --no-learn --pop 8 --generations 2 -j 2 -o run"),
+        &format!(
+            "fuzz --variant diverse --target z3@5.4.1 {alone} --no-learn --pop 8 --generations 2 \
+             -j 2 -o run"
+        ),
     );
     assert_eq!(said.matches("gets no fork server").count(), 1, "{said}");
-    assert!(said.contains("cvc4 gets no fork server, so each run is a new process: it is linked statically"), "{said}");
+    assert!(
+        said.contains(
+            "cvc4 gets no fork server, so each run is a new process: it is linked statically"
+        ),
+        "{said}"
+    );
     let before = rows(&folder.join("run"));
     told(folder, &format!("fuzz --resume run {alone} --generations 4"));
     let rows = rows(&folder.join("run"));
@@ -104,14 +126,21 @@ fn a_search_with_a_ladder_screens_records_work_and_is_replayed_and_resumed() {
     assert_eq!(rows.iter().filter(|row| row["operator"] == "small").count(), 4 * 2);
     let is_skipped = |row: &Row| row["reference_result"] == "skipped";
     assert!(rows.iter().filter(|row| is_skipped(row)).count() > rows.len() / 4);
-    assert!(!rows.iter().any(|row| is_skipped(row) && (row["generation"] == "0" || row["target_result"] == "timeout")));
-    assert!(rows.iter().all(|row| !row["target_result"].ends_with("sat") || row["target_work"].parse::<u64>().is_ok()));
+    assert!(
+        !rows.iter().any(|row| is_skipped(row)
+            && (row["generation"] == "0" || row["target_result"] == "timeout"))
+    );
+    assert!(
+        rows.iter().all(|row| !row["target_result"].ends_with("sat")
+            || row["target_work"].parse::<u64>().is_ok())
+    );
     told(folder, "fuzz --replay run -o again -j 1");
-    let [first, again] =
-        ["run", "again"].map(|run| fs::read(folder.join(run).join("evaluations.csv")).expect("a table"));
+    let [first, again] = ["run", "again"]
+        .map(|run| fs::read(folder.join(run).join("evaluations.csv")).expect("a table"));
     assert_eq!(first, again);
     assert_eq!(program(folder, "fuzz --resume run --no-ladder").status.code(), Some(2));
-    let said = told(folder, &format!("fuzz --resume run {alone} --generations 5 --executor process"));
+    let said =
+        told(folder, &format!("fuzz --resume run {alone} --generations 5 --executor process"));
     assert!(!said.contains("fork server"), "{said}");
     fs::remove_file(folder.join("run/screening.toml")).expect("it is there");
     told(folder, &format!("fuzz --resume run {alone} --generations 5"));
@@ -130,13 +159,16 @@ fn the_first_reference_that_answers_counts_and_a_wrong_model_is_noticed() {
     let slow = [r#"(= (str.at var0 1) "a")"#, r#"(= (str.at var0 0) "no")"#];
     let folder = with_shell_solvers(&[slow[0], slow[1], r#"(= var0 "wrong")"#]);
     let (folder, run) = (folder.path(), folder.path().join("run"));
-    let common =
-        "--profiles own.toml --target mine --seeds seeds --pop 3 --generations 0 --no-learn --no-triage --no-hunt";
+    let common = "--profiles own.toml --target mine --seeds seeds --pop 3 --generations 0 \
+                  --no-learn --no-triage --no-hunt";
     let references = "--reference small-models --reference mute --reference other";
     told(folder, &format!("fuzz {common} {references} --no-confirm -o run"));
     let answered_by = |number: &str| {
         let record = json(&run.join("candidates").join(number).join("defect.json"));
-        (record["id"].as_u64().expect("a number"), record["reference"].as_str().expect("a name").to_owned())
+        (
+            record["id"].as_u64().expect("a number"),
+            record["reference"].as_str().expect("a name").to_owned(),
+        )
     };
     let expected = [(0, "small-models".to_owned()), (1, "other".to_owned())];
     assert_eq!(BTreeMap::from(["001", "002"].map(answered_by)), BTreeMap::from(expected));
@@ -145,9 +177,13 @@ fn the_first_reference_that_answers_counts_and_a_wrong_model_is_noticed() {
     assert_eq!(json(&run.join("environment.json"))["solvers"]["reference-3"]["name"], "other");
     told(folder, "report run");
     let page = fs::read_to_string(run.join("report/report.html")).expect("a page");
-    assert!(page.contains("# reference, small-models: sat") && page.contains("# reference, other: unsat"));
+    assert!(
+        page.contains("# reference, small-models: sat")
+            && page.contains("# reference, other: unsat")
+    );
     assert!(page.contains("further-references") && !page.contains("# reference, mute"));
-    let config: toml::Table = fs::read_to_string(run.join("config.toml")).expect("a file").parse().expect("TOML");
+    let config: toml::Table =
+        fs::read_to_string(run.join("config.toml")).expect("a file").parse().expect("TOML");
     assert_eq!(config["further-references"], vec!["small-models", "other"].into());
 
     // Without an answer of a reference, the target stays at the first step.
@@ -158,7 +194,11 @@ fn the_first_reference_that_answers_counts_and_a_wrong_model_is_noticed() {
         ("--reference mute --reference other --no-ladder", "several"),
     ] {
         let output = program(folder, &format!("fuzz {common} {refused} -o refused"));
-        assert!(output.status.code() == Some(2) && String::from_utf8_lossy(&output.stderr).contains(why), "{output:?}");
+        assert!(
+            output.status.code() == Some(2)
+                && String::from_utf8_lossy(&output.stderr).contains(why),
+            "{output:?}"
+        );
     }
 }
 
@@ -166,13 +206,18 @@ fn the_first_reference_that_answers_counts_and_a_wrong_model_is_noticed() {
 fn a_defect_that_only_the_model_search_answers_is_confirmed_with_its_model_and_command() {
     let folder = with_shell_solvers(&[r#"(= (str.at var0 1) "a")"#]);
     let solvers = "--profiles own.toml --target mine --reference mute --reference small-models";
-    let bounds =
-        "--seeds seeds --pop 1 --generations 0 --limit 500ms --confirm-limit 500ms --no-learn --no-triage --no-hunt";
+    let bounds = "--seeds seeds --pop 1 --generations 0 --limit 500ms --confirm-limit 500ms \
+                  --no-learn --no-triage --no-hunt";
     told(folder.path(), &format!("fuzz {solvers} {bounds} -o run"));
-    let report = fs::read_to_string(folder.path().join("run/defects/001/report.md")).expect("a report");
-    assert!(report.contains("small-models says sat") && report.contains("every assertion is true"), "{report}");
+    let report =
+        fs::read_to_string(folder.path().join("run/defects/001/report.md")).expect("a report");
+    assert!(
+        report.contains("small-models says sat") && report.contains("every assertion is true"),
+        "{report}"
+    );
     assert!(report.contains("`mulstringfuzz eval --search instance.smt2`"), "{report}");
-    let printed = program(&folder.path().join("run/defects/001"), "eval --search instance.smt2").stdout;
+    let printed =
+        program(&folder.path().join("run/defects/001"), "eval --search instance.smt2").stdout;
     assert!(printed.starts_with(b"sat\n((var0 \""), "{}", String::from_utf8_lossy(&printed));
 }
 
@@ -182,7 +227,8 @@ fn generate_small_leaves_out_what_is_known() {
     let pattern = "(define-fun known ((s String) (t String)) Bool (str.prefixof s t))";
     fs::write(folder.path().join("known.smt2"), pattern).expect("a file");
     let scripts = |more: &str| {
-        String::from_utf8(program(folder.path(), &format!("generate small -n 300 {more}")).stdout).expect("text")
+        String::from_utf8(program(folder.path(), &format!("generate small -n 300 {more}")).stdout)
+            .expect("text")
     };
     let (all, unknown) = (scripts(""), scripts("--known known.smt2"));
     assert!(all.contains("str.prefixof") && !unknown.contains("str.prefixof"));
@@ -193,13 +239,22 @@ fn generate_small_leaves_out_what_is_known() {
 fn a_reference_that_breaks_after_generation_0_ends_the_run() {
     let folder = tempfile::tempdir().expect("a folder");
     let folder = folder.path();
-    let breaks = format!("if [ -e {}/broken ]; then echo '(error \"no\")'; else echo sat; fi", folder.display());
+    let breaks = format!(
+        "if [ -e {}/broken ]; then echo '(error \"no\")'; else echo sat; fi",
+        folder.display()
+    );
     // Without a model, the reference is asked about each `sat`.
     let target = r#"if grep -q 'str.in_re' "$1"; then echo unknown; else echo sat; fi"#;
-    fs::write(folder.join("own.toml"), solver_that(folder, "mine", target) + &solver_that(folder, "other", &breaks))
-        .expect("a file");
+    fs::write(
+        folder.join("own.toml"),
+        solver_that(folder, "mine", target) + &solver_that(folder, "other", &breaks),
+    )
+    .expect("a file");
     let common = "fuzz --profiles own.toml --no-triage --no-hunt";
-    told(folder, &format!("{common} --target mine --reference other --pop 8 --generations 0 -o run"));
+    told(
+        folder,
+        &format!("{common} --target mine --reference other --pop 8 --generations 0 -o run"),
+    );
     fs::write(folder.join("broken"), "").expect("a file");
     let output = program(folder, &format!("{common} --resume run --generations 20"));
     let said = String::from_utf8_lossy(&output.stderr);
@@ -212,11 +267,17 @@ fn a_candidate_that_is_answered_within_the_whole_limit_is_refuted_and_in_no_defe
     let (folder, solvers) = (folder.path(), "--profiles own.toml --target late --reference other");
     told(
         folder,
-        &format!("fuzz {solvers} --seeds seeds --pop 1 --generations 1 --no-confirm --no-triage --no-hunt -o run"),
+        &format!(
+            "fuzz {solvers} --seeds seeds --pop 1 --generations 1 --no-confirm --no-triage \
+             --no-hunt -o run"
+        ),
     );
     assert_eq!(json(&folder.join("run/candidates/001/defect.json"))["state"], "refuted");
     told(folder, "triage run --profiles own.toml --budget 1s --no-explain -o triaged");
-    assert_eq!(json(&folder.join("triaged/triage.json"))["dropped"][0]["reason"], "not slow at the whole limit");
+    assert_eq!(
+        json(&folder.join("triaged/triage.json"))["dropped"][0]["reason"],
+        "not slow at the whole limit"
+    );
 }
 
 #[test]
@@ -224,7 +285,8 @@ fn a_reduction_that_is_refused_late_leaves_its_output_file_as_it_was() {
     let folder = with_shell_solvers(&["(= (str.at var0 0) var0)"]);
     let folder = folder.path();
     fs::write(folder.join("old.smt2"), "mine").expect("a file");
-    let reduce = "reduce seeds/0.smt2 --keep slow --profiles own.toml --target late --reference other --max-tests 1";
+    let reduce = "reduce seeds/0.smt2 --keep slow --profiles own.toml --target late --reference \
+                  other --max-tests 1";
     for (out, content) in [("old.smt2", Some("mine")), ("new.smt2", None)] {
         assert_eq!(program(folder, &format!("{reduce} --out {out}")).status.code(), Some(2));
         assert_eq!(fs::read_to_string(folder.join(out)).ok().as_deref(), content);
@@ -238,7 +300,11 @@ fn a_hunt_climbs_to_what_a_hard_seed_needs_unless_it_has_a_limit() {
     for (out, more, has_ladder) in [("ladder", "", true), ("whole", "--limit 2s", false)] {
         let said = told(folder.path(), &format!("{hunt} {more} -o {out}"));
         let outcome = json(&folder.path().join(out).join("hunt.json"));
-        assert_eq!(outcome["answers"]["late@1.2.3"]["timeout"].is_number(), has_ladder, "{outcome}");
+        assert_eq!(
+            outcome["answers"]["late@1.2.3"]["timeout"].is_number(),
+            has_ladder,
+            "{outcome}"
+        );
         assert_eq!(said.contains("gave slower instances up early"), has_ladder, "{said}");
         assert_eq!(outcome["defects"][0]["kind"], "refutation-unsoundness");
     }

@@ -1,4 +1,5 @@
-//! The commands of ours for solvers that come as libraries: they behave as the solvers' own commands do.
+//! The commands of ours for solvers that come as libraries: they behave as the solvers' own
+//! commands do.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,7 +18,9 @@ use mulstringfuzz::smtlib::term::Head;
 use mulstringfuzz::solver::answer::{Answer, check_sat_answers};
 use mulstringfuzz::solver::fragments::readable_fragment;
 use mulstringfuzz::solver::installed::{RunOptions, Solver};
-use mulstringfuzz::solver::process::{self, Command, Exit, Interrupt, Limits, Run, Signal, Stopped};
+use mulstringfuzz::solver::process::{
+    self, Command, Exit, Interrupt, Limits, Run, Signal, Stopped,
+};
 use mulstringfuzz::solver::profile::Profiles;
 use mulstringfuzz::solver::provision::{Setup, probe, provide};
 
@@ -29,13 +32,18 @@ use crate::support::timing::{PATIENCE, ample_for};
 const CPU_SECONDS: f64 = 30.0;
 const LAUNCHED: [&str; 4] = ["bitwuzla", "boolector", "cvc5@1.4.2", "cvc5@1.1.2"];
 
-/// Everything that a session does, but for errors. Only the first question has a value of `x` in each model.
-const SESSION: &str = "(set-option :produce-models true)\n(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n\
-    (declare-fun b () Bool)\n(assert (= x #x2a))\n(check-sat)\n(get-model)\n(get-value (x))\n\
-    (push 1)\n(assert (bvult x #x02))\n(check-sat)\n(pop 1)\n(check-sat-assuming (b))\n(get-value (b))\n(exit)\n(check-sat)\n";
+/// Everything that a session does, but for errors. Only the first question has a value of `x` in
+/// each model.
+const SESSION: &str = "(set-option :produce-models true)\n(set-logic QF_BV)\n\
+                       (declare-fun x () (_ BitVec 8))\n(declare-fun b () Bool)\n\
+                       (assert (= x #x2a))\n(check-sat)\n(get-model)\n(get-value (x))\n(push 1)\n\
+                       (assert (bvult x #x02))\n(check-sat)\n(pop 1)\n(check-sat-assuming (b))\n\
+                       (get-value (b))\n(exit)\n(check-sat)\n";
 
 fn run(solver: &Solver, script: &str, options: RunOptions) -> (Answer, Run) {
-    solver.solve_with(script, &Limits::cpu(CPU_SECONDS), &Interrupt::new(), options).expect("the solver runs")
+    solver
+        .solve_with(script, &Limits::cpu(CPU_SECONDS), &Interrupt::new(), options)
+        .expect("the solver runs")
 }
 
 fn with_options(name: &str, options: &str) -> Solver {
@@ -49,11 +57,20 @@ fn a_session_of_all_commands_is_answered_as_the_solvers_command_would() {
     for name in LAUNCHED {
         let solver = solver(name);
         probe(&solver, &Interrupt::new()).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let options = RunOptions { incremental: true, model: true, seed: Some(7), ..RunOptions::default() };
+        let options =
+            RunOptions { incremental: true, model: true, seed: Some(7), ..RunOptions::default() };
         let (_, run) = run(&solver, SESSION, options);
-        assert_eq!(check_sat_answers(&run), [Answer::Sat, Answer::Unsat, Answer::Sat], "{name}: {}", run.stdout_text());
+        assert_eq!(
+            check_sat_answers(&run),
+            [Answer::Sat, Answer::Unsat, Answer::Sat],
+            "{name}: {}",
+            run.stdout_text()
+        );
         let printed = run.stdout_text();
-        assert!(printed.contains("#b00101010") && printed.contains("((b true))"), "{name}: {printed}");
+        assert!(
+            printed.contains("#b00101010") && printed.contains("((b true))"),
+            "{name}: {printed}"
+        );
         assert_eq!(run.stderr_text(), "", "{name}");
         // Boolector tells its last answer by its exit code.
         assert_eq!(run.exit, Exit::Code(if name == "boolector" { 10 } else { 0 }), "{name}");
@@ -62,13 +79,18 @@ fn a_session_of_all_commands_is_answered_as_the_solvers_command_would() {
 
 #[test]
 fn what_is_wrong_is_said_behind_the_answers_before_it_and_ends_the_run() {
-    let script = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n(check-sat)\n(assert (= y x))\n(check-sat)\n";
+    let script = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n(check-sat)\n\
+                  (assert (= y x))\n(check-sat)\n";
     for name in LAUNCHED {
-        let (answer, run) = run(&solver(name), script, RunOptions { incremental: true, ..RunOptions::default() });
+        let (answer, run) =
+            run(&solver(name), script, RunOptions { incremental: true, ..RunOptions::default() });
         assert!(matches!(answer, Answer::Rejected(_)), "{name}: {answer}");
         let printed = run.stdout_text();
         let (answered, error) = printed.split_once('\n').expect("two lines");
-        assert!(answered == "sat" && error.starts_with("(error \"") && error.contains("instance.smt2"), "{printed}");
+        assert!(
+            answered == "sat" && error.starts_with("(error \"") && error.contains("instance.smt2"),
+            "{printed}"
+        );
         assert_eq!((run.exit, error.lines().count()), (Exit::Code(1), 1), "{name}: {printed}");
         let before = Answer::before_refusal(&run, &[]).expect("an answer before");
         assert_eq!(before.0, Answer::Sat, "{name}");
@@ -77,18 +99,28 @@ fn what_is_wrong_is_said_behind_the_answers_before_it_and_ends_the_run() {
 
 #[test]
 fn options_are_taken_as_the_commands_take_them() {
-    let script = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n(assert (bvult #x01 x))\n(check-sat)\n";
+    let script = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n(assert (bvult #x01 x))\n\
+                  (check-sat)\n";
     let taken = [
         ("bitwuzla", "--rewrite-level=0 --bv-solver prop -s 3 --time-limit 900000"),
         ("boolector", "--rewrite-level=0 --sat-engine cadical -s 3 --no-var-subst -x --time 900"),
-        ("cvc5@1.4.2", "--simplification=none --bv-solver bitblast --no-bv-eager-eval --seed 3 --tlimit=900000 -i"),
-        ("cvc5@1.1.2", "--simplification=none --bv-solver bitblast --no-bv-to-bool --seed 3 --tlimit=900000 -i"),
+        (
+            "cvc5@1.4.2",
+            "--simplification=none --bv-solver bitblast --no-bv-eager-eval --seed 3 \
+             --tlimit=900000 -i",
+        ),
+        (
+            "cvc5@1.1.2",
+            "--simplification=none --bv-solver bitblast --no-bv-to-bool --seed 3 --tlimit=900000 \
+             -i",
+        ),
     ];
     for (name, options) in taken {
         let (answer, run) = run(&with_options(name, options), script, RunOptions::default());
         assert_eq!(answer, Answer::Sat, "{name}: {}{}", run.stdout_text(), run.stderr_text());
         for options in ["--no-such-option", "--seed", "--seed=many"] {
-            let (answer, _) = self::run(&with_options(name, options), script, RunOptions::default());
+            let (answer, _) =
+                self::run(&with_options(name, options), script, RunOptions::default());
             assert!(matches!(answer, Answer::Rejected(_)), "{name} {options}: {answer}");
         }
     }
@@ -100,36 +132,53 @@ fn strings_and_numbers_are_refused_in_the_solvers_words() {
         for sort in ["String", "Int", "Real"] {
             let script = format!("(declare-fun x () {sort})\n(check-sat)\n");
             let (answer, _) = run(&solver(name), &script, RunOptions::default());
-            assert!(answer.detail().contains(&format!("invalid sort '{sort}'")), "{name}: {answer}");
+            assert!(
+                answer.detail().contains(&format!("invalid sort '{sort}'")),
+                "{name}: {answer}"
+            );
         }
     }
-    let (answer, _) = run(&solver("cvc5@1.4.2"), "(declare-fun x () String)\n(check-sat)\n", RunOptions::default());
+    let (answer, _) = run(
+        &solver("cvc5@1.4.2"),
+        "(declare-fun x () String)\n(check-sat)\n",
+        RunOptions::default(),
+    );
     assert_eq!(answer, Answer::Sat);
 }
 
 #[test]
 fn models_of_arrays_and_functions_are_read_and_hold() {
     let script = "(set-option :produce-models true)\n(set-logic QF_AUFBV)\n\
-        (declare-fun a () (Array (_ BitVec 2) (_ BitVec 4)))\n(declare-fun f ((_ BitVec 2)) (_ BitVec 4))\n\
-        (assert (distinct (select a #b01) (f #b10)))\n(check-sat)\n(get-model)\n";
+                  (declare-fun a () (Array (_ BitVec 2) (_ BitVec 4)))\n\
+                  (declare-fun f ((_ BitVec 2)) (_ BitVec 4))\n\
+                  (assert (distinct (select a #b01) (f #b10)))\n(check-sat)\n(get-model)\n";
     let parsed = parse(script, "script", &ParseOptions::default()).expect("a script");
     for name in LAUNCHED {
-        let (answer, run) = run(&solver(name), script, RunOptions { model: true, ..RunOptions::default() });
+        let (answer, run) =
+            run(&solver(name), script, RunOptions { model: true, ..RunOptions::default() });
         assert_eq!(answer, Answer::Sat, "{name}");
         let model = read(&run.stdout_text(), name, &parsed, Dialect::SmtLib26);
         let model = model.unwrap_or_else(|error| panic!("{name}: {error}"));
         let mut evaluator = Evaluator::new(&parsed, &model);
         for assertion in parsed.assertions() {
-            assert_eq!(evaluator.value(assertion), Ok(Value::Bool(true)), "{name}: {}", run.stdout_text());
+            assert_eq!(
+                evaluator.value(assertion),
+                Ok(Value::Bool(true)),
+                "{name}: {}",
+                run.stdout_text()
+            );
         }
     }
 }
 
 /// A multiplication to turn round, for minutes.
-const ENDLESS: &str = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 64))\n(declare-fun y () (_ BitVec 64))\n\
-    (assert (= (bvmul x y) #x70e5a4b1c3d2f697))\n(assert (bvult #x0000000000000001 x))\n\
-    (assert (bvult x #x00000000ffffffff))\n(assert (bvult #x0000000000000001 y))\n(assert (bvult y #x00000000ffffffff))\n\
-    (check-sat)\n";
+const ENDLESS: &str = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 64))\n\
+                       (declare-fun y () (_ BitVec 64))\n\
+                       (assert (= (bvmul x y) #x70e5a4b1c3d2f697))\n\
+                       (assert (bvult #x0000000000000001 x))\n\
+                       (assert (bvult x #x00000000ffffffff))\n\
+                       (assert (bvult #x0000000000000001 y))\n\
+                       (assert (bvult y #x00000000ffffffff))\n(check-sat)\n";
 
 #[test]
 fn a_run_ends_at_its_limits_and_when_it_is_interrupted() {
@@ -155,11 +204,14 @@ fn a_run_ends_at_its_limits_and_when_it_is_interrupted() {
 
 #[test]
 fn a_run_out_of_memory_is_told_from_a_crash() {
-    let script = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8000))\n(declare-fun y () (_ BitVec 8000))\n\
-        (assert (= (bvmul x y) (bvnot (bvudiv x y))))\n(assert (bvult (bvmul x x) (bvmul y y)))\n(check-sat)\n";
+    let script = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8000))\n\
+                  (declare-fun y () (_ BitVec 8000))\n\
+                  (assert (= (bvmul x y) (bvnot (bvudiv x y))))\n\
+                  (assert (bvult (bvmul x x) (bvmul y y)))\n(check-sat)\n";
     let limits = Limits { memory_bytes: 250_000_000, ..Limits::cpu(CPU_SECONDS) };
     for name in LAUNCHED {
-        let (answer, run) = solver(name).solve(script, &limits, &Interrupt::new()).expect("the solver runs");
+        let (answer, run) =
+            solver(name).solve(script, &limits, &Interrupt::new()).expect("the solver runs");
         assert_eq!(answer, Answer::MemoryOut, "{name}: {}{}", run.stdout_text(), run.stderr_text());
     }
 }
@@ -171,17 +223,20 @@ fn a_signal_ends_a_launcher_as_it_ends_a_command() {
     for name in LAUNCHED {
         let solver = solver(name);
         // The launcher must get past its start.
-        let limit = ample_for(&solver, &solver.profile.self_test.satisfiable()).as_secs_f64().max(0.3);
+        let limit =
+            ample_for(&solver, &solver.profile.self_test.satisfiable()).as_secs_f64().max(0.3);
         for signal in [Signal::SIGTERM, Signal::SIGINT, Signal::SIGSEGV] {
             let mut command = Command::new(&solver.executable).arg(file.path());
             command.graceful = Some((signal, PATIENCE));
-            let run = process::run(command, &Limits::cpu(limit), &Interrupt::new()).expect("the solver runs");
+            let run = process::run(command, &Limits::cpu(limit), &Interrupt::new())
+                .expect("the solver runs");
             assert_eq!(run.exit, Exit::Signal(signal as i32), "{name}: {}", run.stderr_text());
         }
     }
 }
 
-/// For each operator of the signature table, by its name and number of indices, a script that applies it to literals.
+/// For each operator of the signature table, by its name and number of indices, a script that
+/// applies it to literals.
 fn one_script_for_each_operator() -> BTreeMap<String, Script> {
     let (bit, bits) = (Sort::bit_vec(1), Sort::bit_vec(4));
     let values = [
@@ -202,18 +257,29 @@ fn one_script_for_each_operator() -> BTreeMap<String, Script> {
     let value = |sort: &Sort| values.iter().find(|(own, _)| own == sort).map(|(_, value)| *value);
     let mut scripts = BTreeMap::new();
     for instance in sorts.iter().flat_map(|&sort| table().instances(sort, &sorts)) {
-        let Some(arguments) = instance.parameters.iter().map(value).collect::<Option<Vec<_>>>() else { continue };
-        let indices: Vec<String> = instance.indices.last().into_iter().flatten().map(u32::to_string).collect();
+        let Some(arguments) = instance.parameters.iter().map(value).collect::<Option<Vec<_>>>()
+        else {
+            continue;
+        };
+        let indices: Vec<String> =
+            instance.indices.last().into_iter().flatten().map(u32::to_string).collect();
         let name = instance.op.name();
-        let head = if indices.is_empty() { name.to_owned() } else { format!("(_ {name} {})", indices.join(" ")) };
-        let term = if arguments.is_empty() { head } else { format!("({head} {})", arguments.join(" ")) };
+        let head = if indices.is_empty() {
+            name.to_owned()
+        } else {
+            format!("(_ {name} {})", indices.join(" "))
+        };
+        let term =
+            if arguments.is_empty() { head } else { format!("({head} {})", arguments.join(" ")) };
         let atom = if instance.result == Sort::REGLAN {
             format!("(str.in_re \"a\" {term})")
         } else {
             format!("(= {term} {term})")
         };
-        let text =
-            format!("(set-logic ALL)(declare-fun a () (Array (_ BitVec 4) (_ BitVec 4)))(assert {atom})(check-sat)");
+        let text = format!(
+            "(set-logic ALL)(declare-fun a () (Array (_ BitVec 4) (_ BitVec 4)))(assert {atom})\
+             (check-sat)"
+        );
         // The few that need their sort spelled out are not tried.
         if let Ok(script) = parse(&text, name, &ParseOptions { dialect: Some(Dialect::SmtLib26) }) {
             scripts.entry(format!("{name}/{}", indices.len())).or_insert(script);
@@ -233,12 +299,15 @@ fn every_operator_that_a_profile_admits_is_read() {
             Head::Operator(op) => fragment.operators.contains(op),
             _ => true,
         };
-        let admitted = scripts.iter().filter(|(_, it)| it.terms.subterms(it.assertions()).all(|term| has(it, term)));
+        let admitted = scripts
+            .iter()
+            .filter(|(_, it)| it.terms.subterms(it.assertions()).all(|term| has(it, term)));
         let admitted: Vec<_> = admitted.collect();
         eprintln!("{name}: {} of {} operators", admitted.len(), scripts.len());
         assert!(admitted.len() > 40, "{name}");
         for (operator, script) in admitted {
-            let (answer, _) = run(&solver, &installed::text(script, &solver), RunOptions::default());
+            let (answer, _) =
+                run(&solver, &installed::text(script, &solver), RunOptions::default());
             if matches!(answer, Answer::Rejected(_) | Answer::Crash(_)) {
                 refused.push(format!("{name} {operator}: {answer}"));
             }
@@ -250,8 +319,15 @@ fn every_operator_that_a_profile_admits_is_read() {
 #[test]
 fn a_package_without_a_c_interface_is_said_to_be_one() {
     let (profiles, cache, interrupt) = (Profiles::built_in(), cache(), Interrupt::new());
-    let setup =
-        Setup { profiles: &profiles, cache: &cache, progress: Arc::new(|_| {}), interrupt: &interrupt, jobs: 1 };
-    let error = provide(&"cvc5@1.0.7".parse().expect("a name"), &setup).expect_err("no command").to_string();
+    let setup = Setup {
+        profiles: &profiles,
+        cache: &cache,
+        progress: Arc::new(|_| {}),
+        interrupt: &interrupt,
+        jobs: 1,
+    };
+    let error = provide(&"cvc5@1.0.7".parse().expect("a name"), &setup)
+        .expect_err("no command")
+        .to_string();
     assert!(error.contains("neither the command cvc5 nor a C interface"), "{error}");
 }

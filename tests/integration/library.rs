@@ -28,15 +28,22 @@ fn a_reduction_keeps_a_closures_property_and_returns_its_error() {
         anyhow::ensure!(calls.fetch_add(1, Ordering::Relaxed) < 1, "the disk is full");
         Ok(true)
     };
-    has(&Reducer::new().run(&script(), fails_later).expect_err("an error").to_string(), &["the disk is full"]);
-    has(&Reducer::new().run(&script(), |_| Ok(false)).expect_err("an error").to_string(), &["not have the property"]);
+    has(
+        &Reducer::new().run(&script(), fails_later).expect_err("an error").to_string(),
+        &["the disk is full"],
+    );
+    has(
+        &Reducer::new().run(&script(), |_| Ok(false)).expect_err("an error").to_string(),
+        &["not have the property"],
+    );
 }
 
 #[test]
 fn a_triage_returns_each_cause_with_its_script_and_report() {
     let folder = Folder::new(SLOW, &["z3@5.4.2", "cvc5@1.4.2"]);
     let limit = limit_for("z3@5.4.2", SLOW, Duration::from_secs(2));
-    let triager = Triager::new("cvc5@1.4.2", "z3@5.4.2").limit(limit).solver_budget(limit.mul_f64(12.5));
+    let triager =
+        Triager::new("cvc5@1.4.2", "z3@5.4.2").limit(limit).solver_budget(limit.mul_f64(12.5));
     let defects = triager.run([folder.path("a.smt2")], folder.path("out")).expect("a triage");
     assert_eq!(defects.iter().map(|it| it.number).collect::<Vec<_>>(), [1]);
     has(&defects[0].cause, &["`str.from_int`"]);
@@ -52,7 +59,9 @@ fn an_added_objective_is_asked_and_a_run_goes_on_only_with_it() {
     }
     let folder = Folder::new("", &["z3@5.4.2"]);
     folder.link("same", "z3@5.4.2");
-    let plain = Fuzzer::new(&folder.path("same").to_string_lossy(), "z3@5.4.2").generations(1).jobs(NonZeroUsize::MIN);
+    let plain = Fuzzer::new(&folder.path("same").to_string_lossy(), "z3@5.4.2")
+        .generations(1)
+        .jobs(NonZeroUsize::MIN);
     let (fuzzer, run) = (plain.clone().objective("large", counted), folder.path("run"));
 
     let outcome = fuzzer.run(&run).expect("a run");
@@ -61,7 +70,10 @@ fn an_added_objective_is_asked_and_a_run_goes_on_only_with_it() {
 
     has(&plain.resume(&run).expect_err("a refusal").to_string(), &["\"large\""]);
     has(&folder.ends(2, "fuzz --resume run"), &["\"large\""]);
-    assert_eq!(fuzzer.clone().generations(2).resume(&run).expect("it goes on").summary.generations, 2);
+    assert_eq!(
+        fuzzer.clone().generations(2).resume(&run).expect("it goes on").summary.generations,
+        2
+    );
 
     let refused = fuzzer.variant("diverse").interrupt(&Interrupt::new()).run(folder.path("other"));
     has(&refused.expect_err("a refusal").to_string(), &["does not breed by objectives"]);

@@ -1,5 +1,5 @@
-//! A run goes on to its end when standard error is gone, and when somebody kills a few of its solvers, and shows no defect then;
-//! where its target dies of nearly all, it says how.
+//! A run goes on to its end when standard error is gone, and when somebody kills a few of its
+//! solvers, and shows no defect then; where its target dies of nearly all, it says how.
 
 use std::fs::{self, File};
 use std::io::Read;
@@ -19,7 +19,17 @@ fn fuzz(folder: &Path, target: &str) -> Command {
     fs::write(&profiles, solvers.concat()).expect("a file");
     let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
     command
-        .args(["fuzz", "--target", "mine", "--reference", "other", "--variant", "no-coverage", "--limit", "1s"])
+        .args([
+            "fuzz",
+            "--target",
+            "mine",
+            "--reference",
+            "other",
+            "--variant",
+            "no-coverage",
+            "--limit",
+            "1s",
+        ])
         .args(["--generations", "1", "--jobs", "2"])
         .arg("--profiles")
         .arg(&profiles)
@@ -42,8 +52,11 @@ fn end_of(mut child: Child) -> ExitStatus {
 fn a_full_disk_behind_standard_error_does_not_end_a_run() {
     let folder = tempfile::tempdir().expect("a scratch folder");
     let full = File::options().write(true).open("/dev/full").expect("/dev/full");
-    let child =
-        fuzz(folder.path(), READY).args(["-vv", "--pop", "4"]).stderr(full).spawn().expect("the program starts");
+    let child = fuzz(folder.path(), READY)
+        .args(["-vv", "--pop", "4"])
+        .stderr(full)
+        .spawn()
+        .expect("the program starts");
     assert_eq!(end_of(child).code(), Some(0));
     assert!(folder.path().join("run/summary.json").is_file());
 }
@@ -71,8 +84,12 @@ fn a_reader_of_standard_error_that_left_does_not_end_a_run() {
 fn solvers_that_somebody_kills_are_tried_again_and_never_defects() {
     let folder = tempfile::tempdir().expect("a scratch folder");
     let runs = folder.path().join("runs");
-    // The scripts of the search have random assertions; the small one of a health check is to be answered.
-    let script = format!("if grep -qi 'str\\|re\\.' \"$1\"; then echo >> {}; kill -9 $$; fi\n{READY}", runs.display());
+    // The scripts of the search have random assertions; the small one of a health check is to be
+    // answered.
+    let script = format!(
+        "if grep -qi 'str\\|re\\.' \"$1\"; then echo >> {}; kill -9 $$; fi\n{READY}",
+        runs.display()
+    );
     let child = fuzz(folder.path(), &script)
         .args(["--no-hunt", "--pop", "4"])
         .stderr(Stdio::piped())
@@ -92,14 +109,18 @@ fn solvers_that_somebody_kills_are_tried_again_and_never_defects() {
     assert_eq!(candidates, 0);
 }
 
-/// What a target that does this to what the search gives it, and answers otherwise, comes to: exit code, standard error, and
-/// the summary.
+/// What a target that does this to what the search gives it, and answers otherwise, comes to: exit
+/// code, standard error, and the summary.
 fn nearly_always(does: &str, options: &[&str]) -> (Option<i32>, String, serde_json::Value) {
     let folder = tempfile::tempdir().expect("a scratch folder");
     let script = format!("if grep -qi 'str\\|re\\.' \"$1\"; then {does}; fi\n{READY}");
     let mut child = fuzz(folder.path(), &script);
-    let mut child =
-        child.args(["--pop", "12"]).args(options).stderr(Stdio::piped()).spawn().expect("the program starts");
+    let mut child = child
+        .args(["--pop", "12"])
+        .args(options)
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("the program starts");
     let mut said = String::new();
     child.stderr.take().expect("a pipe").read_to_string(&mut said).expect("text");
     let code = end_of(child).code();
@@ -111,15 +132,28 @@ fn nearly_always(does: &str, options: &[&str]) -> (Option<i32>, String, serde_js
 fn a_run_whose_target_is_killed_nearly_always_ends_and_says_who_did_not_refuse() {
     let (code, said, summary) = nearly_always("kill -9 $$", &["--no-hunt"]);
     assert_eq!(code, Some(3), "{said}");
-    assert!(said.contains("the target was killed from outside in") && !said.contains("the target refuses"), "{said}");
-    assert!(summary["killed"].as_u64() >= Some(11) && summary["stop_reason"] == "failed", "{summary}");
+    assert!(
+        said.contains("the target was killed from outside in")
+            && !said.contains("the target refuses"),
+        "{said}"
+    );
+    assert!(
+        summary["killed"].as_u64() >= Some(11) && summary["stop_reason"] == "failed",
+        "{summary}"
+    );
 }
 
 #[test]
 fn a_run_whose_target_crashes_nearly_always_ends_with_the_hunt() {
     let (code, said, summary) = nearly_always("kill -SEGV $$", &["--fail-on-defect"]);
     assert_eq!(code, Some(1), "{said}");
-    assert!(said.contains("the target crashes on") && !said.contains("the target refuses"), "{said}");
-    assert!(summary["crashed"].as_u64() >= Some(11) && summary["stop_reason"] == "crashes", "{summary}");
+    assert!(
+        said.contains("the target crashes on") && !said.contains("the target refuses"),
+        "{said}"
+    );
+    assert!(
+        summary["crashed"].as_u64() >= Some(11) && summary["stop_reason"] == "crashes",
+        "{summary}"
+    );
     assert!(summary["wrong_answers"].as_u64() >= Some(1), "{summary}");
 }

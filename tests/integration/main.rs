@@ -1,4 +1,5 @@
-//! All integration tests, in one program: linking one for each file took longer than most of the tests.
+//! All integration tests, in one program: linking one for each file took longer than most of the
+//! tests.
 //!
 //! `.config/nextest.toml` says which start first, and which `scripts/test.sh --quick` leaves out.
 

@@ -9,11 +9,12 @@ use crate::support::timing::{limit_for, option};
 
 /// Z3 5.4.2 answers both. 5.5.0 is slow on the first, and gives up on the second.
 const SLOW: &str = "(declare-const a Int)(declare-const b Int)(declare-const c String)\
-    (assert (not (str.prefixof (str.substr c b a) c)))(check-sat)";
+                    (assert (not (str.prefixof (str.substr c b a) c)))(check-sat)";
 const GIVES_UP: &str = "(declare-const a Int)(declare-const b (Seq Int))\
-    (assert (not (seq.contains b (seq.++ b (seq.extract b 1 a)))))(check-sat)";
+                        (assert (not (seq.contains b (seq.++ b (seq.extract b 1 a)))))(check-sat)";
 
-/// Writes `z3`, a release of Z3 that first does `disturbance` on scripts with `word`. `$runs` counts those, from 1.
+/// Writes `z3`, a release of Z3 that first does `disturbance` on scripts with `word`. `$runs`
+/// counts those, from 1.
 fn disturbed(folder: &Folder, release: &str, word: &str, disturbance: &str) {
     let (runs, z3) = (folder.path("runs"), solver(release).executable);
     let (runs, z3) = (runs.display(), z3.display());
@@ -22,14 +23,16 @@ fn disturbed(folder: &Folder, release: &str, word: &str, disturbance: &str) {
         "z3",
         format!(
             "#!/bin/sh\nfor last; do :; done\n\
-             if grep -qs {word} -- \"$last\"; then echo >>'{runs}'; runs=$(wc -l <'{runs}'); {disturbance}; fi\n\
-             exec '{z3}' \"$@\"\n"
+             if grep -qs {word} -- \"$last\"; then echo >>'{runs}'; runs=$(wc -l <'{runs}'); \
+             {disturbance}; fi\nexec '{z3}' \"$@\"\n"
         ),
     );
-    std::fs::set_permissions(folder.path("z3"), PermissionsExt::from_mode(0o755)).expect("an executable");
+    std::fs::set_permissions(folder.path("z3"), PermissionsExt::from_mode(0o755))
+        .expect("an executable");
 }
 
-/// A folder with Z3 5.5.0 as `build/z3`, and the command of a night that runs little besides its seeds.
+/// A folder with Z3 5.5.0 as `build/z3`, and the command of a night that runs little besides its
+/// seeds.
 fn nights() -> (Folder, String) {
     let folder = Folder::new(SLOW, &["z3@5.4.2", "z3@5.5.0"]);
     for name in ["nights", "build"] {
@@ -39,8 +42,8 @@ fn nights() -> (Folder, String) {
     folder.write("easy.smt2", "(declare-const a String)(assert (= a \"b\"))(check-sat)");
     let limit = option(limit_for("z3@5.4.2", SLOW, Duration::from_secs(1)));
     let fuzz = format!(
-        "fuzz --target ./build/z3 --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} --evaluations 1 --jobs 1 \
-         --no-hunt --known nights"
+        "fuzz --target ./build/z3 --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} \
+         --evaluations 1 --jobs 1 --no-hunt --known nights"
     );
     (folder, fuzz)
 }
@@ -54,20 +57,31 @@ fn a_regression_that_one_night_did_not_confirm_fails_the_next() {
     // This run takes it as known, and so neither tries nor reports it.
     folder.run(&format!("{fuzz} --seeds easy.smt2 --out nights/1a"));
 
-    let said = folder.ends(1, &format!("{fuzz} --fail-on-regression --seeds easy.smt2 --out nights/2"));
+    let said =
+        folder.ends(1, &format!("{fuzz} --fail-on-regression --seeds easy.smt2 --out nights/2"));
     has(&said, &["that the runs of --known left unconfirmed"]);
     has(
         &folder.read("nights/2/summary.md"),
-        &["1 regression", "str.prefixof", "gives no answer in", "\nbuild/z3@5.5.0 against z3@5.4.2"],
+        &[
+            "1 regression",
+            "str.prefixof",
+            "gives no answer in",
+            "\nbuild/z3@5.5.0 against z3@5.4.2",
+        ],
     );
-    assert!(folder.read("nights/2/defects/001/issue.md").starts_with("build/z3@5.5.0 gives no answer"));
+    assert!(
+        folder.read("nights/2/defects/001/issue.md").starts_with("build/z3@5.5.0 gives no answer")
+    );
 
     let said = folder.run(&format!("{fuzz} --fail-on-regression --seeds a.smt2 --out nights/3"));
     assert!(!said.contains("left unconfirmed"), "{said}");
 
     assert!(!folder.run("export nights/2 --format z3 --out tried").contains("not tried"));
     std::fs::remove_file(folder.path("build/z3")).expect("the build is there");
-    has(&folder.run("export nights/2 --format z3 --out untried"), &["was not tried on a bad version"]);
+    has(
+        &folder.run("export nights/2 --format z3 --out untried"),
+        &["was not tried on a bad version"],
+    );
 }
 
 #[test]
@@ -89,8 +103,8 @@ fn one_slow_run_does_not_lose_a_defect_on_which_the_target_gives_up() {
     disturbed(&folder, "z3@5.5.0", "seq.extract", "[ $runs != 1 ] || while :; do :; done");
     let limit = option(limit_for("z3@5.4.2", GIVES_UP, Duration::from_secs(2)));
     folder.run(&format!(
-        "triage a.smt2 --target ./z3 --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} --no-explain --jobs 1 \
-         --out out"
+        "triage a.smt2 --target ./z3 --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} \
+         --no-explain --jobs 1 --out out"
     ));
     has(&folder.read("out/clusters/001/report.json"), &[r#""kind": "gives-up""#]);
 }

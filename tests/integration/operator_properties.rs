@@ -23,11 +23,12 @@ fn printed(script: &Script, dialect: Dialect) -> String {
 }
 
 fn parsed(text: &str, dialect: Dialect) -> Script {
-    parse(text, "test", &ParseOptions { dialect: Some(dialect) }).unwrap_or_else(|error| panic!("{error}\n{text}"))
+    parse(text, "test", &ParseOptions { dialect: Some(dialect) })
+        .unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-/// A script is what the tool may hand to solvers: in the fragment, with a question in it, declaring what it uses and
-/// no more, and the same after printing and reading in the dialects.
+/// A script is what the tool may hand to solvers: in the fragment, with a question in it, declaring
+/// what it uses and no more, and the same after printing and reading in the dialects.
 fn assert_sound(script: &Script, fragment: &Fragment, dialects: &[Dialect]) {
     assert_eq!(fragment.admits(script), Ok(()), "{}", printed(script, dialects[0]));
     assert!(script.assertions().next().is_some());
@@ -85,19 +86,29 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 200, ..ProptestConfig::default() })]
 
     #[test]
-    fn generated_scripts_are_sound(parameters in some_parameters(), seed in any::<u64>(), of_paper in any::<bool>()) {
+    fn generated_scripts_are_sound(
+        parameters in some_parameters(),
+        seed in any::<u64>(),
+        of_paper in any::<bool>(),
+    ) {
         let (fragment, dialects) = if of_paper { paper() } else { standard() };
         let generator = StringGenerator::new(parameters.clone(), &fragment);
         let script = generator.generate(&mut rng_for(seed, 0, 0));
         assert_sound(&script, &fragment, &dialects);
         prop_assert_eq!(script.assertions().count(), parameters.assertions as usize);
         prop_assert!(parameters.variables == 0 || script.declarations().next().is_some());
-        prop_assert_eq!(printed(&script, dialects[0]),
-            printed(&generator.generate(&mut rng_for(seed, 0, 0)), dialects[0]));
+        prop_assert_eq!(
+            printed(&script, dialects[0]),
+            printed(&generator.generate(&mut rng_for(seed, 0, 0)), dialects[0])
+        );
     }
 
     #[test]
-    fn mutated_scripts_are_sound(parameters in some_parameters(), seed in any::<u64>(), of_paper in any::<bool>()) {
+    fn mutated_scripts_are_sound(
+        parameters in some_parameters(),
+        seed in any::<u64>(),
+        of_paper in any::<bool>(),
+    ) {
         let (fragment, dialects) = if of_paper { paper() } else { standard() };
         let generator = StringGenerator::new(parameters, &fragment);
         let context = Context { fragment: &fragment, grammar: &generator };
@@ -106,7 +117,9 @@ proptest! {
 
     #[test]
     fn scripts_mutated_with_the_transformers_are_sound_and_do_not_explode(
-        parameters in some_parameters(), seed in any::<u64>(), of_paper in any::<bool>(),
+        parameters in some_parameters(),
+        seed in any::<u64>(),
+        of_paper in any::<bool>(),
     ) {
         let (fragment, dialects) = if of_paper { paper() } else { standard() };
         let generator = StringGenerator::new(parameters, &fragment);
@@ -117,7 +130,10 @@ proptest! {
 
     #[test]
     fn transformed_scripts_are_sound(
-        parameters in some_parameters(), seed in any::<u64>(), of_paper in any::<bool>(), all in any::<bool>(),
+        parameters in some_parameters(),
+        seed in any::<u64>(),
+        of_paper in any::<bool>(),
+        all in any::<bool>(),
     ) {
         let (fragment, dialects) = if of_paper { paper() } else { standard() };
         let generator = StringGenerator::new(parameters, &fragment);
@@ -129,8 +145,12 @@ proptest! {
             let transformer: &[&dyn Mutator] = &[transformer.as_ref()];
             let transform = |from: &Script| {
                 let (mut script, mut again) = (from.clone(), from.clone());
-                let name = mutate_once(&mut script, transformer, &mut rng_for(seed, 1, 0), &context);
-                assert_eq!(name, mutate_once(&mut again, transformer, &mut rng_for(seed, 1, 0), &context));
+                let name =
+                    mutate_once(&mut script, transformer, &mut rng_for(seed, 1, 0), &context);
+                assert_eq!(
+                    name,
+                    mutate_once(&mut again, transformer, &mut rng_for(seed, 1, 0), &context)
+                );
                 assert_eq!(printed(&script, dialects[0]), printed(&again, dialects[0]));
                 assert_sound(&script, &fragment, &dialects);
                 script
@@ -141,7 +161,10 @@ proptest! {
     }
 
     #[test]
-    fn a_script_reversed_twice_is_the_same(parameters in some_parameters(), seed in any::<u64>()) {
+    fn a_script_reversed_twice_is_the_same(
+        parameters in some_parameters(),
+        seed in any::<u64>(),
+    ) {
         let fragment = Fragment::standard();
         let generator = StringGenerator::new(parameters, &fragment);
         let context = Context { fragment: &fragment, grammar: &generator };
@@ -154,7 +177,11 @@ proptest! {
     }
 
     #[test]
-    fn crossed_scripts_are_sound(one in some_parameters(), other in some_parameters(), seed in any::<u64>()) {
+    fn crossed_scripts_are_sound(
+        one in some_parameters(),
+        other in some_parameters(),
+        seed in any::<u64>(),
+    ) {
         let (fragment, dialects) = paper();
         let mut rng = rng_for(seed, 0, 0);
         let mother = StringGenerator::new(one, &fragment).generate(&mut rng);
@@ -169,7 +196,8 @@ proptest! {
 
     #[test]
     fn the_fingerprint_ignores_names_and_the_order_of_assertions(
-        parameters in some_parameters(), seed in any::<u64>(),
+        parameters in some_parameters(),
+        seed in any::<u64>(),
     ) {
         let fragment = Fragment::paper();
         let generator = StringGenerator::new(parameters, &fragment);
@@ -192,11 +220,16 @@ proptest! {
         let (fragment, dialects) = paper();
         let generator = StringGenerator::new(Parameters::default(), &fragment);
         let context = Context { fragment: &fragment, grammar: &generator };
-        let parents: Vec<Script> = (0..5).map(|slot| generator.generate(&mut rng_for(seed, 0, slot))).collect();
+        let parents: Vec<Script> =
+            (0..5).map(|slot| generator.generate(&mut rng_for(seed, 0, slot))).collect();
         let known: Vec<u128> = parents.iter().map(canonical_hash).collect();
         let parents: Vec<&Script> = parents.iter().collect();
-        let variation =
-            Variation { crossover_probability: 0.75, mutation_probability: 0.25, mutators: &MUTATORS, fresh: &generator };
+        let variation = Variation {
+            crossover_probability: 0.75,
+            mutation_probability: 0.25,
+            mutators: &MUTATORS,
+            fresh: &generator,
+        };
         let seen = |hash: u128| known.contains(&hash);
         let make = || offspring(&parents, &variation, seed, generation, &context, &seen);
         let (children, again) = (make(), make());
@@ -205,12 +238,16 @@ proptest! {
             assert_sound(&child.script, &fragment, &dialects);
             prop_assert!(!child.duplicate && !known.contains(&child.fingerprint));
             prop_assert_eq!(child.fingerprint, canonical_hash(&child.script));
-            prop_assert_eq!(printed(&child.script, dialects[0]), printed(&same.script, dialects[0]));
+            prop_assert_eq!(
+                printed(&child.script, dialects[0]),
+                printed(&same.script, dialects[0])
+            );
         }
     }
 }
 
-/// How many nodes of each assertion's graph, and how many assertions: what a renaming cannot change.
+/// How many nodes of each assertion's graph, and how many assertions: what a renaming cannot
+/// change.
 fn size(script: &Script) -> (usize, usize) {
     (script.compacted().terms.len(), script.assertions().count())
 }
@@ -227,7 +264,11 @@ fn disguised(script: &Script, rng: &mut FuzzRng) -> Script {
         let mut line = line.to_owned();
         for (number, declaration) in script.declarations().enumerate() {
             // A name that no literal holds, because literals are of at most 12 characters.
-            line = replace_word(&line, declaration.name.as_str(), &format!("disguise-{:09}", names[number]));
+            line = replace_word(
+                &line,
+                declaration.name.as_str(),
+                &format!("disguise-{:09}", names[number]),
+            );
         }
         if line.starts_with("(assert") {
             assertions.push(line);
@@ -372,11 +413,15 @@ fn seeds_with_what_few_solvers_read_stay_well_sorted() {
 #[test]
 fn a_clash_of_names_renames() {
     let mother = parsed("(declare-fun a () Int)(assert (= a 1))(check-sat)", Dialect::SmtLib25);
-    let father = parsed("(declare-fun a () String)(assert (= a \"1\"))(check-sat)", Dialect::SmtLib25);
+    let father =
+        parsed("(declare-fun a () String)(assert (= a \"1\"))(check-sat)", Dialect::SmtLib25);
     let (daughter, son) = cross(&mother, &father, &mut rng_for(1, 0, 0));
     assert_eq!(canonical_hash(&daughter), canonical_hash(&father));
     assert_eq!(canonical_hash(&son), canonical_hash(&mother));
-    let two = parsed("(declare-fun a () Int)(assert (= a 1))(assert (= a 2))(check-sat)", Dialect::SmtLib25);
+    let two = parsed(
+        "(declare-fun a () Int)(assert (= a 1))(assert (= a 2))(check-sat)",
+        Dialect::SmtLib25,
+    );
     let (both, _) = cross(&two, &father, &mut rng_for(1, 0, 0));
     let sorts: Vec<String> = both.declarations().map(|each| each.sort.to_string()).collect();
     assert_eq!(sorts, ["Int", "String"]);

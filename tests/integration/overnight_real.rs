@@ -23,7 +23,8 @@ fn a_stored_run_gives_the_same_tables_and_can_be_reported_continued_and_triaged(
     folder.write("tiny.toml", TINY);
     let script = |step: &str| {
         let mut bash = Command::new("bash");
-        bash.arg(folder.path("scripts/overnight.sh")).env("MULSTRINGFUZZ", env!("CARGO_BIN_EXE_mulstringfuzz"));
+        bash.arg(folder.path("scripts/overnight.sh"))
+            .env("MULSTRINGFUZZ", env!("CARGO_BIN_EXE_mulstringfuzz"));
         let output = bash.arg(step).output().expect("bash");
         assert!(output.status.success(), "{step}: {}", String::from_utf8_lossy(&output.stderr));
     };
@@ -34,18 +35,26 @@ fn a_stored_run_gives_the_same_tables_and_can_be_reported_continued_and_triaged(
     script("report");
     let page = folder.read("results/overnight/report.html");
     has(&page, &["Tiny", ">mulstringfuzz experiment task"]);
-    for local in [env!("CARGO_BIN_EXE_mulstringfuzz"), &folder.path("runs").to_string_lossy(), r#"href="../"#] {
+    for local in [
+        env!("CARGO_BIN_EXE_mulstringfuzz"),
+        &folder.path("runs").to_string_lossy(),
+        r#"href="../"#,
+    ] {
         assert!(!page.contains(local), "{local}");
     }
     has(&folder.read("results/overnight/plots/cdf.csv"), &["default"]);
     script("restore");
     assert_eq!(folder.run(&format!("experiment tables {OUT}")), tables);
-    has(&folder.read(&format!("{OUT}/runs/default/001/environment.json")), &[r#""executable": "z3""#]);
+    has(
+        &folder.read(&format!("{OUT}/runs/default/001/environment.json")),
+        &[r#""executable": "z3""#],
+    );
 
     let results = format!("{OUT}/runs/default/001/result_set.csv");
     let rows = folder.read(&results).lines().count();
     fs::remove_file(folder.path(&results)).expect("a file");
-    let archive = || fs::read(folder.path("results/overnight/runs/default/001.tar.gz")).expect("an archive");
+    let archive =
+        || fs::read(folder.path("results/overnight/runs/default/001.tar.gz")).expect("an archive");
     let measured = archive();
     script("store");
     assert!(archive() == measured, "a run that is not measured replaced one that is");

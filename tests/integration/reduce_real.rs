@@ -24,14 +24,17 @@ use crate::support::installed::{script, solver, text};
 use crate::support::timing::{ample_for, limit_for, option};
 
 /// The reference has a quarter of it.
-static LIMIT: LazyLock<Duration> =
-    LazyLock::new(|| Duration::from_millis(400).max(4 * ample_for(&solver("cvc4"), &for_cvc4(&script(HIDDEN)))));
+static LIMIT: LazyLock<Duration> = LazyLock::new(|| {
+    Duration::from_millis(400).max(4 * ample_for(&solver("cvc4"), &for_cvc4(&script(HIDDEN))))
+});
 
-/// Z3str3 4.8.10 does not solve the third assertion, which stands among others, and in it a term does the harm; CVC4 1.6
-/// says `sat` at once. The shape of the paper's Fig. 1(d).
+/// Z3str3 4.8.10 does not solve the third assertion, which stands among others, and in it a term
+/// does the harm; CVC4 1.6 says `sat` at once. The shape of the paper's Fig. 1(d).
 const HIDDEN: &str = "(declare-fun u () String)\n(declare-fun v () String)\n\
-    (assert (= (str.++ u \"-\" u) \"ab-ab\"))\n(assert (str.in.re v (re.+ (re.range \"a\" \"c\"))))\n\
-    (assert (not (or (< n 3) (not (> (str.indexof \"kL?]q7mm4x\" t n) (str.to.int (str.replace s \"x\" \"yz\")))))))";
+                      (assert (= (str.++ u \"-\" u) \"ab-ab\"))\n\
+                      (assert (str.in.re v (re.+ (re.range \"a\" \"c\"))))\n\
+                      (assert (not (or (< n 3) (not (> (str.indexof \"kL?]q7mm4x\" t n) \
+                      (str.to.int (str.replace s \"x\" \"yz\")))))))";
 
 fn for_cvc4(script: &Script) -> String {
     text(script, &solver("cvc4"))
@@ -39,14 +42,16 @@ fn for_cvc4(script: &Script) -> String {
 
 fn write(folder: &Path, name: &str, script: &Script) -> PathBuf {
     let path = folder.join(name);
-    let text = printer::print(script, Dialect::SmtLib25, &PrintOptions::default()).expect("the dialect spells it");
+    let text = printer::print(script, Dialect::SmtLib25, &PrintOptions::default())
+        .expect("the dialect spells it");
     fs::write(&path, text).expect("a file");
     path
 }
 
 fn read(path: &Path) -> Script {
     let text = fs::read_to_string(path).expect("the result");
-    parse(&text, "result", &ParseOptions { dialect: Some(Dialect::SmtLib25) }).expect("a sound script")
+    parse(&text, "result", &ParseOptions { dialect: Some(Dialect::SmtLib25) })
+        .expect("a sound script")
 }
 
 fn args(file: PathBuf, keep: &str, out: &Path) -> ReduceArgs {
@@ -80,7 +85,8 @@ fn args(file: PathBuf, keep: &str, out: &Path) -> ReduceArgs {
 /// Reduces, and gives the result and what was done.
 fn reduced(args: &ReduceArgs) -> (Script, serde_json::Value) {
     let mut output = Vec::new();
-    let status = reduce::run(args, &Interrupt::new(), &mut output).unwrap_or_else(|error| panic!("{error:#}"));
+    let status = reduce::run(args, &Interrupt::new(), &mut output)
+        .unwrap_or_else(|error| panic!("{error:#}"));
     assert_eq!(status, Status::Done);
     let out = args.out.as_deref().expect("a file");
     (read(out), serde_json::from_slice(&output).expect("JSON"))
@@ -88,7 +94,11 @@ fn reduced(args: &ReduceArgs) -> (Script, serde_json::Value) {
 
 fn answer(name: &str, script: &Script, limit: Duration) -> Answer {
     let question = Question { script, seed: None, limit, check_model: false };
-    InstalledProver::new(solver(name)).ask(&question, &Interrupt::new()).expect("the solver runs").timed.answer
+    InstalledProver::new(solver(name))
+        .ask(&question, &Interrupt::new())
+        .expect("the solver runs")
+        .timed
+        .answer
 }
 
 #[test]
@@ -97,7 +107,8 @@ fn a_slow_assertion_is_found_among_others_and_made_small() {
     solver("cvc4");
     let folder = tempfile::tempdir().expect("a folder");
     let input = script(HIDDEN);
-    // Z3str3 answers a script on the way in about 0.35 s, so at `LIMIT` the machine would decide the result.
+    // Z3str3 answers a script on the way in about 0.35 s, so at `LIMIT` the machine would decide
+    // the result.
     let limit = 4 * *LIMIT;
     let (result, summary) = reduced(&ReduceArgs {
         keep_status: true,
@@ -121,15 +132,22 @@ fn of_two_defects_in_one_script_the_other_is_found_without_what_is_known() {
     let known = folder.path().join("known.smt2");
     fs::write(
         &known,
-        "(define-fun substr ((s String) (from Int) (n Int)) String (str.substr s (! from :not-literal) n))\n",
+        "(define-fun substr ((s String) (from Int) (n Int)) String (str.substr s (! from \
+         :not-literal) n))\n",
     )
     .expect("a file");
-    let both = script("(assert (= (str.substr s n 1) \"a\"))\n(assert (distinct \"\" (int.to.str n)))");
+    let both =
+        script("(assert (= (str.substr s n 1) \"a\"))\n(assert (distinct \"\" (int.to.str n)))");
     let input = write(folder.path(), "in.smt2", &both);
-    let (result, _) =
-        reduced(&ReduceArgs { known: vec![known], ..args(input, "slow", &folder.path().join("out.smt2")) });
+    let (result, _) = reduced(&ReduceArgs {
+        known: vec![known],
+        ..args(input, "slow", &folder.path().join("out.smt2"))
+    });
     let operators = result.telling_operators();
-    assert!(operators.contains("str.from_int") && !operators.contains("str.substr"), "{operators:?}");
+    assert!(
+        operators.contains("str.from_int") && !operators.contains("str.substr"),
+        "{operators:?}"
+    );
     assert_eq!(answer("z3str3", &result, *LIMIT), Answer::Timeout);
 }
 
@@ -139,16 +157,25 @@ fn wrong_answers_and_exit_codes_are_kept() {
     solver("cvc4");
     let folder = tempfile::tempdir().expect("a folder");
     // Z3str3 4.8.10 says `sat` to a string below itself.
-    let wrong = script("(assert (and (str.< (str.++ s \"a\") (str.++ s \"a\")) (= (str.len t) 3)))\n(assert (> n 4))");
+    let wrong = script(
+        "(assert (and (str.< (str.++ s \"a\") (str.++ s \"a\")) (= (str.len t) 3)))\n\
+         (assert (> n 4))",
+    );
     let input = write(folder.path(), "in.smt2", &wrong);
     let (result, _) = reduced(&args(input.clone(), "result", &folder.path().join("result.smt2")));
     assert_eq!(result.assertions().count(), 1);
-    assert_eq!((answer("z3str3", &result, *LIMIT), answer("cvc4", &result, *LIMIT)), (Answer::Sat, Answer::Unsat));
-    let (result, _) = reduced(&args(input.clone(), "invalid-model", &folder.path().join("model.smt2")));
+    assert_eq!(
+        (answer("z3str3", &result, *LIMIT), answer("cvc4", &result, *LIMIT)),
+        (Answer::Sat, Answer::Unsat)
+    );
+    let (result, _) =
+        reduced(&args(input.clone(), "invalid-model", &folder.path().join("model.smt2")));
     assert!(complexity(&result) < complexity(&wrong));
     // Any program: here one that looks for a word.
-    let (result, summary) = reduced(&args(input, "script:grep -q str.len", &folder.path().join("script.smt2")));
-    let text = printer::print(&result, Dialect::SmtLib25, &PrintOptions::default()).expect("it can be spelled");
+    let (result, summary) =
+        reduced(&args(input, "script:grep -q str.len", &folder.path().join("script.smt2")));
+    let text = printer::print(&result, Dialect::SmtLib25, &PrintOptions::default())
+        .expect("it can be spelled");
     assert!(text.contains("str.len") && !text.contains("str.<"), "{text}");
     assert!(summary["kept"].as_str().is_some_and(|kept| kept.contains("exit code 0")), "{summary}");
 }
@@ -158,10 +185,16 @@ fn an_input_without_the_property_is_told() {
     solver("z3str3");
     solver("cvc4");
     let folder = tempfile::tempdir().expect("a folder");
-    let quick = write(folder.path(), "in.smt2", &script("(assert (< (str.to.int t) (str.to.int s)))"));
-    for (keep, words) in [("slow", "is not slow"), ("crash", "nothing to keep"), ("invalid-model", "nothing to keep")] {
+    let quick =
+        write(folder.path(), "in.smt2", &script("(assert (< (str.to.int t) (str.to.int s)))"));
+    for (keep, words) in [
+        ("slow", "is not slow"),
+        ("crash", "nothing to keep"),
+        ("invalid-model", "nothing to keep"),
+    ] {
         let args = args(quick.clone(), keep, &folder.path().join("out.smt2"));
-        let error = reduce::run(&args, &Interrupt::new(), &mut Vec::new()).expect_err("it lacks it");
+        let error =
+            reduce::run(&args, &Interrupt::new(), &mut Vec::new()).expect_err("it lacks it");
         assert!(error.to_string().contains(words), "{keep}: {error}");
     }
 }
@@ -181,7 +214,11 @@ fn versions_are_compared_and_findings_become_few_defects() {
     write(&raw, "two.smt2", &slow("zz9:plural", "(assert (not (= s \"abc\")))"));
     write(&raw, "quick.smt2", &script("(assert (< (str.to.int t) (str.to.int s)))"));
     // With less, a slow machine reduces to a script that both solvers answer in 0.7 s.
-    let limit = limit_for("cvc4", &for_cvc4(&slow("kL?]q7mm4x", "(assert (> n 3))")), Duration::from_millis(1500));
+    let limit = limit_for(
+        "cvc4",
+        &for_cvc4(&slow("kL?]q7mm4x", "(assert (> n 3))")),
+        Duration::from_millis(1500),
+    );
     let out = folder.path().join("triage");
     let args = TriageArgs {
         inputs: vec![raw.clone()],
@@ -201,11 +238,16 @@ fn versions_are_compared_and_findings_become_few_defects() {
         json: true,
     };
     let mut output = Vec::new();
-    let status = triage::run(&args, &Interrupt::new(), &mut output).unwrap_or_else(|error| panic!("{error:#}"));
+    let status = triage::run(&args, &Interrupt::new(), &mut output)
+        .unwrap_or_else(|error| panic!("{error:#}"));
     assert_eq!(status, Status::DefectsFound);
     let triaged: serde_json::Value = serde_json::from_slice(&output).expect("JSON");
     let defects = &triaged["defects"];
-    assert_eq!(defects.as_array().map(Vec::len), Some(1), "two instances of one defect: {defects:#}");
+    assert_eq!(
+        defects.as_array().map(Vec::len),
+        Some(1),
+        "two instances of one defect: {defects:#}"
+    );
     assert_eq!(defects[0]["severity"]["members"], 2);
     let report = fs::read_to_string(out.join("clusters/001/report.md")).expect("a report");
     for words in [
@@ -219,8 +261,12 @@ fn versions_are_compared_and_findings_become_few_defects() {
     }
     // Once more: what was reduced is not reduced again, and says the same.
     let instance = fs::read_to_string(out.join("clusters/001/reduced.smt2")).expect("an instance");
-    triage::run(&args, &Interrupt::new(), &mut Vec::new()).unwrap_or_else(|error| panic!("{error:#}"));
-    assert_eq!(fs::read_to_string(out.join("clusters/001/reduced.smt2")).expect("an instance"), instance);
+    triage::run(&args, &Interrupt::new(), &mut Vec::new())
+        .unwrap_or_else(|error| panic!("{error:#}"));
+    assert_eq!(
+        fs::read_to_string(out.join("clusters/001/reduced.smt2")).expect("an instance"),
+        instance
+    );
 
     let args = MatrixArgs {
         seed: None,
@@ -259,7 +305,12 @@ fn a_script_with_two_defects_is_peeled_and_shows_both() {
     let limit = option(limit_for("cvc4", &for_cvc4(&script(substr)), Duration::from_millis(500)));
     let triage = |out: &Path, known: &[&Path]| -> serde_json::Value {
         let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-        command.arg("triage").arg(&raw).arg("--out").arg(out).args(["--limit", &limit, "--confirm-limit", &limit]);
+        command.arg("triage").arg(&raw).arg("--out").arg(out).args([
+            "--limit",
+            &limit,
+            "--confirm-limit",
+            &limit,
+        ]);
         command.args(["--no-explain", "--json"]);
         for known in known {
             command.arg("--known").arg(known);
@@ -274,18 +325,29 @@ fn a_script_with_two_defects_is_peeled_and_shows_both() {
     let peeled = triage(&out, &[]);
     let defects = peeled["defects"].as_array().expect("a list");
     assert_eq!(defects.len(), 2, "{peeled}");
-    let pattern = |defect: &serde_json::Value| defect["pattern"]["text"].as_str().unwrap_or_default().to_owned();
+    let pattern = |defect: &serde_json::Value| {
+        defect["pattern"]["text"].as_str().unwrap_or_default().to_owned()
+    };
     for operator in ["str.substr", "str.from_int"] {
-        assert_eq!(defects.iter().filter(|defect| pattern(defect).contains(operator)).count(), 1, "{peeled}");
+        assert_eq!(
+            defects.iter().filter(|defect| pattern(defect).contains(operator)).count(),
+            1,
+            "{peeled}"
+        );
     }
     for defect in defects {
-        let (slow, tried) = (defect["pattern"]["slow"].as_u64(), defect["pattern"]["tried"].as_u64());
+        let (slow, tried) =
+            (defect["pattern"]["slow"].as_u64(), defect["pattern"]["tried"].as_u64());
         assert!(slow.is_some() && 2 * slow.unwrap_or(0) >= tried.unwrap_or(u64::MAX), "{defect}");
     }
     // Neither holds the pattern of the other, so that each is left where the other is known.
     let first = out.join("clusters/001/pattern.smt2");
     let left = triage(&folder.path().join("again"), &[&first]);
-    let texts: Vec<String> = left["defects"].as_array().expect("a list").iter().map(pattern).collect();
+    let texts: Vec<String> =
+        left["defects"].as_array().expect("a list").iter().map(pattern).collect();
     assert_eq!(texts.len(), 1, "{left}");
-    assert!(!texts[0].is_empty() && texts[0] != fs::read_to_string(&first).expect("a pattern"), "{left}");
+    assert!(
+        !texts[0].is_empty() && texts[0] != fs::read_to_string(&first).expect("a pattern"),
+        "{left}"
+    );
 }

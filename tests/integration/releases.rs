@@ -1,5 +1,6 @@
-//! The two promises to users (`docs/reference/releases.md`): programs written against a release keep working, and what a release stored
-//! opens whole. `tests/releases/COMMIT.tar.zst` holds what `tests/releases/scenario.sh` left when it ran that release.
+//! The two promises to users (`docs/reference/releases.md`): programs written against a release
+//! keep working, and what a release stored opens whole. `tests/releases/COMMIT.tar.zst` holds what
+//! `tests/releases/scenario.sh` left when it ran that release.
 
 mod format_4;
 mod interface;
@@ -21,10 +22,15 @@ fn fixtures() -> PathBuf {
 
 /// All files below a folder, in order.
 fn files(folder: &Path) -> Vec<PathBuf> {
-    let mut entries: Vec<PathBuf> =
-        fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("an entry").path()).collect();
+    let mut entries: Vec<PathBuf> = fs::read_dir(folder)
+        .expect("a folder")
+        .map(|entry| entry.expect("an entry").path())
+        .collect();
     entries.sort();
-    entries.into_iter().flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()
+    entries
+        .into_iter()
+        .flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] })
+        .collect()
 }
 
 /// What a release left, unpacked as if it had run here.
@@ -36,14 +42,21 @@ struct Left {
 impl Left {
     fn by(release: &'static str) -> Self {
         let folder = tempfile::tempdir().expect("a folder");
-        let archive = fs::File::open(fixtures().join(format!("{release}.tar.zst"))).expect("the archive");
-        tar::Archive::new(zstd::Decoder::new(archive).expect("zstd")).unpack(folder.path()).expect("tar");
+        let archive =
+            fs::File::open(fixtures().join(format!("{release}.tar.zst"))).expect("the archive");
+        tar::Archive::new(zstd::Decoder::new(archive).expect("zstd"))
+            .unpack(folder.path())
+            .expect("tar");
         let cache = cache();
         let places = [folder.path(), cache.folder()].map(|path| path.display().to_string());
         for file in files(folder.path()) {
             let Ok(text) = fs::read_to_string(&file) else { continue };
             if text.contains("@FOLDER@") || text.contains("@CACHE@") {
-                fs::write(file, text.replace("@FOLDER@", &places[0]).replace("@CACHE@", &places[1])).expect("writable");
+                fs::write(
+                    file,
+                    text.replace("@FOLDER@", &places[0]).replace("@CACHE@", &places[1]),
+                )
+                .expect("writable");
             }
         }
         Left { release, folder }
@@ -68,7 +81,11 @@ impl Left {
     /// Today's program in this folder, with these words.
     fn run(&self, words: &str) -> Output {
         let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-        command.args(words.split_whitespace()).current_dir(self.folder.path()).output().expect("the program starts")
+        command
+            .args(words.split_whitespace())
+            .current_dir(self.folder.path())
+            .output()
+            .expect("the program starts")
     }
 
     /// What it prints; it must succeed.

@@ -1,4 +1,5 @@
-//! The commands that a report prints show what it claims. They run as a reader would run them: in a shell, in a clean folder.
+//! The commands that a report prints show what it claims. They run as a reader would run them: in a
+//! shell, in a clean folder.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,7 +13,8 @@ use crate::support::timing::{limit_for, option};
 
 /// Every so many published defects are checked, and all with `MULSTRINGFUZZ_ALL_REPORTS`.
 const STRIDE: usize = 12;
-/// A slow target must have no answer in this part of its reported time, because this machine may be faster.
+/// A slow target must have no answer in this part of its reported time, because this machine may be
+/// faster.
 const SHARE_OF_TIME: f64 = 0.2;
 /// CPU seconds for a solver that is said to end by itself.
 const AMPLE: f64 = 30.0;
@@ -26,22 +28,30 @@ fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<&'a str> {
 
 /// The contents of the blocks of code in a language.
 fn blocks<'a>(text: &'a str, language: &str) -> Vec<&'a str> {
-    text.split("```").skip(1).step_by(2).filter_map(|block| block.strip_prefix(language)?.strip_prefix('\n')).collect()
+    text.split("```")
+        .skip(1)
+        .step_by(2)
+        .filter_map(|block| block.strip_prefix(language)?.strip_prefix('\n'))
+        .collect()
 }
 
-/// Runs shell commands in a folder that has only these files, with this solver and our program on the `PATH`.
+/// Runs shell commands in a folder that has only these files, with this solver and our program on
+/// the `PATH`.
 fn shell(commands: &str, name: &str, files: &[(&str, &str)], seconds: f64) -> Run {
     let folder = tempfile::tempdir().expect("a folder");
     for (file, text) in files {
         fs::write(folder.path().join(file), text).expect("a file");
     }
     let programs = [solver(name).executable, env!("CARGO_BIN_EXE_mulstringfuzz").into()];
-    let path = std::env::join_paths(programs.iter().filter_map(|it| it.parent()).chain([Path::new("/usr/bin")]));
+    let path = std::env::join_paths(
+        programs.iter().filter_map(|it| it.parent()).chain([Path::new("/usr/bin")]),
+    );
     let shell = Command::new("/bin/sh").args(["-c", commands]).env("PATH", path.expect("a PATH"));
     run(shell.in_folder(folder.path()), &Limits::cpu(seconds), &Interrupt::new()).expect("a shell")
 }
 
-/// The last answer of a solver's run, `timeout` if it used up its time, or else all that it printed.
+/// The last answer of a solver's run, `timeout` if it used up its time, or else all that it
+/// printed.
 fn result(ended: &Run) -> String {
     let printed = ended.stdout_text() + &ended.stderr_text();
     let answer = printed.lines().rfind(|line| ["sat", "unsat", "unknown"].contains(line));
@@ -51,24 +61,33 @@ fn result(ended: &Run) -> String {
 
 /// The claims in a defect's folder that its commands do not show.
 fn false_claims(defect: &Path) -> Vec<String> {
-    let [issue, report] = ["issue.md", "report.md"].map(|it| fs::read_to_string(defect.join(it)).expect("a page"));
+    let [issue, report] =
+        ["issue.md", "report.md"].map(|it| fs::read_to_string(defect.join(it)).expect("a page"));
     let title = issue.lines().next().expect("a title");
     let target = title.split(' ').next().expect("a target");
     let command = between(&issue, "- Command: `", "`").expect("a command");
     let reference = between(title, "; ", " says ").expect("a reference");
     let answer = between(title, " says ", " in ").expect("an answer");
-    let row = report.lines().find(|line| line.starts_with(&format!("| {reference} |")) && line.ends_with("` |"));
+    let row = report
+        .lines()
+        .find(|line| line.starts_with(&format!("| {reference} |")) && line.ends_with("` |"));
 
-    let mut claims =
-        vec![(reference.to_owned(), between(row.expect("a row"), "`", "`").expect("a command"), AMPLE, answer)];
+    let mut claims = vec![(
+        reference.to_owned(),
+        between(row.expect("a row"), "`", "`").expect("a command"),
+        AMPLE,
+        answer,
+    )];
     if title.contains(" gives up;") {
         claims.push((target.to_owned(), command, AMPLE, "unknown"));
     } else {
-        let seconds: f64 = between(&issue, "- Time: ", " s").expect("a time").parse().expect("a number");
+        let seconds: f64 =
+            between(&issue, "- Time: ", " s").expect("a time").parse().expect("a number");
         claims.push((target.to_owned(), command, SHARE_OF_TIME * seconds, "timeout"));
     }
     if let Some(rest) = between(&issue, "Last working version: ", ";") {
-        let (name, version) = (target.split('@').next().expect("a name"), rest.split(' ').next().expect("a version"));
+        let (name, version) =
+            (target.split('@').next().expect("a name"), rest.split(' ').next().expect("a version"));
         claims.push((format!("{name}@{version}"), command, AMPLE, answer));
     }
     let files = [("instance.smt2", blocks(&issue, "smt2")[0])];
@@ -78,13 +97,16 @@ fn false_claims(defect: &Path) -> Vec<String> {
             said = result(&shell(&format!("exec {command}"), &name, &files, seconds));
             said == expected
         });
-        (!holds).then(|| format!("{}: `{command}` of {name} gives {said:?}, not {expected:?}", defect.display()))
+        (!holds).then(|| {
+            format!("{}: `{command}` of {name} gives {said:?}, not {expected:?}", defect.display())
+        })
     };
     claims.into_iter().filter_map(check).collect()
 }
 
 fn below(folder: &Path) -> Vec<PathBuf> {
-    let mut paths: Vec<_> = fs::read_dir(folder).into_iter().flatten().map(|it| it.expect("an entry").path()).collect();
+    let mut paths: Vec<_> =
+        fs::read_dir(folder).into_iter().flatten().map(|it| it.expect("an entry").path()).collect();
     paths.sort();
     paths
 }
@@ -97,26 +119,45 @@ fn results() -> PathBuf {
 fn the_commands_of_published_defects_show_their_claims() {
     let stride = if std::env::var_os("MULSTRINGFUZZ_ALL_REPORTS").is_some() { 1 } else { STRIDE };
     let lists = below(&results()).into_iter().flat_map(|result| below(&result));
-    let of_list = |list: PathBuf| below(&list).into_iter().filter(|it| it.join("issue.md").is_file()).step_by(stride);
+    let of_list = |list: PathBuf| {
+        below(&list).into_iter().filter(|it| it.join("issue.md").is_file()).step_by(stride)
+    };
     let defects: Vec<PathBuf> = lists.flat_map(of_list).collect();
     assert!(defects.len() > 10, "{defects:?}");
     let wrong: Vec<String> = defects.iter().flat_map(|defect| false_claims(defect)).collect();
-    assert!(wrong.is_empty(), "{} claims of {} defects:\n{}", wrong.len(), defects.len(), wrong.join("\n"));
+    assert!(
+        wrong.is_empty(),
+        "{} claims of {} defects:\n{}",
+        wrong.len(),
+        defects.len(),
+        wrong.join("\n")
+    );
 }
 
 #[test]
 fn the_commands_of_published_wrong_answers_show_them() {
-    let pages = below(&results().join("wrong-answers")).into_iter().filter_map(|it| fs::read_to_string(it).ok());
+    let pages = below(&results().join("wrong-answers"))
+        .into_iter()
+        .filter_map(|it| fs::read_to_string(it).ok());
     let pages: Vec<String> = pages.filter(|page| page.contains("## How to reproduce")).collect();
     assert!(!pages.is_empty());
     for page in &pages {
-        let files: Vec<_> = ["instance.smt2", "assignment.smt2"].into_iter().zip(blocks(page, "smt2")).collect();
-        let ended = shell(&blocks(page, "sh").concat(), between(page, "# ", " ").expect("a solver"), &files, AMPLE);
+        let files: Vec<_> =
+            ["instance.smt2", "assignment.smt2"].into_iter().zip(blocks(page, "smt2")).collect();
+        let ended = shell(
+            &blocks(page, "sh").concat(),
+            between(page, "# ", " ").expect("a solver"),
+            &files,
+            AMPLE,
+        );
         let said = ended.stdout_text() + &ended.stderr_text();
         if page.contains("with a model that does not hold") {
             has(&said, &[": false", "an invalid model was generated"]);
         } else {
-            assert!(said.starts_with("unsat\n") && said.contains(": true") && !said.contains(": false"), "{said}");
+            assert!(
+                said.starts_with("unsat\n") && said.contains(": true") && !said.contains(": false"),
+                "{said}"
+            );
         }
     }
 }
@@ -124,13 +165,13 @@ fn the_commands_of_published_wrong_answers_show_them() {
 #[test]
 fn the_commands_of_a_new_report_on_cvc5_show_its_claims() {
     // In safe mode the older release has no answer either.
-    let script = "(set-logic QF_NIA)(declare-const a Int)\
-        (assert (not ((_ divisible 2) (div a 0))))(assert ((_ divisible 2) (div 0 0)))(check-sat)";
+    let script = "(set-logic QF_NIA)(declare-const a Int)(assert (not ((_ divisible 2) (div a 0))))\
+                  (assert ((_ divisible 2) (div 0 0)))(check-sat)";
     let folder = Folder::new(script, &["cvc5@1.3.2", "cvc5@1.4.2", "z3@5.4.2"]);
     let limit = option(limit_for("cvc5@1.3.2", script, Duration::from_secs(1)));
     folder.run(&format!(
-        "triage a.smt2 --target cvc5@1.4.2 --reference cvc5@1.3.2 --limit {limit} --confirm-limit {limit} --no-explain \
-         --out out"
+        "triage a.smt2 --target cvc5@1.4.2 --reference cvc5@1.3.2 --limit {limit} --confirm-limit \
+         {limit} --no-explain --out out"
     ));
     has(&folder.read("out/clusters/001/issue.md"), &["Last working version"]);
     assert_eq!(false_claims(&folder.path("out/clusters/001")), [""; 0]);

@@ -12,7 +12,8 @@ const READY: &str = "echo sat; if grep -q get-model \"$1\"; then echo '()'; fi";
 /// A folder with solvers `mine`, which does this, and `other`, and their profiles.
 fn solvers(mine: &str) -> tempfile::TempDir {
     let folder = tempfile::tempdir().expect("a scratch folder");
-    let profiles = [solver_that(folder.path(), "mine", mine), solver_that(folder.path(), "other", READY)];
+    let profiles =
+        [solver_that(folder.path(), "mine", mine), solver_that(folder.path(), "other", READY)];
     fs::write(folder.path().join("own.toml"), profiles.concat()).expect("a file");
     folder
 }
@@ -25,8 +26,29 @@ fn program(folder: &Path, arguments: &[&str]) -> Output {
 
 /// A run of some evaluations in `folder`, in its folder `run`.
 fn run(folder: &Path, target: &str, more: &[&str]) -> Output {
-    let common = ["fuzz", "--out", "run", "--profiles", "own.toml", "--target", target, "--reference", "other"];
-    let size = ["--variant", "no-coverage", "--limit", "1s", "--pop", "4", "--generations", "1", "--jobs", "2"];
+    let common = [
+        "fuzz",
+        "--out",
+        "run",
+        "--profiles",
+        "own.toml",
+        "--target",
+        target,
+        "--reference",
+        "other",
+    ];
+    let size = [
+        "--variant",
+        "no-coverage",
+        "--limit",
+        "1s",
+        "--pop",
+        "4",
+        "--generations",
+        "1",
+        "--jobs",
+        "2",
+    ];
     program(folder, &[&common[..], &size[..], more].concat())
 }
 
@@ -77,7 +99,8 @@ fn a_quiet_run_is_quiet_about_its_hunt_too() {
         let folder = solvers(&crashes);
         let output = run(folder.path(), "mine", if quiet { &["--quiet"] } else { &[] });
         assert_done(&output);
-        let (said, printed) = (stderr(&output), String::from_utf8_lossy(&output.stdout).into_owned());
+        let (said, printed) =
+            (stderr(&output), String::from_utf8_lossy(&output.stdout).into_owned());
         assert!(printed.contains("invalid model"), "{printed}\n{said}");
         assert_eq!(said.lines().any(|line| line.starts_with("001: ")), !quiet, "{said}");
         assert!(!quiet || said.is_empty(), "{said}");
@@ -86,12 +109,17 @@ fn a_quiet_run_is_quiet_about_its_hunt_too() {
 
 #[test]
 fn a_replay_says_where_the_wrong_answers_are_and_a_run_without_counts_has_no_numbers_of_them() {
-    let folder = solvers(&format!("if grep -qi 'str\\|re\\.' \"$1\"; then kill -SEGV $$; fi\n{READY}"));
+    let folder =
+        solvers(&format!("if grep -qi 'str\\|re\\.' \"$1\"; then kill -SEGV $$; fi\n{READY}"));
     assert_done(&run(folder.path(), "mine", &["--quiet"]));
-    let replayed = program(folder.path(), &["fuzz", "--replay", "run", "--out", "again", "--quiet"]);
+    let replayed =
+        program(folder.path(), &["fuzz", "--replay", "run", "--out", "again", "--quiet"]);
     assert_done(&replayed);
     let said = stderr(&replayed);
-    assert!(said.contains("what the run's hunt found is in run/hunt") && !said.contains("triage"), "{said}");
+    assert!(
+        said.contains("what the run's hunt found is in run/hunt") && !said.contains("triage"),
+        "{said}"
+    );
     let summary = fs::read_to_string(folder.path().join("run/summary.json")).expect("a summary");
     for key in ["total_lines", "mean_lines", "hypervolume"] {
         assert!(summary.contains(&format!("\"{key}\": null")), "{key}: {summary}");
@@ -100,7 +128,8 @@ fn a_replay_says_where_the_wrong_answers_are_and_a_run_without_counts_has_no_num
 
 #[test]
 fn the_triage_of_a_run_leaves_out_what_the_run_was_told_is_known() {
-    let folder = solvers(&format!("if grep -q needle \"$1\"; then while :; do :; done; fi\n{READY}"));
+    let folder =
+        solvers(&format!("if grep -q needle \"$1\"; then while :; do :; done; fi\n{READY}"));
     let write = |name: &str, text: &str| fs::write(folder.path().join(name), text).expect("a file");
     write("known.smt2", "(define-fun reported ((s String)) Bool (str.prefixof \"needle\" s))");
     assert_done(&run(folder.path(), "mine", &["--known", "known.smt2"]));
@@ -112,7 +141,10 @@ fn the_triage_of_a_run_leaves_out_what_the_run_was_told_is_known() {
     };
     // Another input may have just that defect.
     write("other.smt2", "(declare-fun y () String)(assert (= y \"b\"))(check-sat)");
-    assert_eq!(triage(&["run", "other.smt2"], "both")["conditions"]["known"], serde_json::json!([]));
+    assert_eq!(
+        triage(&["run", "other.smt2"], "both")["conditions"]["known"],
+        serde_json::json!([])
+    );
 
     fs::create_dir_all(folder.path().join("run/candidates/900")).expect("a folder");
     write(
@@ -125,13 +157,18 @@ fn the_triage_of_a_run_leaves_out_what_the_run_was_told_is_known() {
 
 #[test]
 fn what_came_after_the_search_counts_to_the_budget_of_a_run_that_is_resumed() {
-    let folder = solvers(&format!("if grep -qi 'str\\|re\\.' \"$1\"; then kill -SEGV $$; fi\n{READY}"));
+    let folder =
+        solvers(&format!("if grep -qi 'str\\|re\\.' \"$1\"; then kill -SEGV $$; fi\n{READY}"));
     assert_done(&run(folder.path(), "mine", &["--quiet", "--budget", "1h"]));
     let path = folder.path().join("run/summary.json");
-    let read =
-        || -> serde_json::Value { serde_json::from_str(&fs::read_to_string(&path).expect("a summary")).expect("JSON") };
+    let read = || -> serde_json::Value {
+        serde_json::from_str(&fs::read_to_string(&path).expect("a summary")).expect("JSON")
+    };
     let mut before = read();
-    assert!(before["afterwards_seconds"].as_f64() > Some(0.0) && before["hunt"] == "hunt", "{before}");
+    assert!(
+        before["afterwards_seconds"].as_f64() > Some(0.0) && before["hunt"] == "hunt",
+        "{before}"
+    );
     // Of the budget and its grace of 40 s this leaves nothing.
     before["afterwards_seconds"] = 3640.into();
     fs::write(&path, before.to_string()).expect("a summary");
@@ -145,11 +182,19 @@ fn what_came_after_the_search_counts_to_the_budget_of_a_run_that_is_resumed() {
     fs::write(&hunt, judged.to_string()).expect("a hunt");
     let resumed = program(folder.path(), &["fuzz", "--resume", "run", "--profiles", "own.toml"]);
     assert_done(&resumed);
-    assert!(stderr(&resumed).contains("hunt: skipped, because the budget is used up"), "{}", stderr(&resumed));
+    assert!(
+        stderr(&resumed).contains("hunt: skipped, because the budget is used up"),
+        "{}",
+        stderr(&resumed)
+    );
     let after = read();
-    assert_eq!((&after["wrong_answers"], &after["hunt"]), (&before["wrong_answers"], &before["hunt"]));
+    assert_eq!(
+        (&after["wrong_answers"], &after["hunt"]),
+        (&before["wrong_answers"], &before["hunt"])
+    );
     assert!(after["afterwards_seconds"].as_f64() >= Some(3640.0), "{after}");
-    // The search that is over is not told of shorter than it was, and does not go on in time that is not its own.
+    // The search that is over is not told of shorter than it was, and does not go on in time that
+    // is not its own.
     assert!(after["wall_seconds"].as_f64() >= before["wall_seconds"].as_f64(), "{before} {after}");
     assert_eq!(after["evaluations"], before["evaluations"], "{after}");
 }
@@ -157,12 +202,36 @@ fn what_came_after_the_search_counts_to_the_budget_of_a_run_that_is_resumed() {
 #[test]
 fn a_run_ends_in_plain_words_where_its_target_prints_nothing_or_is_told_to_end() {
     for (target, words) in [
-        ("exit 0", "the target refuses 10 of 10 scripts of generation 0; its last message: error (printed no answer)"),
+        (
+            "exit 0",
+            "the target refuses 10 of 10 scripts of generation 0; its last message: error \
+             (printed no answer)",
+        ),
         ("kill -TERM $$", "the target was killed from outside in 10 of 10 runs of generation 0"),
     ] {
         let folder = solvers(target);
-        let common = ["fuzz", "--out", "run", "--profiles", "own.toml", "--target", "mine", "--reference", "other"];
-        let size = ["--variant", "no-coverage", "--limit", "1s", "--pop", "10", "--generations", "1", "--quiet"];
+        let common = [
+            "fuzz",
+            "--out",
+            "run",
+            "--profiles",
+            "own.toml",
+            "--target",
+            "mine",
+            "--reference",
+            "other",
+        ];
+        let size = [
+            "--variant",
+            "no-coverage",
+            "--limit",
+            "1s",
+            "--pop",
+            "10",
+            "--generations",
+            "1",
+            "--quiet",
+        ];
         let output = program(folder.path(), &[&common[..], &size[..]].concat());
         assert_eq!(output.status.code(), Some(3), "{}", stderr(&output));
         assert!(stderr(&output).contains(words), "{}", stderr(&output));

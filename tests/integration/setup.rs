@@ -29,7 +29,10 @@ fn one_command_installs_all_that_is_missing_and_nothing_is_downloaded_before() {
         assert!(!folder.path().join("cache/unfinished").exists(), "a download began");
         String::from_utf8(ended.stderr).expect("text")
     };
-    insta::assert_snapshot!(refusal(), @"error: missing software (g++ of GCC 12 to 15; python3 with pip; ar; make) is needed to set up z3str3, cvc4, z3@5.4.1, z3str3-gcov; on Debian or Ubuntu, run as root: apt-get install g++ python3 python3-pip binutils make");
+    insta::assert_snapshot!(
+        refusal(),
+        @"error: missing software (g++ of GCC 12 to 15; python3 with pip; ar; make) is needed to set up z3str3, cvc4, z3@5.4.1, z3str3-gcov; on Debian or Ubuntu, run as root: apt-get install g++ python3 python3-pip binutils make"
+    );
     for name in ["python3", "ar", "make"] {
         program(folder.path(), name, "");
     }
@@ -48,12 +51,21 @@ fn a_built_in_experiment_needs_no_clone() {
         assert!(folder.path().join(format!("runs/{name}-smoke/experiment.toml")).is_file());
         assert!(run(folder.path(), &format!("experiment status {name}")).status.success());
     }
-    let plan = fs::read_to_string(folder.path().join("runs/storm-smoke/experiment.toml")).expect("a plan");
+    let plan =
+        fs::read_to_string(folder.path().join("runs/storm-smoke/experiment.toml")).expect("a plan");
     let seed = folder.path().join("cache/experiments/storm/cut.smt2");
     assert!(seed.is_file() && plan.contains(&seed.display().to_string()), "{plan}");
     let without = run(folder.path(), "experiment run table1 --scale smoke");
     let said = String::from_utf8_lossy(&without.stderr);
-    assert!(without.status.code() == Some(3) && said.contains("setup \"cvc4") && said.contains("z3str3"), "{said}");
+    assert!(
+        without.status.code() == Some(3)
+            && said.contains("setup \"cvc4")
+            && said.contains("z3str3"),
+        "{said}"
+    );
     let unknown = run(folder.path(), "experiment run table2");
-    assert!(unknown.status.code() == Some(2) && String::from_utf8_lossy(&unknown.stderr).contains("table1, "));
+    assert!(
+        unknown.status.code() == Some(2)
+            && String::from_utf8_lossy(&unknown.stderr).contains("table1, ")
+    );
 }

@@ -1,5 +1,5 @@
-//! An experiment on a real Slurm cluster: a run that is killed goes on where it was, nothing is submitted twice, and the
-//! tables are written when all is over.
+//! An experiment on a real Slurm cluster: a run that is killed goes on where it was, nothing is
+//! submitted twice, and the tables are written when all is over.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -26,8 +26,10 @@ impl Cluster {
     /// Starts it, after stopping what an earlier test left in the same folder.
     fn start() -> Self {
         let own = Path::new(env!("CARGO_TARGET_TMPDIR")).join("slurm");
-        let unfit = own.as_os_str().len() > LONGEST_PATH || own.to_string_lossy().contains([' ', '%']);
-        let folder = if unfit { std::env::temp_dir().join("mulstringfuzz-test-slurm") } else { own };
+        let unfit =
+            own.as_os_str().len() > LONGEST_PATH || own.to_string_lossy().contains([' ', '%']);
+        let folder =
+            if unfit { std::env::temp_dir().join("mulstringfuzz-test-slurm") } else { own };
         fs::create_dir_all(&folder).expect("a folder for the cluster");
         let lock = File::create(folder.join("test.lock")).expect("a lock");
         lock.lock().expect("the lock");
@@ -47,13 +49,18 @@ impl Cluster {
         let said = fs::read_to_string(&said).unwrap_or_default();
         assert!(
             status.success(),
-            "the test needs a Slurm that it can start; `scripts/requirements.sh --tests` installs it: {said}"
+            "the test needs a Slurm that it can start; `scripts/requirements.sh --tests` installs \
+             it: {said}"
         );
     }
 
     /// `experiment VERB` where this cluster is at hand.
     fn ask(&self, experiment: &Experiment, verb: &str, further: &[&str]) -> String {
-        let output = experiment.command(verb, further).env("SLURM_CONF", self.conf()).output().expect("it starts");
+        let output = experiment
+            .command(verb, further)
+            .env("SLURM_CONF", self.conf())
+            .output()
+            .expect("it starts");
         assert!(output.status.success(), "{verb}: {}", text(&output));
         String::from_utf8(output.stdout).expect("text")
     }
@@ -74,7 +81,11 @@ impl Cluster {
     /// Everything that explains why something did not happen.
     fn explain(&self, experiment: &Experiment) -> String {
         let queue = self.slurm("squeue", &["--array", "--states=all"]);
-        format!("{queue}\n{}\n{}", logs(&experiment.folder().join("slurm/log")), logs(&self.folder.join("log")))
+        format!(
+            "{queue}\n{}\n{}",
+            logs(&experiment.folder().join("slurm/log")),
+            logs(&self.folder.join("log"))
+        )
     }
 }
 
@@ -99,7 +110,11 @@ fn an_experiment_on_a_cluster_survives_the_kill_of_a_run() {
     let explain = || cluster.explain(&experiment);
 
     let said = cluster.ask(&experiment, "run", &SUBMIT);
-    assert!(said.starts_with("submitted 4 runs as job ") && said.contains("submitted the tables as job "), "{said}");
+    assert!(
+        said.starts_with("submitted 4 runs as job ")
+            && said.contains("submitted the tables as job "),
+        "{said}"
+    );
     let said = cluster.ask(&experiment, "run", &SUBMIT);
     assert_eq!(said, "no run to submit\n4 runs are in the queue already\n");
 
@@ -125,27 +140,49 @@ fn an_experiment_on_a_cluster_survives_the_kill_of_a_run() {
         let rows = cluster.status(&experiment);
         rows.into_iter().find(|row| name_of(row) == run).expect("the run's row")
     };
-    until("the killed run back in the queue", PATIENCE, || (place(run)["restarts"] == 1).then_some(()), explain);
+    until(
+        "the killed run back in the queue",
+        PATIENCE,
+        || (place(run)["restarts"] == 1).then_some(()),
+        explain,
+    );
     let said = cluster.ask(&experiment, "run", &SUBMIT);
-    assert!(said.starts_with("no run to submit\n"), "a run that is put back is not submitted again: {said}");
+    assert!(
+        said.starts_with("no run to submit\n"),
+        "a run that is put back is not submitted again: {said}"
+    );
 
     let mut waiting = experiment.command("run", &[&SUBMIT[..], &["--wait"]].concat());
     let said = experiment.scratch_file("wait.out");
     let stream = || File::create(&said).expect("a file");
-    let mut waiting =
-        waiting.env("SLURM_CONF", cluster.conf()).stdout(stream()).stderr(stream()).spawn().expect("it starts");
-    let status = until("the end of the experiment", PATIENCE, || waiting.try_wait().expect("our child"), explain);
+    let mut waiting = waiting
+        .env("SLURM_CONF", cluster.conf())
+        .stdout(stream())
+        .stderr(stream())
+        .spawn()
+        .expect("it starts");
+    let status = until(
+        "the end of the experiment",
+        PATIENCE,
+        || waiting.try_wait().expect("our child"),
+        explain,
+    );
     assert!(status.success(), "{}\n{}", fs::read_to_string(&said).unwrap_or_default(), explain());
 
     experiment.assert_complete();
     before.assert_begins(&experiment.recorded(run));
     experiment.assert_tables();
 
-    let jobs = fs::read_to_string(experiment.folder().join("slurm/jobs.json")).expect("the record of jobs");
+    let jobs = fs::read_to_string(experiment.folder().join("slurm/jobs.json"))
+        .expect("the record of jobs");
     let jobs: serde_json::Value = serde_json::from_str(&jobs).expect("JSON");
     assert_eq!(jobs["submissions"].as_array().map(Vec::len), Some(1), "{jobs}");
-    let tables = logs_named(&experiment, &format!("tables_{}.log", jobs["submissions"][0]["tables"]));
-    assert!(tables.contains("4 of 4 runs are finished"), "the last job printed the tables: {tables}");
+    let tables =
+        logs_named(&experiment, &format!("tables_{}.log", jobs["submissions"][0]["tables"]));
+    assert!(
+        tables.contains("4 of 4 runs are finished"),
+        "the last job printed the tables: {tables}"
+    );
     for row in cluster.status(&experiment) {
         let name = name_of(&row);
         let log = fs::read_to_string(row["log"].as_str().expect("a log")).expect("the run's log");
@@ -168,7 +205,11 @@ fn an_experiment_on_a_cluster_survives_the_kill_of_a_run() {
 
 /// The name of the run that a row of `status --json` is about.
 fn name_of(row: &serde_json::Value) -> String {
-    format!("{}/{:03}", row["arm"].as_str().expect("an arm"), row["repeat"].as_u64().expect("a repeat"))
+    format!(
+        "{}/{:03}",
+        row["arm"].as_str().expect("an arm"),
+        row["repeat"].as_u64().expect("a repeat")
+    )
 }
 
 fn logs_named(experiment: &Experiment, name: &str) -> String {

@@ -1,4 +1,5 @@
-//! Whole scripts: what is printed is read back as the same script, and what is wrong fails with a place.
+//! Whole scripts: what is printed is read back as the same script, and what is wrong fails with a
+//! place.
 
 use std::path::{Path, PathBuf};
 
@@ -9,15 +10,23 @@ use mulstringfuzz::smtlib::script::Script;
 
 /// Files of the shared seeds that must be refused, and why.
 const REFUSED: [(&str, &str); 4] = [
-    ("004-issue12356.smt2", "(_ char #x10FFFF) is beyond the theory's code points; its index says error"),
+    (
+        "004-issue12356.smt2",
+        "(_ char #x10FFFF) is beyond the theory's code points; its index says error",
+    ),
     ("005-issue8820-err.smt2", "a bare constructor of a parametric datatype; its index says error"),
     ("007-issue9665.smt2", "(as const …) without an argument; its index says error"),
-    ("064-cvc416-cmu-dis-0707-3.smt2", "SMT-LIB 2.0 literals without saying so; its index has --lang=smt2.0"),
+    (
+        "064-cvc416-cmu-dis-0707-3.smt2",
+        "SMT-LIB 2.0 literals without saying so; its index has --lang=smt2.0",
+    ),
 ];
 
 /// Files whose index says error although the script is well-sorted.
-const WELL_SORTED: [(&str, &str); 1] =
-    [("023-issue11703-re-uf.smt2", "cvc5 has no functions to RegLan in its theory combination; Z3 reads it")];
+const WELL_SORTED: [(&str, &str); 1] = [(
+    "023-issue11703-re-uf.smt2",
+    "cvc5 has no functions to RegLan in its theory combination; Z3 reads it",
+)];
 
 fn scripts_under(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
@@ -48,10 +57,12 @@ fn shared(name: &str) -> Option<PathBuf> {
 
 fn read(path: &Path, dialect: Option<Dialect>) -> Result<Script, String> {
     let text = std::fs::read_to_string(path).map_err(|error| error.to_string())?;
-    parse(&text, &path.display().to_string(), &ParseOptions { dialect }).map_err(|error| error.to_string())
+    parse(&text, &path.display().to_string(), &ParseOptions { dialect })
+        .map_err(|error| error.to_string())
 }
 
-/// Checks parse → print → parse in every dialect that can spell the script, and returns those dialects.
+/// Checks parse → print → parse in every dialect that can spell the script, and returns those
+/// dialects.
 fn round_trips(script: &Script, name: &str) -> Vec<Dialect> {
     let mut spelled = Vec::new();
     for dialect in Dialect::ALL {
@@ -60,7 +71,11 @@ fn round_trips(script: &Script, name: &str) -> Vec<Dialect> {
         let again = again.unwrap_or_else(|error| panic!("{dialect}: {error}\n{text}"));
         assert!(again == *script, "{name} changes in {dialect}:\n{text}");
         let twice = print(&again, dialect, &PrintOptions::default());
-        assert_eq!(twice.as_deref(), Ok(text.as_str()), "{name} prints differently the second time");
+        assert_eq!(
+            twice.as_deref(),
+            Ok(text.as_str()),
+            "{name} prints differently the second time"
+        );
         spelled.push(dialect);
     }
     spelled
@@ -76,7 +91,11 @@ fn our_own_corpus_round_trips_in_every_dialect_that_spells_it() {
         let spelled = round_trips(&script, &name);
         assert!(spelled.contains(&Dialect::SmtLib26), "{name}");
         let only_26 = ["higher_order.smt2", "unicode.smt2"];
-        assert_eq!(spelled.contains(&Dialect::SmtLib25), !only_26.contains(&name.as_str()), "{name}");
+        assert_eq!(
+            spelled.contains(&Dialect::SmtLib25),
+            !only_26.contains(&name.as_str()),
+            "{name}"
+        );
     }
 }
 
@@ -84,7 +103,10 @@ fn our_own_corpus_round_trips_in_every_dialect_that_spells_it() {
 fn shared_seeds_and_cases_round_trip() {
     for folder in ["seeds", "cases"].iter().filter_map(|name| shared(name)) {
         // Those in `as-saved` are in other encodings, or have an editor's characters in them.
-        for path in scripts_under(&folder).into_iter().filter(|path| !path.starts_with(folder.join("as-saved"))) {
+        for path in scripts_under(&folder)
+            .into_iter()
+            .filter(|path| !path.starts_with(folder.join("as-saved")))
+        {
             let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
             match (read(&path, None), REFUSED.iter().find(|(file, _)| *file == name)) {
                 (Ok(script), None) => {
@@ -145,7 +167,8 @@ fn dialects_translate_operators_forms_and_literals() {
 #[test]
 fn lenient_reading_keeps_what_it_does_not_know() {
     let text = "(declare-fun x () Foo)(assert (bar x (str.to.int (baz 1)) ((_ qux a 2) |y z|)))";
-    let script = parse_lenient(text, "t", &ParseOptions::default()).unwrap_or_else(|error| panic!("{error}"));
+    let script = parse_lenient(text, "t", &ParseOptions::default())
+        .unwrap_or_else(|error| panic!("{error}"));
     let printed = print(&script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
     insta::assert_snapshot!(printed, @r"
     (declare-fun x () Foo)

@@ -23,7 +23,8 @@ const NAMES: [&str; 6] = ["x", "a b", "", "let", "-5", "str.foo"];
 
 fn sorts() -> Vec<Sort> {
     let byte = Sort::bit_vec(8);
-    let mut sorts = vec![Sort::BOOL, Sort::INT, Sort::REAL, Sort::STRING, Sort::REGLAN, byte, Sort::bit_vec(4)];
+    let mut sorts =
+        vec![Sort::BOOL, Sort::INT, Sort::REAL, Sort::STRING, Sort::REGLAN, byte, Sort::bit_vec(4)];
     sorts.push(Sort::array(Sort::INT, byte));
     sorts
 }
@@ -33,7 +34,12 @@ fn variable(sort: usize, choice: usize) -> Symbol {
     Symbol::new(&format!("{}{}", NAMES[choice], sort))
 }
 
-fn leaf(script: &mut Script, sort: usize, bound: &[(Symbol, Sort)], choices: &mut Choices<'_>) -> TermId {
+fn leaf(
+    script: &mut Script,
+    sort: usize,
+    bound: &[(Symbol, Sort)],
+    choices: &mut Choices<'_>,
+) -> TermId {
     let wanted = sorts()[sort];
     let candidates: Vec<&(Symbol, Sort)> = bound.iter().filter(|each| each.1 == wanted).collect();
     match choices.below(3) {
@@ -43,8 +49,10 @@ fn leaf(script: &mut Script, sort: usize, bound: &[(Symbol, Sort)], choices: &mu
         }
         1 if wanted == Sort::INT => script.terms.numeral(choices.below(1 << 20) as u64),
         1 if wanted == Sort::REAL => {
-            let text: Vec<u32> =
-                format!("{}.{}", choices.below(99), choices.below(99)).chars().map(u32::from).collect();
+            let text: Vec<u32> = format!("{}.{}", choices.below(99), choices.below(99))
+                .chars()
+                .map(u32::from)
+                .collect();
             script.terms.literal(LiteralKind::Decimal, Sort::REAL, &text)
         }
         1 if wanted == Sort::STRING => {
@@ -54,7 +62,8 @@ fn leaf(script: &mut Script, sort: usize, bound: &[(Symbol, Sort)], choices: &mu
             script.terms.string(&text)
         }
         1 if wanted == Sort::bit_vec(8) => {
-            let text: Vec<u32> = (0..2).map(|_| u32::from(b"0123456789abcdef"[choices.below(16)])).collect();
+            let text: Vec<u32> =
+                (0..2).map(|_| u32::from(b"0123456789abcdef"[choices.below(16)])).collect();
             script.terms.literal(LiteralKind::Hexadecimal, wanted, &text)
         }
         _ => script.terms.constant(variable(sort, choices.below(NAMES.len())), wanted),
@@ -75,17 +84,22 @@ fn term(
         _ => {
             let instances: Vec<Instance> = table().instances(wanted, &sorts());
             let instance = &instances[choices.below(instances.len())];
-            let count = instance.minimum + if instance.maximum.is_none() { choices.below(2) } else { 0 };
+            let count =
+                instance.minimum + if instance.maximum.is_none() { choices.below(2) } else { 0 };
             let mut arguments = Vec::new();
             for position in 0..count {
-                let Some(sort) = sorts().iter().position(|&each| each == instance.parameter(position, count)) else {
+                let Some(sort) =
+                    sorts().iter().position(|&each| each == instance.parameter(position, count))
+                else {
                     return leaf(script, sort, bound, choices);
                 };
                 arguments.push(term(script, sort, depth - 1, bound, choices));
             }
             let indices = &instance.indices[choices.below(instance.indices.len())];
-            let argument_sorts: Vec<Sort> = arguments.iter().map(|&argument| script.terms.sort(argument)).collect();
-            // The table has `concat` of many widths; only what it resolves to itself is well-sorted.
+            let argument_sorts: Vec<Sort> =
+                arguments.iter().map(|&argument| script.terms.sort(argument)).collect();
+            // The table has `concat` of many widths; only what it resolves to itself is
+            // well-sorted.
             match table().resolve(instance.op.name(), indices, &argument_sorts) {
                 Ok((op, result)) if op == instance.op && result == wanted => {
                     script.terms.apply_indexed(op, indices, &arguments, wanted)
@@ -104,11 +118,13 @@ fn binder(
     choices: &mut Choices<'_>,
 ) -> TermId {
     let inner = choices.below(sorts().len());
-    // The name may be an enclosing binder's, which it then hides; declared constants have names of their own, because
-    // a binder would capture them.
-    let binders = [(variable(sorts().len() + choices.below(2), choices.below(NAMES.len())), sorts()[inner])];
+    // The name may be an enclosing binder's, which it then hides; declared constants have names of
+    // their own, because a binder would capture them.
+    let binders =
+        [(variable(sorts().len() + choices.below(2), choices.below(NAMES.len())), sorts()[inner])];
     let quantifier = sorts()[sort] == Sort::BOOL && choices.below(2) == 0;
-    let value = if quantifier { None } else { Some(term(script, inner, depth - 1, bound, choices)) };
+    let value =
+        if quantifier { None } else { Some(term(script, inner, depth - 1, bound, choices)) };
     let hidden: Vec<(Symbol, Sort)> = bound.clone();
     bound.retain(|(name, _)| *name != binders[0].0);
     bound.push(binders[0]);
@@ -116,14 +132,21 @@ fn binder(
     *bound = hidden;
     let arguments: Vec<TermId> = value.into_iter().chain([body]).collect();
     let head = if quantifier { Head::Forall } else { Head::Let };
-    script.terms.intern(Parts { head, sort: sorts()[sort], arguments: &arguments, words: &[], binders: &binders })
+    script.terms.intern(Parts {
+        head,
+        sort: sorts()[sort],
+        arguments: &arguments,
+        words: &[],
+        binders: &binders,
+    })
 }
 
 fn script_from(choices: &[u32]) -> Script {
     let mut script = Script::new();
     for (position, &sort) in sorts().iter().enumerate() {
         for choice in 0..NAMES.len() {
-            let declaration = Declaration { name: variable(position, choice), parameters: vec![], sort };
+            let declaration =
+                Declaration { name: variable(position, choice), parameters: vec![], sort };
             script.commands.push(Command::Declare(declaration));
         }
     }
@@ -137,8 +160,9 @@ fn script_from(choices: &[u32]) -> Script {
 }
 
 /// What the terms of [`unusual`] name.
-const UNUSUAL: &str = "(declare-fun f (Int) Int)(declare-const g (-> Int Int))(declare-const a (Array Int Int))\
-    (declare-const x Int)(declare-const s (Seq Int))(declare-unheard p)";
+const UNUSUAL: &str = "(declare-fun f (Int) Int)(declare-const g (-> Int Int))\
+                       (declare-const a (Array Int Int))(declare-const x Int)\
+                       (declare-const s (Seq Int))(declare-unheard p)";
 
 /// A term that is an integer, or of unknown sort, made of what few solvers read.
 fn unusual(choices: &mut Choices<'_>, depth: u32) -> String {
@@ -186,7 +210,8 @@ fn never_panics(text: &str) {
 
 fn corpus() -> Vec<String> {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/corpus");
-    let mut files: Vec<_> = std::fs::read_dir(folder).into_iter().flatten().flatten().map(|each| each.path()).collect();
+    let mut files: Vec<_> =
+        std::fs::read_dir(folder).into_iter().flatten().flatten().map(|each| each.path()).collect();
     files.sort();
     files.into_iter().filter_map(|path| std::fs::read_to_string(path).ok()).collect()
 }
@@ -212,9 +237,16 @@ proptest! {
         let text = format!("{UNUSUAL}(assert (= {} x))", unusual(&mut Choices(choices.iter()), 6));
         let script = parse(&text, "random", &ParseOptions::default());
         let script = script.unwrap_or_else(|error| panic!("{error}\n{text}"));
-        prop_assert!(parse_lenient(&text, "random", &ParseOptions::default()).as_ref() == Ok(&script), "{text}");
-        let printed = print(&script, Dialect::SmtLib26, &PrintOptions::default()).expect("2.6 spells all");
-        prop_assert!(parse(&printed, "random", &ParseOptions::default()) == Ok(script), "{text}\n{printed}");
+        prop_assert!(
+            parse_lenient(&text, "random", &ParseOptions::default()).as_ref() == Ok(&script),
+            "{text}"
+        );
+        let printed =
+            print(&script, Dialect::SmtLib26, &PrintOptions::default()).expect("2.6 spells all");
+        prop_assert!(
+            parse(&printed, "random", &ParseOptions::default()) == Ok(script),
+            "{text}\n{printed}"
+        );
     }
 
     #[test]
@@ -223,20 +255,68 @@ proptest! {
     }
 
     #[test]
-    fn random_tokens_never_panic(words in prop::collection::vec(prop::sample::select(vec![
-        "(", ")", "(", ")", "(assert", "(let ((", "(forall ((x Int))", "x", "1", "\"a\\", "\"", "|", "(_ ", "(as ", "!",
-        ":named", "match", "declare-datatypes", "((_ re.loop 1", "#x", "(push", "(pop 1)", "(define-fun f ((x Int)) Int",
-        "is", "(declare-const x Int)", "String", "str.len", ";", "\n", "(define-sort S (T) (Array T T))", "par", "-5",
-        "(lambda ((x Int))", "((", "3/8", "unheard.of", "(_ as-array", "(_ map", "(declare-fun f (Int) Int)", "f", "(->",
-        "(declare-unheard p", "(_ FiniteField 7)", "seq.map", "(set-logic HO_ALL)",
-    ]), 0..60)) {
+    fn random_tokens_never_panic(
+        words in prop::collection::vec(
+            prop::sample::select(vec![
+                "(",
+                ")",
+                "(",
+                ")",
+                "(assert",
+                "(let ((",
+                "(forall ((x Int))",
+                "x",
+                "1",
+                "\"a\\",
+                "\"",
+                "|",
+                "(_ ",
+                "(as ",
+                "!",
+                ":named",
+                "match",
+                "declare-datatypes",
+                "((_ re.loop 1",
+                "#x",
+                "(push",
+                "(pop 1)",
+                "(define-fun f ((x Int)) Int",
+                "is",
+                "(declare-const x Int)",
+                "String",
+                "str.len",
+                ";",
+                "\n",
+                "(define-sort S (T) (Array T T))",
+                "par",
+                "-5",
+                "(lambda ((x Int))",
+                "((",
+                "3/8",
+                "unheard.of",
+                "(_ as-array",
+                "(_ map",
+                "(declare-fun f (Int) Int)",
+                "f",
+                "(->",
+                "(declare-unheard p",
+                "(_ FiniteField 7)",
+                "seq.map",
+                "(set-logic HO_ALL)",
+            ]),
+            0..60
+        ),
+    ) {
         never_panics(&words.join(" "));
     }
 
     #[test]
     fn damaged_scripts_never_panic(
         file in any::<prop::sample::Index>(),
-        edits in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>(), 0_usize..20), 1..8),
+        edits in prop::collection::vec(
+            (any::<prop::sample::Index>(), any::<u8>(), 0_usize..20),
+            1..8
+        ),
     ) {
         let files = corpus();
         let mut bytes = file.get(&files).clone().into_bytes();
@@ -258,20 +338,28 @@ proptest! {
 #[test]
 fn nesting_of_100_000_levels_is_read_checked_and_printed() {
     let depth = 100_000;
-    let nots = format!("(declare-const p Bool)(assert {}p{})", "(not ".repeat(depth), ")".repeat(depth));
+    let nots =
+        format!("(declare-const p Bool)(assert {}p{})", "(not ".repeat(depth), ")".repeat(depth));
     let lets = format!("(assert {}true{})", "(let ((x 1)) ".repeat(depth), ")".repeat(depth));
     let values = format!("(assert {}true{})", "(let ((x ".repeat(depth), ")) x)".repeat(depth));
     let alls = format!("(assert {}true{})", "(forall ((x Int)) ".repeat(depth), ")".repeat(depth));
     let marks = format!("(assert {}true{})", "(! ".repeat(depth), " :a b)".repeat(depth));
     for text in [nots, lets, values, alls, marks] {
-        let script = parse(&text, "deep", &ParseOptions::default()).unwrap_or_else(|error| panic!("{error}"));
-        let printed = print(&script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
-        let again = parse(&printed, "deep", &ParseOptions::default()).unwrap_or_else(|error| panic!("{error}"));
+        let script = parse(&text, "deep", &ParseOptions::default())
+            .unwrap_or_else(|error| panic!("{error}"));
+        let printed =
+            print(&script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
+        let again = parse(&printed, "deep", &ParseOptions::default())
+            .unwrap_or_else(|error| panic!("{error}"));
         assert!(again == script);
     }
     never_panics(&"(".repeat(depth));
     never_panics(&format!("(set-info :x {}{})", "(".repeat(depth), ")".repeat(depth)));
-    never_panics(&format!("(declare-const x {}Int{})", "(Array Int ".repeat(depth), ")".repeat(depth)));
+    never_panics(&format!(
+        "(declare-const x {}Int{})",
+        "(Array Int ".repeat(depth),
+        ")".repeat(depth)
+    ));
 }
 
 #[test]

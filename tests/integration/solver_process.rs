@@ -1,4 +1,5 @@
-//! Runs real processes that hang, burn, print, fork, crash and refuse to die, and checks what became of them.
+//! Runs real processes that hang, burn, print, fork, crash and refuse to die, and checks what
+//! became of them.
 
 use std::io::Read;
 use std::os::fd::OwnedFd;
@@ -6,7 +7,8 @@ use std::path::Path;
 use std::time::Duration;
 
 use mulstringfuzz::solver::process::{
-    Command, Exit, Interrupt, Limits, ProcessError, Run, Scratch, Signal, Stopped, find_program, run,
+    Command, Exit, Interrupt, Limits, ProcessError, Run, Scratch, Signal, Stopped, find_program,
+    run,
 };
 
 use crate::support::timing::{PATIENCE, in_one_attempt, wait_until};
@@ -29,8 +31,9 @@ fn run_within(command: Command, limits: &Limits) -> Run {
 
 fn is_alive(pid: &str) -> bool {
     // A zombie is dead: only its entry is left.
-    std::fs::read_to_string(format!("/proc/{}/stat", pid.trim()))
-        .is_ok_and(|stat| !stat.rsplit(')').next().unwrap_or_default().trim_start().starts_with('Z'))
+    std::fs::read_to_string(format!("/proc/{}/stat", pid.trim())).is_ok_and(|stat| {
+        !stat.rsplit(')').next().unwrap_or_default().trim_start().starts_with('Z')
+    })
 }
 
 /// Checks that an endless command is stopped after `cpu_seconds`, and before it has used `bound`.
@@ -48,13 +51,17 @@ fn assert_stopped_between(command: impl Fn() -> Command, cpu_seconds: f64, bound
 fn output_and_exit_code_are_reported() {
     let run = run_within(shell("printf out; printf err >&2; exit 7"), &patient());
     assert_eq!((run.stdout.as_slice(), run.stderr.as_slice()), (&b"out"[..], &b"err"[..]));
-    assert_eq!((run.exit, run.stopped, run.truncated, run.stdout_bytes), (Exit::Code(7), None, false, 3));
+    assert_eq!(
+        (run.exit, run.stopped, run.truncated, run.stdout_bytes),
+        (Exit::Code(7), None, false, 3)
+    );
     assert!(!run.succeeded());
 }
 
 #[test]
 fn peak_memory_is_the_solvers_and_not_ours() {
-    // Resident memory of ours, which a child that shares it until it executes its program would inherit.
+    // Resident memory of ours, which a child that shares it until it executes its program would
+    // inherit.
     let ballast = vec![1_u8; 200_000_000];
     let run = run_within(shell("sleep 600"), &Limits { wall_seconds: 0.3, ..patient() });
     assert!(run.peak_memory_bytes > 100_000, "{}", run.peak_memory_bytes);
@@ -77,7 +84,8 @@ fn a_busy_process_is_stopped_just_after_its_cpu_time() {
 
 #[test]
 fn threads_are_counted_together() {
-    // OpenSSL's hashing leaves Python's lock, so that two threads burn two CPUs where there are two.
+    // OpenSSL's hashing leaves Python's lock, so that two threads burn two CPUs where there are
+    // two.
     let script = "import threading, hashlib
 def burn():
     while True: hashlib.sha512(bytes(1 << 22)).digest()
@@ -174,21 +182,29 @@ fn death_by_a_signal_is_reported() {
 
 #[test]
 fn a_kill_that_is_not_ours_is_neither_memory_nor_time() {
-    for script in ["kill -KILL $$", "sh -c 'kill -KILL $$'; exit $?", "ulimit -t 1; while :; do :; done"] {
+    for script in
+        ["kill -KILL $$", "sh -c 'kill -KILL $$'; exit $?", "ulimit -t 1; while :; do :; done"]
+    {
         let run = run_within(shell(script), &patient());
         assert_eq!(run.stopped, Some(Stopped::Killed), "{script}: {run:?}");
     }
-    let most = "kept = [bytearray(os.urandom(1 << 20)) for _ in range(245)]\nos.kill(os.getpid(), 9)";
-    let run = run_within(python(&format!("import os\n{most}")), &Limits { memory_bytes: 300_000_000, ..patient() });
+    let most =
+        "kept = [bytearray(os.urandom(1 << 20)) for _ in range(245)]\nos.kill(os.getpid(), 9)";
+    let run = run_within(
+        python(&format!("import os\n{most}")),
+        &Limits { memory_bytes: 300_000_000, ..patient() },
+    );
     assert_eq!(run.stopped, Some(Stopped::Memory), "{run:?}");
 }
 
 #[test]
 fn a_missing_program_is_a_clear_error() {
-    let error = run(Command::new("/nonexistent/solver"), &patient(), &Interrupt::new()).expect_err("missing");
+    let error = run(Command::new("/nonexistent/solver"), &patient(), &Interrupt::new())
+        .expect_err("missing");
     assert!(matches!(error, ProcessError::Start { .. }));
     assert!(error.to_string().contains("/nonexistent/solver"), "{error}");
-    let error = run(Command::new("/bin/sh").in_folder("/nonexistent"), &patient(), &Interrupt::new());
+    let error =
+        run(Command::new("/bin/sh").in_folder("/nonexistent"), &patient(), &Interrupt::new());
     assert!(matches!(error, Err(ProcessError::Start { .. })));
     let error = run(Command::new("/bin/sh").arg("a\0b"), &patient(), &Interrupt::new());
     assert!(matches!(error, Err(ProcessError::Invalid { .. })));
@@ -213,10 +229,12 @@ fn a_process_that_ignores_the_graceful_signal_is_killed_after_the_grace() {
     assert!(run.wall_seconds >= 0.5);
 }
 
-/// Runs a command that prints its process id, and interrupts it as soon as `is_time` holds of that id.
+/// Runs a command that prints its process id, and interrupts it as soon as `is_time` holds of that
+/// id.
 fn run_interrupted(mut command: Command, is_time: fn(&str) -> bool) -> Run {
     let (sender, receiver) = std::sync::mpsc::channel();
-    command.observer = Some(Box::new(move |bytes| drop(sender.send(String::from_utf8_lossy(bytes).into_owned()))));
+    command.observer =
+        Some(Box::new(move |bytes| drop(sender.send(String::from_utf8_lossy(bytes).into_owned()))));
     let interrupt = Interrupt::new();
     let setter = interrupt.clone();
     let thread = std::thread::spawn(move || {
@@ -243,7 +261,9 @@ fn a_child_that_hears_of_the_end_before_us_was_interrupted_too() {
     let is_reaped = |pid: &str| !Path::new("/proc").join(pid).exists();
     in_one_attempt(
         || run_interrupted(shell("echo $$; kill -TERM $$"), is_reaped),
-        |told_first| (told_first.exit, told_first.stopped) == (Exit::Signal(15), Some(Stopped::Interrupted)),
+        |told_first| {
+            (told_first.exit, told_first.stopped) == (Exit::Signal(15), Some(Stopped::Interrupted))
+        },
     );
     let told_alone = run_within(shell("kill -TERM $$"), &patient());
     assert_eq!((told_alone.exit, told_alone.stopped), (Exit::Signal(15), None));
@@ -252,7 +272,8 @@ fn a_child_that_hears_of_the_end_before_us_was_interrupted_too() {
 #[test]
 fn an_inherited_pipe_has_its_number_and_ends_with_the_child() {
     let (mut reader, writer) = std::io::pipe().expect("pipe");
-    let command = shell("echo traced > /dev/fd/9; ls /proc/self/fd").inherit(9, OwnedFd::from(writer));
+    let command =
+        shell("echo traced > /dev/fd/9; ls /proc/self/fd").inherit(9, OwnedFd::from(writer));
     let run = run_within(command, &patient());
     let mut text = String::new();
     reader.read_to_string(&mut text).expect("the pipe ends");
@@ -313,11 +334,17 @@ fn the_child_starts_with_default_signals_and_no_core_dumps() {
     let masks: Vec<u64> = output
         .lines()
         .skip(1)
-        .map(|line| u64::from_str_radix(line.rsplit('\t').next().expect("a mask"), 16).expect("hexadecimal"))
+        .map(|line| {
+            u64::from_str_radix(line.rsplit('\t').next().expect("a mask"), 16).expect("hexadecimal")
+        })
         .collect();
     assert_eq!(output.lines().next(), Some("0"));
     // Signals 32 and 33 are the C library's own, which nobody can set through it.
-    assert_eq!(masks.iter().map(|mask| mask & !(0b11 << 31)).collect::<Vec<_>>(), [0, 0], "{output}");
+    assert_eq!(
+        masks.iter().map(|mask| mask & !(0b11 << 31)).collect::<Vec<_>>(),
+        [0, 0],
+        "{output}"
+    );
 }
 
 #[test]
@@ -341,7 +368,8 @@ fn an_observer_sees_the_output_as_it_arrives() {
 #[test]
 fn parallel_runs_do_not_mix_their_figures() {
     // Ends after 0.25 s of CPU time.
-    let busy = "while read -r stat </proc/$$/stat && set -- $stat && [ $((${14} + ${15})) -lt 25 ]; do :; done";
+    let busy = "while read -r stat </proc/$$/stat && set -- $stat && [ $((${14} + ${15})) -lt 25 \
+                ]; do :; done";
     let (gate, opener) = std::io::pipe().expect("pipe");
     let begin = |command: Command| std::thread::spawn(move || run_within(command, &patient()));
     // These last as long as the busy ones.
@@ -360,12 +388,14 @@ fn parallel_runs_do_not_mix_their_figures() {
     }
 }
 
-/// The child of [`a_solver_dies_with_the_process_that_started_it`]: runs a long sleep until it is killed.
+/// The child of [`a_solver_dies_with_the_process_that_started_it`]: runs a long sleep until it is
+/// killed.
 #[test]
 fn victim() {
     let Some(file) = std::env::var_os("MULSTRINGFUZZ_TEST_VICTIM") else { return };
     run_within(
-        shell("echo $$ > \"$FILE.new\"; mv \"$FILE.new\" \"$FILE\"; sleep 600; :").env("FILE", file),
+        shell("echo $$ > \"$FILE.new\"; mv \"$FILE.new\" \"$FILE\"; sleep 600; :")
+            .env("FILE", file),
         &patient(),
     );
 }

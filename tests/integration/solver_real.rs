@@ -1,4 +1,5 @@
-//! Runs the real solvers, provided as `setup` provides them: a solver that cannot be got is a failure, not a skip.
+//! Runs the real solvers, provided as `setup` provides them: a solver that cannot be got is a
+//! failure, not a skip.
 
 use mulstringfuzz::solver::answer::Answer;
 use mulstringfuzz::solver::installed::{RunOptions, Solver};
@@ -13,7 +14,8 @@ use crate::support::timing::in_one_attempt;
 const CPU_SECONDS: f64 = 30.0;
 
 const SAT: &str = "(declare-fun x () String)\n(assert (= (str.len x) 2))\n(check-sat)\n(exit)\n";
-const UNSAT: &str = "(declare-fun x () String)\n(assert (= x \"a\"))\n(assert (= x \"b\"))\n(check-sat)\n";
+const UNSAT: &str =
+    "(declare-fun x () String)\n(assert (= x \"a\"))\n(assert (= x \"b\"))\n(check-sat)\n";
 /// The smallest script known that Z3str3 4.8.10 does not solve.
 const HARD: &str = "(declare-fun x () String)\n(declare-fun i () Int)\n(declare-fun j () Int)\n\
                     (assert (= (str.substr x i j) \"a\"))\n(check-sat)\n";
@@ -24,7 +26,9 @@ fn answer(solver: &Solver, script: &str) -> Answer {
 
 #[test]
 fn the_papers_pair_answers_with_its_versions() {
-    for (name, label) in [("z3str3", "z3str3@4.8.10"), ("z3seq", "z3seq@4.8.10"), ("cvc4", "cvc4@1.6")] {
+    for (name, label) in
+        [("z3str3", "z3str3@4.8.10"), ("z3seq", "z3seq@4.8.10"), ("cvc4", "cvc4@1.6")]
+    {
         let solver = solver(name);
         assert_eq!(solver.label(), label);
         assert_eq!(answer(&solver, SAT), Answer::Sat, "{name}");
@@ -97,7 +101,8 @@ fn a_trace_streams_through_its_pipe() {
     });
     let options = RunOptions { trace: Some(writer.into()), ..RunOptions::default() };
     let limits = Limits::cpu(CPU_SECONDS);
-    let (answer, _) = solver("z3str3").solve_with(SAT, &limits, &Interrupt::new(), options).expect("run");
+    let (answer, _) =
+        solver("z3str3").solve_with(SAT, &limits, &Interrupt::new(), options).expect("run");
     assert_eq!(answer, Answer::Sat);
     let trace = counting.join().expect("thread").expect("read");
     assert!(trace.starts_with(b"[tool-version] Z3 4.8.10"), "{}", String::from_utf8_lossy(&trace));
@@ -109,7 +114,8 @@ fn seeds_and_model_checks_are_accepted() {
         let options = RunOptions { seed: Some(11), check_model: true, ..RunOptions::default() };
         let script = format!("(set-logic ALL)\n{SAT}");
         let limits = Limits::cpu(CPU_SECONDS);
-        let (answer, run) = solver(name).solve_with(&script, &limits, &Interrupt::new(), options).expect("run");
+        let (answer, run) =
+            solver(name).solve_with(&script, &limits, &Interrupt::new(), options).expect("run");
         assert_eq!(answer, Answer::Sat, "{name}: {}", run.stdout_text());
     }
 }
@@ -117,6 +123,10 @@ fn seeds_and_model_checks_are_accepted() {
 #[test]
 fn what_is_provided_is_found_again_without_setup() {
     let provided = solver("cvc4");
-    let found = find(&"cvc4".parse().expect("spec"), &Profiles::built_in(), &Cache::locate().expect("cache"));
+    let found = find(
+        &"cvc4".parse().expect("spec"),
+        &Profiles::built_in(),
+        &Cache::locate().expect("cache"),
+    );
     assert_eq!(found.expect("found").executable, provided.executable);
 }

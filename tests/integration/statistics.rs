@@ -19,7 +19,8 @@ struct Case {
 
 #[test]
 fn u_p_and_a12_agree_with_scipy() {
-    let recorded: Recorded = serde_json::from_str(include_str!("../statistics/scipy.json")).expect("recorded samples");
+    let recorded: Recorded =
+        serde_json::from_str(include_str!("../statistics/scipy.json")).expect("recorded samples");
     let mut tied = 0;
     for (number, case) in recorded.cases.iter().enumerate() {
         let Case { x, y, u, p, a12: effect } = case;
@@ -32,5 +33,9 @@ fn u_p_and_a12_agree_with_scipy() {
         all.sort_by(f64::total_cmp);
         tied += usize::from(all.windows(2).any(|pair| pair[0] == pair[1]));
     }
-    assert!(recorded.cases.len() >= 40 && tied >= 20, "{tied} of {} with ties", recorded.cases.len());
+    assert!(
+        recorded.cases.len() >= 40 && tied >= 20,
+        "{tied} of {} with ties",
+        recorded.cases.len()
+    );
 }

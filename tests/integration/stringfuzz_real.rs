@@ -1,7 +1,9 @@
-//! What StringFuzz's generators and the swarm make, and what StringFuzz's transformers make of the former, is accepted by the
-//! paper's two solvers.
+//! What StringFuzz's generators and the swarm make, and what StringFuzz's transformers make of the
+//! former, is accepted by the paper's two solvers.
 
-use mulstringfuzz::generator::stringfuzz::{Concats, DepthType, Equality, Lengths, Membership, Recipe, Regex, recipes};
+use mulstringfuzz::generator::stringfuzz::{
+    Concats, DepthType, Equality, Lengths, Membership, Recipe, Regex, recipes,
+};
 use mulstringfuzz::generator::{Generator, Parameters, StringGenerator, Swarm};
 use mulstringfuzz::operator::Context;
 use mulstringfuzz::operator::mutation::mutate_once;
@@ -23,7 +25,9 @@ const CPU_SECONDS: f64 = 0.2;
 fn assert_accepted(what: &str, script: &Script, solvers: &[Solver]) {
     for solver in solvers {
         let text = text(script, solver);
-        let (answer, run) = solver.solve(&text, &Limits::cpu(CPU_SECONDS), &Interrupt::new()).expect("the solver runs");
+        let (answer, run) = solver
+            .solve(&text, &Limits::cpu(CPU_SECONDS), &Interrupt::new())
+            .expect("the solver runs");
         let refused = matches!(answer, Answer::Rejected(_) | Answer::Unsupported(_))
             || run.stdout_text().contains("(error")
             || run.stderr_text().contains("(error");
@@ -35,10 +39,19 @@ fn assert_accepted(what: &str, script: &Script, solvers: &[Solver]) {
 fn kinds() -> Vec<Box<dyn Recipe>> {
     let mut kinds: Vec<Box<dyn Recipe>> = recipes().into();
     let depth_type = DepthType::Semantic;
-    kinds.push(Box::new(Concats { depth_type, extract: 5, solution: Some("a \"b\"\\".into()), ..Concats::default() }));
+    kinds.push(Box::new(Concats {
+        depth_type,
+        extract: 5,
+        solution: Some("a \"b\"\\".into()),
+        ..Concats::default()
+    }));
     kinds.push(Box::new(Concats { depth: 3, balanced: true, ..Concats::default() }));
     kinds.push(Box::new(Lengths { concats: 2, random_relations: true, ..Lengths::default() }));
-    kinds.push(Box::new(Equality { add_infixes: true, random_lengths: true, ..Equality::default() }));
+    kinds.push(Box::new(Equality {
+        add_infixes: true,
+        random_lengths: true,
+        ..Equality::default()
+    }));
     kinds.push(Box::new(Regex {
         depth: 2,
         regexes: 2,
@@ -56,7 +69,11 @@ fn both_solvers_accept_what_a_swarm_makes() {
     let solvers = [solver("z3str3"), solver("cvc4")];
     let swarm = Swarm::new(&fragment(&solvers[0], &solvers[1]), 2);
     for slot in 0..40 {
-        assert_accepted(&format!("slot {slot}"), &swarm.generate(&mut rng_for(2, 0, slot)), &solvers);
+        assert_accepted(
+            &format!("slot {slot}"),
+            &swarm.generate(&mut rng_for(2, 0, slot)),
+            &solvers,
+        );
     }
 }
 
@@ -66,7 +83,12 @@ fn both_solvers_accept_every_kind_and_all_that_transformers_make_of_it() {
     let fragment = fragment(&solvers[0], &solvers[1]);
     let generator = StringGenerator::new(Parameters::default(), &fragment);
     let context = Context { fragment: &fragment, grammar: &generator };
-    let table = transformers(&Options { integers: true, re_range: true, str_to_re: true, ..Options::default() });
+    let table = transformers(&Options {
+        integers: true,
+        re_range: true,
+        str_to_re: true,
+        ..Options::default()
+    });
     for kind in kinds() {
         let fresh = kind.prepare(&fragment).expect("parameters that fit together");
         for slot in 0..SCRIPTS {
@@ -75,7 +97,12 @@ fn both_solvers_accept_every_kind_and_all_that_transformers_make_of_it() {
             assert_accepted(kind.name(), &script, &solvers);
             for transformer in &table {
                 let mut changed = script.clone();
-                let name = mutate_once(&mut changed, &[transformer.as_ref()], &mut rng_for(1, 1, slot), &context);
+                let name = mutate_once(
+                    &mut changed,
+                    &[transformer.as_ref()],
+                    &mut rng_for(1, 1, slot),
+                    &context,
+                );
                 if let Some(name) = name {
                     assert_accepted(&format!("{name} of {}", kind.name()), &changed, &solvers);
                 }

@@ -1,4 +1,5 @@
-//! The paper's Table I at the smallest scale, on the real solvers: run, tables, and that a second run finds nothing to do.
+//! The paper's Table I at the smallest scale, on the real solvers: run, tables, and that a second
+//! run finds nothing to do.
 
 use std::path::Path;
 use std::process::Command;
@@ -7,7 +8,8 @@ use crate::support::installed::{built, solver};
 
 fn mulstringfuzz(folder: &Path, arguments: &[&str]) -> (i32, String, String) {
     let spec = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments/table1.toml");
-    let arguments = arguments.iter().map(|argument| argument.replace("SPEC", &spec.display().to_string()));
+    let arguments =
+        arguments.iter().map(|argument| argument.replace("SPEC", &spec.display().to_string()));
     let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
     let output = command.current_dir(folder).args(arguments).output().expect("the program runs");
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
@@ -17,8 +19,12 @@ fn mulstringfuzz(folder: &Path, arguments: &[&str]) -> (i32, String, String) {
 /// The numbers of a column of a CSV text.
 fn column(text: &str, name: &str) -> Vec<f64> {
     let mut reader = csv::Reader::from_reader(text.as_bytes());
-    let place = reader.headers().expect("headers").iter().position(|header| header == name).expect(name);
-    reader.records().map(|record| record.expect("a row")[place].parse().expect("a number")).collect()
+    let place =
+        reader.headers().expect("headers").iter().position(|header| header == name).expect(name);
+    reader
+        .records()
+        .map(|record| record.expect("a row")[place].parse().expect("a number"))
+        .collect()
 }
 
 #[test]
@@ -28,7 +34,18 @@ fn ten_rows_with_the_papers_columns() {
     solver("cvc4");
     built("z3str3-gcov@4.8.10");
     let folder = tempfile::tempdir().expect("a folder");
-    let run = ["experiment", "run", "SPEC", "--scale", "smoke", "--repeats", "1", "--solver-budget", "3s", "--quiet"];
+    let run = [
+        "experiment",
+        "run",
+        "SPEC",
+        "--scale",
+        "smoke",
+        "--repeats",
+        "1",
+        "--solver-budget",
+        "3s",
+        "--quiet",
+    ];
     let (code, stdout, stderr) = mulstringfuzz(folder.path(), &run);
     assert_eq!(code, 0, "{stdout}{stderr}");
 
@@ -57,8 +74,9 @@ fn ten_rows_with_the_papers_columns() {
     assert!(markdown.contains("A12") && markdown.contains("95 % interval"));
 
     let tables = folder.path().join("runs/table1-smoke/tables");
-    let read =
-        |name: &str| std::fs::read_to_string(tables.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"));
+    let read = |name: &str| {
+        std::fs::read_to_string(tables.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
+    };
     let runs = read("runs.csv");
     assert!(column(&runs, "total_lines").iter().all(|&lines| lines > 10_000.0), "{runs}");
     let charged = column(&runs, "charged_seconds");

@@ -1,4 +1,5 @@
-//! The tutorials: their commands run at a small scale, and print what the pages show, up to numbers and scripts.
+//! The tutorials: their commands run at a small scale, and print what the pages show, up to numbers
+//! and scripts.
 
 use std::path::Path;
 use std::process::Command;
@@ -10,17 +11,26 @@ const INSTALL: (&str, &str) = ("cargo install --locked --path .", "");
 /// Exit code 1 means that defects were found, which is what the tutorials are for.
 const PRELUDE: &str = r#"set -e; mulstringfuzz() { "$PROGRAM" "$@" || [ $? = 1 ]; }"#;
 
-/// What chance does not decide of a line: a table's header, the number of a row's cells, or the first words of anything else.
+/// What chance does not decide of a line: a table's header, the number of a row's cells, or the
+/// first words of anything else.
 fn shape(line: &str, is_header: bool) -> String {
     let line = line.trim();
     if line.starts_with('|') && !is_header {
         return "|".repeat(line.matches('|').count());
     }
-    let fixed = if is_header { line } else { line.split([':', ',', ';', '`', '(']).next().unwrap_or_default() };
-    let words = fixed.split_whitespace().filter(|word| !word.contains(|it: char| it.is_ascii_digit()) || is_header);
+    let fixed = if is_header {
+        line
+    } else {
+        line.split([':', ',', ';', '`', '(']).next().unwrap_or_default()
+    };
+    let words = fixed
+        .split_whitespace()
+        .filter(|word| !word.contains(|it: char| it.is_ascii_digit()) || is_header);
     let words: Vec<&str> = words.map(|word| word.trim_end_matches('s')).collect();
     match words[..] {
-        [] => line.split(' ').next().unwrap_or_default().replace(|it: char| it.is_ascii_digit(), ""),
+        [] => {
+            line.split(' ').next().unwrap_or_default().replace(|it: char| it.is_ascii_digit(), "")
+        }
         _ => words.join(" "),
     }
 }
@@ -28,18 +38,24 @@ fn shape(line: &str, is_header: bool) -> String {
 /// A line `…` stands for lines that a page leaves out.
 fn shapes(text: &str) -> Vec<String> {
     let lines: Vec<&str> = text.lines().filter(|line| !["", "…"].contains(&line.trim())).collect();
-    let is_header = |place: usize| lines.get(place + 1).is_some_and(|next| next.starts_with("| ---"));
-    let mut shapes: Vec<String> = lines.iter().enumerate().map(|(place, line)| shape(line, is_header(place))).collect();
+    let is_header =
+        |place: usize| lines.get(place + 1).is_some_and(|next| next.starts_with("| ---"));
+    let mut shapes: Vec<String> =
+        lines.iter().enumerate().map(|(place, line)| shape(line, is_header(place))).collect();
     // Chance also decides how many rows or assertions there are.
     shapes.dedup();
     shapes
 }
 
-/// Runs the page's commands with each text of `smaller` replaced. A block of another language shows the output of the one before it.
+/// Runs the page's commands with each text of `smaller` replaced. A block of another language shows
+/// the output of the one before it.
 fn follow(page: &str, folder: &Folder, smaller: &[(&str, &str)]) {
     let blocks = tutorial(page);
     for (text, _) in smaller {
-        assert!(blocks.iter().any(|(_, block)| block.contains(text)), "{page} no longer has {text:?}");
+        assert!(
+            blocks.iter().any(|(_, block)| block.contains(text)),
+            "{page} no longer has {text:?}"
+        );
     }
     let (mut printed, mut compared) = (String::new(), 0);
     for (language, block) in blocks {
@@ -47,14 +63,22 @@ fn follow(page: &str, folder: &Folder, smaller: &[(&str, &str)]) {
         if language == "sh" {
             let mut shell = Command::new("bash");
             shell.args(["-c", &format!("{PRELUDE}\n{block}")]).current_dir(folder.path(""));
-            let output = shell.env("PROGRAM", env!("CARGO_BIN_EXE_mulstringfuzz")).output().expect("bash");
-            assert!(output.status.success(), "{block}\n{}", String::from_utf8_lossy(&output.stderr));
+            let output =
+                shell.env("PROGRAM", env!("CARGO_BIN_EXE_mulstringfuzz")).output().expect("bash");
+            assert!(
+                output.status.success(),
+                "{block}\n{}",
+                String::from_utf8_lossy(&output.stderr)
+            );
             printed = String::from_utf8(output.stdout).expect("UTF-8");
             continue;
         }
         let mut real = shapes(&printed).into_iter();
         for shown in shapes(&block) {
-            assert!(real.any(|it| it == shown), "{page} shows {shown:?} in\n{block}\nbut the output is\n{printed}");
+            assert!(
+                real.any(|it| it == shown),
+                "{page} shows {shown:?} in\n{block}\nbut the output is\n{printed}"
+            );
         }
         compared += 1;
     }
@@ -62,12 +86,16 @@ fn follow(page: &str, folder: &Folder, smaller: &[(&str, &str)]) {
 }
 
 fn example_query() -> String {
-    std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/tutorials/query.smt2")).expect("the query")
+    std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/tutorials/query.smt2"))
+        .expect("the query")
 }
 
 #[test]
 fn a_shape_ignores_numbers_and_scripts_but_not_words_and_columns() {
-    assert_eq!(shapes("found 3 defects, a:\n  001 (assert a)"), shapes("found 1 defect, b:\n  002 (assert b)"));
+    assert_eq!(
+        shapes("found 3 defects, a:\n  001 (assert a)"),
+        shapes("found 1 defect, b:\n  002 (assert b)")
+    );
     assert_ne!(shapes("found 3 defects"), shapes("confirmed 3 defects"));
     assert_ne!(shapes("| a | b |\n| --- | --- |"), shapes("| a | c |\n| --- | --- |"));
 }
@@ -79,17 +107,29 @@ fn a_verifiers_user_goes_from_a_slow_query_to_its_cause() {
     follow(
         "slow-query.md",
         &folder,
-        &[INSTALL, ("--perturb 2", "--perturb 1"), ("--no-explain", "--no-explain --confirm-limit 1s")],
+        &[
+            INSTALL,
+            ("--perturb 2", "--perturb 1"),
+            ("--no-explain", "--no-explain --confirm-limit 1s"),
+        ],
     );
     let reduced = folder.read("cause/clusters/001/reduced.smt2");
-    assert!(reduced.contains("str.from_int") && reduced.matches("(assert").count() < 7, "{reduced}");
-    assert!(["flamegraph.svg", "issue.md"].iter().all(|it| folder.path("cause/clusters/001").join(it).is_file()));
+    assert!(
+        reduced.contains("str.from_int") && reduced.matches("(assert").count() < 7,
+        "{reduced}"
+    );
+    assert!(
+        ["flamegraph.svg", "issue.md"]
+            .iter()
+            .all(|it| folder.path("cause/clusters/001").join(it).is_file())
+    );
 }
 
 #[test]
 fn a_solver_developer_goes_from_a_build_to_an_issue_and_a_nightly_job() {
     // A seed that is slow takes the place of minutes of search.
-    let slow = "(declare-fun a () String)(assert (= (str.from_code (str.len a)) (str.++ \"a\" a)))(check-sat)";
+    let slow = "(declare-fun a () String)(assert (= (str.from_code (str.len a)) (str.++ \"a\" a)))\
+                (check-sat)";
     let folder = Folder::new(slow, &[]);
     let small = "--seeds a.smt2 --pop 1 --generations 0 --limit 1s --confirm-limit 1s";
     follow("own-build.md", &folder, &[INSTALL, ("--budget 2m", small), ("--budget 1m", small)]);
@@ -110,6 +150,9 @@ fn a_researcher_goes_from_a_clone_to_table_one_and_its_figures() {
     ];
     follow("table-one.md", &folder, &smaller);
     for figure in ["cdf", "convergence-generations", "pareto-space"] {
-        assert!(folder.path(&format!("runs/table1-smoke/report/plots/{figure}.png")).is_file(), "{figure}");
+        assert!(
+            folder.path(&format!("runs/table1-smoke/report/plots/{figure}.png")).is_file(),
+            "{figure}"
+        );
     }
 }

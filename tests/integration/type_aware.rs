@@ -10,15 +10,19 @@ use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
 use mulstringfuzz::smtlib::printer::{PrintOptions, print};
 use mulstringfuzz::smtlib::script::Script;
 
-const DECLARED: &str = "(declare-datatypes ((L 0)) (((nil) (cons (head Int) (tail L)))))\n(declare-fun i () Int)\n\
-    (declare-fun b () Bool)\n(declare-fun s () String)\n(declare-fun l () L)\n(declare-fun v () (_ BitVec 8))\n\
-    (declare-fun a () (Array Int String))\n(declare-fun f (Int Bool) Int)\n(declare-fun x () Real)\n";
+const DECLARED: &str = "(declare-datatypes ((L 0)) (((nil) (cons (head Int) (tail L)))))\n\
+                        (declare-fun i () Int)\n(declare-fun b () Bool)\n\
+                        (declare-fun s () String)\n(declare-fun l () L)\n\
+                        (declare-fun v () (_ BitVec 8))\n(declare-fun a () (Array Int String))\n\
+                        (declare-fun f (Int Bool) Int)\n(declare-fun x () Real)\n";
 
-/// The names that binders draw from; few, and declared ones among them, so that they shadow one another.
+/// The names that binders draw from; few, and declared ones among them, so that they shadow one
+/// another.
 const NAMES: [&str; 4] = ["y", "z", "i", "b"];
 
 fn printed(script: &Script) -> String {
-    print(script, Dialect::SmtLib26, &PrintOptions::default()).expect("the dialect spells everything")
+    print(script, Dialect::SmtLib26, &PrintOptions::default())
+        .expect("the dialect spells everything")
 }
 
 fn parsed(text: &str) -> Script {
@@ -26,7 +30,8 @@ fn parsed(text: &str) -> Script {
         .unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-/// A Boolean term over what is declared, and over variables of binders around it: text, which only the parser checks.
+/// A Boolean term over what is declared, and over variables of binders around it: text, which only
+/// the parser checks.
 fn formula() -> impl Strategy<Value = String> {
     let leaf = prop_oneof![
         Just("b".to_owned()),
@@ -63,10 +68,15 @@ fn formula() -> impl Strategy<Value = String> {
     })
 }
 
-/// A formula below a binder of `name`, which hides a declared variable of that name and perhaps of another sort.
+/// A formula below a binder of `name`, which hides a declared variable of that name and perhaps of
+/// another sort.
 fn closed(inner: &str, name: &str) -> String {
     let hides = ["i", "b"].contains(&name);
-    if hides && inner.split(['(', ')', ' ']).any(|word| word == name) { "true".to_owned() } else { inner.to_owned() }
+    if hides && inner.split(['(', ')', ' ']).any(|word| word == name) {
+        "true".to_owned()
+    } else {
+        inner.to_owned()
+    }
 }
 
 fn ways() -> impl Strategy<Value = Way> {
@@ -83,7 +93,8 @@ proptest! {
         further in any::<bool>(),
         random in any::<u64>(),
     ) {
-        let asserted: Vec<String> = formulas.iter().map(|formula| format!("(assert {formula})")).collect();
+        let asserted: Vec<String> =
+            formulas.iter().map(|formula| format!("(assert {formula})")).collect();
         let text = format!("(set-logic ALL)\n{DECLARED}{}\n(check-sat)\n", asserted.join("\n"));
         let seed = Seed::of(&parsed(&text), &Fragment::standard().in_logic("ALL")).expect("a seed");
         let mut settings = Settings::new(way);

@@ -5,7 +5,10 @@ use crate::support::folder::{Folder, has};
 const SCRIPT: &str = "; a script\n(declare-const n Int)\n(assert (> n 1))\n(check-sat)\n";
 
 fn as_windows_saves(text: &str) -> Vec<u8> {
-    format!("\u{feff}{}", text.replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect()
+    format!("\u{feff}{}", text.replace('\n', "\r\n"))
+        .encode_utf16()
+        .flat_map(u16::to_le_bytes)
+        .collect()
 }
 
 #[test]
@@ -22,8 +25,10 @@ fn every_reader_takes_other_encodings_and_compression() {
     ] {
         folder.write("file", text);
         let clean = folder.ends(code, command);
-        for saved in [as_windows_saves(text), zstd::encode_all(text.replace('\n', "\r").as_bytes(), 1).expect("bytes")]
-        {
+        for saved in [
+            as_windows_saves(text),
+            zstd::encode_all(text.replace('\n', "\r").as_bytes(), 1).expect("bytes"),
+        ] {
             folder.write("file", saved);
             assert_eq!(folder.ends(code, command).replace('\r', ""), clean);
         }

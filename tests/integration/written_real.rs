@@ -12,7 +12,8 @@ fn answer(name: &str, commands: &str) -> Answer {
 
 #[test]
 fn a_loop_with_reversed_bounds_is_empty_for_an_old_solver_too() {
-    let member = |bounds| format!(r#"(assert (str.in.re "aaa" (re.loop (str.to.re "a") {bounds})))"#);
+    let member =
+        |bounds| format!(r#"(assert (str.in.re "aaa" (re.loop (str.to.re "a") {bounds})))"#);
     let answers = ["3 1", "3 3", "1 3"].map(|bounds| answer("cvc4@1.6", &member(bounds)));
     assert_eq!(answers, [Answer::Unsat, Answer::Sat, Answer::Sat]);
 }
@@ -21,7 +22,11 @@ fn a_loop_with_reversed_bounds_is_empty_for_an_old_solver_too() {
 fn z3_reads_a_complement_before_and_after_its_renaming() {
     for (name, spelling) in [("z3@4.8.8", "(re.complement "), ("z3@4.8.9", "(re.comp ")] {
         let member = |word| format!(r#"(assert (str.in.re "{word}" (re.comp (str.to.re "a"))))"#);
-        assert_eq!(["a", "b"].map(|word| answer(name, &member(word))), [Answer::Unsat, Answer::Sat], "{name}");
+        assert_eq!(
+            ["a", "b"].map(|word| answer(name, &member(word))),
+            [Answer::Unsat, Answer::Sat],
+            "{name}"
+        );
         assert!(text(&script(&member("a")), &solver(name)).contains(spelling), "{name}");
     }
 }

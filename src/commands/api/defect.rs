@@ -16,7 +16,8 @@ pub struct Defect {
     pub cause: String,
     /// The reduced script.
     pub script: Script,
-    /// Its report, in Markdown. The text of an issue and the other scripts of the cause lie beside it.
+    /// Its report, in Markdown. The text of an issue and the other scripts of the cause lie beside
+    /// it.
     pub report: PathBuf,
 }
 

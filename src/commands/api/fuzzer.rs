@@ -16,9 +16,11 @@ use crate::smt::operator::mutation::Mutator;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::storage::names;
 
-/// Searches for scripts that are slow for a target and quick for a reference, as `mulstringfuzz fuzz` does.
+/// Searches for scripts that are slow for a target and quick for a reference, as
+/// `mulstringfuzz fuzz` does.
 ///
-/// Without a budget or a number of generations it runs until its [`interrupt`](Self::interrupt) is set.
+/// Without a budget or a number of generations it runs until its [`interrupt`](Self::interrupt) is
+/// set.
 #[derive(Clone, Debug)]
 #[must_use]
 pub struct Fuzzer {
@@ -46,8 +48,9 @@ pub struct Outcome {
 }
 
 impl Fuzzer {
-    /// The default search on these solvers, named as on the command line: `z3@5.4.2`, or `./build/z3`. A released solver must be
-    /// installed, by `mulstringfuzz setup` or [`find_solver`](crate::find_solver).
+    /// The default search on these solvers, named as on the command line: `z3@5.4.2`, or
+    /// `./build/z3`. A released solver must be installed, by `mulstringfuzz setup` or
+    /// [`find_solver`](crate::find_solver).
     pub fn new(target: &str, reference: &str) -> Self {
         let (target, reference) = (Some(target.to_owned()), Some(reference.to_owned()));
         Fuzzer {
@@ -107,14 +110,15 @@ impl Fuzzer {
         Fuzzer { profiles: Some(file.into()), ..self }
     }
 
-    /// Adds a source of fresh scripts. Those that the run's solvers or logic do not admit are left out. `evaluations.csv` has
-    /// `name` as their operator.
+    /// Adds a source of fresh scripts. Those that the run's solvers or logic do not admit are left
+    /// out. `evaluations.csv` has `name` as their operator.
     pub fn add_generator(mut self, name: &str, generator: impl Generator + 'static) -> Self {
         self.extensions.add_generator(name, generator);
         self
     }
 
-    /// Adds a source of mutants of the population. `evaluations.csv` has the mutator's name as their operator.
+    /// Adds a source of mutants of the population. `evaluations.csv` has the mutator's name as
+    /// their operator.
     ///
     /// ```no_run
     #[doc = include_str!("../../../examples/extend.rs")]
@@ -124,17 +128,18 @@ impl Fuzzer {
         self
     }
 
-    /// Adds an objective that the search maximises. It is asked again in each generation, and must depend on its sample alone.
+    /// Adds an objective that the search maximises. It is asked again in each generation, and must
+    /// depend on its sample alone.
     pub fn objective(mut self, name: &str, feedback: Feedback) -> Self {
         self.extensions.add_objective(name, feedback);
         self
     }
 
-    /// Adds an objective that remembers what it has seen. It is asked once about each valid script, in the order of their
-    /// numbers, and the script keeps that value.
+    /// Adds an objective that remembers what it has seen. It is asked once about each valid script,
+    /// in the order of their numbers, and the script keeps that value.
     ///
-    /// Each run works on a clone of `objective`. A resumed or replayed run shows that clone all recorded scripts again, so it
-    /// comes to the same state.
+    /// Each run works on a clone of `objective`. A resumed or replayed run shows that clone all
+    /// recorded scripts again, so it comes to the same state.
     pub fn stateful_objective(
         mut self,
         name: &str,
@@ -176,18 +181,28 @@ impl Fuzzer {
         self.fuzz(|asked| Course::Resumed(asked, run.as_ref()))
     }
 
-    /// Repeats the campaign in the folder `run` on its recorded evaluations, without solvers, and records that in the new folder
-    /// `out`. Of this builder's settings only the added objectives count, which must be those of the run.
+    /// Repeats the campaign in the folder `run` on its recorded evaluations, without solvers, and
+    /// records that in the new folder `out`. Of this builder's settings only the added objectives
+    /// count, which must be those of the run.
     ///
     /// # Errors
     /// The run cannot be read, has other objectives, or results cannot be written.
     pub fn replay(&self, run: impl AsRef<Path>, out: impl AsRef<Path>) -> anyhow::Result<Outcome> {
-        self.fuzz(|asked| Course::Replayed { root: run.as_ref(), out: out.as_ref(), extensions: asked.extensions })
+        self.fuzz(|asked| Course::Replayed {
+            root: run.as_ref(),
+            out: out.as_ref(),
+            extensions: asked.extensions,
+        })
     }
 
     fn fuzz<'a>(&'a self, course: impl FnOnce(Asked<'a>) -> Course<'a>) -> anyhow::Result<Outcome> {
         let mut options = RunOptions {
-            variant: self.variant.as_deref().map(str::parse).transpose().map_err(anyhow::Error::msg)?,
+            variant: self
+                .variant
+                .as_deref()
+                .map(str::parse)
+                .transpose()
+                .map_err(anyhow::Error::msg)?,
             known: known_texts(&self.known, Scope::Unrefuted)?,
             added: Some(self.extensions.names()),
             ..self.options.clone()

@@ -14,7 +14,8 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::threads::thread_pool;
 
-/// Makes a script smaller while a property holds. Every script that the property sees is well-sorted.
+/// Makes a script smaller while a property holds. Every script that the property sees is
+/// well-sorted.
 ///
 /// ```no_run
 #[doc = include_str!("../../../examples/reduce.rs")]
@@ -29,7 +30,11 @@ pub struct Reducer {
 
 impl Default for Reducer {
     fn default() -> Self {
-        Reducer { jobs: crate::support::threads::cores(), max_tests: u64::MAX, interrupt: Interrupt::new() }
+        Reducer {
+            jobs: crate::support::threads::cores(),
+            max_tests: u64::MAX,
+            interrupt: Interrupt::new(),
+        }
     }
 }
 
@@ -78,13 +83,16 @@ impl Reducer {
         if let Some(error) = property.error.into_inner() {
             return Err(error);
         }
-        Ok(reduction?.context("the script does not have the property, so there is nothing to reduce")?.script)
+        Ok(reduction?
+            .context("the script does not have the property, so there is nothing to reduce")?
+            .script)
     }
 }
 
 struct Closure<F> {
     holds: F,
-    /// The released trait has no place for a caller's error, so it ends the reduction as an interrupt and is kept here.
+    /// The released trait has no place for a caller's error, so it ends the reduction as an
+    /// interrupt and is kept here.
     error: OnceLock<anyhow::Error>,
 }
 

@@ -10,8 +10,8 @@ use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::provision::{Cache, known_profiles};
 
-/// The solver of this name, as the command line takes it: `z3@5.4.2`, or `./build/z3`. A released solver that is not in the
-/// cache folder is downloaded first.
+/// The solver of this name, as the command line takes it: `z3@5.4.2`, or `./build/z3`. A released
+/// solver that is not in the cache folder is downloaded first.
 ///
 /// # Errors
 /// The name is unknown, or the solver cannot be installed or does not work.
@@ -19,7 +19,8 @@ pub fn find_solver(name: &str) -> anyhow::Result<Solver> {
     provided(&name.parse()?, &known_profiles(None, &Cache::locate()?)?, &Interrupt::new())
 }
 
-/// Runs `solver` on `script` for at most `limit` of CPU time. A timeout, a crash and a refusal are answers too.
+/// Runs `solver` on `script` for at most `limit` of CPU time. A timeout, a crash and a refusal are
+/// answers too.
 ///
 /// # Errors
 /// The machine could not start the solver.

@@ -9,7 +9,8 @@ use crate::commands::job::triage::{self, Extent, TriageRequest};
 use crate::defects::store::views::CLUSTERS;
 use crate::solvers::solver::process::Interrupt;
 
-/// Groups slow scripts by cause, and reduces and confirms one script of each, as `mulstringfuzz triage` does.
+/// Groups slow scripts by cause, and reduces and confirms one script of each, as
+/// `mulstringfuzz triage` does.
 #[derive(Clone, Debug)]
 #[must_use]
 pub struct Triager {
@@ -61,7 +62,8 @@ impl Triager {
         Triager { interrupt: interrupt.clone(), ..self }
     }
 
-    /// The confirmed defects among `inputs`: scripts, folders of scripts, or runs. The reports go to the folder `out`.
+    /// The confirmed defects among `inputs`: scripts, folders of scripts, or runs. The reports go
+    /// to the folder `out`.
     ///
     /// # Errors
     /// An input cannot be read, a solver is missing, or a result cannot be written.

@@ -1,17 +1,88 @@
-//! The two help pages of a subcommand. Both begin with examples. `-h` has one example and the usual options, and `--help` has all.
+//! The two help pages of a subcommand. Both begin with examples. `-h` has one example and the usual
+//! options, and `--help` has all.
 
 use clap::builder::PossibleValue;
 use clap::{Arg, Command};
 
 /// The subcommands that have too many options for one screen, each with those that `-h` shows.
 const USUAL: &[(&str, &[&str])] = &[
-    ("fuzz", &["target", "reference", "budget", "generator", "seeds", "known", "limit", "jobs", "out", "resume"]),
-    ("hunt", &["solver", "seeds", "strategy", "limit", "jobs", "instances", "time", "out", "resume", "fail-on-defect"]),
-    ("triage", &["target", "reference", "also", "limit", "confirm-limit", "budget", "jobs", "known", "out"]),
+    (
+        "fuzz",
+        &[
+            "target",
+            "reference",
+            "budget",
+            "generator",
+            "seeds",
+            "known",
+            "limit",
+            "jobs",
+            "out",
+            "resume",
+        ],
+    ),
+    (
+        "hunt",
+        &[
+            "solver",
+            "seeds",
+            "strategy",
+            "limit",
+            "jobs",
+            "instances",
+            "time",
+            "out",
+            "resume",
+            "fail-on-defect",
+        ],
+    ),
+    (
+        "triage",
+        &[
+            "target",
+            "reference",
+            "also",
+            "limit",
+            "confirm-limit",
+            "budget",
+            "jobs",
+            "known",
+            "out",
+        ],
+    ),
     ("reduce", &["keep", "target", "reference", "limit", "good", "keep-status", "jobs", "out"]),
-    ("explain", &["against", "target", "reference", "instrumented", "limit", "budget", "jobs", "out", "json"]),
-    ("evaluate", &["no-coverage", "target", "reference", "instrumented", "limit", "jobs", "totals", "json"]),
-    ("run", &["scale", "out", "engine", "jobs", "arms", "repeats", "target", "reference", "solver-budget"]),
+    (
+        "explain",
+        &[
+            "against",
+            "target",
+            "reference",
+            "instrumented",
+            "limit",
+            "budget",
+            "jobs",
+            "out",
+            "json",
+        ],
+    ),
+    (
+        "evaluate",
+        &["no-coverage", "target", "reference", "instrumented", "limit", "jobs", "totals", "json"],
+    ),
+    (
+        "run",
+        &[
+            "scale",
+            "out",
+            "engine",
+            "jobs",
+            "arms",
+            "repeats",
+            "target",
+            "reference",
+            "solver-budget",
+        ],
+    ),
 ];
 
 /// `-h` leaves out a longer list of the values of an option.
@@ -25,7 +96,10 @@ const COLUMNS: usize = 78;
 pub(super) fn with_brief_help(mut command: Command) -> Command {
     if let Some(examples) = command.get_after_help().map(ToString::to_string) {
         let examples = examples.lines().map(continued).collect::<Vec<_>>().join("\n");
-        command = command.after_help(first_example(&examples)).after_long_help(examples).help_template(TEMPLATE);
+        command = command
+            .after_help(first_example(&examples))
+            .after_long_help(examples)
+            .help_template(TEMPLATE);
     }
     if let Some((_, usual)) = USUAL.iter().find(|(name, _)| *name == command.get_name()) {
         command = command.mut_args(|argument| match argument.get_long() {
@@ -40,7 +114,11 @@ pub(super) fn with_brief_help(mut command: Command) -> Command {
 fn continued(line: &str) -> String {
     let is_outside_quotes = |&at: &usize| crate::support::shell::words(&line[..at]).is_some();
     let options = line.match_indices(" --").map(|(at, _)| at).filter(is_outside_quotes);
-    match options.take_while(|&at| at < COLUMNS - 2).filter(|&at| !line[..at].trim().is_empty()).last() {
+    match options
+        .take_while(|&at| at < COLUMNS - 2)
+        .filter(|&at| !line[..at].trim().is_empty())
+        .last()
+    {
         Some(at) if line.len() > COLUMNS && !line.contains('#') => {
             format!("{} \\\n{}", &line[..at], continued(&format!("   {}", &line[at..])))
         }
@@ -67,7 +145,8 @@ fn with_brief_text(argument: Arg) -> Arg {
     let brief = format!("{}{default}", text.split_once(". ").map_or(text, |(first, _)| first));
     let whole = argument.get_long_help().map_or_else(|| whole.clone(), ToString::to_string);
     let values = argument.get_possible_values();
-    let values: Vec<&str> = values.iter().filter(|it| !it.is_hide_set()).map(PossibleValue::get_name).collect();
+    let values: Vec<&str> =
+        values.iter().filter(|it| !it.is_hide_set()).map(PossibleValue::get_name).collect();
     if values.len() <= MOST_VALUES {
         return argument.help(brief).long_help(whole);
     }
@@ -91,11 +170,14 @@ mod tests {
         let mut program = CommandLine::command();
         program.build();
         for verb in program.get_subcommands_mut().filter(|verb| verb.get_name() != "help") {
-            let (brief, long) = (verb.render_help().to_string(), verb.render_long_help().to_string());
-            let (before, _) = brief.split_once("\nExample:\n  ").unwrap_or_else(|| panic!("{brief}"));
+            let (brief, long) =
+                (verb.render_help().to_string(), verb.render_long_help().to_string());
+            let (before, _) =
+                brief.split_once("\nExample:\n  ").unwrap_or_else(|| panic!("{brief}"));
             // Three of them are --quiet, --help and --version.
             assert!(options(before) == 0 && options(&brief) <= 14, "{brief}");
-            let all = verb.get_arguments().filter(|it| !it.is_positional() && !it.is_hide_set()).count();
+            let all =
+                verb.get_arguments().filter(|it| !it.is_positional() && !it.is_hide_set()).count();
             assert_eq!(options(&long), all, "{long}");
         }
     }
@@ -103,7 +185,10 @@ mod tests {
     #[test]
     fn a_long_example_is_broken_before_an_option_and_outside_quotes() {
         let (long, quoted) = ("x".repeat(50), "--build 'cmake --build build --parallel'");
-        assert_eq!(continued(&format!("  {long} {quoted} --json")), format!("  {long} \\\n    {quoted} --json"));
+        assert_eq!(
+            continued(&format!("  {long} {quoted} --json")),
+            format!("  {long} \\\n    {quoted} --json")
+        );
         assert_eq!(continued("  short --json"), "  short --json");
     }
 
@@ -111,11 +196,15 @@ mod tests {
     fn every_usual_option_exists() {
         let program = CommandLine::command();
         for (name, usual) in USUAL {
-            let verb =
-                program.find_subcommand(name).or_else(|| program.find_subcommand("experiment")?.find_subcommand(name));
+            let verb = program
+                .find_subcommand(name)
+                .or_else(|| program.find_subcommand("experiment")?.find_subcommand(name));
             let verb = verb.expect("a subcommand");
             for option in *usual {
-                assert!(verb.get_arguments().any(|it| it.get_long() == Some(option)), "{name} --{option}");
+                assert!(
+                    verb.get_arguments().any(|it| it.get_long() == Some(option)),
+                    "{name} --{option}"
+                );
             }
         }
     }

@@ -4,10 +4,14 @@ use std::fmt::Write;
 
 use clap::Command;
 
-/// The groups in order, with their subcommands. The descriptions come from the subcommands' definitions.
+/// The groups in order, with their subcommands. The descriptions come from the subcommands'
+/// definitions.
 const TASKS: [(&str, &[&str]); 5] = [
     ("Find defects", &["fuzz", "hunt", "status"]),
-    ("Understand defects", &["triage", "reduce", "explain", "matrix", "report", "evaluate", "similarity"]),
+    (
+        "Understand defects",
+        &["triage", "reduce", "explain", "matrix", "report", "evaluate", "similarity"],
+    ),
     ("Guard a repository", &["regress", "bisect", "export"]),
     ("Make and check scripts", &["generate", "mutate", "check", "convert", "eval"]),
     ("Papers and setup", &["experiment", "setup", "solvers", "completions", "manual"]),
@@ -26,14 +30,25 @@ const HELP: (&str, &str) = ("help", "Print this message or the help of a subcomm
 
 /// The command with a help page that groups its subcommands.
 pub(super) fn grouped(command: Command) -> Command {
-    let row = |it: &Command| (it.get_name().to_owned(), it.get_about().map(ToString::to_string).unwrap_or_default());
+    let row = |it: &Command| {
+        (it.get_name().to_owned(), it.get_about().map(ToString::to_string).unwrap_or_default())
+    };
     let listed = TASKS.map(|(task, names)| {
-        (task, names.iter().filter_map(|name| command.find_subcommand(name)).map(row).collect::<Vec<_>>())
+        (
+            task,
+            names
+                .iter()
+                .filter_map(|name| command.find_subcommand(name))
+                .map(row)
+                .collect::<Vec<_>>(),
+        )
     });
-    let others = ungrouped(&command).map(row).chain([(HELP.0.to_owned(), HELP.1.to_owned())]).collect();
+    let others =
+        ungrouped(&command).map(row).chain([(HELP.0.to_owned(), HELP.1.to_owned())]).collect();
     let width = command.get_subcommands().map(|it| it.get_name().len()).max().unwrap_or_default();
     let (header, literal) = (command.get_styles().get_header(), command.get_styles().get_literal());
-    // Scripts read the names from `Commands:` to the next empty line, each after two spaces, as in `tests/releases/scenario.sh`.
+    // Scripts read the names from `Commands:` to the next empty line, each after two spaces, as in
+    // `tests/releases/scenario.sh`.
     let mut list = format!("{header}Commands:{header:#}\n");
     for (task, rows) in listed.into_iter().chain([(OTHER, others)]) {
         let _ = writeln!(list, " {header}{task}:{header:#}");
@@ -42,7 +57,8 @@ pub(super) fn grouped(command: Command) -> Command {
         }
     }
     let template = format!(
-        "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{header}Start here:{header:#}\n{START}\n\n{list}\n{header}Options:{header:#}\n{{options}}{{after-help}}"
+        "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{header}Start here:{header:#}\n\
+         {START}\n\n{list}\n{header}Options:{header:#}\n{{options}}{{after-help}}"
     );
     command.help_template(template)
 }
@@ -61,7 +77,8 @@ mod tests {
     fn every_subcommand_has_exactly_one_task() {
         let command = CommandLine::command();
         let mut defined: Vec<&str> = command.get_subcommands().map(Command::get_name).collect();
-        let mut listed: Vec<&str> = TASKS.iter().flat_map(|(_, names)| names.iter().copied()).collect();
+        let mut listed: Vec<&str> =
+            TASKS.iter().flat_map(|(_, names)| names.iter().copied()).collect();
         defined.sort_unstable();
         listed.sort_unstable();
         assert_eq!(listed, defined, "add each new subcommand to TASKS");
@@ -69,7 +86,9 @@ mod tests {
 
     #[test]
     fn a_subcommand_without_a_task_is_still_listed() {
-        let help = grouped(Command::new("a").subcommand(Command::new("fresh").about("New"))).render_help().to_string();
+        let help = grouped(Command::new("a").subcommand(Command::new("fresh").about("New")))
+            .render_help()
+            .to_string();
         assert!(help.contains(" Other:\n  fresh  New\n  help "), "{help}");
     }
 
@@ -77,8 +96,11 @@ mod tests {
     fn the_list_is_one_block_that_fits_80_columns() {
         let mut command = CommandLine::command();
         let help = command.render_help().to_string();
-        let list: Vec<&str> =
-            help.lines().skip_while(|it| *it != "Commands:").take_while(|it| !it.is_empty()).collect();
+        let list: Vec<&str> = help
+            .lines()
+            .skip_while(|it| *it != "Commands:")
+            .take_while(|it| !it.is_empty())
+            .collect();
         assert!(list.iter().all(|line| line.len() <= 80), "{help}");
         let rows = list.iter().filter(|line| line.starts_with("  "));
         assert_eq!(rows.count(), command.get_subcommands().count(), "{help}");

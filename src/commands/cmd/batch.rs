@@ -9,14 +9,22 @@ use clap::Subcommand;
 use crate::commands::job::batch::Batch;
 use crate::support::number::positive;
 
-/// Arguments of the subcommands that make many scripts. They may come before or after the kind or strategy.
+/// Arguments of the subcommands that make many scripts. They may come before or after the kind or
+/// strategy.
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Scripts")]
 pub(super) struct BatchArgs {
     /// Number of scripts
-    #[arg(short = 'n', long, default_value = "1", global = true, value_parser = positive::<NonZeroUsize>)]
+    #[arg(
+        short = 'n',
+        long,
+        default_value = "1",
+        global = true,
+        value_parser = positive::<NonZeroUsize>
+    )]
     count: NonZeroUsize,
-    /// An empty or new folder for the scripts, 000001.smt2 and so on [default: standard output, separated by (reset)]
+    /// An empty or new folder for the scripts, 000001.smt2 and so on [default: standard output,
+    /// separated by (reset)]
     #[arg(long, short, global = true)]
     out: Option<PathBuf>,
     /// The random seed. The same seed gives the same scripts, whatever --jobs is
@@ -34,7 +42,8 @@ impl BatchArgs {
     }
 }
 
-/// The error for words that are none of the subcommands `S`, which it lists: "unknown kind …: the kinds are …".
+/// The error for words that are none of the subcommands `S`, which it lists: "unknown kind …: the
+/// kinds are …".
 pub(super) fn unknown<S: Subcommand>(what: &str, plural: &str, words: &[String]) -> anyhow::Error {
     let command = S::augment_subcommands(clap::Command::new("mulstringfuzz"));
     let known: Vec<&str> = command.get_subcommands().map(clap::Command::get_name).collect();

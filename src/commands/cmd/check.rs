@@ -20,14 +20,16 @@ Examples:
   mulstringfuzz check a.smt2 benchmarks
   mulstringfuzz generate strings | mulstringfuzz check -";
 
-/// Parse and sort-check scripts. Prints nothing on success, and otherwise every error with its file, line and column.
+/// Parse and sort-check scripts. Prints nothing on success, and otherwise every error with its
+/// file, line and column.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// Scripts, or folders of scripts, searched recursively; - is standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// How string literals are read: smtlib-2.0, smtlib-2.5 or smtlib-2.6 [default: detected for each script]
+    /// How string literals are read: smtlib-2.0, smtlib-2.5 or smtlib-2.6 [default: detected for
+    /// each script]
     #[arg(long)]
     dialect: Option<Dialect>,
     /// A file with more operators, in the syntax of the built-in theory files
@@ -37,7 +39,13 @@ pub struct Args {
     #[arg(long, default_value_t = 20, value_name = "N")]
     max_errors: usize,
     /// Scripts of a folder to check at once
-    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>
+    )]
     jobs: NonZeroUsize,
     /// Print the result of every file as JSON, on standard output
     #[arg(long)]
@@ -68,13 +76,16 @@ struct Error {
 /// Checks every file, also after one that cannot be read.
 ///
 /// # Errors
-/// A file that cannot be read, or that any script has an error; the errors themselves are on standard error by then.
+/// A file that cannot be read, or that any script has an error; the errors themselves are on
+/// standard error by then.
 pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     load_theories(&args.theory)?;
     let mut checked = Vec::with_capacity(args.files.len());
     for path in &args.files {
         match scripts_at(path) {
-            Ok(files) if files.is_empty() => checked.push(unread(path, "it contains no .smt2 files".to_owned())),
+            Ok(files) if files.is_empty() => {
+                checked.push(unread(path, "it contains no .smt2 files".to_owned()))
+            }
             Ok(files) if args.jobs.get() > 1 => {
                 let pool = crate::support::threads::thread_pool(args.jobs.get())?;
                 pool.install(|| checked.par_extend(files.par_iter().map(|file| check(file, args))));
@@ -104,7 +115,13 @@ fn check(file: &Path, args: &Args) -> Checked {
         }
     }
     let errors: Vec<Error> = errors.into_iter().map(Error::from).collect();
-    Checked { file: name, valid: errors.is_empty(), commands: script.commands.len(), errors, error: None }
+    Checked {
+        file: name,
+        valid: errors.is_empty(),
+        commands: script.commands.len(),
+        errors,
+        error: None,
+    }
 }
 
 /// What is said of a file that cannot be read.
@@ -127,8 +144,11 @@ fn excerpt(text: &str, error: &ParseError) -> String {
     const LONGEST_SHOWN: usize = 160;
     match text.lines().nth(error.line - 1) {
         Some(line) if line.chars().count() <= LONGEST_SHOWN => {
-            let before: String =
-                line.chars().take(error.column - 1).map(|each| if each == '\t' { '\t' } else { ' ' }).collect();
+            let before: String = line
+                .chars()
+                .take(error.column - 1)
+                .map(|each| if each == '\t' { '\t' } else { ' ' })
+                .collect();
             format!("  {line}\n  {before}^\n")
         }
         _ => String::new(),

@@ -1,5 +1,6 @@
-//! The last lines of a verb that has written results: the files worth opening, and the next command to type. They go to
-//! standard error, so that standard output stays data; `--quiet` leaves them out.
+//! The last lines of a verb that has written results: the files worth opening, and the next command
+//! to type. They go to standard error, so that standard output stays data; `--quiet` leaves them
+//! out.
 
 use std::fmt::Display;
 use std::path::{Path, PathBuf};
@@ -30,14 +31,19 @@ impl Next {
 
     /// With an option, once for each value.
     pub(super) fn with(self, option: &str, values: impl IntoIterator<Item = impl Display>) -> Self {
-        Next(values.into_iter().fold(self.0, |line, value| format!("{line} {option} {}", quote(&value.to_string()))))
+        Next(
+            values.into_iter().fold(self.0, |line, value| {
+                format!("{line} {option} {}", quote(&value.to_string()))
+            }),
+        )
     }
 
     /// With the two solvers of a comparison, from old to new as `matrix` wants them.
     pub(super) fn with_solvers(self, target: &SolverSpec, reference: &SolverSpec) -> Self {
         let is_newer = target.is_path()
             || (target.name == reference.name
-                && (target.version.is_none() || (reference.version.is_some() && target.version > reference.version)));
+                && (target.version.is_none()
+                    || (reference.version.is_some() && target.version > reference.version)));
         self.with("--solver", if is_newer { [reference, target] } else { [target, reference] })
     }
 

@@ -12,7 +12,8 @@ Examples:
   source <(mulstringfuzz completions bash)
   mulstringfuzz completions zsh > ~/.zfunc/_mulstringfuzz";
 
-/// Print shell completions. Each shell has a folder for them, such as ~/.local/share/bash-completion/completions.
+/// Print shell completions. Each shell has a folder for them, such as
+/// ~/.local/share/bash-completion/completions.
 #[derive(Clone, Copy, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {

@@ -19,8 +19,8 @@ Examples:
   mulstringfuzz convert --dialect smtlib-2.5 a.smt2 --out old.smt2
   mulstringfuzz convert --dialect smtlib-2.6 --from smtlib-2.5 - < old.smt2";
 
-/// Print a script in another dialect: operators, regular-expression loops and string escapes are translated; unknown
-/// constructs are copied unchanged.
+/// Print a script in another dialect: operators, regular-expression loops and string escapes are
+/// translated; unknown constructs are copied unchanged.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
@@ -44,7 +44,8 @@ pub struct Args {
 /// Converts the file.
 ///
 /// # Errors
-/// A file that cannot be read or written, text that is no SMT-LIB, or what the dialect cannot spell.
+/// A file that cannot be read or written, text that is no SMT-LIB, or what the dialect cannot
+/// spell.
 pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     load_theories(&args.theory)?;
     for_each_script(&args.file, args.out.as_deref(), |file, out| convert(args, file, out, output))?;
@@ -52,15 +53,25 @@ pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn convert(args: &Args, file: &Path, out: Option<&Path>, output: &mut dyn Write) -> anyhow::Result<()> {
+fn convert(
+    args: &Args,
+    file: &Path,
+    out: Option<&Path>,
+    output: &mut dyn Write,
+) -> anyhow::Result<()> {
     let name = file.display().to_string();
     let text = read(file)?;
-    let script =
-        parse_lenient(&text, &name, &ParseOptions { dialect: args.from.or_else(|| dialect_in_run(file, &text)) })?;
+    let script = parse_lenient(
+        &text,
+        &name,
+        &ParseOptions { dialect: args.from.or_else(|| dialect_in_run(file, &text)) },
+    )?;
     if args.from.is_none() {
         warn_of_escapes(file, &text, "--from");
     }
-    let script = with_old_regexes(&script, false).filter(|_| args.dialect != Dialect::SmtLib26).unwrap_or(script);
+    let script = with_old_regexes(&script, false)
+        .filter(|_| args.dialect != Dialect::SmtLib26)
+        .unwrap_or(script);
     let printed = print(&script, args.dialect, &PrintOptions::default()).with_context(|| name)?;
     match out {
         Some(out) => Ok(write_one(out, &printed)?),

@@ -78,13 +78,14 @@ pub struct Which {
 
 fn spec_help() -> String {
     format!(
-        "A specification file, an experiment's folder, or a built-in experiment: {} [default: the experiment in \
-         runs/ that was started last]",
+        "A specification file, an experiment's folder, or a built-in experiment: {} [default: the \
+         experiment in runs/ that was started last]",
         built_in::names().join(", ")
     )
 }
 
-/// Whether `spec` means a folder. One that only has the name of a built-in experiment, such as a user's `storm/`, does not.
+/// Whether `spec` means a folder. One that only has the name of a built-in experiment, such as a
+/// user's `storm/`, does not.
 fn is_folder(spec: &Path) -> bool {
     spec.is_dir() && (built_in::named(spec).is_none() || spec.join(names::PLAN).is_file())
 }
@@ -95,36 +96,48 @@ fn specification(spec: &Path) -> anyhow::Result<PathBuf> {
         Some(name) if !spec.is_file() => built_in::file(name)?,
         None if !spec.exists() => {
             let (spec, names) = (spec.display(), built_in::names().join(", "));
-            anyhow::bail!("cannot read {spec}: there is no such file, and no such built-in experiment ({names})")
+            anyhow::bail!(
+                "cannot read {spec}: there is no such file, and no such built-in experiment \
+                 ({names})"
+            )
         }
         _ => spec.to_owned(),
     })
 }
 
-/// The plan of a specification for the folder `root`. What a release has begun there keeps its settings.
+/// The plan of a specification for the folder `root`. What a release has begun there keeps its
+/// settings.
 fn specified(spec: &Path, scale: &str, root: &Path) -> anyhow::Result<Plan> {
     let file = specification(spec)?;
     if let Ok(stored) = ExperimentFolder::read(root)
         && let Some(plan) = released_plan(&file, scale, stored.plan)?
     {
-        say!("{} was begun with all operators, and keeps them; a new --out gets the paper's", root.display());
+        say!(
+            "{} was begun with all operators, and keeps them; a new --out gets the paper's",
+            root.display()
+        );
         return Ok(plan);
     }
     Ok(Plan::specified(&file, scale)?)
 }
 
 impl Which {
-    /// Whether a built-in name means that experiment although a folder has its name, because --out or --scale asks for a
-    /// plan that no folder holds yet.
+    /// Whether a built-in name means that experiment although a folder has its name, because --out
+    /// or --scale asks for a plan that no folder holds yet.
     fn starts_built_in(&self) -> bool {
         let is_new = |out: &Path| self.scale != DEFAULT_SCALE || !out.join(names::PLAN).is_file();
-        self.spec.as_deref().and_then(built_in::named).is_some() && self.out.as_deref().is_some_and(is_new)
+        self.spec.as_deref().and_then(built_in::named).is_some()
+            && self.out.as_deref().is_some_and(is_new)
     }
 
     /// The folder of an experiment that was begun.
     fn folder(&self) -> anyhow::Result<ExperimentFolder> {
         let root = self.root()?;
-        Ok(if planted_folder::is_old(&root) { planted_folder::read(&root)? } else { ExperimentFolder::read(&root)? })
+        Ok(if planted_folder::is_old(&root) {
+            planted_folder::read(&root)?
+        } else {
+            ExperimentFolder::read(&root)?
+        })
     }
 
     fn root(&self) -> anyhow::Result<PathBuf> {
@@ -133,7 +146,8 @@ impl Which {
             (None, Some(spec)) if is_folder(spec) || planted_folder::is_old(spec) => spec.clone(),
             (None, Some(spec)) => {
                 let usual = default_folder(spec, &self.scale);
-                let at_another_scale = || latest(|folder| default_folder(spec, &folder.plan.scale) == folder.root());
+                let at_another_scale =
+                    || latest(|folder| default_folder(spec, &folder.plan.scale) == folder.root());
                 let is_unsaid = self.scale == DEFAULT_SCALE && !usual.exists();
                 let root = is_unsaid.then(at_another_scale).flatten().unwrap_or(usual);
                 let is_known = root.exists() || spec.exists() || built_in::named(spec).is_some();
@@ -147,7 +161,8 @@ impl Which {
             (None, None) => latest(|_| true).with_context(|| {
                 let names = built_in::names().join(", ");
                 format!(
-                    "there is no experiment in runs/; name its specification or its folder, or a built-in one: {names}"
+                    "there is no experiment in runs/; name its specification or its folder, or a \
+                     built-in one: {names}"
                 )
             })?,
         })
@@ -160,12 +175,13 @@ fn default_folder(spec: &Path, scale: &str) -> PathBuf {
     Path::new(HOME).join(format!("{name}-{scale}"))
 }
 
-/// Of the experiments in `runs/` that may be meant, the one whose plan was written last. One that cannot be read may be: opening
-/// it says why.
+/// Of the experiments in `runs/` that may be meant, the one whose plan was written last. One that
+/// cannot be read may be: opening it says why.
 fn latest(is_meant: impl Fn(&ExperimentFolder) -> bool) -> Option<PathBuf> {
     let mut found: Option<(SystemTime, PathBuf)> = None;
     for entry in std::fs::read_dir(HOME).into_iter().flatten().flatten() {
-        let written = std::fs::metadata(entry.path().join(names::PLAN)).and_then(|plan| plan.modified());
+        let written =
+            std::fs::metadata(entry.path().join(names::PLAN)).and_then(|plan| plan.modified());
         if let Ok(written) = written
             && found.as_ref().is_none_or(|(latest, _)| written > *latest)
             && ExperimentFolder::read(&entry.path()).ok().is_none_or(|folder| is_meant(&folder))
@@ -180,7 +196,11 @@ fn latest(is_meant: impl Fn(&ExperimentFolder) -> bool) -> Option<PathBuf> {
 ///
 /// # Errors
 /// Bad input, a missing solver, results that cannot be written.
-pub fn run(args: &ExperimentArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+pub fn run(
+    args: &ExperimentArgs,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<Status> {
     match &args.action {
         Action::Run(args) => run::run(args, interrupt, output),
         Action::Status(args) => status::run(args, output).map(|()| Status::Done),

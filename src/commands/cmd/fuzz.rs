@@ -16,7 +16,8 @@ use crate::defects::oracle::model_search;
 use crate::defects::store::import::Scope;
 use crate::fuzzing::campaign::Extensions;
 use crate::fuzzing::config::{
-    ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings, Rescore, RunOptions, TraceSettings,
+    ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings, Rescore,
+    RunOptions, TraceSettings,
 };
 use crate::fuzzing::record::read_options;
 use crate::fuzzing::search::Variant;
@@ -34,9 +35,11 @@ Examples:
   # Z3's strings for an hour; the report of each defect is in runs/z3/defects
   mulstringfuzz fuzz --target z3 --reference cvc5 --budget 1h --out runs/z3
   # a build of your own on bit-vectors, without what an earlier run has found
-  mulstringfuzz fuzz --target ./build/z3 --reference bitwuzla --generator qf-bv --known runs/bits --out runs/mine
+  mulstringfuzz fuzz --target ./build/z3 --reference bitwuzla --generator qf-bv --known runs/bits \
+                        --out runs/mine
   # the paper's algorithm on the paper's solvers
-  mulstringfuzz fuzz --variant paper --no-learn --target z3str3 --reference cvc4 --budget 24h --out runs/paper
+  mulstringfuzz fuzz --variant paper --no-learn --target z3str3 --reference cvc4 --budget 24h \
+                        --out runs/paper
   # resume after Ctrl-C
   mulstringfuzz fuzz --resume runs/z3 --budget 2h";
 
@@ -48,12 +51,16 @@ const MEASURING: &str = "Measuring";
 const AFTERWARDS: &str = "Confirmation, triage, hunt";
 const OUTPUT: &str = "Output";
 
-/// Two kinds of `generate` that are no generator of the search: the first is a variant, and the second writes no scripts.
+/// Two kinds of `generate` that are no generator of the search: the first is a variant, and the
+/// second writes no scripts.
 const SMALL: &str = "small";
 const RANDOM_TEXT: &str = "stringfuzz-random-text";
 
 fn generators() -> PossibleValuesParser {
-    let names = generator::general::parts::generator_names().into_iter().chain([SMALL]).map(PossibleValue::new);
+    let names = generator::general::parts::generator_names()
+        .into_iter()
+        .chain([SMALL])
+        .map(PossibleValue::new);
     PossibleValuesParser::new(names.chain([PossibleValue::new(RANDOM_TEXT).hide(true)]))
 }
 
@@ -62,28 +69,32 @@ fn generators() -> PossibleValuesParser {
 #[command(after_help = EXAMPLES)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub(crate) struct Arguments {
-    /// The solver under test, such as z3@5.5.0 or ./build/z3. Options may follow: "NAME@VERSION OPTION…", or
-    /// "./build/mine like=NAME" [default: z3str3]
+    /// The solver under test, such as z3@5.5.0 or ./build/z3. Options may follow: "NAME@VERSION
+    /// OPTION…", or "./build/mine like=NAME" [default: z3str3]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
     pub(crate) target: Option<String>,
-    /// The known solver that an executable target is like, NAME or NAME@VERSION [default: what its --version says]
+    /// The known solver that an executable target is like, NAME or NAME@VERSION [default: what its
+    /// --version says]
     #[arg(long, value_name = "NAME", requires = "target", help_heading = SOLVERS)]
     pub(crate) like: Option<String>,
     /// The solver to compare it with. May be repeated: the first answer counts. Beside a solver,
     /// small-models lets the built-in evaluator search for a model [default: cvc4]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
     pub(crate) reference: Vec<String>,
-    /// The instrumented build of the target, or "none" [default: NAME-gcov at the target's version, if there is one]
+    /// The instrumented build of the target, or "none" [default: NAME-gcov at the target's version,
+    /// if there is one]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
     pub(crate) instrumented: Option<String>,
     /// A file that describes further solvers
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub(crate) profiles: Option<PathBuf>,
-    /// Stop after this wall time, such as 10m or 24h. It covers search, confirmation, triage and hunt, but not
-    /// the seconds of set-up before them. A run may overrun it by 5 s [default: until Ctrl-C]
+    /// Stop after this wall time, such as 10m or 24h. It covers search, confirmation, triage and
+    /// hunt, but not the seconds of set-up before them. A run may overrun it by 5 s [default: until
+    /// Ctrl-C]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub(crate) budget: Option<Duration>,
-    /// Stop once the solver runs that the variant needs have used this CPU time, however busy the machine is
+    /// Stop once the solver runs that the variant needs have used this CPU time, however busy the
+    /// machine is
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub(crate) solver_budget: Option<Duration>,
     /// Stop after N evaluations
@@ -95,26 +106,33 @@ pub(crate) struct Arguments {
     /// Stop after N generations without a better mean t-score
     #[arg(long, value_name = "N", value_parser = whole::<u32>, help_heading = STOP)]
     pub(crate) stagnation: Option<u32>,
-    /// How to search. corpus: fresh scripts, and offspring of those that reach rare blocks. work: also NSGA-II on the
-    /// solvers' work. diverse: mostly fresh scripts, and the best script of each set of operators survives. fresh: random
-    /// scripts. paper: the paper's search, which records call default; with --no-learn, its exact algorithm [default: diverse with
-    /// --crossover, --mutation, --stagnation or --no-ladder; else work with an instrumented solver or without block
-    /// coverage; else corpus]
+    /// How to search. corpus: fresh scripts, and offspring of those that reach rare blocks. work:
+    /// also NSGA-II on the solvers' work. diverse: mostly fresh scripts, and the best script of
+    /// each set of operators survives. fresh: random scripts. paper: the paper's search, which
+    /// records call default; with --no-learn, its exact algorithm [default: diverse with
+    /// --crossover, --mutation, --stagnation or --no-ladder; else work with an instrumented solver
+    /// or without block coverage; else corpus]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub(crate) variant: Option<Variant>,
-    /// The scripts to generate: strings, a logic such as qf-bv, or all for every theory. `generate --help` describes the
-    /// names; a search also adds other scripts of the logic, and seeds only mutates --seeds [default: strings]
+    /// The scripts to generate: strings, a logic such as qf-bv, or all for every theory.
+    /// `generate --help` describes the names; a search also adds other scripts of the logic, and
+    /// seeds only mutates --seeds [default: strings]
     #[arg(long, value_name = "NAME", value_parser = generators(), help_heading = SEARCH)]
     pub(crate) generator: Option<String>,
     /// Also mutate this script, or those below this folder. - is standard input
     #[arg(long, short = 'i', value_name = "DIR", help_heading = SEARCH)]
     pub(crate) seeds: Option<PathBuf>,
-    /// Leave out the defects of an earlier run. PATH may also be a triage, a known.jsonl, a file of patterns or a script;
-    /// may be repeated
-    #[arg(long, value_name = "PATH", conflicts_with_all = ["resume", "no_learn"], help_heading = SEARCH)]
+    /// Leave out the defects of an earlier run. PATH may also be a triage, a known.jsonl, a file of
+    /// patterns or a script; may be repeated
+    #[arg(
+        long,
+        value_name = "PATH",
+        conflicts_with_all = ["resume", "no_learn"],
+        help_heading = SEARCH
+    )]
     pub(crate) known: Vec<PathBuf>,
-    /// Do not learn what makes candidates slow. Otherwise the run learns the pattern of each defect once, and leaves it
-    /// out of most scripts from then on, which the paper does not do
+    /// Do not learn what makes candidates slow. Otherwise the run learns the pattern of each defect
+    /// once, and leaves it out of most scripts from then on, which the paper does not do
     #[arg(long, help_heading = SEARCH)]
     pub(crate) no_learn: bool,
     /// The random seed [default: 0, or one more than that of the --known runs]
@@ -138,17 +156,19 @@ pub(crate) struct Arguments {
     /// CPU time of each solver run [default: 1s; 5s with the paper's variants]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = MEASURING)]
     pub(crate) limit: Option<Duration>,
-    /// CPU time of the run that yields coverage and trace [default: 1s, or 500ms where the limit is 1s by default]
+    /// CPU time of the run that yields coverage and trace [default: 1s, or 500ms where the limit is
+    /// 1s by default]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = MEASURING)]
     pub(crate) observe_limit: Option<Duration>,
-    /// A deterministic limit for that run, in the target's own units (Z3: rlimit); 0 for none [default: what it
-    /// usually reaches within --observe-limit]
+    /// A deterministic limit for that run, in the target's own units (Z3: rlimit); 0 for none
+    /// [default: what it usually reaches within --observe-limit]
     #[arg(long, value_name = "N", help_heading = MEASURING)]
     pub(crate) observe_soft_limit: Option<u64>,
     /// Whether coverage and trace come from one run or two [default: fused]
     #[arg(long, value_name = "RUNS", help_heading = MEASURING)]
     pub(crate) observe_runs: Option<Fusion>,
-    /// With the `stringfuzz` variants: time the target N times on each script; the median counts [default: 8]
+    /// With the `stringfuzz` variants: time the target N times on each script; the median counts
+    /// [default: 8]
     #[arg(long, value_name = "N", value_parser = positive::<u32>, help_heading = MEASURING)]
     pub(crate) timings: Option<u32>,
     /// Cut traces after N lines, and end the run that writes them [default: never]
@@ -164,27 +184,36 @@ pub(crate) struct Arguments {
     #[arg(long, value_name = "WHEN", help_heading = MEASURING)]
     pub(crate) coverage_rescore: Option<Rescore>,
     /// Scripts to try at once [default: all cores]
-    #[arg(long, short, value_name = "N", value_parser = positive::<NonZeroUsize>, help_heading = MEASURING)]
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        value_parser = positive::<NonZeroUsize>,
+        help_heading = MEASURING
+    )]
     pub(crate) jobs: Option<NonZeroUsize>,
     /// Give a variant of the paper the fork servers and short limits of the default search
     #[arg(long, conflicts_with = "no_ladder", help_heading = MEASURING)]
     pub(crate) ladder: bool,
-    /// Run both solvers as new processes on every script, and the target to the whole --limit; no small scripts. Otherwise
-    /// the default search runs it briefly, and to an eighth of the limit only if a reference answers
+    /// Run both solvers as new processes on every script, and the target to the whole --limit; no
+    /// small scripts. Otherwise the default search runs it briefly, and to an eighth of the limit
+    /// only if a reference answers
     #[arg(long, help_heading = MEASURING)]
     pub(crate) no_ladder: bool,
-    /// CPU time of confirmation runs [default: 4 times the limit, or 5s where the limit is 1s by default]
+    /// CPU time of confirmation runs [default: 4 times the limit, or 5s where the limit is 1s by
+    /// default]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = AFTERWARDS)]
     pub(crate) confirm_limit: Option<Duration>,
     /// Do not confirm candidates
     #[arg(long, help_heading = AFTERWARDS)]
     pub(crate) no_confirm: bool,
-    /// Skip the triage of what was found. The search leaves it a tenth of the --budget; without a budget, it may take a
-    /// tenth of the run's CPU time, or two minutes if that is more
+    /// Skip the triage of what was found. The search leaves it a tenth of the --budget; without a
+    /// budget, it may take a tenth of the run's CPU time, or two minutes if that is more
     #[arg(long, help_heading = AFTERWARDS)]
     pub(crate) no_triage: bool,
-    /// Skip the hunt among scripts on which a solver may be wrong. The search leaves it a twentieth of the --budget;
-    /// without a budget, it may take a twentieth of the run's CPU time, or one minute if that is more
+    /// Skip the hunt among scripts on which a solver may be wrong. The search leaves it a twentieth
+    /// of the --budget; without a budget, it may take a twentieth of the run's CPU time, or one
+    /// minute if that is more
     #[arg(long, help_heading = AFTERWARDS)]
     pub(crate) no_hunt: bool,
     /// Where to record the run; must not exist [default: runs/fuzz-001, or the next free number]
@@ -199,10 +228,12 @@ pub(crate) struct Arguments {
     /// A configuration file; options on the command line override it
     #[arg(long, value_name = "FILE", help_heading = OUTPUT)]
     pub(crate) config: Option<PathBuf>,
-    /// Exit with code 1 if a defect is confirmed, or the run's hunt finds target or reference wrong; not for what is --known
+    /// Exit with code 1 if a defect is confirmed, or the run's hunt finds target or reference
+    /// wrong; not for what is --known
     #[arg(long, help_heading = OUTPUT)]
     pub(crate) fail_on_defect: bool,
-    /// Exit with code 1 only for what is new and worse in the target than in the reference; --known then leaves out only confirmed causes
+    /// Exit with code 1 only for what is new and worse in the target than in the reference; --known
+    /// then leaves out only confirmed causes
     #[arg(long, conflicts_with_all = ["replay", "fail_on_defect"], help_heading = OUTPUT)]
     pub(crate) fail_on_regression: bool,
     /// Print the summary as JSON
@@ -215,9 +246,14 @@ impl Arguments {
     fn options(&self) -> anyhow::Result<RunOptions> {
         let (variant, generator) = match (self.variant, self.generator.as_deref()) {
             (None | Some(Variant::Smallest), Some(SMALL)) => (Some(Variant::Smallest), None),
-            (_, Some(SMALL)) => bail!("--generator {SMALL} is the variant smallest: leave out --variant"),
+            (_, Some(SMALL)) => {
+                bail!("--generator {SMALL} is the variant smallest: leave out --variant")
+            }
             (_, Some(RANDOM_TEXT)) => {
-                bail!("{RANDOM_TEXT} writes no scripts, so a search cannot use it: see `generate {RANDOM_TEXT} --help`")
+                bail!(
+                    "{RANDOM_TEXT} writes no scripts, so a search cannot use it: see `generate \
+                     {RANDOM_TEXT} --help`"
+                )
             }
             _ => (self.variant, self.generator.clone()),
         };
@@ -249,7 +285,10 @@ impl Arguments {
             seeds: self.seeds.clone(),
             theories: (!self.theory.is_empty()).then(|| self.theory.clone()),
             trace_lines: self.trace_lines,
-            observe: ObserveSettings { runs: self.observe_runs, soft_limit: self.observe_soft_limit },
+            observe: ObserveSettings {
+                runs: self.observe_runs,
+                soft_limit: self.observe_soft_limit,
+            },
             trace: TraceSettings { max_lines: self.trace_max_lines },
             coverage: CoverageSettings { mode: self.coverage_mode, rescore: self.coverage_rescore },
             confirm: ConfirmSettings {
@@ -263,7 +302,8 @@ impl Arguments {
         if let Some(all) = &mut options.further_references {
             let mut seen = BTreeSet::new();
             all.retain(|name| seen.insert(name.clone()));
-            // The search for small models cannot be the first reference. Alone, it is refused later.
+            // The search for small models cannot be the first reference. Alone, it is refused
+            // later.
             let first = all.iter().position(|name| name != model_search::NAME).unwrap_or(0);
             options.reference = Some(all.remove(first));
         }
@@ -303,7 +343,8 @@ impl Arguments {
         }
     }
 
-    /// A job that fails for regressions must not pass over one that an earlier night had no time to confirm.
+    /// A job that fails for regressions must not pass over one that an earlier night had no time to
+    /// confirm.
     fn scope(&self) -> Scope {
         match &self.resume {
             Some(root) => job::scope_of(root),
@@ -317,16 +358,24 @@ impl Arguments {
     }
 
     /// Runs the campaign and prints its summary to `output`.
-    pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+    pub(crate) fn run(
+        &self,
+        interrupt: &Interrupt,
+        output: &mut dyn Write,
+    ) -> anyhow::Result<Status> {
         let out = self.out.clone().unwrap_or_else(|| first_free("runs/fuzz"));
         let fuzzed = job::run(|| self.course(&out), &self.afterwards(), interrupt)?;
         fuzzed.print(self.json, output).context("cannot write the summary")?;
         Ok(match () {
             () if fuzzed.is_interrupted => Status::Interrupted,
-            () if self.fail_on_defect && (fuzzed.summary.defects > 0 || fuzzed.failures.others > 0) => {
+            () if self.fail_on_defect
+                && (fuzzed.summary.defects > 0 || fuzzed.failures.others > 0) =>
+            {
                 Status::DefectsFound
             }
-            () if self.fail_on_regression && fuzzed.failures.regressions > 0 => Status::DefectsFound,
+            () if self.fail_on_regression && fuzzed.failures.regressions > 0 => {
+                Status::DefectsFound
+            }
             () => Status::Done,
         })
     }

@@ -27,14 +27,19 @@ Examples:
 
 /// Arguments of `generate`.
 #[derive(Debug, clap::Args)]
-#[command(after_help = EXAMPLES, disable_help_subcommand = true, subcommand_value_name = "KIND", subcommand_help_heading = "Kinds")]
+#[command(
+    after_help = EXAMPLES,
+    disable_help_subcommand = true,
+    subcommand_value_name = "KIND",
+    subcommand_help_heading = "Kinds"
+)]
 pub struct Args {
     #[command(subcommand)]
     kind: Kind,
     #[command(flatten)]
     batch: BatchArgs,
-    /// The output dialect: smtlib-2.5 uses what Z3 4.8.10 and CVC4 1.6 both accept, smtlib-2.6 the standard's operators
-    /// [default: smtlib-2.5; smtlib-2.6 for the general kinds]
+    /// The output dialect: smtlib-2.5 uses what Z3 4.8.10 and CVC4 1.6 both accept, smtlib-2.6 the
+    /// standard's operators [default: smtlib-2.5; smtlib-2.6 for the general kinds]
     #[arg(long, global = true)]
     dialect: Option<Dialect>,
 }
@@ -44,14 +49,21 @@ pub struct Args {
 enum Kind {
     /// Random scripts of the string theory
     Strings(StringsArgs),
-    /// Random scripts, each with its own choice of operators, variables and depth, or one of StringFuzz's
+    /// Random scripts, each with its own choice of operators, variables and depth, or one of
+    /// StringFuzz's
     Swarm,
     /// All small scripts of a logic, those with the fewest symbols first
     Small {
         /// The theory to generate, which determines the logic
-        #[arg(long, value_name = "NAME", default_value = STRINGS, value_parser = PossibleValuesParser::new(names()))]
+        #[arg(
+            long,
+            value_name = "NAME",
+            default_value = STRINGS,
+            value_parser = PossibleValuesParser::new(names())
+        )]
         generator: String,
-        /// Leave out scripts with a known defect: a file of patterns, or an earlier run or triage; may be repeated
+        /// Leave out scripts with a known defect: a file of patterns, or an earlier run or triage;
+        /// may be repeated
         #[arg(long, value_name = "PATH")]
         known: Vec<std::path::PathBuf>,
     },
@@ -120,8 +132,12 @@ impl StringsArgs {
             depth: self.depth.unwrap_or(default.depth),
             literal_probability: self.literal_probability.unwrap_or(default.literal_probability),
             string_length: self.string_length.unwrap_or(default.string_length),
-            short_string_probability: self.short_string_probability.unwrap_or(default.short_string_probability),
-            related_string_probability: self.related_string_probability.unwrap_or(default.related_string_probability),
+            short_string_probability: self
+                .short_string_probability
+                .unwrap_or(default.short_string_probability),
+            related_string_probability: self
+                .related_string_probability
+                .unwrap_or(default.related_string_probability),
             maximum_integer: self.maximum_integer.unwrap_or(default.maximum_integer),
             string_weight: self.string_weight.unwrap_or(default.string_weight),
             ..default
@@ -132,8 +148,9 @@ impl StringsArgs {
 /// Runs the verb.
 ///
 /// # Errors
-/// An unknown kind, parameters that do not fit together, a folder that is not empty (all the user's fault), or scripts
-/// that cannot be written ([`OutputError`](crate::commands::job::destination::OutputError) inside).
+/// An unknown kind, parameters that do not fit together, a folder that is not empty (all the user's
+/// fault), or scripts that cannot be written
+/// ([`OutputError`](crate::commands::job::destination::OutputError) inside).
 pub fn run(args: &Args) -> anyhow::Result<()> {
     write_all(args)?;
     close_scripts(args.batch.batch().out.as_deref());
@@ -144,7 +161,10 @@ fn write_all(args: &Args) -> anyhow::Result<()> {
     let (batch, dialect) = (args.batch.batch(), args.dialect.unwrap_or(Dialect::SmtLib25));
     let recipe: &dyn Recipe = match &args.kind {
         Kind::Unknown(words) if words.first().is_some_and(|word| word == SEEDS) => {
-            bail!("`fuzz --generator {SEEDS}` only mutates your scripts: `mulstringfuzz mutate` writes such mutants")
+            bail!(
+                "`fuzz --generator {SEEDS}` only mutates your scripts: `mulstringfuzz mutate` \
+                 writes such mutants"
+            )
         }
         Kind::General(GeneralKind(name)) => {
             return write_general(&batch, args.dialect.unwrap_or(Dialect::SmtLib26), name);
@@ -162,7 +182,8 @@ fn write_all(args: &Args) -> anyhow::Result<()> {
         Kind::Small { generator, known } => return write_small(&batch, dialect, generator, known),
         Kind::StringfuzzRandomText(text) => return write_texts(&batch, text),
         Kind::Layered(LayeredKind { preset, parameters }) => {
-            // These logics are spelled alike in all dialects, but for the names of operators of strings.
+            // These logics are spelled alike in all dialects, but for the names of operators of
+            // strings.
             let fragment = fragment(dialect).in_logic(preset.logic);
             return write(&batch, dialect, &Layered::new(preset, *parameters, &fragment)?);
         }

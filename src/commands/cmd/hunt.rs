@@ -27,9 +27,11 @@ Examples:
   # recombined subformulas of the seeds, satisfiable by construction (STORM)
   mulstringfuzz hunt --seeds benchmarks --solver z3@5.4.1 --solver cvc5@1.4.2 --out hunts/storm
   # type-aware mutants (TypeFuzz), until 10 minutes of CPU are used
-  mulstringfuzz hunt --strategy typefuzz --seeds benchmarks --solver z3 --solver cvc5 --budget 10m --out hunts/mutants
+  mulstringfuzz hunt --strategy typefuzz --seeds benchmarks --solver z3 --solver cvc5 --budget 10m \
+                        --out hunts/mutants
   # fresh bit-vector formulas, without seeds (FuzzSMT)
-  mulstringfuzz hunt --strategy fuzzsmt --generator qf-bv --solver z3 --solver bitwuzla --out hunts/bits";
+  mulstringfuzz hunt --strategy fuzzsmt --generator qf-bv --solver z3 --solver bitwuzla --out \
+                        hunts/bits";
 
 /// The headings of the options.
 const SOLVERS: &str = "Solvers";
@@ -37,21 +39,34 @@ const QUESTIONS: &str = "Instances";
 const STOP: &str = "When to stop";
 const OUTPUT: &str = "Output";
 
-/// Generate instances from seed scripts, run solvers on them, and report wrong answers, invalid models and crashes.
-/// DIR/findings/NNN holds each finding with its reduced script, the evidence and the commands.
+/// Generate instances from seed scripts, run solvers on them, and report wrong answers, invalid
+/// models and crashes. DIR/findings/NNN holds each finding with its reduced script, the evidence
+/// and the commands.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub struct HuntArgs {
-    /// A solver: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME"; may be repeated
-    #[arg(long = "solver", value_name = "SOLVER", required_unless_present_any = ["resume", "print_lists"], help_heading = SOLVERS)]
+    /// A solver: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME";
+    /// may be repeated
+    #[arg(
+        long = "solver",
+        value_name = "SOLVER",
+        required_unless_present_any = ["resume", "print_lists"],
+        help_heading = SOLVERS
+    )]
     pub solvers: Vec<SolverSpec>,
     /// A file with option sets for each solver, by name. One set is drawn for each instance
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub options: Option<PathBuf>,
-    /// The share of instances that use (check-sat-using TACTIC), for solvers whose profile lists tactics (Z3). STORM's
-    /// published tool uses 0.5
-    #[arg(long, value_name = "SHARE", default_value_t = 0.0, value_parser = crate::smt::generator::parameters::probability, help_heading = SOLVERS)]
+    /// The share of instances that use (check-sat-using TACTIC), for solvers whose profile lists
+    /// tactics (Z3). STORM's published tool uses 0.5
+    #[arg(
+        long,
+        value_name = "SHARE",
+        default_value_t = 0.0,
+        value_parser = crate::smt::generator::parameters::probability,
+        help_heading = SOLVERS
+    )]
     pub check_sat_using: f64,
     /// A file with more solver profiles
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
@@ -65,37 +80,52 @@ pub struct HuntArgs {
     /// Use the seeds in a random order determined by --seed, instead of by name
     #[arg(long, help_heading = QUESTIONS)]
     pub shuffle: bool,
-    /// Take this solver's model of each seed, or of its negation, as the first assignment (STORM); truth values are
-    /// still computed by the built-in evaluator
+    /// Take this solver's model of each seed, or of its negation, as the first assignment (STORM);
+    /// truth values are still computed by the built-in evaluator
     #[arg(long, value_name = "SOLVER", help_heading = QUESTIONS)]
     pub models_from: Option<SolverSpec>,
-    /// CPU time of each solver run. Without it, STORM stops slow instances early [default: up to 2s for STORM, 8s for mutants,
-    /// else 2s]
+    /// CPU time of each solver run. Without it, STORM stops slow instances early [default: up to 2s
+    /// for STORM, 8s for mutants, else 2s]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = QUESTIONS)]
     pub limit: Option<Duration>,
     /// The random seed. The same seed gives the same instances, whatever --jobs is
     #[arg(long, value_name = "SEED", default_value_t = 0, help_heading = QUESTIONS)]
     pub seed: u64,
     /// Instances to run at once
-    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = QUESTIONS)]
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>,
+        help_heading = QUESTIONS
+    )]
     pub jobs: NonZeroUsize,
     /// Stop after N instances; on --resume, earlier instances count too [default: 1000]
     #[arg(short = 'n', long, value_name = "N", help_heading = STOP)]
     pub instances: Option<u64>,
-    /// Stop generating instances after this much solver CPU time, including reduction; on --resume, earlier time counts
-    /// too
+    /// Stop generating instances after this much solver CPU time, including reduction; on --resume,
+    /// earlier time counts too
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub budget: Option<Duration>,
-    /// Stop after this wall time, such as 10m or 24h, even during a reduction; on --resume, earlier time counts too
+    /// Stop after this wall time, such as 10m or 24h, even during a reduction; on --resume, earlier
+    /// time counts too
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub time: Option<Duration>,
     /// Stop at the first finding of this kind
     #[arg(long, value_name = "KIND", value_enum, help_heading = STOP)]
     pub until: Option<Kind>,
     /// A folder for the findings; must not exist
-    #[arg(long, short, value_name = "DIR", required_unless_present_any = ["resume", "print_lists"], help_heading = OUTPUT)]
+    #[arg(
+        long,
+        short,
+        value_name = "DIR",
+        required_unless_present_any = ["resume", "print_lists"],
+        help_heading = OUTPUT
+    )]
     pub out: Option<PathBuf>,
-    /// Continue the hunt in DIR; only the stop conditions, --jobs, --profiles and --lists may change
+    /// Continue the hunt in DIR; only the stop conditions, --jobs, --profiles and --lists may
+    /// change
     #[arg(long, value_name = "DIR", conflicts_with_all = FIXED_ON_RESUME, help_heading = OUTPUT)]
     pub resume: Option<PathBuf>,
     /// How to reduce findings
@@ -104,7 +134,8 @@ pub struct HuntArgs {
     /// A file that lists crash messages, outputs to ignore and known findings; see --print-lists
     #[arg(long, value_name = "FILE", help_heading = OUTPUT)]
     pub lists: Option<PathBuf>,
-    /// Print the messages that count as a crash, in general and per solver, in the format of --lists
+    /// Print the messages that count as a crash, in general and per solver, in the format of
+    /// --lists
     #[arg(long, help_heading = OUTPUT)]
     pub print_lists: bool,
     /// Exit with code 1 if there is any finding
@@ -213,8 +244,13 @@ impl HuntArgs {
 /// Hunts, and prints what was found.
 ///
 /// # Errors
-/// No seeds, a solver that cannot be got, solvers that refuse all scripts, or a result that cannot be written. An interrupt is none: what was found stands.
-pub fn run(args: &HuntArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+/// No seeds, a solver that cannot be got, solvers that refuse all scripts, or a result that cannot
+/// be written. An interrupt is none: what was found stands.
+pub fn run(
+    args: &HuntArgs,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<Status> {
     if args.print_lists {
         let text = job::lists_in_force(args.lists.as_deref(), args.profiles.as_deref())?;
         output.write_all(text.as_bytes()).context("cannot write the result")?;
@@ -222,7 +258,8 @@ pub fn run(args: &HuntArgs, interrupt: &Interrupt, output: &mut dyn Write) -> an
     }
     let hunted = job::run(&args.request(), interrupt)?;
     let (outcome, is_interrupted) = (&hunted.outcome, hunted.is_interrupted());
-    let text = if args.json { serde_json::to_string_pretty(outcome)? + "\n" } else { outcome.text() };
+    let text =
+        if args.json { serde_json::to_string_pretty(outcome)? + "\n" } else { outcome.text() };
     output.write_all(text.as_bytes()).context("cannot write the result")?;
     if is_interrupted {
         say!("interrupted; resume with: mulstringfuzz hunt --resume {}", hunted.out.display());
@@ -257,11 +294,13 @@ mod tests {
 
     #[test]
     fn a_resumed_hunt_takes_only_what_may_change() {
-        let changeable = ["resume", "instances", "budget", "time", "jobs", "profiles", "lists", "print_lists"];
+        let changeable =
+            ["resume", "instances", "budget", "time", "jobs", "profiles", "lists", "print_lists"];
         let printing = ["fail_on_defect", "json"];
         let command = HuntArgs::augment_args(Command::new("hunt"));
         let all = command.get_arguments().map(|argument| argument.get_id().as_str());
-        let fixed: BTreeSet<&str> = all.filter(|name| !changeable.contains(name) && !printing.contains(name)).collect();
+        let fixed: BTreeSet<&str> =
+            all.filter(|name| !changeable.contains(name) && !printing.contains(name)).collect();
         assert_eq!(fixed, BTreeSet::from(FIXED_ON_RESUME));
     }
 }

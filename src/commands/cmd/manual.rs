@@ -17,7 +17,8 @@ Examples:
   mulstringfuzz manual ~/.local/share/man/man1
   mulstringfuzz manual man && man -l man/mulstringfuzz-fuzz.1";
 
-/// Write a manual page for the program and for each subcommand; `man -l FOLDER/mulstringfuzz.1` shows one.
+/// Write a manual page for the program and for each subcommand; `man -l FOLDER/mulstringfuzz.1`
+/// shows one.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
@@ -32,7 +33,8 @@ pub struct Args {
 /// [`NotWritten`] for the folder, or when `output` cannot be written to.
 pub fn run(args: &Args, command: &Command, output: &mut dyn Write) -> anyhow::Result<()> {
     let Args { folder } = args;
-    let written = fs::create_dir_all(folder).and_then(|()| clap_mangen::generate_to(command.clone(), folder));
+    let written =
+        fs::create_dir_all(folder).and_then(|()| clap_mangen::generate_to(command.clone(), folder));
     written.map_err(|source| NotWritten { path: folder.clone(), source })?;
     writeln!(output, "{}", folder.display()).context("cannot write the result")?;
     progress!("next: man -l {}", quote(&folder.join("mulstringfuzz.1").to_string_lossy()));

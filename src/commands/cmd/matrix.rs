@@ -28,30 +28,44 @@ Examples:
   # all findings of a hunt: wrong answers and models
   mulstringfuzz matrix hunts/storm --answers --solver cvc5@1.0.3 --solver cvc5@1.4.2 --out versions";
 
-/// Run the same scripts on many solvers, usually versions of one, to see which are slow or wrong. Missing solvers are
-/// installed first.
+/// Run the same scripts on many solvers, usually versions of one, to see which are slow or wrong.
+/// Missing solvers are installed first.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct MatrixArgs {
     /// Scripts, folders of scripts, run directories or hunts (their defects, reduced if possible)
     #[arg(value_name = "DEFECT", required = true)]
     pub defects: Vec<PathBuf>,
-    /// A solver: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of an executable; repeat it, from old to new
+    /// A solver: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of an executable; repeat it,
+    /// from old to new
     #[arg(long = "solver", value_name = "SOLVER", required = true, help_heading = "Solvers")]
     pub solvers: Vec<SolverSpec>,
-    /// Check answers and models, as `hunt` does, instead of times. A solver fails if it is wrong or crashes. A
-    /// finding's assignment.smt2 shows that its script is satisfiable
+    /// Check answers and models, as `hunt` does, instead of times. A solver fails if it is wrong or
+    /// crashes. A finding's assignment.smt2 shows that its script is satisfiable
     #[arg(long)]
     pub answers: bool,
     /// CPU time of each solver run
-    #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration, help_heading = "Limits")]
+    #[arg(
+        long,
+        value_name = "TIME",
+        default_value = "5s",
+        value_parser = parse_duration,
+        help_heading = "Limits"
+    )]
     pub limit: Duration,
     /// Runs at once
-    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = "Limits")]
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>,
+        help_heading = "Limits"
+    )]
     pub jobs: NonZeroUsize,
-    /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png), the number of
-    /// defects of each solver (releases.csv, .svg, .png), and each run as it ends (runs.csv; with --answers, script
-    /// by script)
+    /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png),
+    /// the number of defects of each solver (releases.csv, .svg, .png), and each run as it ends
+    /// (runs.csv; with --answers, script by script)
     #[arg(long, short, value_name = "DIR", help_heading = "Output")]
     pub out: Option<PathBuf>,
     /// The random seed of each solver [default: its own]
@@ -65,12 +79,18 @@ pub struct MatrixArgs {
     pub json: bool,
 }
 
-// The released `MatrixArgs` can get no further field. No doc comment: it would replace the subcommand's description.
+// The released `MatrixArgs` can get no further field. No doc comment: it would replace the
+// subcommand's description.
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct Perturbing {
-    /// Say whether each script is stable: run it with N random seeds, N renamings and N orders of its assertions. --out
-    /// then gets the table and the quickest and slowest form
-    #[arg(long, value_name = "N", conflicts_with = "answers", value_parser = clap::value_parser!(u32).range(1..=1000))]
+    /// Say whether each script is stable: run it with N random seeds, N renamings and N orders of
+    /// its assertions. --out then gets the table and the quickest and slowest form
+    #[arg(
+        long,
+        value_name = "N",
+        conflicts_with = "answers",
+        value_parser = clap::value_parser!(u32).range(1..=1000)
+    )]
     perturb: Option<u32>,
 }
 
@@ -83,16 +103,22 @@ impl Perturbing {
     ) -> anyhow::Result<Status> {
         let Some(count) = self.perturb else { return run(args, interrupt, output) };
         let all = stability::run(&args.request(), count, interrupt)?;
-        let text = if args.json { serde_json::to_string_pretty(&all)? + "\n" } else { all.markdown() };
+        let text =
+            if args.json { serde_json::to_string_pretty(&all)? + "\n" } else { all.markdown() };
         output.write_all(text.as_bytes()).context("cannot write the table")?;
         see(args.out.as_ref().map(|out| out.join(stability::TABLE)));
         match (all.rows.iter().position(|row| row.verdict == Verdict::Unstable), &args.out) {
             (Some(row), Some(out)) => {
-                let ([quickest, slowest], solver) = (stability::files_of(&all, row, out), &all.rows[row].solver);
+                let ([quickest, slowest], solver) =
+                    (stability::files_of(&all, row, out), &all.rows[row].solver);
                 let next = Next::on("explain", &slowest).with("--against", [quickest.display()]);
-                next.with("--target", [solver]).with("--reference", [solver]).tell(args.profiles.as_deref());
+                next.with("--target", [solver])
+                    .with("--reference", [solver])
+                    .tell(args.profiles.as_deref());
             }
-            (Some(_), None) => progress!("add --out DIR to get the quickest and the slowest form as files"),
+            (Some(_), None) => {
+                progress!("add --out DIR to get the quickest and the slowest form as files")
+            }
             (None, _) => {}
         }
         Ok(if all.interrupted { Status::Interrupted } else { Status::Done })
@@ -116,16 +142,24 @@ impl MatrixArgs {
 /// Runs all on all, and prints the table to `output`: after an interrupt that of what is finished.
 ///
 /// # Errors
-/// No script that can be read, a solver that is named twice or cannot be got, or a result that cannot be written.
-pub fn run(args: &MatrixArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+/// No script that can be read, a solver that is named twice or cannot be got, or a result that
+/// cannot be written.
+pub fn run(
+    args: &MatrixArgs,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<Status> {
     let matrix = job::run(&args.request(), interrupt)?;
-    let text = if args.json { serde_json::to_string_pretty(&matrix)? + "\n" } else { matrix.markdown() };
+    let text =
+        if args.json { serde_json::to_string_pretty(&matrix)? + "\n" } else { matrix.markdown() };
     output.write_all(text.as_bytes()).context("cannot write the table")?;
     if let Some(out) = &args.out {
         see(["matrix.md", "matrix.png", "releases.png"].map(|name| out.join(name)));
         if let Some((slow, quick)) = matrix.slow_and_quick() {
             let next = Next::on("triage --out triaged", &args.defects[0]);
-            next.with("--target", [slow]).with("--reference", [quick]).tell(args.profiles.as_deref());
+            next.with("--target", [slow])
+                .with("--reference", [quick])
+                .tell(args.profiles.as_deref());
         }
     }
     Ok(if interrupt.is_set() { Status::Interrupted } else { Status::Done })

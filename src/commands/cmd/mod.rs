@@ -33,8 +33,8 @@ use tracing_subscriber::util::SubscriberInitExt;
 use crate::fuzzing::record::{Journal, TOLD};
 use crate::support::note::{NOTE, WARNING};
 
-/// Lets the library's log through to standard error, warnings and with each `-v` one level more; and to the journal of
-/// a run, while there is one.
+/// Lets the library's log through to standard error, warnings and with each `-v` one level more;
+/// and to the journal of a run, while there is one.
 pub fn log_to_stderr(verbose: u8) {
     let level = match verbose {
         0 => LevelFilter::WARN,
@@ -42,16 +42,26 @@ pub fn log_to_stderr(verbose: u8) {
         2 => LevelFilter::DEBUG,
         _ => LevelFilter::TRACE,
     };
-    // A message that cannot be written is lost: the library would report that on standard error, and panic if it fails.
-    let console = layer().with_target(false).without_time().with_writer(std::io::stderr).log_internal_errors(false);
+    // A message that cannot be written is lost: the library would report that on standard error,
+    // and panic if it fails.
+    let console = layer()
+        .with_target(false)
+        .without_time()
+        .with_writer(std::io::stderr)
+        .log_internal_errors(false);
     let journal = layer().json().with_writer(|| Journal).log_internal_errors(false);
-    let untold = filter_fn(move |event| ![TOLD, NOTE, WARNING].contains(&event.target()) && *event.level() <= level);
+    let untold = filter_fn(move |event| {
+        ![TOLD, NOTE, WARNING].contains(&event.target()) && *event.level() <= level
+    });
     let untold = untold.with_max_level_hint(level);
-    let notes = layer().with_target(false).with_level(false).without_time().with_writer(std::io::stderr);
-    let is_note =
-        filter_fn(|event| event.target() == WARNING || (event.target() == NOTE && !crate::support::stderr::is_quiet()))
-            .with_max_level_hint(LevelFilter::INFO);
+    let notes =
+        layer().with_target(false).with_level(false).without_time().with_writer(std::io::stderr);
+    let is_note = filter_fn(|event| {
+        event.target() == WARNING || (event.target() == NOTE && !crate::support::stderr::is_quiet())
+    })
+    .with_max_level_hint(LevelFilter::INFO);
     let notes = notes.log_internal_errors(false).with_filter(is_note);
-    let (console, journal) = (console.with_filter(untold), journal.with_filter(level.max(LevelFilter::INFO)));
+    let (console, journal) =
+        (console.with_filter(untold), journal.with_filter(level.max(LevelFilter::INFO)));
     tracing_subscriber::registry().with(console).with(notes).with(journal).init();
 }

@@ -26,7 +26,12 @@ Examples:
 
 /// Arguments of `mutate`.
 #[derive(Debug, clap::Args)]
-#[command(after_help = EXAMPLES, disable_help_subcommand = true, subcommand_value_name = "STRATEGY", subcommand_help_heading = "Strategies")]
+#[command(
+    after_help = EXAMPLES,
+    disable_help_subcommand = true,
+    subcommand_value_name = "STRATEGY",
+    subcommand_help_heading = "Strategies"
+)]
 pub struct Args {
     #[command(subcommand)]
     strategy: Strategy,
@@ -73,7 +78,8 @@ struct SevenOperators {
 struct Pipeline {
     /// A script, or with --out a folder of scripts; - is standard input
     file: PathBuf,
-    /// The transformer to apply; repeat the option to apply several in order [default: a random one for each mutant]
+    /// The transformer to apply; repeat the option to apply several in order [default: a random one
+    /// for each mutant]
     #[arg(long = "transformer", value_parser = PossibleValuesParser::new(stringfuzz::NAMES))]
     transformers: Vec<String>,
     #[command(flatten)]
@@ -94,7 +100,8 @@ struct StormMutants {
 struct Mutants {
     /// The seed, or - for standard input
     file: PathBuf,
-    /// Use operators that this solver accepts, as NAME or NAME@VERSION; may be repeated [default: those of the standard]
+    /// Use operators that this solver accepts, as NAME or NAME@VERSION; may be repeated [default:
+    /// those of the standard]
     #[arg(long = "solver", value_name = "SOLVER")]
     solvers: Vec<SolverSpec>,
     /// A file with more solver profiles
@@ -122,24 +129,30 @@ impl Strategy {
 
 impl Mutants {
     fn write(&self, request: &MutateRequest, way: Way) -> anyhow::Result<()> {
-        let (chains, solvers, profiles) = (self.chains.clone(), self.solvers.clone(), self.profiles.clone());
+        let (chains, solvers, profiles) =
+            (self.chains.clone(), self.solvers.clone(), self.profiles.clone());
         TypeAware { way, chains, solvers, profiles }.write(request)
     }
 }
 
-/// Runs the verb. A mutant stays within the operators that the file uses, or that Z3 4.8.10 and CVC4 1.6 (the
-/// standard, for a file of SMT-LIB 2.6) accept in its logic.
+/// Runs the verb. A mutant stays within the operators that the file uses, or that Z3 4.8.10 and
+/// CVC4 1.6 (the standard, for a file of SMT-LIB 2.6) accept in its logic.
 ///
 /// # Errors
-/// An unknown strategy, a file that cannot be read or parsed or that nothing applies to, a folder that is not empty
-/// (all the user's fault), or mutants that cannot be written ([`OutputError`](crate::commands::job::destination::OutputError) inside).
+/// An unknown strategy, a file that cannot be read or parsed or that nothing applies to, a folder
+/// that is not empty (all the user's fault), or mutants that cannot be written
+/// ([`OutputError`](crate::commands::job::destination::OutputError) inside).
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let (input, batch) = (args.strategy.input()?, args.batch.batch());
     for_each_script(input, batch.out.as_deref(), |file, out| {
         // The mutants of a folder's `a.smt2` go into a folder `a.mutants`.
-        let out = out.map(|out| if file == input { out.to_owned() } else { out.with_extension("mutants") });
+        let out = out
+            .map(|out| if file == input { out.to_owned() } else { out.with_extension("mutants") });
         let batch = Batch { out, ..batch.clone() };
-        write(&args.strategy, &MutateRequest { file: file.to_owned(), dialect: args.dialect, batch })
+        write(
+            &args.strategy,
+            &MutateRequest { file: file.to_owned(), dialect: args.dialect, batch },
+        )
     })?;
     close_scripts(batch.out.as_deref());
     Ok(())
@@ -147,9 +160,11 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 
 fn write(strategy: &Strategy, request: &MutateRequest) -> anyhow::Result<()> {
     match strategy {
-        Strategy::Mulstringfuzz(SevenOperators { rounds, .. }) => write_mutants(request, |script, rng, context| {
-            (0..rounds.get()).all(|_| mutate_once(script, &MUTATORS, rng, context).is_some())
-        }),
+        Strategy::Mulstringfuzz(SevenOperators { rounds, .. }) => {
+            write_mutants(request, |script, rng, context| {
+                (0..rounds.get()).all(|_| mutate_once(script, &MUTATORS, rng, context).is_some())
+            })
+        }
         Strategy::Stringfuzz(Pipeline { transformers: names, options, .. }) => {
             let table = transformers(options);
             let all: Vec<&dyn Mutator> = table.iter().map(Box::as_ref).collect();
@@ -158,8 +173,10 @@ fn write(strategy: &Strategy, request: &MutateRequest) -> anyhow::Result<()> {
                     return mutate_once(script, &all, rng, context).is_some();
                 }
                 for name in names {
-                    let named: Vec<&dyn Mutator> = all.iter().copied().filter(|each| each.name() == name).collect();
-                    // One that has nothing to work on passes the script on, as in StringFuzz's pipelines.
+                    let named: Vec<&dyn Mutator> =
+                        all.iter().copied().filter(|each| each.name() == name).collect();
+                    // One that has nothing to work on passes the script on, as in StringFuzz's
+                    // pipelines.
                     mutate_once(script, &named, rng, context);
                 }
                 true

@@ -1,4 +1,5 @@
-//! Standard output, where verbs print: what a reader that left misses is no error, and any other failure is.
+//! Standard output, where verbs print: what a reader that left misses is no error, and any other
+//! failure is.
 
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -9,8 +10,8 @@ use crate::commands::exit::Status;
 pub use crate::commands::job::destination::{Destination, OutputError};
 use crate::support::failure::{AlreadyReported, NotWritten};
 
-/// Standard output, for a verb's result. What a reader that stopped reading misses is no error; any other failure is
-/// remembered, and is what the program ends with.
+/// Standard output, for a verb's result. What a reader that stopped reading misses is no error; any
+/// other failure is remembered, and is what the program ends with.
 #[derive(Debug, Default)]
 pub struct StandardOutput {
     failure: Option<io::Error>,
@@ -27,15 +28,19 @@ impl StandardOutput {
         // What was not flushed so far may fail only now.
         drop(self.flush());
         match self.failure {
-            Some(source) => Err(NotWritten { path: PathBuf::from("standard output"), source }.into()),
+            Some(source) => {
+                Err(NotWritten { path: PathBuf::from("standard output"), source }.into())
+            }
             None => result,
         }
     }
 
-    /// Prints the help or version that was asked for, or to standard error what is wrong with the command line.
+    /// Prints the help or version that was asked for, or to standard error what is wrong with the
+    /// command line.
     ///
     /// # Errors
-    /// [`AlreadyReported`] for a wrong command line, [`NotWritten`] for a help that could not be printed.
+    /// [`AlreadyReported`] for a wrong command line, [`NotWritten`] for a help that could not be
+    /// printed.
     pub fn tell_usage(mut self, told: &clap::Error) -> anyhow::Result<Status> {
         let printed = told.print();
         if told.use_stderr() {
@@ -63,16 +68,19 @@ impl StandardOutput {
     }
 }
 
-/// Whether the error says that our terminal was closed. The same number from a file is a failing disk.
+/// Whether the error says that our terminal was closed. The same number from a file is a failing
+/// disk.
 fn is_hang_up(error: &io::Error) -> bool {
     // A closed terminal no longer answers `isatty`.
-    let is_device = || fstat(io::stdout()).is_ok_and(|it| it.st_mode & libc::S_IFMT == libc::S_IFCHR);
+    let is_device =
+        || fstat(io::stdout()).is_ok_and(|it| it.st_mode & libc::S_IFMT == libc::S_IFCHR);
     error.raw_os_error() == Some(libc::EIO) && is_device()
 }
 
 impl Write for StandardOutput {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let attempt = if self.is_closed { Ok(bytes.len()) } else { io::stdout().lock().write(bytes) };
+        let attempt =
+            if self.is_closed { Ok(bytes.len()) } else { io::stdout().lock().write(bytes) };
         self.outcome(attempt, bytes.len())
     }
 

@@ -21,7 +21,8 @@ use crate::support::stderr::say;
 const EXAMPLES: &str = "\
 Examples:
   # slow for one solver, quick for another
-  mulstringfuzz reduce slow.smt2 --keep slow --target z3@5.4.1 --reference cvc5@1.4.2 --limit 5s --out small.smt2
+  mulstringfuzz reduce slow.smt2 --keep slow --target z3@5.4.1 --reference cvc5@1.4.2 --limit 5s \
+                        --out small.smt2
   # your own test: it must exit with the same code as for the input
   mulstringfuzz reduce big.smt2 --keep 'script:./check.sh' --out small.smt2";
 
@@ -40,51 +41,61 @@ pub struct ReduceArgs {
     /// The script; - is standard input
     #[arg(value_name = "FILE")]
     pub file: PathBuf,
-    /// The property to keep: `slow` (the target is slow, the reference quick), `result` (both answers), `crash` (with
-    /// its message), `invalid-model`, `unstable` (the target answers only some forms of the script), `memory` (the
-    /// target takes a gigabyte, the reference a tenth), or `script:CMD` (CMD FILE ends with the same exit code as for the input)
+    /// The property to keep: `slow` (the target is slow, the reference quick), `result` (both
+    /// answers), `crash` (with its message), `invalid-model`, `unstable` (the target answers only
+    /// some forms of the script), `memory` (the target takes a gigabyte, the reference a tenth), or
+    /// `script:CMD` (CMD FILE ends with the same exit code as for the input)
     #[arg(long, value_name = "PROPERTY")]
     pub keep: Keep,
-    /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME"
+    /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3
+    /// like=NAME"
     #[arg(long, value_name = "SOLVER", default_value = "z3str3", help_heading = SOLVERS)]
     pub target: SolverSpec,
     /// The reference solver, which the target is compared with
     #[arg(long, value_name = "SOLVER", default_value = "cvc4", help_heading = SOLVERS)]
     pub reference: SolverSpec,
-    /// A trusted solver that replaces the reference for `--keep result`; may be repeated. On the reduced script, all
-    /// trusted solvers agree on sat or unsat, and the target gives the opposite answer
+    /// A trusted solver that replaces the reference for `--keep result`; may be repeated. On the
+    /// reduced script, all trusted solvers agree on sat or unsat, and the target gives the opposite
+    /// answer
     #[arg(long, value_name = "SOLVER", conflicts_with = "reference", help_heading = SOLVERS)]
     pub trusted: Vec<SolverSpec>,
     /// A file with more solver profiles
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub profiles: Option<PathBuf>,
-    /// CPU time within which the target must not answer; for other properties, of each run [default: 5s; for `crash`,
-    /// 3s more than the crash takes on FILE]
+    /// CPU time within which the target must not answer; for other properties, of each run
+    /// [default: 5s; for `crash`, 3s more than the crash takes on FILE]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub limit: Option<Duration>,
-    /// CPU time within which the reference must answer [default: a tenth of the limit; if it needs more for FILE, one
-    /// and a half times that, and at most half the limit]
+    /// CPU time within which the reference must answer [default: a tenth of the limit; if it needs
+    /// more for FILE, one and a half times that, and at most half the limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub reference_limit: Option<Duration>,
-    /// CPU time within which the target must not answer the reduced script, in three of three runs. Use at least the
-    /// limit, or 0s to skip these runs [default: twice the limit]
+    /// CPU time within which the target must not answer the reduced script, in three of three runs.
+    /// Use at least the limit, or 0s to skip these runs [default: twice the limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub confirm_limit: Option<Duration>,
     /// Stop after N attempts
-    #[arg(long, value_name = "N", default_value_t = u64::MAX, hide_default_value = true, help_heading = LIMITS)]
+    #[arg(
+        long,
+        value_name = "N",
+        default_value_t = u64::MAX,
+        hide_default_value = true,
+        help_heading = LIMITS
+    )]
     pub max_tests: u64,
-    /// Try N random seeds of the target, at each full check and at the end, so that the defect does not depend on one
-    /// seed
+    /// Try N random seeds of the target, at each full check and at the end, so that the defect does
+    /// not depend on one seed
     #[arg(long, value_name = "N", help_heading = KEPT)]
     pub seeds: Option<u32>,
-    /// The number of --seeds on which the target must stay slow, at most as many as on the input [default: three
-    /// quarters]
+    /// The number of --seeds on which the target must stay slow, at most as many as on the input
+    /// [default: three quarters]
     #[arg(long, value_name = "K", requires = "seeds", help_heading = KEPT)]
     pub robust: Option<u32>,
-    /// Known defects to avoid: a file of patterns, or a triage or run with learned patterns; may be repeated.
-    /// Occurrences in the script are first replaced by fresh variables, and the reduced script keeps the property
-    /// without them. A pattern is a define-fun whose parameters stand for any term; (! x :not-literal) matches only
-    /// terms with a variable, and (! x :literal) only terms without
+    /// Known defects to avoid: a file of patterns, or a triage or run with learned patterns; may be
+    /// repeated. Occurrences in the script are first replaced by fresh variables, and the reduced
+    /// script keeps the property without them. A pattern is a define-fun whose parameters stand for
+    /// any term; (! x :not-literal) matches only terms with a variable, and (! x :literal) only
+    /// terms without
     #[arg(long, value_name = "PATH", help_heading = KEPT)]
     pub known: Vec<PathBuf>,
     /// Keep the answer (sat or unsat) of the reference, or of the trusted solvers
@@ -106,11 +117,18 @@ pub struct ReduceArgs {
     #[arg(long, default_value_t = 0, help_heading = HOW)]
     pub seed: u64,
     /// Attempts to check at once; the result does not depend on it, except by timing
-    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = HOW)]
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>,
+        help_heading = HOW
+    )]
     pub jobs: NonZeroUsize,
-    /// Write the reduced script to this file, which is updated during the reduction [default: standard output]. After
-    /// an interrupt, the file holds the smallest verified script; a smaller, unverified one may be saved beside it with
-    /// the extension .unsure.smt2
+    /// Write the reduced script to this file, which is updated during the reduction [default:
+    /// standard output]. After an interrupt, the file holds the smallest verified script; a
+    /// smaller, unverified one may be saved beside it with the extension .unsure.smt2
     #[arg(long, short, value_name = "FILE", help_heading = OUTPUT)]
     pub out: Option<PathBuf>,
     /// The dialect of the result [default: the target's; with script:CMD, the file's]
@@ -126,12 +144,16 @@ pub struct ReduceArgs {
 pub(crate) struct LaterProperty(pub(crate) Option<Later>);
 
 pub(crate) fn with_later_properties(keep: clap::Arg) -> clap::Arg {
-    keep.value_parser(|text: &str| Later::named(text).map_or_else(|| text.parse(), |_| Ok(Keep::Slow)))
+    keep.value_parser(|text: &str| {
+        Later::named(text).map_or_else(|| text.parse(), |_| Ok(Keep::Slow))
+    })
 }
 
 impl clap::FromArgMatches for LaterProperty {
     fn from_arg_matches(matches: &clap::ArgMatches) -> Result<Self, clap::Error> {
-        Ok(LaterProperty(matches.get_raw("keep").and_then(|mut words| Later::named(words.next()?.to_str()?))))
+        Ok(LaterProperty(
+            matches.get_raw("keep").and_then(|mut words| Later::named(words.next()?.to_str()?)),
+        ))
     }
 
     fn update_from_arg_matches(&mut self, matches: &clap::ArgMatches) -> Result<(), clap::Error> {
@@ -181,8 +203,13 @@ impl ReduceArgs {
 /// Reduces the file, and prints the result, unless it goes to a file.
 ///
 /// # Errors
-/// A file that cannot be read or lacks the property, a solver that is missing, a result that cannot be written.
-pub fn run(args: &ReduceArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+/// A file that cannot be read or lacks the property, a solver that is missing, a result that cannot
+/// be written.
+pub fn run(
+    args: &ReduceArgs,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<Status> {
     run_with(args, None, &GoodVersion::default(), interrupt, output)
 }
 
@@ -202,8 +229,11 @@ pub(crate) fn run_with(
     if let Some(out) = args.out.as_ref().filter(|_| !reduced.is_interrupted()) {
         see([out.clone()]);
         let next = match later {
-            Some(Later::Unstable) => Next::on("matrix --perturb 10", out).with("--solver", [&args.target]),
-            _ => Next::on("matrix", out).with_solvers(&args.target, args.trusted.first().unwrap_or(&args.reference)),
+            Some(Later::Unstable) => {
+                Next::on("matrix --perturb 10", out).with("--solver", [&args.target])
+            }
+            _ => Next::on("matrix", out)
+                .with_solvers(&args.target, args.trusted.first().unwrap_or(&args.reference)),
         };
         next.tell(args.profiles.as_deref());
     }

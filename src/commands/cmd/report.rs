@@ -21,7 +21,8 @@ pub struct ReportArgs {
     /// Run directories, or experiments (with run directories runs/ARM/NNN); several are compared
     #[arg(value_name = "DIR", required = true)]
     pub folders: Vec<PathBuf>,
-    /// Where report.html and plots/ go; an earlier report there is replaced [default: DIR/report for a single DIR]
+    /// Where report.html and plots/ go; an earlier report there is replaced [default: DIR/report
+    /// for a single DIR]
     #[arg(long, short, value_name = "FOLDER")]
     pub out: Option<PathBuf>,
     /// Print the paths of the page and the plots as JSON
@@ -51,8 +52,8 @@ struct Missing<'a> {
 /// Writes the report, and to `output` where it is.
 ///
 /// # Errors
-/// When a DIR is neither a run nor an experiment or is damaged, several are given without `--out`, or the report cannot
-/// be written.
+/// When a DIR is neither a run nor an experiment or is damaged, several are given without `--out`,
+/// or the report cannot be written.
 pub fn run(args: &ReportArgs, output: &mut dyn Write) -> anyhow::Result<()> {
     let out = match (&args.out, args.folders.as_slice()) {
         (Some(out), _) => out.clone(),

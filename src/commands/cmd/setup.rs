@@ -14,7 +14,8 @@ use crate::solvers::solver::profile::SolverSpec;
 use crate::support::failure::AlreadyReported;
 use crate::support::number::positive;
 
-/// What `setup` gets when no solver is named: the paper's pair, and a newer solver to verify their answers.
+/// What `setup` gets when no solver is named: the paper's pair, and a newer solver to verify their
+/// answers.
 const DEFAULT_SOLVERS: &[&str] = &["z3str3", "cvc4", "z3@5.4.1"];
 /// The default instrumented target, which takes minutes to build.
 const DEFAULT_INSTRUMENTED: &str = "z3str3-gcov";
@@ -30,11 +31,12 @@ Examples:
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct SetupArgs {
-    /// Solvers, as NAME or NAME@VERSION; z3, cvc5 and bitwuzla alone mean their newest release. The default set is
-    /// z3str3, cvc4, z3@5.4.1 and z3str3-gcov
+    /// Solvers, as NAME or NAME@VERSION; z3, cvc5 and bitwuzla alone mean their newest release. The
+    /// default set is z3str3, cvc4, z3@5.4.1 and z3str3-gcov
     #[arg(value_name = "SOLVER")]
     pub solvers: Vec<SolverSpec>,
-    /// Leave out the instrumented solver of the default set; its build takes minutes, and only coverage needs it
+    /// Leave out the instrumented solver of the default set; its build takes minutes, and only
+    /// coverage needs it
     #[arg(long)]
     pub no_instrumented: bool,
     /// A file with more solver profiles
@@ -55,7 +57,11 @@ impl SetupArgs {
             return Ok(self.solvers.clone());
         }
         let instrumented = (!self.no_instrumented).then_some(&DEFAULT_INSTRUMENTED);
-        Ok(DEFAULT_SOLVERS.iter().chain(instrumented).map(|text| text.parse()).collect::<Result<_, _>>()?)
+        Ok(DEFAULT_SOLVERS
+            .iter()
+            .chain(instrumented)
+            .map(|text| text.parse())
+            .collect::<Result<_, _>>()?)
     }
 }
 
@@ -69,17 +75,24 @@ struct Row {
 
 impl From<&Solver> for Row {
     fn from(solver: &Solver) -> Self {
-        Row { solver: solver.spec.to_string(), version: solver.version.to_string(), path: solver.executable.clone() }
+        Row {
+            solver: solver.spec.to_string(),
+            version: solver.version.to_string(),
+            path: solver.executable.clone(),
+        }
     }
 }
 
-/// Gets every solver that is asked for, and prints to `output` what it has got. A solver that cannot be got does not
-/// keep the others from being got.
+/// Gets every solver that is asked for, and prints to `output` what it has got. A solver that
+/// cannot be got does not keep the others from being got.
 ///
 /// # Errors
-/// The first solver's error, a `ProvisionError` unless the profiles cannot be read or `output` not be written.
+/// The first solver's error, a `ProvisionError` unless the profiles cannot be read or `output` not
+/// be written.
 pub fn run(args: &SetupArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
-    let jobs = crate::support::threads::bounded(args.jobs.unwrap_or_else(crate::support::threads::cores).get());
+    let jobs = crate::support::threads::bounded(
+        args.jobs.unwrap_or_else(crate::support::threads::cores).get(),
+    );
     let (ready, failure) = set_up(&args.wanted()?, args.profiles.as_deref(), jobs, interrupt)?;
     let rows: Vec<Row> = ready.iter().map(Row::from).collect();
     print(&rows, args.json, output).context("cannot write the result")?;
@@ -126,7 +139,8 @@ mod tests {
 
     #[test]
     fn the_result_is_a_table_or_json() {
-        let rows = [Row { solver: "z3str3".into(), version: "4.8.10".into(), path: "/c/z3".into() }];
+        let rows =
+            [Row { solver: "z3str3".into(), version: "4.8.10".into(), path: "/c/z3".into() }];
         let mut table = Vec::new();
         print(&rows, false, &mut table).expect("print");
         assert_eq!(String::from_utf8_lossy(&table), "z3str3           4.8.10       /c/z3\n");

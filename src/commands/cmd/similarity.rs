@@ -30,15 +30,21 @@ pub struct SimilarityArgs {
     /// A second script or trace log, of the same kind as the first
     #[arg(value_name = "B")]
     pub second: PathBuf,
-    /// The solver whose traces are compared: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of an executable, "./build/z3
-    /// [like=NAME]"
+    /// The solver whose traces are compared: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of
+    /// an executable, "./build/z3 [like=NAME]"
     #[arg(long, value_name = "SOLVER", default_value = "z3str3")]
     pub target: SolverSpec,
     /// CPU time of each solver run
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration)]
     pub limit: Duration,
     /// Scripts to run at once; --diff and --names run one at a time
-    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>
+    )]
     pub jobs: NonZeroUsize,
     /// Ignore the numbers in identifiers when comparing lines
     #[arg(long)]
@@ -65,13 +71,18 @@ pub struct SimilarityArgs {
 pub(crate) struct AllArgs {
     #[command(flatten)]
     released: SimilarityArgs,
-    /// Compare the sets of words in the traces, without digits, as `fuzz --variant niches` does. Each word counts as a line
+    /// Compare the sets of words in the traces, without digits, as `fuzz --variant niches` does.
+    /// Each word counts as a line
     #[arg(long, conflicts_with = "diff")]
     names: bool,
 }
 
 impl AllArgs {
-    pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+    pub(crate) fn run(
+        &self,
+        interrupt: &Interrupt,
+        output: &mut dyn Write,
+    ) -> anyhow::Result<Status> {
         let read = if self.names { job::names } else { job::traces };
         let traces = read(&self.released.request(), interrupt)?;
         // The comparison may take hours, and the user who reads that will press Ctrl-C.
@@ -102,8 +113,12 @@ impl SimilarityArgs {
 /// Prints the similarity to `output`.
 ///
 /// # Errors
-/// When a file cannot be read, the two are of different kinds, the solver is missing or writes no traces, or the user
-/// interrupts.
-pub fn run(args: &SimilarityArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+/// When a file cannot be read, the two are of different kinds, the solver is missing or writes no
+/// traces, or the user interrupts.
+pub fn run(
+    args: &SimilarityArgs,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<Status> {
     AllArgs { released: args.clone(), names: false }.run(interrupt, output)
 }

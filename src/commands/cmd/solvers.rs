@@ -19,7 +19,8 @@ Examples:
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct SolversArgs {
-    /// Solvers, as NAME, NAME@VERSION or the path of an executable [default: all known, each at its default version]
+    /// Solvers, as NAME, NAME@VERSION or the path of an executable [default: all known, each at its
+    /// default version]
     #[arg(value_name = "SOLVER")]
     pub solvers: Vec<SolverSpec>,
     /// A file with more solver profiles
@@ -30,12 +31,17 @@ pub struct SolversArgs {
     pub json: bool,
 }
 
-/// Prints the known solvers to `output`; each installed one solves a small script first, to show that it works.
+/// Prints the known solvers to `output`; each installed one solves a small script first, to show
+/// that it works.
 ///
 /// # Errors
-/// When a solver is unknown, the profiles cannot be read, or `output` not be written; a broken solver is a row, and, if it
-/// was named, an error after the list.
-pub fn run(args: &SolversArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
+/// When a solver is unknown, the profiles cannot be read, or `output` not be written; a broken
+/// solver is a row, and, if it was named, an error after the list.
+pub fn run(
+    args: &SolversArgs,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<()> {
     let list = SolverList::of(&args.solvers, args.profiles.as_deref(), interrupt)?;
     list.print(args.json, output).context("cannot write the list")?;
     list.check()

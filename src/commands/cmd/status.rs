@@ -30,5 +30,7 @@ pub struct StatusArgs {
 /// # Errors
 /// When a DIR holds no run and no hunt, or what it holds is damaged.
 pub fn run(args: &StatusArgs, output: &mut dyn Write) -> anyhow::Result<()> {
-    output.write_all(page_of(&args.folders, args.json)?.as_bytes()).context("cannot write the status")
+    output
+        .write_all(page_of(&args.folders, args.json)?.as_bytes())
+        .context("cannot write the status")
 }

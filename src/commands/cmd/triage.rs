@@ -1,4 +1,5 @@
-//! `triage`: from the raw findings of runs to few, distinct, confirmed, small defects with a report each.
+//! `triage`: from the raw findings of runs to few, distinct, confirmed, small defects with a report
+//! each.
 
 use std::io::Write;
 use std::num::NonZeroUsize;
@@ -24,7 +25,8 @@ Examples:
   # all that a run has found
   mulstringfuzz triage runs/z3 --out triaged
   # scripts of others, and whether an older version is slow as well
-  mulstringfuzz triage benchmarks --also z3@4.13.4 --target z3@5.4.1 --reference cvc5@1.4.2 --limit 2s --out triaged";
+  mulstringfuzz triage benchmarks --also z3@4.13.4 --target z3@5.4.1 --reference cvc5@1.4.2 \
+                        --limit 2s --out triaged";
 
 /// The headings of the options.
 const SOLVERS: &str = "Solvers";
@@ -32,16 +34,16 @@ const LIMITS: &str = "Limits";
 const LEFT_OUT: &str = "What to leave out";
 const OUTPUT: &str = "Output";
 
-/// Deduplicate slow scripts by cause. DIR/triage.md lists one defect per cause, the most severe first, with the
-/// function in which the solver is stuck and a report to paste into an issue.
+/// Deduplicate slow scripts by cause. DIR/triage.md lists one defect per cause, the most severe
+/// first, with the function in which the solver is stuck and a report to paste into an issue.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct TriageArgs {
     /// Run directories (their candidates and defects), folders of scripts, or scripts
     #[arg(value_name = "DIR", required = true)]
     pub inputs: Vec<PathBuf>,
-    /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME" [default: that
-    /// of the first run among the inputs, else z3str3]
+    /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3
+    /// like=NAME" [default: that of the first run among the inputs, else z3str3]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
     pub target: Option<SolverSpec>,
     /// The solver that answers quickly [default: the run's, else cvc4]
@@ -59,22 +61,32 @@ pub struct TriageArgs {
     /// CPU time within which the target must not answer [default: the run's, else 5s]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub limit: Option<Duration>,
-    /// CPU time of the confirming runs, at least the limit [default: the run's, or four times --limit]
+    /// CPU time of the confirming runs, at least the limit [default: the run's, or four times
+    /// --limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub confirm_limit: Option<Duration>,
     /// Start no new work after this much solver CPU time; the list is still written
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub budget: Option<Duration>,
     /// Scripts to reduce at once
-    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>, help_heading = LIMITS)]
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>,
+        help_heading = LIMITS
+    )]
     pub jobs: NonZeroUsize,
-    /// Leave out the causes of an earlier run or triage, a known.jsonl, a file of patterns or a script; may be repeated
+    /// Leave out the causes of an earlier run or triage, a known.jsonl, a file of patterns or a
+    /// script; may be repeated
     #[arg(long, value_name = "PATH", help_heading = LEFT_OUT)]
     pub known: Vec<PathBuf>,
     /// Do not count lines with an instrumented build, and do not measure how the time grows
     #[arg(long, help_heading = LEFT_OUT)]
     pub no_explain: bool,
-    /// The output folder: a new one, or that of an earlier triage to resume. RUN/triage also updates the run
+    /// The output folder: a new one, or that of an earlier triage to resume. RUN/triage also
+    /// updates the run
     #[arg(long, short, value_name = "DIR", help_heading = OUTPUT)]
     pub out: PathBuf,
     /// Exit with code 1 if a defect is confirmed, here or by the run that found it
@@ -89,7 +101,9 @@ impl TriageArgs {
     fn request(&self) -> anyhow::Result<TriageRequest> {
         let is_named = self.target.is_some() && self.reference.is_some() && self.limit.is_some();
         let usual = job::usual_config(if is_named { &[] } else { &self.inputs })?;
-        let or = |named: &Option<SolverSpec>, usual: &str| named.clone().map_or_else(|| SolverSpec::parse(usual), Ok);
+        let or = |named: &Option<SolverSpec>, usual: &str| {
+            named.clone().map_or_else(|| SolverSpec::parse(usual), Ok)
+        };
         Ok(TriageRequest {
             inputs: self.inputs.clone(),
             out: self.out.clone(),
@@ -97,7 +111,9 @@ impl TriageArgs {
             reference: or(&self.reference, &usual.reference)?,
             also: self.also.iter().map(|solver| solver.seeded(self.seed)).collect(),
             limit: self.limit.unwrap_or(usual.limit),
-            confirm_limit: self.confirm_limit.or(self.limit.is_none().then_some(usual.confirm.limit.max(usual.limit))),
+            confirm_limit: self
+                .confirm_limit
+                .or(self.limit.is_none().then_some(usual.confirm.limit.max(usual.limit))),
             budget: self.budget,
             known: self.known.clone(),
             no_explain: self.no_explain,
@@ -112,7 +128,11 @@ impl TriageArgs {
 ///
 /// # Errors
 /// An input that cannot be read, a solver that is missing, or a result that cannot be written.
-pub fn run(args: &TriageArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+pub fn run(
+    args: &TriageArgs,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<Status> {
     let request = args.request()?;
     let list = job::listed(&request, interrupt)?;
     let printed = if args.json { list.json() + "\n" } else { list.markdown() };
@@ -128,7 +148,9 @@ pub fn run(args: &TriageArgs, interrupt: &Interrupt, output: &mut dyn Write) -> 
         && list.stopped.is_none()
     {
         // This needs no reference that answers.
-        Next::on("matrix --perturb 4", script).with("--solver", [&request.target]).tell(args.profiles.as_deref());
+        Next::on("matrix --perturb 4", script)
+            .with("--solver", [&request.target])
+            .tell(args.profiles.as_deref());
     }
     Ok(match () {
         () if interrupt.is_set() => Status::Interrupted,

@@ -1,4 +1,5 @@
-//! What the status of a hunt says, in words: a panel of labelled rows for a terminal, one line for a file or a pipe.
+//! What the status of a hunt says, in words: a panel of labelled rows for a terminal, one line for
+//! a file or a pipe.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -44,11 +45,15 @@ pub struct HuntStatus {
 impl HuntStatus {
     /// The same after this time, in which nothing happened.
     pub(super) fn after(&self, age: Duration) -> HuntStatus {
-        HuntStatus { elapsed: self.elapsed + age, elapsed_here: self.elapsed_here + age, ..self.clone() }
+        HuntStatus {
+            elapsed: self.elapsed + age,
+            elapsed_here: self.elapsed_here + age,
+            ..self.clone()
+        }
     }
 
-    /// The rows of the panel of a hunt with this title, each within `width` columns. What does not fit is left out, the least
-    /// important first.
+    /// The rows of the panel of a hunt with this title, each within `width` columns. What does not
+    /// fit is left out, the least important first.
     pub(super) fn panel(&self, title: &str, width: usize) -> [String; ROWS] {
         [
             Row("hunt", vec![title.to_owned()]),
@@ -63,11 +68,14 @@ impl HuntStatus {
 
     /// The same in one line.
     pub(super) fn line(&self) -> String {
-        [self.asked(), self.progress(), self.found(), self.troubles(), self.times()].concat().join(", ")
+        [self.asked(), self.progress(), self.found(), self.troubles(), self.times()]
+            .concat()
+            .join(", ")
     }
 
     fn times(&self) -> Vec<String> {
-        let left = self.time.map(|time| format!("{} left", seconds(time.saturating_sub(self.elapsed))));
+        let left =
+            self.time.map(|time| format!("{} left", seconds(time.saturating_sub(self.elapsed))));
         let budget = self.budget_left.map(|left| format!("{} of solver time left", seconds(left)));
         let bounds: Vec<String> = left.into_iter().chain(budget).collect();
         if bounds.is_empty() { vec![format!("{} so far", seconds(self.elapsed))] } else { bounds }
@@ -101,7 +109,8 @@ impl HuntStatus {
         let one = |(solver, (timeouts, refusals)): (&String, &(u64, u64))| {
             let parts = [(timeouts, "timeout"), (refusals, "refusal")];
             let said = parts.into_iter().filter(|(count, _)| **count > 0);
-            let said: Vec<String> = said.map(|(count, noun)| counted(*count as usize, noun)).collect();
+            let said: Vec<String> =
+                said.map(|(count, noun)| counted(*count as usize, noun)).collect();
             (!said.is_empty()).then(|| format!("{solver}: {}", said.join(" and ")))
         };
         let said: Vec<String> = self.solvers.iter().filter_map(one).collect();
@@ -109,7 +118,9 @@ impl HuntStatus {
     }
 
     fn activity(&self) -> String {
-        self.minimising.as_ref().map_or_else(|| "running solvers".to_owned(), |what| format!("reducing: {what}"))
+        self.minimising
+            .as_ref()
+            .map_or_else(|| "running solvers".to_owned(), |what| format!("reducing: {what}"))
     }
 }
 
@@ -166,9 +177,19 @@ mod tests {
 
     #[test]
     fn one_line_says_the_same() {
-        insta::assert_snapshot!(status().line(), @"12345/1000000 instances (50.0/s), round 2, seed 4000/100000, 1 refutation-unsoundness, 2 crash (12 times), z3@5.4.1: 3 timeouts and 1 refusal, 50m left");
-        let bounded = HuntStatus { budget_left: Some(Duration::from_secs(90)), solvers: BTreeMap::new(), ..status() };
-        insta::assert_snapshot!(bounded.line(), @"12345/1000000 instances (50.0/s), round 2, seed 4000/100000, 1 refutation-unsoundness, 2 crash (12 times), no timeouts or refusals, 50m left, 1m30s of solver time left");
+        insta::assert_snapshot!(
+            status().line(),
+            @"12345/1000000 instances (50.0/s), round 2, seed 4000/100000, 1 refutation-unsoundness, 2 crash (12 times), z3@5.4.1: 3 timeouts and 1 refusal, 50m left"
+        );
+        let bounded = HuntStatus {
+            budget_left: Some(Duration::from_secs(90)),
+            solvers: BTreeMap::new(),
+            ..status()
+        };
+        insta::assert_snapshot!(
+            bounded.line(),
+            @"12345/1000000 instances (50.0/s), round 2, seed 4000/100000, 1 refutation-unsoundness, 2 crash (12 times), no timeouts or refusals, 50m left, 1m30s of solver time left"
+        );
     }
 
     #[test]

@@ -1,4 +1,5 @@
-//! What the status of a run says, in words: a panel of labelled rows for a terminal, one line for a file or a pipe.
+//! What the status of a run says, in words: a panel of labelled rows for a terminal, one line for a
+//! file or a pipe.
 
 use std::time::Duration;
 
@@ -35,7 +36,8 @@ pub(super) struct Shown {
 /// What a run does.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Activity {
-    /// For how long each job has evaluated its script; none of a job that waits. If no job evaluates, the run breeds or records.
+    /// For how long each job has evaluated its script; none of a job that waits. If no job
+    /// evaluates, the run breeds or records.
     Evaluating(Vec<Option<Duration>>),
     /// It confirms a candidate, and so many of its runs have ended, of so many if that is known.
     Confirming { candidate: u32, ended: u32, of: Option<u32> },
@@ -52,7 +54,8 @@ impl Default for Activity {
     }
 }
 
-/// The rows of the panel, each within `width` columns. What does not fit is left out, the least important first.
+/// The rows of the panel, each within `width` columns. What does not fit is left out, the least
+/// important first.
 pub(super) fn panel(shown: &Shown, width: usize) -> [String; ROWS] {
     let progress = &shown.progress;
     [
@@ -66,7 +69,9 @@ pub(super) fn panel(shown: &Shown, width: usize) -> [String; ROWS] {
         Row("front", [front(progress), scores(shown)].concat()),
         Row("now", activity(&shown.activity)),
     ]
-    .map(|Row(label, parts)| Row(label, parts.into_iter().filter(|part| !part.is_empty()).collect()).within(width))
+    .map(|Row(label, parts)| {
+        Row(label, parts.into_iter().filter(|part| !part.is_empty()).collect()).within(width)
+    })
 }
 
 /// The same in one line, without what changes by itself.
@@ -74,14 +79,21 @@ pub(super) fn plain_line(shown: &Shown) -> String {
     let progress = &shown.progress;
     let mut parts = vec![generation(progress)];
     parts.push(
-        counted(progress.evaluations as usize, "evaluation") + &per_minute(progress.evaluations, progress.elapsed),
+        counted(progress.evaluations as usize, "evaluation")
+            + &per_minute(progress.evaluations, progress.elapsed),
     );
     parts.push(found(progress));
     parts.extend((progress.invalid > 0).then(|| format!("{} invalid", progress.invalid)));
-    parts.extend(progress.lines.filter(|lines| *lines > 0).map(|lines| counted(lines as usize, "line")));
+    parts.extend(
+        progress.lines.filter(|lines| *lines > 0).map(|lines| counted(lines as usize, "line")),
+    );
     parts.extend(scores(shown));
     let left = left(progress, Duration::ZERO);
-    parts.push(if left.is_empty() { format!("{} so far", seconds(progress.elapsed)) } else { left });
+    parts.push(if left.is_empty() {
+        format!("{} so far", seconds(progress.elapsed))
+    } else {
+        left
+    });
     parts.join(", ")
 }
 
@@ -174,22 +186,30 @@ fn scores(shown: &Shown) -> Vec<String> {
 
 /// The solvers' share of the CPU time, theirs and ours.
 fn share(progress: &Progress) -> Vec<String> {
-    let share = progress.solver_share.map(|share| format!("solvers take {:.0} % of the CPU time", 100.0 * share));
+    let share = progress
+        .solver_share
+        .map(|share| format!("solvers take {:.0} % of the CPU time", 100.0 * share));
     share.into_iter().collect()
 }
 
 fn activity(activity: &Activity) -> Vec<String> {
     match *activity {
-        Activity::Evaluating(ref jobs) if jobs.iter().all(Option::is_none) => vec!["between generations".to_owned()],
+        Activity::Evaluating(ref jobs) if jobs.iter().all(Option::is_none) => {
+            vec!["between generations".to_owned()]
+        }
         Activity::Evaluating(ref jobs) => {
             let job = |(index, since): (usize, &Option<Duration>)| {
-                let doing =
-                    since.map_or_else(|| "waiting".to_owned(), |since| format!("evaluating for {}", seconds(since)));
+                let doing = since.map_or_else(
+                    || "waiting".to_owned(),
+                    |since| format!("evaluating for {}", seconds(since)),
+                );
                 format!("job {} {doing}", index + 1)
             };
             jobs.iter().enumerate().map(job).collect()
         }
-        Activity::Learning { candidate } => vec![format!("learning the pattern of candidate {candidate:03}")],
+        Activity::Learning { candidate } => {
+            vec![format!("learning the pattern of candidate {candidate:03}")]
+        }
         Activity::Confirming { candidate, ended, of } => {
             let run = ended + 1;
             let of = of.filter(|of| run <= *of).map_or_else(String::new, |of| format!(" of {of}"));
@@ -232,9 +252,15 @@ mod tests {
     /// A run that learns, and knows all that can be known.
     fn learning() -> Shown {
         let jobs = vec![Some(Duration::from_secs(4)), Some(Duration::ZERO), None];
-        let assertion = "(assert (= (str.substr a 0 b) (str.replace (str.++ a a) \"a\" (int.to.str (str.len a)))))";
+        let assertion = "(assert (= (str.substr a 0 b) (str.replace (str.++ a a) \"a\" \
+                         (int.to.str (str.len a)))))";
         Shown {
-            progress: Progress { distinct: Some(2), explained: 3, solver_share: Some(0.934), ..shown().progress },
+            progress: Progress {
+                distinct: Some(2),
+                explained: 3,
+                solver_share: Some(0.934),
+                ..shown().progress
+            },
             age: Duration::from_secs(3),
             growth: Some((12, 10)),
             last_find: Some(Duration::from_secs(21)),
@@ -363,14 +389,23 @@ mod tests {
 
     #[test]
     fn one_line_leaves_out_what_is_not_known() {
-        insta::assert_snapshot!(plain_line(&shown()), @"generation 3, 120 evaluations (60/min), 1 defect confirmed of 5 candidates, 1 invalid, 15000 lines, best t-score 9.98, mean 4.50, 8m left");
+        insta::assert_snapshot!(
+            plain_line(&shown()),
+            @"generation 3, 120 evaluations (60/min), 1 defect confirmed of 5 candidates, 1 invalid, 15000 lines, best t-score 9.98, mean 4.50, 8m left"
+        );
         let progress = Progress { left: None, lines: None, invalid: 0, ..shown().progress };
         let shown = Shown { progress, mean_t_score: None, ..shown() };
-        insta::assert_snapshot!(plain_line(&shown), @"generation 3, 120 evaluations (60/min), 1 defect confirmed of 5 candidates, best t-score 9.98, 2m so far");
+        insta::assert_snapshot!(
+            plain_line(&shown),
+            @"generation 3, 120 evaluations (60/min), 1 defect confirmed of 5 candidates, best t-score 9.98, 2m so far"
+        );
         let learning = Progress { distinct: Some(2), ..progress };
         let line = plain_line(&Shown { progress: learning, ..shown.clone() });
         assert!(line.contains(", 1 defect confirmed of 5 candidates, "), "{line}");
         let by_cpu = Progress { solver_left: Some(Duration::from_secs(90)), ..progress };
-        assert!(plain_line(&Shown { progress: by_cpu, ..shown }).ends_with("9.98, 1m30s of solver time left"));
+        assert!(
+            plain_line(&Shown { progress: by_cpu, ..shown })
+                .ends_with("9.98, 1m30s of solver time left")
+        );
     }
 }

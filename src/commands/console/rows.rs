@@ -15,7 +15,8 @@ const LEAST_RATED: Duration = Duration::from_secs(1);
 pub(super) struct Row(pub(super) &'static str, pub(super) Vec<String>);
 
 impl Row {
-    /// The row in at most `width` columns. Parts that do not fit are left out, and the first one is cut.
+    /// The row in at most `width` columns. Parts that do not fit are left out, and the first one is
+    /// cut.
     pub(super) fn within(&self, width: usize) -> String {
         let Row(label, parts) = self;
         let room = width.saturating_sub(INDENT);
@@ -49,7 +50,8 @@ fn cut(text: &str, width: usize) -> String {
     text.chars().take(width.saturating_sub(1)).chain((width > 0).then_some('…')).collect()
 }
 
-/// How many of something there were in a second, behind their number; nothing while that would say nothing.
+/// How many of something there were in a second, behind their number; nothing while that would say
+/// nothing.
 pub(super) fn per_second(number: u64, elapsed: Duration) -> String {
     let rate = number as f64 / elapsed.as_secs_f64();
     if elapsed < LEAST_RATED { String::new() } else { format!(" ({rate:.1}/s)") }

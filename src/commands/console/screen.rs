@@ -19,7 +19,8 @@ const DRAWS: u8 = 20;
 
 /// The growth of coverage is told over so many generations at most.
 const RECENT: usize = 10;
-/// Columns of a line that are not ours: the sign that turns and its space, and the last one, behind which the cursor would wrap.
+/// Columns of a line that are not ours: the sign that turns and its space, and the last one, behind
+/// which the cursor would wrap.
 const MARGIN: usize = 3;
 
 /// What is known of the work, for its status.
@@ -107,7 +108,12 @@ impl Standing {
     /// A line of the status, in at most `width` columns: of the panel, or of what has none.
     fn line(&self, number: usize, width: usize) -> String {
         if let Some((hunt, at)) = &self.hunt {
-            return hunt.after(at.elapsed()).panel(&self.title, width).get(number).cloned().unwrap_or_default();
+            return hunt
+                .after(at.elapsed())
+                .panel(&self.title, width)
+                .get(number)
+                .cloned()
+                .unwrap_or_default();
         }
         match (self.shown(), number) {
             (Some(shown), _) => panel(&shown, width).get(number).cloned().unwrap_or_default(),
@@ -154,7 +160,8 @@ impl Screen {
     /// A message above the status.
     pub(super) fn say(&self, message: &str) {
         if self.first.is_finished() {
-            // Without a status below it, what is printed next would stand over a message that is drawn.
+            // Without a status below it, what is printed next would stand over a message that is
+            // drawn.
             say!("{message}");
         } else {
             // Drawing can fail only if the terminal is gone, and then nobody misses the message.
@@ -178,11 +185,15 @@ fn line(all: &MultiProgress, standing: &Shared, number: usize) -> ProgressBar {
     let template = if number == 0 { "{spinner} {line}" } else { "  {line}" };
     let standing = standing.clone();
     // A constant template: it is valid, or the plain style serves.
-    let style = ProgressStyle::with_template(template).unwrap_or_else(|_| ProgressStyle::default_spinner());
-    bar.set_style(style.with_key("line", move |_: &ProgressState, out: &mut dyn std::fmt::Write| {
-        let width = super::terminal::columns().saturating_sub(MARGIN);
-        out.write_str(&standing.lock().line(number, width)).ok();
-    }));
+    let style =
+        ProgressStyle::with_template(template).unwrap_or_else(|_| ProgressStyle::default_spinner());
+    bar.set_style(style.with_key(
+        "line",
+        move |_: &ProgressState, out: &mut dyn std::fmt::Write| {
+            let width = super::terminal::columns().saturating_sub(MARGIN);
+            out.write_str(&standing.lock().line(number, width)).ok();
+        },
+    ));
     bar.enable_steady_tick(TICK);
     bar
 }

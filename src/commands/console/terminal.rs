@@ -7,8 +7,9 @@ use indicatif::TermLike;
 
 /// A terminal whose cursor rests at the beginning of the last line of what was drawn.
 ///
-/// The library leaves it behind the last column. What is echoed there, the `^C` of an interrupt, goes to the next line,
-/// so that the following clearing misses the first line of the status, which stays and looks alive.
+/// The library leaves it behind the last column. What is echoed there, the `^C` of an interrupt,
+/// goes to the next line, so that the following clearing misses the first line of the status, which
+/// stays and looks alive.
 #[derive(Debug)]
 pub(super) struct Terminal(Term);
 

@@ -15,7 +15,8 @@ const CHUNK: usize = 1024;
 pub struct Batch {
     /// How many scripts.
     pub count: NonZeroUsize,
-    /// An empty or new folder for the scripts; standard output without one, with (reset) between them.
+    /// An empty or new folder for the scripts; standard output without one, with (reset) between
+    /// them.
     pub out: Option<PathBuf>,
     /// The seed: equal seeds give equal scripts, whatever `jobs` is.
     pub seed: u64,
@@ -24,8 +25,9 @@ pub struct Batch {
 }
 
 impl Batch {
-    /// Makes the scripts with `make`, which appends the text of the script with a number, from 1, and writes them where the user
-    /// wants them. `workspace` gives working memory, which serves several scripts of one thread.
+    /// Makes the scripts with `make`, which appends the text of the script with a number, from 1,
+    /// and writes them where the user wants them. `workspace` gives working memory, which serves
+    /// several scripts of one thread.
     ///
     /// # Errors
     /// Those of `make`, a folder that is not empty, and of writing.
@@ -52,8 +54,9 @@ impl Batch {
     }
 }
 
-/// Makes scripts 1 to `count` with `make`, which appends the text of the script with that number, on `jobs` threads,
-/// and writes them to `destination`. `workspace` gives each chunk its working memory.
+/// Makes scripts 1 to `count` with `make`, which appends the text of the script with that number,
+/// on `jobs` threads, and writes them to `destination`. `workspace` gives each chunk its working
+/// memory.
 ///
 /// # Errors
 /// Those of `make`, and of writing.
@@ -68,7 +71,8 @@ fn write_scripts<W>(
     let jobs = pool.current_num_threads();
     // A round holds one chunk per thread in memory, and is written in order.
     for round in (1..=count).step_by(CHUNK * jobs) {
-        let starts: Vec<usize> = (0..jobs).map(|job| round + job * CHUNK).filter(|&start| start <= count).collect();
+        let starts: Vec<usize> =
+            (0..jobs).map(|job| round + job * CHUNK).filter(|&start| start <= count).collect();
         let chunk = |&start: &usize| -> anyhow::Result<String> {
             let mut space = workspace();
             let mut text = String::new();
@@ -85,7 +89,8 @@ fn write_scripts<W>(
             }
             Ok(text)
         };
-        let texts: Vec<String> = pool.install(|| starts.par_iter().map(chunk).collect::<anyhow::Result<_>>())?;
+        let texts: Vec<String> =
+            pool.install(|| starts.par_iter().map(chunk).collect::<anyhow::Result<_>>())?;
         if destination.is_stream() {
             for text in &texts {
                 destination.write_stream(text)?;

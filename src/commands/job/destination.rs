@@ -13,7 +13,8 @@ use crate::support::stderr::say;
 /// Why scripts could not be put where the user wants them.
 #[derive(Debug, thiserror::Error)]
 pub enum OutputError {
-    /// The folder has files already: a usage error (exit code 2), so that nothing is ever overwritten.
+    /// The folder has files already: a usage error (exit code 2), so that nothing is ever
+    /// overwritten.
     #[error("{} is not empty: choose a new folder for --out", .0.display())]
     NotEmpty(PathBuf),
     /// A folder or file could not be written (exit code 4).
@@ -29,11 +30,13 @@ pub fn write_one(path: &Path, text: &str) -> Result<(), NotWritten> {
     fs::write(path, text).map_err(|source| NotWritten { path: path.to_owned(), source })
 }
 
-/// Does the `work` of one script for all that `input` means. A script goes to `out`; the scripts below a folder go to the
-/// same places below the new folder `out`. One that fails is reported, and does not stop the others.
+/// Does the `work` of one script for all that `input` means. A script goes to `out`; the scripts
+/// below a folder go to the same places below the new folder `out`. One that fails is reported, and
+/// does not stop the others.
 ///
 /// # Errors
-/// A folder without scripts or without `out`, a result that cannot be written, and at the end that some script failed.
+/// A folder without scripts or without `out`, a result that cannot be written, and at the end that
+/// some script failed.
 pub fn for_each_script(
     input: &Path,
     out: Option<&Path>,
@@ -42,7 +45,9 @@ pub fn for_each_script(
     if !input.is_dir() {
         return work(input, out);
     }
-    let Some(out) = out else { bail!("{} is a folder: name one for the results with --out", input.display()) };
+    let Some(out) = out else {
+        bail!("{} is a folder: name one for the results with --out", input.display())
+    };
     let files = scripts_at(input)?;
     ensure!(!files.is_empty(), "{} contains no .smt2 files", input.display());
     Destination::open(Some(out), files.len())?;
@@ -50,13 +55,19 @@ pub fn for_each_script(
     for file in &files {
         // What is written is not compressed, and must not replace the result of another file.
         let plain = crate::smt::text::uncompressed_name(file);
-        let is_taken = plain != *file && (plain.exists() || out.join(plain.strip_prefix(input)?).exists());
-        let place = out.join(if is_taken { file.with_added_extension("smt2") } else { plain }.strip_prefix(input)?);
+        let is_taken =
+            plain != *file && (plain.exists() || out.join(plain.strip_prefix(input)?).exists());
+        let place = out.join(
+            if is_taken { file.with_added_extension("smt2") } else { plain }.strip_prefix(input)?,
+        );
         let folder = place.parent().unwrap_or(out);
-        fs::create_dir_all(folder).map_err(|source| NotWritten { path: folder.to_owned(), source })?;
+        fs::create_dir_all(folder)
+            .map_err(|source| NotWritten { path: folder.to_owned(), source })?;
         match work(file, Some(&place)) {
             Ok(()) => {}
-            Err(error) if error.is::<NotWritten>() || error.is::<OutputError>() => return Err(error),
+            Err(error) if error.is::<NotWritten>() || error.is::<OutputError>() => {
+                return Err(error);
+            }
             Err(error) => {
                 say!("error: {error:#}");
                 ended = Err(AlreadyReported.into());
@@ -76,12 +87,14 @@ pub enum Destination {
         /// How many digits a number has.
         digits: usize,
     },
-    /// Standard output, with `(reset)` lines between scripts, so that a solver can read them all at once.
+    /// Standard output, with `(reset)` lines between scripts, so that a solver can read them all at
+    /// once.
     StandardOutput,
 }
 
 impl Destination {
-    /// A destination for `count` scripts: `folder`, which is made if it does not exist, or standard output.
+    /// A destination for `count` scripts: `folder`, which is made if it does not exist, or standard
+    /// output.
     ///
     /// # Errors
     /// [`OutputError`] if the folder is not empty or cannot be made.
@@ -92,7 +105,10 @@ impl Destination {
         if fs::read_dir(folder).map_err(failed)?.next().is_some() {
             return Err(OutputError::NotEmpty(folder.to_path_buf()));
         }
-        Ok(Destination::Folder { folder: folder.to_path_buf(), digits: count.to_string().len().max(6) })
+        Ok(Destination::Folder {
+            folder: folder.to_path_buf(),
+            digits: count.to_string().len().max(6),
+        })
     }
 
     /// Whether scripts go to standard output, one after the other.
@@ -121,7 +137,9 @@ impl Destination {
         let mut output = io::stdout().lock();
         match output.write_all(text.as_bytes()).and_then(|()| output.flush()) {
             Err(error) if error.kind() == io::ErrorKind::BrokenPipe => std::process::exit(0),
-            Err(source) => Err(NotWritten { path: PathBuf::from("standard output"), source }.into()),
+            Err(source) => {
+                Err(NotWritten { path: PathBuf::from("standard output"), source }.into())
+            }
             Ok(()) => Ok(()),
         }
     }
@@ -137,7 +155,10 @@ mod tests {
         let folder = scratch.path().join("new");
         let destination = Destination::open(Some(&folder), 12).expect("an empty folder");
         destination.write_file(12, "(check-sat)\n").expect("a writable folder");
-        assert_eq!(fs::read_to_string(folder.join("000012.smt2")).expect("the file"), "(check-sat)\n");
+        assert_eq!(
+            fs::read_to_string(folder.join("000012.smt2")).expect("the file"),
+            "(check-sat)\n"
+        );
         assert!(matches!(Destination::open(Some(&folder), 1), Err(OutputError::NotEmpty(_))));
     }
 }

@@ -31,7 +31,8 @@ pub struct EvalRequest {
     pub file: PathBuf,
     /// What a solver printed for (get-model) or (get-value …); - is standard input.
     pub model: PathBuf,
-    /// How the model's string literals are read: smtlib-2.5 or smtlib-2.6 [default: found out from both texts].
+    /// How the model's string literals are read: smtlib-2.5 or smtlib-2.6 [default: found out from
+    /// both texts].
     pub dialect: Option<Dialect>,
     /// A file with more operators, in the syntax of the built-in theory files.
     pub theory: Vec<PathBuf>,
@@ -95,12 +96,24 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
     let mut all = Vec::new();
     for (query, printed) in models(&script, &printed) {
         let single = query.map(|query| alone(&script, query));
-        let interpretation =
-            model::read(&printed, &args.model.display().to_string(), single.as_ref().unwrap_or(&script), dialect)?;
-        let holding = query.and_then(|query| script.queries().nth(query)).map(|end| in_force(&script, end));
-        let holds = |position: &usize| holding.as_ref().is_none_or(|all| all.binary_search(position).is_ok());
-        let commands =
-            script.commands.iter().zip(0..).filter(|(_, position)| holds(position)).map(|(it, _)| it.clone()).collect();
+        let interpretation = model::read(
+            &printed,
+            &args.model.display().to_string(),
+            single.as_ref().unwrap_or(&script),
+            dialect,
+        )?;
+        let holding =
+            query.and_then(|query| script.queries().nth(query)).map(|end| in_force(&script, end));
+        let holds = |position: &usize| {
+            holding.as_ref().is_none_or(|all| all.binary_search(position).is_ok())
+        };
+        let commands = script
+            .commands
+            .iter()
+            .zip(0..)
+            .filter(|(_, position)| holds(position))
+            .map(|(it, _)| it.clone())
+            .collect();
         let part = Script { commands, terms: script.terms.clone() };
         let mut evaluator = Evaluator::new(&part, &interpretation);
         let places = assertion_indices(&script)
@@ -109,8 +122,11 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
             .filter(|(position, _)| holds(position));
         for (assertion, (_, (line, column))) in part.assertions().zip(places) {
             let outcome = evaluator.value(assertion);
-            let atoms =
-                if args.json || args.evidence { evidence(&mut evaluator, assertion, MOST_ATOMS) } else { Vec::new() };
+            let atoms = if args.json || args.evidence {
+                evidence(&mut evaluator, assertion, MOST_ATOMS)
+            } else {
+                Vec::new()
+            };
             let evidence = atoms.into_iter().map(|atom| shown_atom(&script.terms, atom)).collect();
             let (value, reason) = verdict(&outcome);
             all.push(Evaluated {
@@ -191,12 +207,20 @@ fn shown_atom(terms: &Terms, atom: Evidence) -> Atom {
         Err(why) => format!("unknown ({why})"),
     };
     let arguments = atom.arguments.into_iter();
-    let arguments = arguments.map(|(term, outcome)| Argument { term: shown(terms, term), value: value(outcome) });
-    Atom { term: shown(terms, atom.term), arguments: arguments.collect(), value: value(atom.outcome) }
+    let arguments = arguments
+        .map(|(term, outcome)| Argument { term: shown(terms, term), value: value(outcome) });
+    Atom {
+        term: shown(terms, atom.term),
+        arguments: arguments.collect(),
+        value: value(atom.outcome),
+    }
 }
 
 fn shown(terms: &Terms, term: TermId) -> String {
-    shortened(&print_term(terms, term, Dialect::SmtLib26).unwrap_or_else(|error| error.to_string()), LONGEST_SHOWN)
+    shortened(
+        &print_term(terms, term, Dialect::SmtLib26).unwrap_or_else(|error| error.to_string()),
+        LONGEST_SHOWN,
+    )
 }
 
 /// Line and column of each `(assert …)`, in order.
@@ -213,29 +237,41 @@ fn places_of_assertions(text: &str) -> Vec<(usize, usize)> {
                 depth += 1;
             }
             TokenKind::RightParenthesis => depth = depth.saturating_sub(1),
-            TokenKind::Symbol if &text[token.start as usize..token.end as usize] == "assert" => places.extend(begins),
+            TokenKind::Symbol if &text[token.start as usize..token.end as usize] == "assert" => {
+                places.extend(begins)
+            }
             _ => {}
         }
     }
     places.into_iter().map(|offset| line_and_column(text, offset)).collect()
 }
 
-/// The models in a solver's output, each with its query if the script is incremental. Their lines keep their numbers.
+/// The models in a solver's output, each with its query if the script is incremental. Their lines
+/// keep their numbers.
 fn models(script: &Script, printed: &str) -> Vec<(Option<usize>, String)> {
     let echoes = script.commands.iter().filter_map(|command| match command {
         Command::Other(text) if command.is_other("echo") => text.as_str().split('"').nth(1),
         _ => None,
     });
     let echoes: Vec<&str> = echoes.filter(|it| Answer::said(it).is_none()).collect();
-    let lines: Vec<&str> =
-        printed.lines().map(|line| if echoes.contains(&line.trim().trim_matches('"')) { "" } else { line }).collect();
-    let starts: Vec<usize> =
-        (0..lines.len()).filter(|&line| Answer::said(lines[line]).is_some()).chain([lines.len()]).collect();
+    let lines: Vec<&str> = printed
+        .lines()
+        .map(|line| if echoes.contains(&line.trim().trim_matches('"')) { "" } else { line })
+        .collect();
+    let starts: Vec<usize> = (0..lines.len())
+        .filter(|&line| Answer::said(lines[line]).is_some())
+        .chain([lines.len()])
+        .collect();
     let model = |(query, span): (usize, &[usize])| {
         let text = "\n".repeat(span[0] + 1) + &lines[span[0] + 1..span[1]].join("\n");
         (lines[span[0]].trim() == "sat" && holds_something(&text)).then_some((Some(query), text))
     };
     let each: Vec<_> = starts.windows(2).enumerate().filter_map(model).collect();
-    let is_paired = script.is_incremental() && starts.len() == script.queries().count() + 1 && !each.is_empty();
-    if is_paired { each } else { vec![(None, if echoes.is_empty() { printed.to_owned() } else { lines.join("\n") })] }
+    let is_paired =
+        script.is_incremental() && starts.len() == script.queries().count() + 1 && !each.is_empty();
+    if is_paired {
+        each
+    } else {
+        vec![(None, if echoes.is_empty() { printed.to_owned() } else { lines.join("\n") })]
+    }
 }

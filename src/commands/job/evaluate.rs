@@ -42,14 +42,15 @@ pub struct EvaluateRequest {
     pub limit: Duration,
     /// CPU time of the run that yields coverage and trace; default: the limit.
     pub observe_limit: Option<Duration>,
-    /// The target's own, repeatable limit of that run, in its own units (Z3: rlimit); 0 for none; default: what it
-    /// usually does within --observe-limit.
+    /// The target's own, repeatable limit of that run, in its own units (Z3: rlimit); 0 for none;
+    /// default: what it usually does within --observe-limit.
     pub observe_soft_limit: Option<u64>,
-    /// Run each FILE once more, without a trace, and write its coverage into DIR/NAME, NAME being the file's, as .gcda
-    /// files beside links to their .gcno files, for gcov, lcov and gcovr.
+    /// Run each FILE once more, without a trace, and write its coverage into DIR/NAME, NAME being
+    /// the file's, as .gcda files beside links to their .gcno files, for gcov, lcov and gcovr.
     pub gcda: Option<PathBuf>,
-    /// Run each FILE once more, without a trace, and print how many of the target's lines, functions and branches all of
-    /// them cover together (with --json, as last object of the array).
+    /// Run each FILE once more, without a trace, and print how many of the target's lines,
+    /// functions and branches all of them cover together (with --json, as last object of the
+    /// array).
     pub totals: bool,
     /// Do without coverage, and so without an instrumented solver.
     pub no_coverage: bool,
@@ -128,10 +129,12 @@ impl EvaluatedFiles {
     }
 }
 
-/// Finds the objectives of each file. One that is no sound script keeps none of the others from being evaluated.
+/// Finds the objectives of each file. One that is no sound script keeps none of the others from
+/// being evaluated.
 ///
 /// # Errors
-/// When a solver is missing. What ends it later, as when the user interrupts, is told beside what is finished.
+/// When a solver is missing. What ends it later, as when the user interrupts, is told beside what
+/// is finished.
 pub fn run(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<EvaluatedFiles> {
     let (inputs, mut entries) = read_all(args);
     if args.gcda.is_some() {
@@ -148,7 +151,8 @@ pub fn run(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Eval
     let pool = crate::support::threads::thread_pool(args.jobs.get())?;
     let ended = evaluate(&evaluator, &inputs, &mut entries, &pool, interrupt)
         .and_then(|()| again::run_again(args, &evaluator, &inputs, &pool, interrupt));
-    let ended = ended.map(|totals| entries.extend(totals.map(|together| Some(Entry::Together { together }))));
+    let ended = ended
+        .map(|totals| entries.extend(totals.map(|together| Some(Entry::Together { together }))));
     Ok(EvaluatedFiles { entries, ended })
 }
 
@@ -174,7 +178,9 @@ fn read_all(args: &EvaluateRequest) -> (Vec<Input>, Vec<Option<Entry>>) {
             }
         };
         for file in files {
-            match read_script(&file).and_then(|(script, bytes)| Ok((with_query(&file, script)?, bytes))) {
+            match read_script(&file)
+                .and_then(|(script, bytes)| Ok((with_query(&file, script)?, bytes)))
+            {
                 Ok((script, bytes)) => {
                     inputs.push(Input { index: entries.len(), file, script, bytes });
                     entries.push(None);
@@ -193,21 +199,34 @@ fn evaluate(
     pool: &rayon::ThreadPool,
     interrupt: &Interrupt,
 ) -> anyhow::Result<()> {
-    let individuals: Vec<Arc<Individual>> =
-        (0..).zip(inputs).map(|(id, Input { file, script, .. })| individual(id, file, script)).collect();
+    let individuals: Vec<Arc<Individual>> = (0..)
+        .zip(inputs)
+        .map(|(id, Input { file, script, .. })| individual(id, file, script))
+        .collect();
     evaluate_batch(evaluator, &individuals, pool, interrupt, &mut |evaluated| {
         let Some(input) = inputs.get(evaluated.individual.id.0 as usize) else { return };
         if let Some(entry) = entries.get_mut(input.index) {
-            *entry = Some(Entry::Evaluated(Box::new(row_of(&input.file, input.bytes, &evaluated, evaluator))));
+            *entry = Some(Entry::Evaluated(Box::new(row_of(
+                &input.file,
+                input.bytes,
+                &evaluated,
+                evaluator,
+            ))));
         }
     })?;
     for input in inputs.iter().filter(|input| input.script.queries().nth(1).is_some()) {
         if let Some(Some(Entry::Evaluated(row))) = entries.get_mut(input.index) {
             // An evaluation keeps one answer for all queries.
-            let question = Question { script: &input.script, seed: None, limit: evaluator.limit, check_model: false };
-            for (solver, answers) in
-                [(&evaluator.target, &mut row.target_answers), (&evaluator.reference, &mut row.reference_answers)]
-            {
+            let question = Question {
+                script: &input.script,
+                seed: None,
+                limit: evaluator.limit,
+                check_model: false,
+            };
+            for (solver, answers) in [
+                (&evaluator.target, &mut row.target_answers),
+                (&evaluator.reference, &mut row.reference_answers),
+            ] {
                 answers.extend(
                     InstalledProver::new(solver.clone())
                         .ask(&question, interrupt)?
@@ -250,8 +269,9 @@ fn evaluator(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Ev
             }
         },
     };
-    let instrumented =
-        solver.map(|solver| Instrumented::open(solver, &cache.folder().join("coverage"), interrupt)).transpose()?;
+    let instrumented = solver
+        .map(|solver| Instrumented::open(solver, &cache.folder().join("coverage"), interrupt))
+        .transpose()?;
     let observed = instrumented.as_ref().map_or(&target, |it| &it.solver);
     let trace = (!observed.profile.trace.is_empty()).then_some(TraceLines::default());
     let limit = args.observe_limit.unwrap_or(args.limit);
@@ -294,10 +314,11 @@ fn row_of(file: &Path, bytes: u64, evaluated: &Evaluated, evaluator: &Evaluator)
     }
 }
 
-/// The CPU seconds that a run took, the limit at most; none if the solver refused the script or was killed, for which
-/// Eq. 1 charges seconds that nobody measured.
+/// The CPU seconds that a run took, the limit at most; none if the solver refused the script or was
+/// killed, for which Eq. 1 charges seconds that nobody measured.
 fn seconds_of(run: &Timed, limit: Duration) -> Option<f64> {
     let seconds = limit.as_secs_f64();
-    let time = if runtime::ran_out(run, limit) { seconds } else { run.cpu_seconds.clamp(0.0, seconds) };
+    let time =
+        if runtime::ran_out(run, limit) { seconds } else { run.cpu_seconds.clamp(0.0, seconds) };
     runtime::is_valid(run).then_some(time)
 }

@@ -9,7 +9,9 @@ use std::time::Duration;
 use super::input::read;
 use super::users_script::Reader;
 use crate::defects::explain::explainer::{Explainer, Limits, Observed};
-use crate::defects::explain::{Contrast, Explanation, FLAME_GRAPH, Instantiations, Location, Sampler};
+use crate::defects::explain::{
+    Contrast, Explanation, FLAME_GRAPH, Instantiations, Location, Sampler,
+};
 use crate::defects::oracle::all_commands::with_only;
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::reduce::property::Meter;
@@ -35,16 +37,18 @@ pub struct ExplainRequest {
     pub target: SolverSpec,
     /// The solver that is fast.
     pub reference: SolverSpec,
-    /// A script much like FILE that is fast for the target: counts are compared with its; default: counts alone.
+    /// A script much like FILE that is fast for the target: counts are compared with its; default:
+    /// counts alone.
     pub against: Option<PathBuf>,
-    /// The instrumented build of the target; default: NAME-gcov at the target's version, if it is there.
+    /// The instrumented build of the target; default: NAME-gcov at the target's version, if it is
+    /// there.
     pub instrumented: Option<SolverSpec>,
     /// CPU time of each run on FILE and its scaled copies.
     pub limit: Duration,
     /// CPU time of each run that counts lines.
     pub observe_limit: Duration,
-    /// The target's own limit of those runs, in its own units (Z3: rlimit), so that counts are the same each time; default:
-    /// none, because such a limit may come long before the time goes.
+    /// The target's own limit of those runs, in its own units (Z3: rlimit), so that counts are the
+    /// same each time; default: none, because such a limit may come long before the time goes.
     pub observe_soft_limit: u64,
     /// CPU time of all runs on scaled copies together.
     pub budget: Duration,
@@ -59,7 +63,8 @@ pub struct ExplainRequest {
 /// Explains, and writes what is drawn into the folder that is asked for.
 ///
 /// # Errors
-/// When a file is not a sound script or the target does not take it, a solver is missing, a result cannot be written, or the user interrupts.
+/// When a file is not a sound script or the target does not take it, a solver is missing, a result
+/// cannot be written, or the user interrupts.
 pub fn run(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Explanation> {
     Ok(explained(args, interrupt)?.explanation)
 }
@@ -74,8 +79,10 @@ pub(crate) struct Explained {
 
 impl Explained {
     pub(crate) fn markdown(&self, has_graph: bool) -> String {
-        let further =
-            [self.against.as_ref().map(Contrast::markdown), self.quantifiers.as_ref().map(Instantiations::markdown)];
+        let further = [
+            self.against.as_ref().map(Contrast::markdown),
+            self.quantifiers.as_ref().map(Instantiations::markdown),
+        ];
         let sections = further.into_iter().flatten().chain([self.explanation.markdown()]);
         sections.fold(self.location.markdown(has_graph), |all, section| format!("{all}\n{section}"))
     }
@@ -95,38 +102,52 @@ impl Explained {
 
 /// As [`run`], with where the solver is stuck.
 pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Explained> {
-    let reader = Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
+    let reader =
+        Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
     let script = reader.slow_part(&args.file, &read(&args.file)?, args.limit)?;
-    let relative = args.against.as_deref().map(|file| reader.whole(file, &read(file)?)).transpose()?;
+    let relative =
+        args.against.as_deref().map(|file| reader.whole(file, &read(file)?)).transpose()?;
     let relative = relative.map(|script| with_only(&script, &[]));
     if let Some(folder) = &args.out {
         // What cannot be written must show now, not after a minute of runs.
-        std::fs::create_dir_all(folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
+        std::fs::create_dir_all(folder)
+            .map_err(|source| NotWritten { path: folder.clone(), source })?;
     }
     let cache = Cache::locate()?;
     let profiles = known_profiles(args.profiles.as_deref(), &cache)?;
     let target = find_working(&args.target, &profiles, &cache, interrupt)?;
-    let reference = InstalledProver::new(find_working(&args.reference, &profiles, &cache, interrupt)?);
+    let reference =
+        InstalledProver::new(find_working(&args.reference, &profiles, &cache, interrupt)?);
     let prover = InstalledProver::new(target.clone());
     let run = premise::check(args, &script, relative.as_ref(), &prover, &reference, interrupt)?;
     let named = args.instrumented.as_ref();
     let observed = Observed { cpu: args.observe_limit, soft: args.observe_soft_limit };
     let scaled = Limits { each: args.limit, all: args.budget };
-    let explainer = Explainer::open(&target, named, observed, scaled, &profiles, &cache, interrupt)?;
+    let explainer =
+        Explainer::open(&target, named, observed, scaled, &profiles, &cache, interrupt)?;
     let pool = crate::support::threads::thread_pool(args.jobs.get())?;
     let explanation = Explanation {
         where_time_goes: explainer.where_time_goes(&script, relative.as_ref(), interrupt)?,
         growth: explainer.growth(&script, &prover, &reference, &pool, interrupt)?,
     };
     let (sampler, limit) = (Sampler::default(), args.limit.min(SAMPLED));
-    let mut location =
-        Location::of(&script, &target, reference.solver(), &sampler, limit, &Meter::default(), interrupt)?;
+    let mut location = Location::of(
+        &script,
+        &target,
+        reference.solver(),
+        &sampler,
+        limit,
+        &Meter::default(),
+        interrupt,
+    )?;
     if matches!(run.answer, Answer::Unknown(_)) && run.cpu_seconds < limit.as_secs_f64() {
         location.forget_stacks();
     }
-    let contrast = |fast| Contrast::of([&script, fast], &location, (&target, &sampler), limit, interrupt);
+    let contrast =
+        |fast| Contrast::of([&script, fast], &location, (&target, &sampler), limit, interrupt);
     let against = relative.as_ref().map(contrast).transpose()?;
-    let quantifiers = Instantiations::of(&script, relative.as_ref(), &target, args.limit, interrupt)?;
+    let quantifiers =
+        Instantiations::of(&script, relative.as_ref(), &target, args.limit, interrupt)?;
     let explained = Explained { explanation, location, against, quantifiers };
     if let Some(folder) = &args.out {
         report::write_growth(&explained.explanation.growth, folder)?;

@@ -1,4 +1,5 @@
-//! The result folders that users name: which kind a folder is, and which of its entries a walk visits.
+//! The result folders that users name: which kind a folder is, and which of its entries a walk
+//! visits.
 
 use std::path::{Path, PathBuf};
 
@@ -42,7 +43,8 @@ pub(super) fn is_run_or_triage(folder: &Path) -> bool {
     has_any(folder, &[Results::Run, Results::Store, Results::Triage])
 }
 
-/// The entries that a walk visits, sorted by name: those with the names in `only`, or else all folders and scripts.
+/// The entries that a walk visits, sorted by name: those with the names in `only`, or else all
+/// folders and scripts.
 ///
 /// # Errors
 /// The folder cannot be read.

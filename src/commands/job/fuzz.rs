@@ -1,4 +1,5 @@
-//! One campaign — begun, resumed, or replayed — and what comes after it: from settings to a run directory with its summary.
+//! One campaign — begun, resumed, or replayed — and what comes after it: from settings to a run
+//! directory with its summary.
 
 pub(super) mod aftermath;
 mod afterwards;
@@ -48,7 +49,8 @@ pub(crate) struct Fuzzed {
 
 /// The patterns at the paths of `--known`, as settings hold them.
 pub(crate) fn known_texts(paths: &[PathBuf], scope: Scope) -> anyhow::Result<Option<Vec<String>>> {
-    let texts: Vec<String> = super::patterns::patterns_within(paths, scope)?.iter().map(ToString::to_string).collect();
+    let texts: Vec<String> =
+        super::patterns::patterns_within(paths, scope)?.iter().map(ToString::to_string).collect();
     Ok((!texts.is_empty()).then_some(texts))
 }
 

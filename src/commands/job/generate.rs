@@ -40,11 +40,16 @@ pub fn write(batch: &Batch, dialect: Dialect, generator: &dyn Generator) -> anyh
     })
 }
 
-/// Writes scripts of the general generator. No solver is asked what it reads, so they may have any solver's extensions.
+/// Writes scripts of the general generator. No solver is asked what it reads, so they may have any
+/// solver's extensions.
 ///
 /// # Errors
 /// As [`write()`]; a dialect that has no such scripts.
-pub(crate) fn write_general(batch: &Batch, dialect: Dialect, generator: &str) -> anyhow::Result<()> {
+pub(crate) fn write_general(
+    batch: &Batch,
+    dialect: Dialect,
+    generator: &str,
+) -> anyhow::Result<()> {
     /// An older dialect cannot spell some scripts, so others are drawn.
     const ATTEMPTS: usize = 100;
     let general = General::unasked(generator, &fragment(dialect));
@@ -58,22 +63,31 @@ pub(crate) fn write_general(batch: &Batch, dialect: Dialect, generator: &str) ->
                 print(&script, dialect, &PrintOptions::default()).ok()
             };
             let script = (0..ATTEMPTS).find_map(&mut printed);
-            text.push_str(&script.with_context(|| format!("{dialect} cannot spell {generator}: leave out --dialect"))?);
+            text.push_str(&script.with_context(|| {
+                format!("{dialect} cannot spell {generator}: leave out --dialect")
+            })?);
             Ok(())
         },
     )
 }
 
-/// Writes the first scripts of the smallest-first source in which none of the `known` patterns occurs.
+/// Writes the first scripts of the smallest-first source in which none of the `known` patterns
+/// occurs.
 ///
 /// # Errors
 /// As [`write()`]; patterns that cannot be read, or that occur in nearly all scripts.
-pub(crate) fn write_small(batch: &Batch, dialect: Dialect, generator: &str, known: &[PathBuf]) -> anyhow::Result<()> {
+pub(crate) fn write_small(
+    batch: &Batch,
+    dialect: Dialect,
+    generator: &str,
+    known: &[PathBuf],
+) -> anyhow::Result<()> {
     /// After so many scripts in a row with a known pattern, no other is expected.
     const PATIENCE: usize = 1_000_000;
     let known = patterns_at(known)?;
     let logic = logic_of(generator).filter(|_| generator != STRINGS);
-    let fragment = logic.map_or_else(|| fragment(dialect), |logic| fragment(dialect).in_logic(logic));
+    let fragment =
+        logic.map_or_else(|| fragment(dialect), |logic| fragment(dialect).in_logic(logic));
     let source = Mutex::new((Small::new(&fragment, batch.seed), 0..));
     // Each script follows from those before it.
     Batch { jobs: NonZeroUsize::MIN, ..batch.clone() }.write(
@@ -82,7 +96,9 @@ pub(crate) fn write_small(batch: &Batch, dialect: Dialect, generator: &str, know
             let (small, places) = &mut *source.lock().unwrap_or_else(PoisonError::into_inner);
             let mut scripts = places.take(PATIENCE).map_while(|place| small.nth(place));
             let script = scripts.find(|script| !known.iter().any(|pattern| pattern.occurs(script)));
-            let script = script.with_context(|| format!("only {} small scripts have no known pattern", number - 1))?;
+            let script = script.with_context(|| {
+                format!("only {} small scripts have no known pattern", number - 1)
+            })?;
             Ok(print_into(text, &script, dialect, &PrintOptions::default())?)
         },
     )

@@ -34,15 +34,23 @@ pub struct SolverList {
 }
 
 impl SolverList {
-    /// Each installed one of these, or, without any, of all that are known, solves a small script, to show that it works.
+    /// Each installed one of these, or, without any, of all that are known, solves a small script,
+    /// to show that it works.
     ///
     /// # Errors
     /// When a solver is unknown, or the profiles cannot be read; a broken solver is a row.
-    pub fn of(wanted: &[SolverSpec], profiles: Option<&Path>, interrupt: &Interrupt) -> anyhow::Result<Self> {
+    pub fn of(
+        wanted: &[SolverSpec],
+        profiles: Option<&Path>,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<Self> {
         let cache = Cache::locate()?;
         let profiles = known_profiles(profiles, &cache)?;
         let specs = if wanted.is_empty() {
-            profiles.iter().map(|profile| profile.name.parse()).collect::<Result<Vec<SolverSpec>, _>>()?
+            profiles
+                .iter()
+                .map(|profile| profile.name.parse())
+                .collect::<Result<Vec<SolverSpec>, _>>()?
         } else {
             wanted.to_vec()
         };
@@ -86,14 +94,22 @@ impl Row {
         let Row { name, version, health, .. } = self;
         match health.as_str() {
             NOT_INSTALLED => {
-                format!("{name}@{version} is not installed; run: mulstringfuzz setup \"{name}@{version}\"")
+                format!(
+                    "{name}@{version} is not installed; run: mulstringfuzz setup \
+                     \"{name}@{version}\""
+                )
             }
             health => format!("{name}@{version} cannot be used: {health}"),
         }
     }
 }
 
-fn row(spec: &SolverSpec, profiles: &Profiles, cache: &Cache, interrupt: &Interrupt) -> anyhow::Result<Row> {
+fn row(
+    spec: &SolverSpec,
+    profiles: &Profiles,
+    cache: &Cache,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Row> {
     if spec.is_path() {
         return Ok(of_path(spec, profiles, cache, interrupt)?);
     }
@@ -128,7 +144,8 @@ fn of_path(
     interrupt: &Interrupt,
 ) -> Result<Row, ProvisionError> {
     let solver = find(spec, profiles, cache)?;
-    let health = probe(&solver, interrupt).map_or_else(|error| error.to_string(), |()| OK.to_owned());
+    let health =
+        probe(&solver, interrupt).map_or_else(|error| error.to_string(), |()| OK.to_owned());
     Ok(Row {
         name: solver.spec.name.clone(),
         version: solver.version.to_string(),
@@ -146,7 +163,11 @@ fn print(rows: &[Row], json: bool, output: &mut dyn Write) -> anyhow::Result<()>
         crate::commands::job::write_json(output, rows)?;
         return Ok(());
     }
-    writeln!(output, "{:<12} {:<10} {:<14} {:<11} summary", "name", "version", "health", "dialect")?;
+    writeln!(
+        output,
+        "{:<12} {:<10} {:<14} {:<11} summary",
+        "name", "version", "health", "dialect"
+    )?;
     for row in rows {
         let Row { name, version, health, path, dialect, summary, rejects, instrumented: _ } = row;
         writeln!(output, "{name:<12} {version:<10} {health:<14} {dialect:<11} {summary}")?;
@@ -168,18 +189,28 @@ mod tests {
     fn a_solver_that_is_not_installed_is_a_row() {
         let folder = tempfile::tempdir().expect("folder");
         let spec = SolverSpec::parse("cvc4@1.8").expect("spec");
-        let row = row(&spec, &Profiles::built_in(), &Cache::at(folder.path()), &Interrupt::new()).expect("row");
+        let row = row(&spec, &Profiles::built_in(), &Cache::at(folder.path()), &Interrupt::new())
+            .expect("row");
         assert_eq!((row.health.as_str(), row.dialect.as_str()), ("not installed", "smtlib-2.6"));
-        assert_eq!(row.why_unusable(), "cvc4@1.8 is not installed; run: mulstringfuzz setup \"cvc4@1.8\"");
+        assert_eq!(
+            row.why_unusable(),
+            "cvc4@1.8 is not installed; run: mulstringfuzz setup \"cvc4@1.8\""
+        );
         let mut table = Vec::new();
         print(&[row], false, &mut table).expect("print");
         let table = String::from_utf8_lossy(&table).into_owned();
-        assert!(table.contains("not installed") && table.contains("rejects strings: str.to_lower"), "{table}");
+        assert!(
+            table.contains("not installed") && table.contains("rejects strings: str.to_lower"),
+            "{table}"
+        );
     }
 
     #[test]
     fn an_unknown_solver_is_an_error() {
         let spec = SolverSpec::parse("nosuch").expect("spec");
-        assert!(row(&spec, &Profiles::built_in(), &Cache::at("/nonexistent"), &Interrupt::new()).is_err());
+        assert!(
+            row(&spec, &Profiles::built_in(), &Cache::at("/nonexistent"), &Interrupt::new())
+                .is_err()
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! A hunt, from what is asked for to what was found: campaigns against wrong answers, models that do not hold, and crashes.
+//! A hunt, from what is asked for to what was found: campaigns against wrong answers, models that
+//! do not hold, and crashes.
 
 mod defects;
 mod display;
@@ -61,7 +62,8 @@ impl Hunted {
 /// Hunts; what is found is in the hunt's folder.
 ///
 /// # Errors
-/// No seeds, a solver that cannot be got, or a result that cannot be written. An interrupt is none: what was found stands.
+/// No seeds, a solver that cannot be got, or a result that cannot be written. An interrupt is none:
+/// what was found stands.
 pub fn run(request: &HuntRequest, interrupt: &Interrupt) -> anyhow::Result<Hunted> {
     let asked = Asked::of(request)?;
     let profiles = known_profiles(asked.args.profiles.as_deref(), &Cache::locate()?)?;
@@ -107,7 +109,8 @@ impl Begun {
             helpers: Vec::new(),
             deadline: left.and_then(|left| Instant::now().checked_add(left)),
         };
-        let model_prover = args.models_from.as_ref().filter(|_| args.strategy == StrategyName::Storm);
+        let model_prover =
+            args.models_from.as_ref().filter(|_| args.strategy == StrategyName::Storm);
         let models = model_prover
             .map(|spec| {
                 let prover = InstalledProver::new(provided(spec, profiles, interrupt)?);
@@ -115,19 +118,26 @@ impl Begun {
             })
             .transpose()?;
         let source = source(args, seeds, provers, models.as_ref())?;
-        let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
+        let provers: Vec<&dyn Prover> =
+            provers.iter().map(|prover| prover as &dyn Prover).collect();
         let console = Console::new(args.jobs.get());
         let names: Vec<&str> = provers.iter().map(|prover| prover.name()).collect();
         console.title(&format!("{}, seed {}", names.join(", "), args.seed));
         let watch = Display::new(&console, seeds, args, before);
         let screening = args.screening();
-        let hunted = hunted(source.as_ref(), &provers, &plan, &screening, keeping, &watch, interrupt);
+        let hunted =
+            hunted(source.as_ref(), &provers, &plan, &screening, keeping, &watch, interrupt);
         seeds.last_note().iter().for_each(|note| watch.warn(note));
-        let has_timeouts = |tally: &Tally| tally.answers.values().any(|it| it.contains_key(Answer::Timeout.name()));
-        if matches!((&screening, &hunted), (Screening::Ladder(_), Ok((outcome, _))) if has_timeouts(&outcome.tally)) {
+        let has_timeouts = |tally: &Tally| {
+            tally.answers.values().any(|it| it.contains_key(Answer::Timeout.name()))
+        };
+        if matches!(
+            (&screening, &hunted),
+            (Screening::Ladder(_), Ok((outcome, _))) if has_timeouts(&outcome.tally)
+        ) {
             console.say(
-                "the hunt gave slower instances up early, as timeouts; a new hunt with --limit gives each the same \
-                 time",
+                "the hunt gave slower instances up early, as timeouts; a new hunt with --limit \
+                 gives each the same time",
             );
         }
         console.close();
@@ -152,8 +162,8 @@ impl Begun {
     }
 }
 
-/// Hunts, and keeps what is found as it comes, until the deadline at the latest; `Err` inside is what ended the hunt before its
-/// time, and what was found before stands.
+/// Hunts, and keeps what is found as it comes, until the deadline at the latest; `Err` inside is
+/// what ended the hunt before its time, and what was found before stands.
 ///
 /// # Errors
 /// A result that cannot be written.
@@ -166,17 +176,25 @@ pub(in crate::commands::job) fn hunted(
     watch: &dyn Watch,
     interrupt: &Interrupt,
 ) -> anyhow::Result<(Outcome, anyhow::Result<()>)> {
-    // Holds the root of all scratch folders, which would otherwise be made and removed for each run.
+    // Holds the root of all scratch folders, which would otherwise be made and removed for each
+    // run.
     let _scratch = Scratch::new()?;
-    let mut state = State { tally: keeping.before.tally.clone(), position: keeping.before.position };
+    let mut state =
+        State { tally: keeping.before.tally.clone(), position: keeping.before.position };
     let deadline = keeping.deadline;
     interrupt.until(deadline, |halt| {
         let mut store = Store::create(keeping, provers, watch, halt)?;
         let plan = Plan { heard: &|testimonies| watch.heard(testimonies), ..*plan };
-        let result = hunt_screened::<anyhow::Error>(source, provers, &plan, screening, &mut store, &mut state, halt);
+        let result = hunt_screened::<anyhow::Error>(
+            source, provers, &plan, screening, &mut store, &mut state, halt,
+        );
         // Where nothing was compared, that is said, with the same words.
         if state.tally.nothing_compared().is_none() {
-            state.tally.warnings().iter().for_each(|warning| watch.warn(&format!("warning: {warning}")));
+            state
+                .tally
+                .warnings()
+                .iter()
+                .for_each(|warning| watch.warn(&format!("warning: {warning}")));
         }
         let (ended, result) = match result {
             Ok(Ended::Interrupted) if !interrupt.is_set() => (Some(Ended::Time), Ok(())),

@@ -28,7 +28,8 @@ pub(crate) fn load_theories(files: &[PathBuf]) -> anyhow::Result<()> {
 /// Standard input, once it was read.
 static STANDARD_INPUT: OnceLock<Result<Vec<u8>, io::ErrorKind>> = OnceLock::new();
 
-/// Makes `-` mean this text from now on, unless it was read already: what is resumed has the input that it began with.
+/// Makes `-` mean this text from now on, unless it was read already: what is resumed has the input
+/// that it began with.
 pub(crate) fn restore_standard_input(text: &str) {
     STANDARD_INPUT.get_or_init(|| Ok(text.into()));
 }
@@ -38,7 +39,8 @@ pub(crate) fn is_standard_input(file: &Path) -> bool {
     file.as_os_str() == "-"
 }
 
-/// Opens a file, or standard input. That is read once and kept, so it can be opened again as a file can.
+/// Opens a file, or standard input. That is read once and kept, so it can be opened again as a file
+/// can.
 pub(crate) fn open(file: &Path) -> io::Result<Box<dyn Read + Send>> {
     if is_standard_input(file) {
         let kept = STANDARD_INPUT.get_or_init(|| all_of(io::stdin()).map_err(|error| error.kind()));
@@ -63,7 +65,9 @@ fn all_of(mut reader: impl Read) -> io::Result<Vec<u8>> {
 
 /// The text of a file, or of standard input.
 pub(crate) fn read(file: &Path) -> anyhow::Result<String> {
-    let bytes = bytes(file).and_then(text::unpacked).with_context(|| format!("cannot read {}", file.display()))?;
+    let bytes = bytes(file)
+        .and_then(text::unpacked)
+        .with_context(|| format!("cannot read {}", file.display()))?;
     Ok(text::cleaned(&bytes, &file.display().to_string(), Syntax::SmtLib)?)
 }
 
@@ -78,7 +82,11 @@ pub(crate) fn read_script(file: &Path) -> anyhow::Result<(Script, u64)> {
 
 /// The script that a file's text is, without the commands that only print.
 pub(crate) fn parsed(file: &Path, text: &str) -> anyhow::Result<Script> {
-    let mut script = parse(text, &file.display().to_string(), &ParseOptions { dialect: dialect_in_run(file, text) })?;
+    let mut script = parse(
+        text,
+        &file.display().to_string(),
+        &ParseOptions { dialect: dialect_in_run(file, text) },
+    )?;
     // A solver that has no model to print would seem to refuse the script.
     remove_printing(&mut script);
     Ok(script)
@@ -89,14 +97,20 @@ pub(crate) fn dialect_of(file: &Path, text: &str) -> Dialect {
     dialect_in_run(file, text).unwrap_or_else(|| detect(text))
 }
 
-/// The target's dialect, for a script of a run that has escapes from before SMT-LIB 2.6. Such a script names no version, and its
-/// operators may be the same in all dialects.
+/// The target's dialect, for a script of a run that has escapes from before SMT-LIB 2.6. Such a
+/// script names no version, and its operators may be the same in all dialects.
 pub(crate) fn dialect_in_run(file: &Path, text: &str) -> Option<Dialect> {
-    if !text.contains('\\') || text.contains("\\u") || text.contains(":smt-lib-version") || is_standard_input(file) {
+    if !text.contains('\\')
+        || text.contains("\\u")
+        || text.contains(":smt-lib-version")
+        || is_standard_input(file)
+    {
         return None;
     }
     let holds_scripts = |it: &&Path| {
-        [names::POPULATION, names::CANDIDATES, names::DEFECTS, names::TRIAGE].iter().any(|name| it.ends_with(name))
+        [names::POPULATION, names::CANDIDATES, names::DEFECTS, names::TRIAGE]
+            .iter()
+            .any(|name| it.ends_with(name))
     };
     let config = absolute(file).ancestors().find(holds_scripts)?.with_file_name(names::CONFIG);
     Some(RunOptions::read(&config).ok()?.resolved?.target_dialect)
@@ -105,7 +119,8 @@ pub(crate) fn dialect_in_run(file: &Path, text: &str) -> Option<Dialect> {
 /// Whether solvers of SMT-LIB 2.5 and 2.6 read the string literals of a script differently.
 pub(crate) fn depends_on_dialect(text: &str) -> bool {
     let read = |dialect| parse_lenient(text, "", &ParseOptions { dialect: Some(dialect) }).ok();
-    text.contains('\\') && read(Dialect::SmtLib25).zip(read(Dialect::SmtLib26)).is_some_and(|(old, new)| old != new)
+    text.contains('\\')
+        && read(Dialect::SmtLib25).zip(read(Dialect::SmtLib26)).is_some_and(|(old, new)| old != new)
 }
 
 /// The script of a file, if it asks anything.
@@ -116,11 +131,14 @@ pub(crate) fn with_query(file: &Path, script: Script) -> anyhow::Result<Script> 
 
 /// Warns if the dialect is a guess, and decides what the script means. `remedy` names a dialect.
 pub(crate) fn warn_of_escapes(file: &Path, text: &str, remedy: &str) {
-    if !text.contains(":smt-lib-version") && dialect_in_run(file, text).is_none() && depends_on_dialect(text) {
+    if !text.contains(":smt-lib-version")
+        && dialect_in_run(file, text).is_none()
+        && depends_on_dialect(text)
+    {
         let (file, dialect) = (file.display(), detect(text));
         crate::support::note::warn_once(&format!(
-            "{file}: its string escapes mean different things in different dialects. They are read as {dialect}; \
-             {remedy} names another"
+            "{file}: its string escapes mean different things in different dialects. They are \
+             read as {dialect}; {remedy} names another"
         ));
     }
 }

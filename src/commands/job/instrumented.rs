@@ -15,7 +15,11 @@ const NO_COVERAGE: &str = "coverage needs an instrumented target (or choose --va
 ///
 /// # Errors
 /// One that is described, and not installed.
-fn instrumented_twin(target: &Solver, profiles: &Profiles, cache: &Cache) -> anyhow::Result<Option<Solver>> {
+fn instrumented_twin(
+    target: &Solver,
+    profiles: &Profiles,
+    cache: &Cache,
+) -> anyhow::Result<Option<Solver>> {
     let twin = target.instrumented_twin();
     if twin.is_path() || profiles.get(&twin).is_err() {
         return Ok(None);
@@ -44,7 +48,10 @@ pub(crate) fn twin_or_reason(
         ])),
         Err(error) if matches!(error.downcast_ref(), Some(ProvisionError::NotInstalled { .. })) => {
             let twin = target.instrumented_twin();
-            Ok(Err([format!("{twin} is not built"), format!("mulstringfuzz setup {twin} builds it, once")]))
+            Ok(Err([
+                format!("{twin} is not built"),
+                format!("mulstringfuzz setup {twin} builds it, once"),
+            ]))
         }
         Err(error) => Err(error),
     }
@@ -72,16 +79,21 @@ pub(crate) fn for_run(
     }
 }
 
-/// The limit that observed runs of `solver` give themselves: the one `asked` for, or what it usually does `within` their
-/// CPU time; 0 for none.
+/// The limit that observed runs of `solver` give themselves: the one `asked` for, or what it
+/// usually does `within` their CPU time; 0 for none.
 ///
 /// # Errors
 /// When a limit is asked for and the solver has none.
-pub(crate) fn soft_limit(solver: &Solver, asked: Option<u64>, within: Duration) -> anyhow::Result<u64> {
+pub(crate) fn soft_limit(
+    solver: &Solver,
+    asked: Option<u64>,
+    within: Duration,
+) -> anyhow::Result<u64> {
     let limit = asked.unwrap_or_else(|| solver.profile.soft_limit_within(within));
     anyhow::ensure!(
         limit == 0 || !solver.profile.soft_limit.is_empty(),
-        "{} has no limit of its own: leave --observe-soft-limit out, or give its profile a `soft_limit`",
+        "{} has no limit of its own: leave --observe-soft-limit out, or give its profile a \
+         `soft_limit`",
         solver.label()
     );
     Ok(limit)

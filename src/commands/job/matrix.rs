@@ -30,20 +30,22 @@ use crate::support::storage::{Row, Table, internal_errors, names, write_atomical
 /// What a matrix is asked for.
 #[derive(Clone, Debug)]
 pub struct MatrixRequest {
-    /// Scripts, folders of scripts, run directories or hunts (of these the defects, reduced where they have been).
+    /// Scripts, folders of scripts, run directories or hunts (of these the defects, reduced where
+    /// they have been).
     pub defects: Vec<PathBuf>,
     /// A solver, as "NAME@VERSION OPTION…"; repeat it, from old to new.
     pub solvers: Vec<SolverSpec>,
-    /// Judge answers and models, as `hunt` does, instead of the time: a solver is bad if it is wrong or crashes. The
-    /// assignment.smt2 of a hunt's finding shows that its script is satisfiable.
+    /// Judge answers and models, as `hunt` does, instead of the time: a solver is bad if it is
+    /// wrong or crashes. The assignment.smt2 of a hunt's finding shows that its script is
+    /// satisfiable.
     pub answers: bool,
     /// CPU time of each run.
     pub limit: Duration,
     /// Runs at once.
     pub jobs: NonZeroUsize,
-    /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png), how many
-    /// defects each solver has (releases.csv, .svg, .png), and each run as it ends, with --answers all
-    /// of an instance together (runs.csv).
+    /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png),
+    /// how many defects each solver has (releases.csv, .svg, .png), and each run as it ends, with
+    /// --answers all of an instance together (runs.csv).
     pub out: Option<PathBuf>,
     /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
@@ -64,13 +66,16 @@ struct RunRow {
 }
 
 impl Row for RunRow {
-    const COLUMNS: &'static [&'static str] = &["instance", "solver", "result", "seconds", "verdict", "detail"];
+    const COLUMNS: &'static [&'static str] =
+        &["instance", "solver", "result", "seconds", "verdict", "detail"];
 }
 
-/// Runs all on all, and writes the table where it is to go: after an interrupt that of what is finished.
+/// Runs all on all, and writes the table where it is to go: after an interrupt that of what is
+/// finished.
 ///
 /// # Errors
-/// No script that can be read, a solver that is named twice or cannot be got, or a result that cannot be written.
+/// No script that can be read, a solver that is named twice or cannot be got, or a result that
+/// cannot be written.
 pub fn run(args: &MatrixRequest, interrupt: &Interrupt) -> anyhow::Result<Matrix> {
     let Prepared { subjects, left_out, provers } = prepared(args, interrupt)?;
     let matrix = Matrix { left_out, ..measured(args, &subjects, &provers, interrupt)? };
@@ -79,7 +84,10 @@ pub fn run(args: &MatrixRequest, interrupt: &Interrupt) -> anyhow::Result<Matrix
             report::write_matrix(&matrix, folder)?;
         }
         write_atomically(&folder.join("matrix.md"), matrix.markdown().as_bytes())?;
-        write_atomically(&folder.join("matrix.json"), serde_json::to_string_pretty(&matrix)?.as_bytes())?;
+        write_atomically(
+            &folder.join("matrix.json"),
+            serde_json::to_string_pretty(&matrix)?.as_bytes(),
+        )?;
     }
     Ok(matrix)
 }
@@ -94,7 +102,8 @@ pub(super) struct Prepared {
 /// Reads the scripts, makes the folder of the results, and gets the solvers.
 pub(super) fn prepared(args: &MatrixRequest, interrupt: &Interrupt) -> anyhow::Result<Prepared> {
     refuse_twice(args.solvers.iter().map(ToString::to_string))?;
-    let (subjects, left_out) = read_all(args, &Reader::new(&args.solvers, args.profiles.as_deref(), interrupt))?;
+    let (subjects, left_out) =
+        read_all(args, &Reader::new(&args.solvers, args.profiles.as_deref(), interrupt))?;
     if let Some(folder) = &args.out {
         new_folder(folder)?;
     }
@@ -113,7 +122,12 @@ fn measured(
 ) -> anyhow::Result<Matrix> {
     let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
     let pool = crate::support::threads::thread_pool(args.jobs.get())?;
-    let runs = args.out.as_ref().map(|folder| Table::open(&folder.join(RUNS))).transpose()?.map(Mutex::new);
+    let runs = args
+        .out
+        .as_ref()
+        .map(|folder| Table::open(&folder.join(RUNS)))
+        .transpose()?
+        .map(Mutex::new);
     let failure = Mutex::new(None);
     let measure = if args.answers { Measure::Answers } else { Measure::Time };
     let matrix = interrupt.until(None, |halt| {
@@ -125,8 +139,14 @@ fn measured(
             let Cell { result, seconds, verdict, detail } = cell.clone();
             tracing::info!(instance, solver, result, seconds, "run");
             let Some(runs) = &runs else { return };
-            let row =
-                RunRow { instance: instance.to_owned(), solver: solver.to_owned(), result, seconds, verdict, detail };
+            let row = RunRow {
+                instance: instance.to_owned(),
+                solver: solver.to_owned(),
+                result,
+                seconds,
+                verdict,
+                detail,
+            };
             if let Err(error) = runs.lock().unwrap_or_else(PoisonError::into_inner).append(&row) {
                 // What cannot be kept need not be measured.
                 failure.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert(error);
@@ -141,19 +161,29 @@ fn measured(
     }
 }
 
-/// Keeps the script of an instance on which this program itself failed, if there is a folder for the result.
+/// Keeps the script of an instance on which this program itself failed, if there is a folder for
+/// the result.
 fn keep_apart(args: &MatrixRequest, subjects: &[Subject], instance: &str, message: &str) {
-    let Some(folder) = args.out.as_ref().map(|out| out.join(names::INTERNAL_ERRORS)) else { return };
+    let Some(folder) = args.out.as_ref().map(|out| out.join(names::INTERNAL_ERRORS)) else {
+        return;
+    };
     let Some(subject) = subjects.iter().find(|subject| subject.name == instance) else { return };
     // One that cannot be printed has its file.
-    let text = print(&subject.script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
-    if let Err(error) = internal_errors::keep(&folder, &internal_errors::file_name(instance), message, &text) {
+    let text =
+        print(&subject.script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
+    if let Err(error) =
+        internal_errors::keep(&folder, &internal_errors::file_name(instance), message, &text)
+    {
         tracing::warn!("the script of {instance} is not kept: {error}");
     }
 }
 
-/// Reads the scripts, and says of the others why they cannot be read: one of these keeps none of the others from being run.
-fn read_all(args: &MatrixRequest, reader: &Reader<'_>) -> anyhow::Result<(Vec<Subject>, Vec<LeftOut>)> {
+/// Reads the scripts, and says of the others why they cannot be read: one of these keeps none of
+/// the others from being run.
+fn read_all(
+    args: &MatrixRequest,
+    reader: &Reader<'_>,
+) -> anyhow::Result<(Vec<Subject>, Vec<LeftOut>)> {
     for path in &args.defects {
         let words = "holds no scripts: it contains no .smt2 files";
         ensure!(!instances_in(path, false)?.is_empty(), "{} {words}", path.display());
@@ -162,7 +192,9 @@ fn read_all(args: &MatrixRequest, reader: &Reader<'_>) -> anyhow::Result<(Vec<Su
     for instance in instances_of(&args.defects, false)? {
         match read_subject(&instance, args.answers, reader) {
             Ok(subject) => subjects.push(subject),
-            Err(error) => left_out.push(LeftOut { instance: instance.name, reason: format!("{error:#}") }),
+            Err(error) => {
+                left_out.push(LeftOut { instance: instance.name, reason: format!("{error:#}") })
+            }
         }
     }
     match left_out.first() {
@@ -173,13 +205,22 @@ fn read_all(args: &MatrixRequest, reader: &Reader<'_>) -> anyhow::Result<(Vec<Su
     }
 }
 
-/// Reads a script, and if it is wanted the assignment that a hunt has left beside it. One that cannot be read proves nothing.
-fn read_subject(instance: &Instance, with_assignment: bool, reader: &Reader<'_>) -> anyhow::Result<Subject> {
+/// Reads a script, and if it is wanted the assignment that a hunt has left beside it. One that
+/// cannot be read proves nothing.
+fn read_subject(
+    instance: &Instance,
+    with_assignment: bool,
+    reader: &Reader<'_>,
+) -> anyhow::Result<Subject> {
     let (file, text) = (instance.best(), read(&instance.best())?);
     let script = reader.whole(&file, &text)?;
     // Solvers say something of nothing, too.
     ensure!(!script.commands.is_empty(), "{} holds no command: expected a script", file.display());
-    let script = if !with_assignment && asks_anything(&script) { script } else { with_query(&file, script)? };
+    let script = if !with_assignment && asks_anything(&script) {
+        script
+    } else {
+        with_query(&file, script)?
+    };
     if instance.reduced.is_none() {
         warn_of_escapes(&file, &text, "(set-info :smt-lib-version VERSION)");
     }
@@ -232,7 +273,11 @@ mod tests {
             "in/a",
             "no rule (src/x.rs:1)",
         );
-        let kept = std::fs::read_to_string(folder.path().join("internal-errors/in-a.smt2")).expect("it is kept");
-        assert!(kept.starts_with("; no rule (src/x.rs:1)\n") && kept.contains("(check-sat)"), "{kept}");
+        let kept = std::fs::read_to_string(folder.path().join("internal-errors/in-a.smt2"))
+            .expect("it is kept");
+        assert!(
+            kept.starts_with("; no rule (src/x.rs:1)\n") && kept.contains("(check-sat)"),
+            "{kept}"
+        );
     }
 }

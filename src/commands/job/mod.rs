@@ -1,5 +1,5 @@
-//! What the verbs do: one job each, from what is asked for to what came of it. A verb reads its arguments, calls one of these,
-//! and prints.
+//! What the verbs do: one job each, from what is asked for to what came of it. A verb reads its
+//! arguments, calls one of these, and prints.
 
 pub mod batch;
 pub mod destination;
@@ -32,7 +32,10 @@ pub(crate) mod triage;
 use std::io::Write;
 
 /// Writes a value as indented JSON, followed by a line break.
-pub(crate) fn write_json(output: &mut dyn Write, value: &(impl serde::Serialize + ?Sized)) -> anyhow::Result<()> {
+pub(crate) fn write_json(
+    output: &mut dyn Write,
+    value: &(impl serde::Serialize + ?Sized),
+) -> anyhow::Result<()> {
     serde_json::to_writer_pretty(&mut *output, value)?;
     Ok(writeln!(output)?)
 }

@@ -43,10 +43,12 @@ impl MutateRequest {
     }
 }
 
-/// Writes mutants of the script in `file` that `mutate` makes; it gives `false` if there is nothing to mutate.
+/// Writes mutants of the script in `file` that `mutate` makes; it gives `false` if there is nothing
+/// to mutate.
 ///
 /// # Errors
-/// A file that cannot be read or parsed, that nothing applies to, or mutants that cannot be written.
+/// A file that cannot be read or parsed, that nothing applies to, or mutants that cannot be
+/// written.
 pub fn write_mutants(
     request: &MutateRequest,
     mutate: impl Fn(&mut Script, &mut FuzzRng, &Context<'_>) -> bool + Sync,
@@ -76,25 +78,38 @@ const BARREN_ROUNDS: u32 = 3;
 pub fn write_storm(request: &MutateRequest, storm: StormParameters) -> anyhow::Result<()> {
     let (name, dialect, seed) = request.script()?;
     let StormParameters { incremental, .. } = storm;
-    let settings =
-        StormSettings { bounds: storm.bounds(), incremental, instances: Some(u32::MAX), seed: request.batch.seed };
+    let settings = StormSettings {
+        bounds: storm.bounds(),
+        incremental,
+        instances: Some(u32::MAX),
+        seed: request.batch.seed,
+    };
     let seeds = vec![(name.clone(), seed)];
     let source = Storm::new(&seeds, settings);
     let first = (0..BARREN_ROUNDS).find_map(|round| source.cases(0, round).transpose());
-    first.with_context(|| format!("{name}: no subformula is short enough and has a known truth value"))??;
+    first.with_context(|| {
+        format!("{name}: no subformula is short enough and has a known truth value")
+    })??;
     let options = PrintOptions::default();
     request.batch.write(
         || (u32::MAX, Vec::new()),
         |(kept, cases), number, text| {
-            let (round, place) = ((number - 1) as u32 / INSTANCES_A_ROUND, (number - 1) % INSTANCES_A_ROUND as usize);
+            let (round, place) = (
+                (number - 1) as u32 / INSTANCES_A_ROUND,
+                (number - 1) % INSTANCES_A_ROUND as usize,
+            );
             if *kept != round {
-                // A round without instances has others in its place, far from all that are asked for.
-                let mut rounds =
-                    (0..BARREN_ROUNDS).filter_map(|far| source.cases(0, round.wrapping_add(far << 20)).ok());
+                // A round without instances has others in its place, far from all that are asked
+                // for.
+                let mut rounds = (0..BARREN_ROUNDS)
+                    .filter_map(|far| source.cases(0, round.wrapping_add(far << 20)).ok());
                 (*kept, *cases) = (round, rounds.find_map(|cases| cases).unwrap_or_default());
             }
             let case = cases.get(place).with_context(|| format!("{name}: no instance {number}"))?;
-            anyhow::ensure!(case.is_satisfied(), "{name}: instance {number} is not satisfied by its assignment");
+            anyhow::ensure!(
+                case.is_satisfied(),
+                "{name}: instance {number} is not satisfied by its assignment"
+            );
             print_into(text, &case.script, dialect, &options).with_context(|| name.clone())
         },
     )

@@ -1,4 +1,5 @@
-//! The patterns that a user means by a path: those of a file, or those that a triage or a run has learned.
+//! The patterns that a user means by a path: those of a file, or those that a triage or a run has
+//! learned.
 
 use std::collections::BTreeSet;
 use std::os::unix::fs::FileTypeExt;
@@ -24,11 +25,13 @@ use crate::support::storage::read_json;
 #[derive(Default)]
 pub(super) struct KnownAt {
     pub(super) patterns: Vec<Pattern>,
-    /// Scripts that the user names, and the reduced scripts of a run or triage that has no pattern at all.
+    /// Scripts that the user names, and the reduced scripts of a run or triage that has no pattern
+    /// at all.
     unlearned: Vec<PathBuf>,
 }
 
-/// The patterns at these paths, in their order. Where a run or triage has none, each confirmed script is its own pattern.
+/// The patterns at these paths, in their order. Where a run or triage has none, each confirmed
+/// script is its own pattern.
 ///
 /// # Errors
 /// As [`known_at`].
@@ -47,10 +50,12 @@ pub(super) fn patterns_within(paths: &[PathBuf], scope: Scope) -> anyhow::Result
     Ok(all)
 }
 
-/// What is known at a path: the patterns of a file, or the defects of the runs and triages in a folder.
+/// What is known at a path: the patterns of a file, or the defects of the runs and triages in a
+/// folder.
 ///
 /// # Errors
-/// A path that cannot be read, a file that holds no pattern, or a folder that has neither patterns nor results.
+/// A path that cannot be read, a file that holds no pattern, or a folder that has neither patterns
+/// nor results.
 pub(super) fn known_at(path: &Path, scope: Scope) -> anyhow::Result<KnownAt> {
     let path = whole_record(path);
     if !path.is_dir() {
@@ -69,10 +74,12 @@ pub(super) fn known_at(path: &Path, scope: Scope) -> anyhow::Result<KnownAt> {
         "{} has no run, triage, pattern or script in it",
         path.display()
     );
-    files.retain(|file| scope == Scope::Unrefuted || !lies_in(file, CLUSTERS) || is_confirmed(file));
+    files
+        .retain(|file| scope == Scope::Unrefuted || !lies_in(file, CLUSTERS) || is_confirmed(file));
     // The run or triage of HOME/defects/NNN/FILE.
     let home = |file: &Path| file.ancestors().nth(3).map(Path::to_owned);
-    let learned: BTreeSet<_> = files.iter().filter(|file| file.ends_with(PATTERN)).map(|file| home(file)).collect();
+    let learned: BTreeSet<_> =
+        files.iter().filter(|file| file.ends_with(PATTERN)).map(|file| home(file)).collect();
     let (mut known, mut unreduced) = (KnownAt::default(), Vec::new());
     for file in files {
         let has_beside = |name: &str| file.with_file_name(name).is_file();
@@ -81,9 +88,17 @@ pub(super) fn known_at(path: &Path, scope: Scope) -> anyhow::Result<KnownAt> {
             known.patterns.extend(patterns_in(&file)?);
         } else if file.ends_with(REDUCED) && !has_beside(PATTERN) && is_confirmed(&file) {
             known.unlearned.extend((!has_learned).then(|| file.clone()));
-        } else if file.ends_with(INSTANCE) && !has_beside(REDUCED) && !has_learned && is_confirmed(&file) {
+        } else if file.ends_with(INSTANCE)
+            && !has_beside(REDUCED)
+            && !has_learned
+            && is_confirmed(&file)
+        {
             unreduced.push(file);
-        } else if !has_results && file.parent() == Some(path) && !file.ends_with(INSTANCE) && !has_beside(PATTERN) {
+        } else if !has_results
+            && file.parent() == Some(path)
+            && !file.ends_with(INSTANCE)
+            && !has_beside(PATTERN)
+        {
             let KnownAt { patterns, unlearned } = known_at(&file, scope)?;
             known.patterns.extend(patterns);
             known.unlearned.extend(unlearned);
@@ -100,7 +115,9 @@ fn is_confirmed(file: &Path) -> bool {
         let report = read_json::<serde_json::Value>(&file.with_file_name("report.json"));
         report.ok().flatten().is_some_and(|report| !report["confirmed"].is_null())
     };
-    lies_in(file, DEFECTS) || file.with_file_name(ISSUE).is_file() || (lies_in(file, CLUSTERS) && says_so())
+    lies_in(file, DEFECTS)
+        || file.with_file_name(ISSUE).is_file()
+        || (lies_in(file, CLUSTERS) && says_so())
 }
 
 /// Whether a file is FOLDER/NNN/FILE.
@@ -113,7 +130,10 @@ fn whole_scripts(files: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
     for (file, number) in files.iter().zip(1..) {
         match known::of_whole(&read_script(file)?.0, &format!("defect-{number}")) {
             Some(pattern) => patterns.push(pattern),
-            None => say!("warning: {} cannot serve as a pattern, so its defect may be found again", file.display()),
+            None => say!(
+                "warning: {} cannot serve as a pattern, so its defect may be found again",
+                file.display()
+            ),
         }
     }
     Ok(patterns)
@@ -135,9 +155,13 @@ pub(super) fn lessons_in(file: &Path) -> anyhow::Result<Option<Vec<Lesson>>> {
     }
     let text = read(file)?;
     let text = text.trim_start_matches('\u{feff}');
-    let is_json = text.starts_with('{') || file.extension().is_some_and(|extension| extension == "jsonl");
-    let lessons = is_json.then(|| serde_json::Deserializer::from_str(text).into_iter().collect::<Result<_, _>>());
-    lessons.transpose().with_context(|| format!("{} is not the known.jsonl of a run", file.display()))
+    let is_json =
+        text.starts_with('{') || file.extension().is_some_and(|extension| extension == "jsonl");
+    let lessons = is_json
+        .then(|| serde_json::Deserializer::from_str(text).into_iter().collect::<Result<_, _>>());
+    lessons
+        .transpose()
+        .with_context(|| format!("{} is not the known.jsonl of a run", file.display()))
 }
 
 /// A pipe, such as the shell's `<(…)`, can be read only once, so it is taken to hold patterns.
@@ -160,7 +184,8 @@ mod tests {
     #[test]
     fn patterns_may_come_from_a_pipe() {
         let (reader, mut writer) = std::io::pipe().expect("a pipe");
-        std::io::Write::write_all(&mut writer, b"(define-fun a ((s String)) String (str.at s 1))").expect("room");
+        std::io::Write::write_all(&mut writer, b"(define-fun a ((s String)) String (str.at s 1))")
+            .expect("room");
         drop(writer);
         let path = format!("/dev/fd/{}", std::os::fd::AsRawFd::as_raw_fd(&reader));
         assert_eq!(patterns_at(&[path.into()]).expect("patterns").len(), 1);
@@ -171,9 +196,13 @@ mod tests {
         let folder = tempfile::tempdir().expect("a folder");
         let cluster = folder.path().join("clusters/001");
         std::fs::create_dir_all(&cluster).expect("a folder");
-        assert!(format!("{:#}", patterns_at(&[folder.path().into()]).expect_err("none")).contains("has no run"));
+        assert!(
+            format!("{:#}", patterns_at(&[folder.path().into()]).expect_err("none"))
+                .contains("has no run")
+        );
         std::fs::write(cluster.join("reduced.smt2"), "(check-sat)").expect("a file");
-        std::fs::write(cluster.join(PATTERN), "(define-fun a ((s String)) String (str.at s 1))").expect("a file");
+        std::fs::write(cluster.join(PATTERN), "(define-fun a ((s String)) String (str.at s 1))")
+            .expect("a file");
         let named = |path: &Path| -> Vec<String> {
             let patterns = patterns_at(&[path.to_owned()]).expect("patterns");
             patterns.iter().map(|pattern| pattern.name.to_string()).collect()
@@ -181,7 +210,8 @@ mod tests {
         assert_eq!(named(folder.path()), ["a"]);
         assert_eq!(named(&cluster.join(PATTERN)), ["a"]);
         assert!(patterns_at(&[cluster.join("reduced.smt2")]).is_err());
-        let confirmed = || patterns_within(&[folder.path().into()], Scope::Confirmed).expect("patterns").len();
+        let confirmed =
+            || patterns_within(&[folder.path().into()], Scope::Confirmed).expect("patterns").len();
         assert_eq!(confirmed(), 0);
         std::fs::write(cluster.join(ISSUE), "").expect("a file");
         assert_eq!(confirmed(), 1);

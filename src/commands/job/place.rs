@@ -57,9 +57,14 @@ mod tests {
         let scratch = tempfile::tempdir().expect("a folder");
         let inside = scratch.path().join("in");
         fs::create_dir(&inside).expect("a folder");
-        assert!(is_same(&inside, &scratch.path().join("in/../in")) && !is_same(&inside, scratch.path()));
+        assert!(
+            is_same(&inside, &scratch.path().join("in/../in")) && !is_same(&inside, scratch.path())
+        );
         assert!(is_within(&inside, &inside) && is_within(&inside.join("new/deeper"), &inside));
-        assert!(!is_within(scratch.path(), &inside) && !is_within(&scratch.path().join("inner"), &inside));
+        assert!(
+            !is_within(scratch.path(), &inside)
+                && !is_within(&scratch.path().join("inner"), &inside)
+        );
     }
 
     #[test]

@@ -1,4 +1,5 @@
-//! A run that is recorded: its configuration, and whether the solvers are still those that it was made with.
+//! A run that is recorded: its configuration, and whether the solvers are still those that it was
+//! made with.
 
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
@@ -20,9 +21,12 @@ pub(crate) fn recorded(root: &Path) -> anyhow::Result<(RunConfig, Environment)> 
         return Err(RecordError::NotARun { path: root.to_owned(), missing: names::CONFIG }.into());
     }
     let options = RunOptions::read(&config)?;
-    // A run's own configuration says everything: defaults in place of what is lost would be another run's.
+    // A run's own configuration says everything: defaults in place of what is lost would be another
+    // run's.
     if options.target.is_none() || options.reference.is_none() || options.seed.is_none() {
-        return Err(RecordError::damaged(&config, "it does not name target, reference and seed").into());
+        return Err(
+            RecordError::damaged(&config, "it does not name target, reference and seed").into()
+        );
     }
     Ok((config_of_run(options, root)?, read_environment(root)?))
 }
@@ -32,13 +36,19 @@ pub(crate) fn load_theories(config: &RunConfig) -> anyhow::Result<()> {
     super::input::load_theories(&config.theories)
 }
 
-/// Checks that the solver in a role is that of an earlier run, and warns if it has been built again since.
+/// Checks that the solver in a role is that of an earlier run, and warns if it has been built again
+/// since.
 ///
 /// # Errors
 /// Names both versions.
-pub(crate) fn check_same(environment: &Environment, role: &str, solver: &Solver) -> anyhow::Result<()> {
+pub(crate) fn check_same(
+    environment: &Environment,
+    role: &str,
+    solver: &Solver,
+) -> anyhow::Result<()> {
     let now = record(solver);
-    let before = environment.solvers.get(role).with_context(|| format!("the run had no {role} solver"))?;
+    let before =
+        environment.solvers.get(role).with_context(|| format!("the run had no {role} solver"))?;
     anyhow::ensure!(
         (&now.name, &now.version) == (&before.name, &before.version),
         "the run's {role} was {} {}, this is {} {}",
@@ -49,7 +59,8 @@ pub(crate) fn check_same(environment: &Environment, role: &str, solver: &Solver)
     );
     if before.modified_at.is_some() && before.modified_at != now.modified_at {
         say!(
-            "warning: the {role}, {}, has changed since the run began: the results may mix two builds",
+            "warning: the {role}, {}, has changed since the run began: the results may mix two \
+             builds",
             now.executable
         );
     }
@@ -58,7 +69,8 @@ pub(crate) fn check_same(environment: &Environment, role: &str, solver: &Solver)
 
 /// What is recorded of a solver.
 pub(crate) fn record(solver: &Solver) -> SolverRecord {
-    let arguments = solver.profile.arguments.iter().chain(solver.spec.arguments()).cloned().collect();
+    let arguments =
+        solver.profile.arguments.iter().chain(solver.spec.arguments()).cloned().collect();
     SolverRecord {
         name: solver.spec.name.clone(),
         version: solver.version.to_string(),

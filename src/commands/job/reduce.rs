@@ -1,4 +1,5 @@
-//! A reduction: a small script that keeps what is wrong with a large one, and what is known of it then.
+//! A reduction: a small script that keeps what is wrong with a large one, and what is known of it
+//! then.
 
 mod good;
 mod input;
@@ -57,32 +58,36 @@ const LIMIT: Duration = Duration::from_secs(5);
 pub struct ReduceRequest {
     /// The script; - is standard input.
     pub file: PathBuf,
-    /// What to keep: `slow` (the target is slow, the reference quick), `result` (what both answer), `crash` (with its
-    /// message), `invalid-model`, or `script:CMD` (CMD FILE ends with the same exit code as for the input).
+    /// What to keep: `slow` (the target is slow, the reference quick), `result` (what both answer),
+    /// `crash` (with its message), `invalid-model`, or `script:CMD` (CMD FILE ends with the same
+    /// exit code as for the input).
     pub keep: Keep,
     /// The solver under test, as "NAME OPTION…" or "NAME@VERSION OPTION…".
     pub target: SolverSpec,
     /// The reference solver, which the target is compared with.
     pub reference: SolverSpec,
-    /// With `--keep result`, instead of the reference: a solver that is trusted; may be repeated. Kept is that all of them
-    /// agree on sat or unsat, and the target says the opposite.
+    /// With `--keep result`, instead of the reference: a solver that is trusted; may be repeated.
+    /// Kept is that all of them agree on sat or unsat, and the target says the opposite.
     pub trusted: Vec<SolverSpec>,
-    /// CPU time in which the target must fail to answer, or, of other properties, of each run [default: 5s; of `crash`, what
-    /// the crash takes on FILE, and 3s more].
+    /// CPU time in which the target must fail to answer, or, of other properties, of each run
+    /// [default: 5s; of `crash`, what the crash takes on FILE, and 3s more].
     pub limit: Option<Duration>,
-    /// CPU time in which the reference must answer [default: a tenth of the limit; if it needs more for FILE, half as much
-    /// again as it needs, and half the limit at most].
+    /// CPU time in which the reference must answer [default: a tenth of the limit; if it needs more
+    /// for FILE, half as much again as it needs, and half the limit at most].
     pub reference_limit: Option<Duration>,
-    /// CPU time in which the target must fail to answer the result, three times of three: the limit at least, or 0s for no
-    /// such runs [default: twice the limit].
+    /// CPU time in which the target must fail to answer the result, three times of three: the limit
+    /// at least, or 0s for no such runs [default: twice the limit].
     pub confirm_limit: Option<Duration>,
-    /// Random seeds of the target that are tried, at milestones and at the end: the defect shall not hang on one.
+    /// Random seeds of the target that are tried, at milestones and at the end: the defect shall
+    /// not hang on one.
     pub seeds: Option<u32>,
-    /// On how many of --seeds the target must stay slow (as far as it is on the input) [default: three quarters].
+    /// On how many of --seeds the target must stay slow (as far as it is on the input) [default:
+    /// three quarters].
     pub robust: Option<u32>,
-    /// A file of patterns of what is known already, or a triage or run with such; may be given again: the result keeps the
-    /// property without them. Where one occurs in the script, fresh variables take its place first. A pattern is a define-fun
-    /// whose parameters stand for anything, or, as (! x :not-literal) and (! x :literal), for what has a variable or none.
+    /// A file of patterns of what is known already, or a triage or run with such; may be given
+    /// again: the result keeps the property without them. Where one occurs in the script, fresh
+    /// variables take its place first. A pattern is a define-fun whose parameters stand for
+    /// anything, or, as (! x :not-literal) and (! x :literal), for what has a variable or none.
     pub known: Vec<PathBuf>,
     /// Keep the answer of the reference, or of the trusted solvers, sat or unsat.
     pub keep_status: bool,
@@ -102,9 +107,9 @@ pub struct ReduceRequest {
     pub seed: u64,
     /// Candidates to look at at once; the result does not depend on it.
     pub jobs: NonZeroUsize,
-    /// Write the result to this file, and the best so far all the while [default: standard output]. If you interrupt, the
-    /// file is the best that surely has the property, and a smaller one that may have it goes beside it, with the
-    /// extension .unsure.smt2.
+    /// Write the result to this file, and the best so far all the while [default: standard output].
+    /// If you interrupt, the file is the best that surely has the property, and a smaller one that
+    /// may have it goes beside it, with the extension .unsure.smt2.
     pub out: Option<PathBuf>,
     /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
@@ -135,7 +140,8 @@ struct Workshop<'a> {
 /// Reduces the file.
 ///
 /// # Errors
-/// A file that cannot be read or lacks the property, a solver that is missing, a result that cannot be written.
+/// A file that cannot be read or lacks the property, a solver that is missing, a result that cannot
+/// be written.
 pub fn run(args: &ReduceRequest, interrupt: &Interrupt) -> anyhow::Result<Reduced> {
     run_with(args, None, &GoodVersion::default(), interrupt)
 }
@@ -176,8 +182,8 @@ pub(crate) fn run_with(
 fn check_limits(args: &ReduceRequest) -> anyhow::Result<()> {
     match args.confirm_limit {
         Some(confirm) if !confirm.is_zero() && confirm < args.limit() => bail!(
-            "--confirm-limit {} is below --limit {}, and so would confirm nothing: raise it, or use 0s to skip \
-             confirmation",
+            "--confirm-limit {} is below --limit {}, and so would confirm nothing: raise it, or \
+             use 0s to skip confirmation",
             format_duration(confirm),
             format_duration(args.limit())
         ),
@@ -188,7 +194,10 @@ fn check_limits(args: &ReduceRequest) -> anyhow::Result<()> {
 /// Refuses trusted solvers where nothing would be asked of them.
 fn check_trusted(args: &ReduceRequest) -> anyhow::Result<()> {
     let result = args.keep == Keep::Answer(Keeps::Result);
-    ensure!(args.trusted.is_empty() || result, "--trusted is for --keep result: it identifies a wrong answer");
+    ensure!(
+        args.trusted.is_empty() || result,
+        "--trusted is for --keep result: it identifies a wrong answer"
+    );
     Ok(())
 }
 
@@ -213,21 +222,29 @@ impl Workshop<'_> {
         self.console.status("checking the input");
         match &args.keep {
             Keep::Script(command) => self.keep_exit_code(command),
-            Keep::Slow if self.later == Some(Later::Unstable) => self.keep_unstable(&self.find(&args.target)?),
+            Keep::Slow if self.later == Some(Later::Unstable) => {
+                self.keep_unstable(&self.find(&args.target)?)
+            }
             Keep::Slow => {
                 let (target, reference) = (self.find(&args.target)?, self.find(&args.reference)?);
-                let stuck = stuck_query(self.script, &target, &reference, args.limit(), self.interrupt)?
-                    .inspect(|(query, _)| self.name_query(*query));
-                Workshop { script: stuck.as_ref().map_or(self.script, |(_, script)| script), ..*self }
-                    .keep_slow(&target, &reference)
+                let stuck =
+                    stuck_query(self.script, &target, &reference, args.limit(), self.interrupt)?
+                        .inspect(|(query, _)| self.name_query(*query));
+                Workshop {
+                    script: stuck.as_ref().map_or(self.script, |(_, script)| script),
+                    ..*self
+                }
+                .keep_slow(&target, &reference)
             }
             Keep::Answer(Keeps::Result) if !args.trusted.is_empty() => {
-                let trusted: anyhow::Result<Vec<_>> = args.trusted.iter().map(|spec| self.find(spec)).collect();
+                let trusted: anyhow::Result<Vec<_>> =
+                    args.trusted.iter().map(|spec| self.find(spec)).collect();
                 self.keep_opposed(&self.find(&args.target)?, &trusted?)
             }
             Keep::Answer(keeps) => {
                 // Only `result` needs two.
-                let reference = (*keeps == Keeps::Result).then(|| self.find(&args.reference)).transpose()?;
+                let reference =
+                    (*keeps == Keeps::Result).then(|| self.find(&args.reference)).transpose()?;
                 self.keep_answer(*keeps, &self.find(&args.target)?, reference.as_ref())
             }
         }
@@ -247,8 +264,19 @@ impl Workshop<'_> {
 
     fn keep_exit_code(&self, command: &str) -> anyhow::Result<Reduced> {
         let dialect = self.args.dialect.unwrap_or(self.detected);
-        let property = ExitCode::of(self.script, command, dialect, self.args.limit(), self.meter, self.interrupt)?;
-        ensure!(property.is_usable(), "{command}: {}, so it cannot serve as a test", property.kept());
+        let property = ExitCode::of(
+            self.script,
+            command,
+            dialect,
+            self.args.limit(),
+            self.meter,
+            self.interrupt,
+        )?;
+        ensure!(
+            property.is_usable(),
+            "{command}: {}, so it cannot serve as a test",
+            property.kept()
+        );
         let kept = format!("{command}: {}", property.kept());
         let Some(reduction) = self.reduce(&property, dialect)? else {
             bail!("{command} does not exit the same way twice")
@@ -266,8 +294,14 @@ impl Workshop<'_> {
     ) -> anyhow::Result<Reduced> {
         let args = self.args;
         let provers = (target as &dyn Prover, reference.map(|prover| prover as &dyn Prover));
-        let found =
-            KeptAnswer::of(self.script, keeps, provers, self.args.run_limit(keeps), self.meter, self.interrupt)?;
+        let found = KeptAnswer::of(
+            self.script,
+            keeps,
+            provers,
+            self.args.run_limit(keeps),
+            self.meter,
+            self.interrupt,
+        )?;
         let property = match found {
             Ok(property) => property,
             Err(answer) => {
@@ -279,7 +313,9 @@ impl Workshop<'_> {
                         let waited = format_duration(CRASH_PATIENCE);
                         format!(" (within {waited}); if it crashes later than that, give --limit")
                     }
-                    Answer::Timeout | Answer::MemoryOut => "; to keep the slowness, use --keep slow".to_owned(),
+                    Answer::Timeout | Answer::MemoryOut => {
+                        "; to keep the slowness, use --keep slow".to_owned()
+                    }
                     _ => String::new(),
                 };
                 bail!("{} answers {answer}: there is nothing to keep{instead}", target.name())
@@ -289,13 +325,20 @@ impl Workshop<'_> {
             self.name_query(property.query());
         }
         if let (Some(reference), Some(ignored)) = (reference, property.ignored()) {
-            tracing::warn!("{} is ignored, because it does not decide the script: {ignored}", reference.name());
+            tracing::warn!(
+                "{} is ignored, because it does not decide the script: {ignored}",
+                reference.name()
+            );
         }
         if property.reference_answer() == Some(property.answer()) {
-            tracing::warn!("both solvers answer {}: there is no wrong answer to keep", property.answer().name());
+            tracing::warn!(
+                "both solvers answer {}: there is no wrong answer to keep",
+                property.answer().name()
+            );
         }
         let also = property.reference_answer().zip(reference);
-        let also = also.map(|(answer, reference)| format!(", {} {}", reference.name(), answer.name()));
+        let also =
+            also.map(|(answer, reference)| format!(", {} {}", reference.name(), answer.name()));
         let kept = format!("{} {}{}", target.name(), property.answer(), also.unwrap_or_default());
         let dialect = self.args.dialect.unwrap_or(target.dialect());
         let Some(reduction) = self.reduce(&property, dialect)? else {
@@ -315,7 +358,11 @@ impl Workshop<'_> {
         fault.map(|fault| format!("; {fault}")).unwrap_or_default()
     }
 
-    fn reduce(&self, property: &dyn Property, dialect: Dialect) -> anyhow::Result<Option<Reduction>> {
+    fn reduce(
+        &self,
+        property: &dyn Property,
+        dialect: Dialect,
+    ) -> anyhow::Result<Option<Reduction>> {
         let args = self.args;
         let good = self.good.good.as_ref().map(|spec| self.find(spec)).transpose()?;
         let good = good.as_ref().map(|good| self.still_good(property, good)).transpose()?;
@@ -360,12 +407,22 @@ impl Workshop<'_> {
             if let Some(out) = &args.out
                 && let Err(error) = write_best(out, script, dialect)
             {
-                failure.lock().unwrap_or_else(std::sync::PoisonError::into_inner).get_or_insert(error);
+                failure
+                    .lock()
+                    .unwrap_or_else(std::sync::PoisonError::into_inner)
+                    .get_or_insert(error);
                 self.interrupt.set();
             }
         };
-        let reduced = reduce(self.script, &Modulo { property, known: self.known }, &plan, &on_best, self.interrupt);
-        if let Some(error) = failure.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner) {
+        let reduced = reduce(
+            self.script,
+            &Modulo { property, known: self.known },
+            &plan,
+            &on_best,
+            self.interrupt,
+        );
+        if let Some(error) = failure.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner)
+        {
             return Err(error);
         }
         match (&reduced, &args.out, earlier) {
@@ -373,6 +430,7 @@ impl Workshop<'_> {
             (Ok(None), Some(out), None) if out.is_file() => std::fs::remove_file(out)?,
             _ => {}
         }
-        Ok(reduced?.map(|reduction| Reduction { before: Size::of(self.input, dialect), ..reduction }))
+        Ok(reduced?
+            .map(|reduction| Reduction { before: Size::of(self.input, dialect), ..reduction }))
     }
 }

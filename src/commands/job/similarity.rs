@@ -14,7 +14,9 @@ use crate::solvers::evaluate::{Fusion, Observe};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, find, known_profiles};
-use crate::solvers::trace::{Comparison, LineTexts, Trace, TraceLines, read_trace_and_texts, share, side_by_side};
+use crate::solvers::trace::{
+    Comparison, LineTexts, Trace, TraceLines, read_trace_and_texts, share, side_by_side,
+};
 use crate::support::duration::format_duration;
 use crate::support::number::counted;
 use crate::support::stderr::say;
@@ -84,7 +86,10 @@ impl Traces {
         }
         let common_lines = comparison.common_lines();
         let similarity = share(common_lines, lines);
-        Compared { row: Row { similarity, common_lines, trace_lines_a: lines.0, trace_lines_b: lines.1 }, traces: self }
+        Compared {
+            row: Row { similarity, common_lines, trace_lines_a: lines.0, trace_lines_b: lines.1 },
+            traces: self,
+        }
     }
 }
 
@@ -112,16 +117,21 @@ impl Compared {
 /// Reads two trace files, or runs the target on two scripts.
 ///
 /// # Errors
-/// When a file cannot be read, the two are of different kinds, the solver is missing or writes no traces, or the user
-/// interrupts.
+/// When a file cannot be read, the two are of different kinds, the solver is missing or writes no
+/// traces, or the user interrupts.
 pub fn traces(args: &SimilarityRequest, interrupt: &Interrupt) -> anyhow::Result<Traces> {
     let mut texts = args.diff.then(LineTexts::default);
     let (first, second) = match (kind(&args.first)?, kind(&args.second)?) {
-        (Kind::Trace, Kind::Trace) => {
-            (trace_file(&args.first, args, texts.as_mut())?, trace_file(&args.second, args, texts.as_mut())?)
-        }
+        (Kind::Trace, Kind::Trace) => (
+            trace_file(&args.first, args, texts.as_mut())?,
+            trace_file(&args.second, args, texts.as_mut())?,
+        ),
         (Kind::Script, Kind::Script) => traces_of_scripts(args, texts.as_mut(), interrupt)?,
-        _ => bail!("{} and {} must be two scripts or two traces", args.first.display(), args.second.display()),
+        _ => bail!(
+            "{} and {} must be two scripts or two traces",
+            args.first.display(),
+            args.second.display()
+        ),
     };
     Ok(Traces { first, second, texts })
 }
@@ -140,14 +150,14 @@ fn say_how_long(seconds: f64, (first, second): (u64, u64)) {
         let time = format_duration(Duration::from_secs(seconds.min(1e9) as u64));
         let fewer = shorter(first.max(second), seconds);
         say!(
-            "comparing {first} with {second} lines exactly takes about {time}; --max-lines {fewer} takes a few \
-             seconds"
+            "comparing {first} with {second} lines exactly takes about {time}; --max-lines \
+             {fewer} takes a few seconds"
         );
     }
 }
 
-/// How many lines of traces of so many can be compared in half of what is long, where all take `seconds`: the time grows with
-/// the square of their number. Two digits of it.
+/// How many lines of traces of so many can be compared in half of what is long, where all take
+/// `seconds`: the time grows with the square of their number. Two digits of it.
 fn shorter(lines: u64, seconds: f64) -> u64 {
     let most = lines as f64 * (LONG / 2.0 / seconds).sqrt();
     let unit = 10_f64.powf((most.max(10.0).log10().floor() - 1.0).max(0.0));
@@ -166,7 +176,10 @@ fn kind(file: &Path) -> anyhow::Result<Kind> {
         .with_context(unreadable)?;
     let narrow = text::unpacked(first.clone()).unwrap_or_else(|_| first.clone());
     let fence = memchr::memmem::find(&narrow, b"```").filter(|_| !narrow.starts_with(b"["));
-    match String::from_utf8_lossy(&narrow).chars().find(|&it| !it.is_whitespace() && it != '\u{feff}') {
+    match String::from_utf8_lossy(&narrow)
+        .chars()
+        .find(|&it| !it.is_whitespace() && it != '\u{feff}')
+    {
         Some(_) if fence.is_some() => return Ok(Kind::Script),
         Some('(' | ';') => return Ok(Kind::Script),
         None if (first.len() as u64) < LOOKED_AT => {
@@ -176,10 +189,16 @@ fn kind(file: &Path) -> anyhow::Result<Kind> {
     }
     // A character that is cut off at the end has no length of an error.
     let foreign = std::str::from_utf8(&first).err().filter(|error| error.error_len().is_some());
-    let binary = foreign.map(|error| error.valid_up_to()).or_else(|| first.iter().position(|byte| *byte == 0));
+    let binary = foreign
+        .map(|error| error.valid_up_to())
+        .or_else(|| first.iter().position(|byte| *byte == 0));
     match binary {
         Some(place) => {
-            bail!("{} is not text from byte {} on: expected a script, or a trace log", file.display(), place + 1)
+            bail!(
+                "{} is not text from byte {} on: expected a script, or a trace log",
+                file.display(),
+                place + 1
+            )
         }
         None => Ok(Kind::Trace),
     }
@@ -189,7 +208,11 @@ fn lines(args: &SimilarityRequest) -> TraceLines {
     if args.ids { TraceLines::Ids } else { TraceLines::Raw }
 }
 
-fn trace_file(file: &Path, args: &SimilarityRequest, texts: Option<&mut LineTexts>) -> anyhow::Result<Trace> {
+fn trace_file(
+    file: &Path,
+    args: &SimilarityRequest,
+    texts: Option<&mut LineTexts>,
+) -> anyhow::Result<Trace> {
     let unreadable = || format!("cannot read {}", file.display());
     let opened = open(file).and_then(text::decompressing).with_context(unreadable)?;
     read_trace_and_texts(opened, lines(args), args.max_lines, texts).with_context(unreadable)
@@ -221,7 +244,8 @@ fn traces_of_scripts(
         trace.with_context(|| format!("{} cannot read {}", target.spec, file.display()))
     };
     if args.at_once && texts.is_none() {
-        let (first, second) = rayon::join(|| trace(&args.first, None), || trace(&args.second, None));
+        let (first, second) =
+            rayon::join(|| trace(&args.first, None), || trace(&args.second, None));
         return Ok((first?, second?));
     }
     Ok((trace(&args.first, texts.as_deref_mut())?, trace(&args.second, texts)?))
@@ -245,7 +269,11 @@ fn print_diff(
         counted(*trace_lines_b as usize, "line")
     )?;
     if marked.common < *common_lines {
-        writeln!(output, "{} are marked: an optimal alignment of these traces would take too long", marked.common)?;
+        writeln!(
+            output,
+            "{} are marked: an optimal alignment of these traces would take too long",
+            marked.common
+        )?;
     }
     output.write_all(marked.text.as_bytes())?;
     Ok(())
@@ -268,7 +296,12 @@ mod tests {
         compare_by(first, second, false, None)
     }
 
-    fn compare_by(first: &str, second: &str, diff: bool, max_lines: Option<u64>) -> anyhow::Result<String> {
+    fn compare_by(
+        first: &str,
+        second: &str,
+        diff: bool,
+        max_lines: Option<u64>,
+    ) -> anyhow::Result<String> {
         let folder = tempfile::tempdir()?;
         let (a, b) = (folder.path().join("a"), folder.path().join("b"));
         std::fs::write(&a, first)?;
@@ -293,7 +326,8 @@ mod tests {
     fn two_traces_are_compared_line_by_line() {
         let compared = compare("[a]\n[b]\n[c]\n", "[a]\n[c]\n[d]\n[e]\n[f]\n").expect("two traces");
         assert_eq!(compared, "0.500000\n");
-        let beginnings = compare_by("[a]\n[b]\n[c]\n", "[a]\n[c]\n[d]\n", false, Some(1)).expect("two traces");
+        let beginnings =
+            compare_by("[a]\n[b]\n[c]\n", "[a]\n[c]\n[d]\n", false, Some(1)).expect("two traces");
         assert_eq!(beginnings, "1.000000\n");
     }
 
@@ -324,9 +358,14 @@ mod tests {
 
     #[test]
     fn what_is_neither_a_script_nor_a_trace_is_told() {
-        for (text, words) in [(" \n", "a is empty"), ("\u{7f}ELF\0\u{1}", "a is not text from byte 5 on")] {
+        for (text, words) in
+            [(" \n", "a is empty"), ("\u{7f}ELF\0\u{1}", "a is not text from byte 5 on")]
+        {
             let said = compare(text, "[a]\n").unwrap_err().to_string();
-            assert!(said.contains(words) && said.ends_with("expected a script, or a trace log"), "{said}");
+            assert!(
+                said.contains(words) && said.ends_with("expected a script, or a trace log"),
+                "{said}"
+            );
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Solvers that a job needs: got and built where they are not there, with the progress on standard error.
+//! Solvers that a job needs: got and built where they are not there, with the progress on standard
+//! error.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -11,11 +12,12 @@ use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::{Profiles, SolverSpec};
 use crate::solvers::solver::provision::{
-    Cache, ProvisionError, Setup, check_requirements, find, find_any, known_profiles, provide_newest, self_test,
+    Cache, ProvisionError, Setup, check_requirements, find, find_any, known_profiles,
+    provide_newest, self_test,
 };
 
-/// Gets every solver that is asked for. One that cannot be got does not keep the others from being got: the second value is
-/// the first one's error, which has been told.
+/// Gets every solver that is asked for. One that cannot be got does not keep the others from being
+/// got: the second value is the first one's error, which has been told.
 ///
 /// # Errors
 /// Profiles that cannot be read, a machine that lacks what it takes, or an interrupt.
@@ -35,7 +37,13 @@ pub(crate) fn set_up(
     let mut ready = Vec::new();
     for spec in wanted {
         let display = SetupStatus::new(spec);
-        let setup = Setup { profiles: &profiles, cache: &cache, progress: display.progress(), interrupt, jobs };
+        let setup = Setup {
+            profiles: &profiles,
+            cache: &cache,
+            progress: display.progress(),
+            interrupt,
+            jobs,
+        };
         match provide_newest(spec, &setup) {
             Ok(solver) => {
                 display.done("ready");
@@ -54,11 +62,16 @@ pub(crate) fn set_up(
     Ok((ready, failure))
 }
 
-/// A solver that another job needs: got and built if it is not there, with its progress on standard error.
+/// A solver that another job needs: got and built if it is not there, with its progress on standard
+/// error.
 ///
 /// # Errors
 /// A [`ProvisionError`].
-pub(crate) fn provided(spec: &SolverSpec, profiles: &Profiles, interrupt: &Interrupt) -> anyhow::Result<Solver> {
+pub(crate) fn provided(
+    spec: &SolverSpec,
+    profiles: &Profiles,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Solver> {
     let cache = Cache::locate()?;
     if let Ok(solver) = find(spec, profiles, &cache) {
         self_test(&solver, interrupt)?;
@@ -81,17 +94,22 @@ pub(crate) fn provers(
     profiles: &Profiles,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Vec<InstalledProver>> {
-    specs.iter().map(|spec| Ok(InstalledProver::new(provided(spec, profiles, interrupt)?))).collect()
+    specs
+        .iter()
+        .map(|spec| Ok(InstalledProver::new(provided(spec, profiles, interrupt)?)))
+        .collect()
 }
 
-/// Solvers that may verify a reference's answer, if they are installed, in the order in which they are asked.
-/// CVC4 1.8 stands before 1.6, which gets `str.<` wrong.
+/// Solvers that may verify a reference's answer, if they are installed, in the order in which they
+/// are asked. CVC4 1.8 stands before 1.6, which gets `str.<` wrong.
 const VERIFIERS: [&str; 5] = ["z3seq", "cvc5", "z3", "cvc4@1.8", "cvc4"];
 
 /// The installed solvers that may verify the answers of a reference, other than these.
 pub(crate) fn verifiers(profiles: &Profiles, cache: &Cache, others: [&Solver; 2]) -> Vec<Solver> {
     installed_verifiers(profiles, cache)
-        .filter(|solver| !others.iter().any(|other| other.label() == solver.label() || other.is_same_as(solver)))
+        .filter(|solver| {
+            !others.iter().any(|other| other.label() == solver.label() || other.is_same_as(solver))
+        })
         .collect()
 }
 
@@ -110,7 +128,10 @@ pub(crate) fn further_references(
     names.iter().map(reference).collect()
 }
 
-pub(crate) fn installed_verifiers(profiles: &Profiles, cache: &Cache) -> impl Iterator<Item = Solver> {
+pub(crate) fn installed_verifiers(
+    profiles: &Profiles,
+    cache: &Cache,
+) -> impl Iterator<Item = Solver> {
     VERIFIERS.into_iter().filter_map(|name| {
         let spec = SolverSpec::parse(name).ok()?;
         // The other names stand for one release each.

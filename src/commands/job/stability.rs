@@ -20,16 +20,26 @@ use crate::support::storage::write_atomically;
 pub(crate) const TABLE: &str = "stability.md";
 const JSON: &str = "stability.json";
 
-/// Runs `count` forms of each change. The files are written again after each row, so a kill loses one row at most.
-pub(crate) fn run(args: &MatrixRequest, count: u32, interrupt: &Interrupt) -> anyhow::Result<Stabilities> {
+/// Runs `count` forms of each change. The files are written again after each row, so a kill loses
+/// one row at most.
+pub(crate) fn run(
+    args: &MatrixRequest,
+    count: u32,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Stabilities> {
     let Prepared { subjects, left_out, provers } = prepared(args, interrupt)?;
     let pool = crate::support::threads::thread_pool(args.jobs.get())?;
-    let mut all =
-        Stabilities { limit_seconds: args.limit.as_secs_f64(), rows: Vec::new(), left_out, interrupted: false };
+    let mut all = Stabilities {
+        limit_seconds: args.limit.as_secs_f64(),
+        rows: Vec::new(),
+        left_out,
+        interrupted: false,
+    };
     'subjects: for subject in &subjects {
         let script = with_only(&subject.script, &[]);
         if script.queries().next().is_none() {
-            all.left_out.push(LeftOut { instance: subject.name.clone(), reason: format!("it {NO_QUERY}") });
+            all.left_out
+                .push(LeftOut { instance: subject.name.clone(), reason: format!("it {NO_QUERY}") });
             continue;
         }
         if subject.script.commands.iter().any(computes) {
@@ -40,7 +50,9 @@ pub(crate) fn run(args: &MatrixRequest, count: u32, interrupt: &Interrupt) -> an
         }
         for prover in &provers {
             progress!("{}: {} runs its forms", subject.name, prover.name());
-            match pool.install(|| Stability::of((&subject.name, &script), prover, (count, args.limit), interrupt)) {
+            match pool.install(|| {
+                Stability::of((&subject.name, &script), prover, (count, args.limit), interrupt)
+            }) {
                 Err(OracleError::Interrupted) => {
                     all.interrupted = true;
                     break 'subjects;
@@ -57,7 +69,8 @@ pub(crate) fn run(args: &MatrixRequest, count: u32, interrupt: &Interrupt) -> an
     Ok(all)
 }
 
-/// The files of the quickest and the slowest form of a row. They begin with its number, because names may be alike.
+/// The files of the quickest and the slowest form of a row. They begin with its number, because
+/// names may be alike.
 pub(crate) fn files_of(all: &Stabilities, row: usize, out: &Path) -> [PathBuf; 2] {
     let name = Path::new(&all.rows[row].instance).file_name().unwrap_or_default().to_string_lossy();
     let name = &name[..name.floor_char_boundary(100)];
@@ -65,14 +78,22 @@ pub(crate) fn files_of(all: &Stabilities, row: usize, out: &Path) -> [PathBuf; 2
 }
 
 /// Writes those of the last row.
-fn write_forms(all: &Stabilities, script: &Script, prover: &InstalledProver, out: &Path) -> anyhow::Result<()> {
+fn write_forms(
+    all: &Stabilities,
+    script: &Script,
+    prover: &InstalledProver,
+    out: &Path,
+) -> anyhow::Result<()> {
     let Some(runs) = all.rows.last().and_then(Stability::extremes) else { return Ok(()) };
     let folder = out.join("forms");
     std::fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder, source })?;
     for (run, file) in runs.into_iter().zip(files_of(all, all.rows.len() - 1, out)) {
         let text = as_read(&run.form.standing_alone(script, prover.family()), prover).text;
         let (solver, answer) = (prover.name().replace(char::is_control, " "), run.answer.name());
-        let head = format!("; {solver} on {}: {answer} after {:.2} s of CPU time\n", run.form, run.seconds);
+        let head = format!(
+            "; {solver} on {}: {answer} after {:.2} s of CPU time\n",
+            run.form, run.seconds
+        );
         write_atomically(&file, (head + &text).as_bytes())?;
     }
     Ok(())

@@ -1,4 +1,5 @@
-//! A triage: from the raw findings of runs to few, distinct, confirmed, small defects with a report each.
+//! A triage: from the raw findings of runs to few, distinct, confirmed, small defects with a report
+//! each.
 
 mod gather;
 mod solvers;
@@ -15,7 +16,8 @@ use crate::commands::job::recorded::recorded;
 use crate::defects::reports::Stopped;
 use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
 use crate::defects::store::{
-    CountedCause, Dismissal, Examine, Plan, Session, Stage, Step, Store, Told, advance, census, import, is_pending,
+    CountedCause, Dismissal, Examine, Plan, Session, Stage, Step, Store, Told, advance, census,
+    import, is_pending,
 };
 use crate::fuzzing::campaign::CampaignError;
 use crate::fuzzing::config::{RunConfig, RunOptions};
@@ -33,7 +35,8 @@ use crate::support::storage::{RunDirectory, names, version};
 pub struct TriageRequest {
     /// Run directories (their candidates and defects), folders of scripts, or scripts.
     pub inputs: Vec<PathBuf>,
-    /// Where the result goes: a new folder, or that of an earlier triage, whose facts are kept as far as they still hold.
+    /// Where the result goes: a new folder, or that of an earlier triage, whose facts are kept as
+    /// far as they still hold.
     pub out: PathBuf,
     /// The solver under test, as "NAME OPTION…" or "NAME@VERSION OPTION…".
     pub target: SolverSpec,
@@ -45,9 +48,11 @@ pub struct TriageRequest {
     pub limit: Duration,
     /// CPU time of the runs that confirm, the limit at least [default: four times the limit].
     pub confirm_limit: Option<Duration>,
-    /// CPU time of solvers after which nothing is begun any more, but for the list of what there is.
+    /// CPU time of solvers after which nothing is begun any more, but for the list of what there
+    /// is.
     pub budget: Option<Duration>,
-    /// What is known already: earlier runs and triages, patterns or scripts. Their causes are left out.
+    /// What is known already: earlier runs and triages, patterns or scripts. Their causes are left
+    /// out.
     pub known: Vec<PathBuf>,
     /// Leave out where the time goes and how it grows.
     pub no_explain: bool,
@@ -60,8 +65,13 @@ pub struct TriageRequest {
 }
 
 impl TriageRequest {
-    /// The triage of a run in the run's own folder, with its solvers and limits, on one core and without a budget.
-    pub(crate) fn of_run(root: &Path, config: &RunConfig, profiles: Option<&Path>) -> anyhow::Result<Self> {
+    /// The triage of a run in the run's own folder, with its solvers and limits, on one core and
+    /// without a budget.
+    pub(crate) fn of_run(
+        root: &Path,
+        config: &RunConfig,
+        profiles: Option<&Path>,
+    ) -> anyhow::Result<Self> {
         Ok(TriageRequest {
             inputs: vec![root.to_owned()],
             out: root.join(names::TRIAGE),
@@ -83,24 +93,27 @@ impl TriageRequest {
 /// How far a triage goes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Extent {
-    /// Reports on defects, as good as the budget allows. What an earlier triage has reduced costs nothing.
+    /// Reports on defects, as good as the budget allows. What an earlier triage has reduced costs
+    /// nothing.
     #[default]
     Reports,
-    /// The number of distinct defects that a budget pays for, and nothing else. What an earlier triage has reduced costs what
-    /// it did, so that one that was stopped comes to what it would have come to without the stop.
+    /// The number of distinct defects that a budget pays for, and nothing else. What an earlier
+    /// triage has reduced costs what it did, so that one that was stopped comes to what it would
+    /// have come to without the stop.
     Counts,
 }
 
-/// Where solvers and limit come from if the user names none: the first run among the inputs, else the paper.
+/// Where solvers and limit come from if the user names none: the first run among the inputs, else
+/// the paper.
 ///
 /// # Errors
 /// That run's configuration is damaged.
 pub(crate) fn usual_config(inputs: &[PathBuf]) -> anyhow::Result<RunConfig> {
     inputs.iter().try_for_each(|input| version::check(input))?;
     match inputs.iter().find(|input| input.join(names::CONFIG).is_file()) {
-        Some(run) => {
-            Ok(recorded(run).context("name --target, --reference and --limit to replace the run's settings")?.0)
-        }
+        Some(run) => Ok(recorded(run)
+            .context("name --target, --reference and --limit to replace the run's settings")?
+            .0),
         None => Ok(RunConfig::resolve(RunOptions::default())?),
     }
 }
@@ -120,7 +133,8 @@ pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::
     Ok(list)
 }
 
-/// Triages the inputs, or advances the store of `run`. At the `deadline` solvers are stopped at once, and the list is written.
+/// Triages the inputs, or advances the store of `run`. At the `deadline` solvers are stopped at
+/// once, and the list is written.
 ///
 /// # Errors
 /// An input that cannot be read, a solver that is missing, or a result that cannot be written.
@@ -133,21 +147,34 @@ pub(super) fn triaged(
     interrupt.until(deadline, |halt| {
         let inputs = run.is_none().then(|| gather::inputs(args, halt)).transpose()?;
         // What cannot be written must show now, not after runs.
-        fs::create_dir_all(&args.out).map_err(|source| NotWritten { path: args.out.clone(), source })?;
+        fs::create_dir_all(&args.out)
+            .map_err(|source| NotWritten { path: args.out.clone(), source })?;
 
         let session = solvers::session(args, gather::known_patterns(args)?, halt)?;
         let _alone = RunDirectory::claim(&args.out)?;
-        let (mut store, run) =
-            match run.as_ref().map(|run| store_of_run(run.root(), &args.out, &session, halt)).transpose()?.flatten() {
-                Some(store) => (store, run),
-                None => {
-                    (gather::store(args, inputs.map_or_else(|| gather::inputs(args, halt), Ok)?, &session, halt)?, None)
-                }
-            };
+        let (mut store, run) = match run
+            .as_ref()
+            .map(|run| store_of_run(run.root(), &args.out, &session, halt))
+            .transpose()?
+            .flatten()
+        {
+            Some(store) => (store, run),
+            None => (
+                gather::store(
+                    args,
+                    inputs.map_or_else(|| gather::inputs(args, halt), Ok)?,
+                    &session,
+                    halt,
+                )?,
+                None,
+            ),
+        };
         store.save()?;
         let taken_over = if run.is_some() { 0 } else { store.defects().count() };
         let (further, steps) = match args.extent {
-            Extent::Reports => (&Plan::REPORTING[..], Plan::improving(run.is_some() || taken_over > 0)),
+            Extent::Reports => {
+                (&Plan::REPORTING[..], Plan::improving(run.is_some() || taken_over > 0))
+            }
             Extent::Counts => (&[][..], Vec::new()),
         };
         let mut triaging = Triaging { args, run, session: &session };
@@ -155,16 +182,25 @@ pub(super) fn triaged(
         let is_cut = is_pending(&store, &session, &Plan::of_triage(&store, None, further));
         let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
         let list = triaging.write(&mut store, is_cut.then_some(stopped), taken_over)?;
-        let internal = store.entries().iter().filter(|it| matches!(it.dismissed, Some(Dismissal::Internal(_)))).count();
+        let internal = store
+            .entries()
+            .iter()
+            .filter(|it| matches!(it.dismissed, Some(Dismissal::Internal(_))))
+            .count();
         if internal > 0 {
             let folder = args.out.join(names::INTERNAL_ERRORS);
-            say!("internal error on {}, kept in {}: please report it", counted(internal, "instance"), folder.display());
+            say!(
+                "internal error on {}, kept in {}: please report it",
+                counted(internal, "instance"),
+                folder.display()
+            );
         }
         Ok(list)
     })
 }
 
-/// The causes of all candidates of the run in `root`, which the caller has locked. The run's own store stays as it is.
+/// The causes of all candidates of the run in `root`, which the caller has locked. The run's own
+/// store stays as it is.
 pub(super) fn causes_of_run(
     root: &Path,
     profiles: Option<&Path>,
@@ -172,27 +208,41 @@ pub(super) fn causes_of_run(
 ) -> anyhow::Result<Vec<CountedCause>> {
     let (config, _) = recorded(root)?;
     let confirm_limit = Some(2 * config.limit);
-    let request = TriageRequest { confirm_limit, no_explain: true, ..TriageRequest::of_run(root, &config, profiles)? };
+    let request = TriageRequest {
+        confirm_limit,
+        no_explain: true,
+        ..TriageRequest::of_run(root, &config, profiles)?
+    };
     let session = solvers::session(&request, Vec::new(), interrupt)?;
     let folder = root.join(names::CENSUS_STORE);
     fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
     let mut store = Store::read(&folder)?.unwrap_or_else(|| Store::new(&folder, session.setting()));
     let run = import::of_run(root, &session.setting())?;
-    let causes = census(&run, &mut store, &session, interrupt).map_err(|it| CampaignError::from(it).into_cause())?;
+    let causes = census(&run, &mut store, &session, interrupt)
+        .map_err(|it| CampaignError::from(it).into_cause())?;
     views::write_triage(&store, &List::of(&store, None), &folder)?;
     Ok(causes)
 }
 
 /// `None` if a solver has changed since the run.
-fn store_of_run(root: &Path, out: &Path, session: &Session, halt: &Interrupt) -> anyhow::Result<Option<Store>> {
+fn store_of_run(
+    root: &Path,
+    out: &Path,
+    session: &Session,
+    halt: &Interrupt,
+) -> anyhow::Result<Option<Store>> {
     let mut store = import::of_run(root, &session.setting())?;
     if !session.has_made(&store, halt) {
-        say!("warning: a solver has changed since the run, so the run's own defects stay as they are");
+        say!(
+            "warning: a solver has changed since the run, so the run's own defects stay as they \
+             are"
+        );
         return Ok(None);
     }
     version::stamp(root)?;
     store.set(session.setting());
-    // A triage with other options may have used this folder. From now on it is a view of the run's store.
+    // A triage with other options may have used this folder. From now on it is a view of the run's
+    // store.
     if let Some(earlier) = Store::read(out)? {
         import::adopt(&mut store, &earlier, &[]);
         store.save()?;
@@ -208,7 +258,12 @@ struct Triaging<'a> {
 }
 
 impl Triaging<'_> {
-    fn advance_all(&mut self, store: &mut Store, further: &[Step], halt: &Interrupt) -> anyhow::Result<()> {
+    fn advance_all(
+        &mut self,
+        store: &mut Store,
+        further: &[Step],
+        halt: &Interrupt,
+    ) -> anyhow::Result<()> {
         let free = if self.args.extent == Extent::Counts { 0.0 } else { store.seconds() };
         let tell = |Told { entry, stage, .. }: Told<'_>| {
             if let Stage::Ended(result) = stage
@@ -231,7 +286,12 @@ impl Triaging<'_> {
         }
     }
 
-    fn write(&mut self, store: &mut Store, stopped: Option<Stopped>, taken_over: usize) -> anyhow::Result<List> {
+    fn write(
+        &mut self,
+        store: &mut Store,
+        stopped: Option<Stopped>,
+        taken_over: usize,
+    ) -> anyhow::Result<List> {
         if let Some(run) = &mut self.run {
             run.update(store)?;
         }
@@ -240,7 +300,10 @@ impl Triaging<'_> {
         views::write_triage(store, &list, &self.args.out)?;
         for defect in &list.defects {
             if let Some(growth) = &defect.growth {
-                report::write_growth(growth, &self.args.out.join(format!("{CLUSTERS}/{:03}", defect.number)))?;
+                report::write_growth(
+                    growth,
+                    &self.args.out.join(format!("{CLUSTERS}/{:03}", defect.number)),
+                )?;
             }
         }
         Ok(list)

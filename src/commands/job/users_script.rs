@@ -31,11 +31,16 @@ pub(crate) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    pub(crate) fn new(specs: &'a [SolverSpec], profiles: Option<&'a Path>, interrupt: &'a Interrupt) -> Self {
+    pub(crate) fn new(
+        specs: &'a [SolverSpec],
+        profiles: Option<&'a Path>,
+        interrupt: &'a Interrupt,
+    ) -> Self {
         Reader { specs, profiles, interrupt, solvers: OnceLock::new() }
     }
 
-    /// The script with all commands that may take time. Our parser's error stands unless a solver reads the script.
+    /// The script with all commands that may take time. Our parser's error stands unless a solver
+    /// reads the script.
     pub(crate) fn whole(&self, file: &Path, text: &str) -> anyhow::Result<Script> {
         let options = ParseOptions { dialect: dialect_in_run(file, text) };
         let (mut script, unchecked) = parse_keeping(text, &file.display().to_string(), options)?;
@@ -44,30 +49,45 @@ impl<'a> Reader<'a> {
             let mut unasked = with_only(&script, &[]);
             // A query that does not check stays, because the solver must read that too.
             unasked.commands.retain(|command| !command.is_query() || command.is_unread_query());
-            let question = Question { script: &unasked, seed: None, limit: READING, check_model: false };
+            let question =
+                Question { script: &unasked, seed: None, limit: READING, check_model: false };
             let reads = |solver: &&InstalledProver| {
-                solver
-                    .ask(&question, self.interrupt)
-                    .is_ok_and(|reply| !reply.timed.answer.is_refusal() && reply.timed.answer != Answer::Killed)
+                solver.ask(&question, self.interrupt).is_ok_and(|reply| {
+                    !reply.timed.answer.is_refusal() && reply.timed.answer != Answer::Killed
+                })
             };
             let Some(solver) = self.solvers().iter().find(reads) else { return Err(error.into()) };
             note::once(&format!(
-                "{error}. {} does not refuse its declarations and assertions, so the script runs as it is written",
+                "{error}. {} does not refuse its declarations and assertions, so the script runs \
+                 as it is written",
                 solver.name()
             ));
         }
         Ok(script)
     }
 
-    /// The script without the commands that only print, unless one of them is what the first solver is slow on.
-    pub(crate) fn slow_part(&self, file: &Path, text: &str, limit: Duration) -> anyhow::Result<Script> {
+    /// The script without the commands that only print, unless one of them is what the first solver
+    /// is slow on.
+    pub(crate) fn slow_part(
+        &self,
+        file: &Path,
+        text: &str,
+        limit: Duration,
+    ) -> anyhow::Result<Script> {
         self.up_to_slow_command(file, &with_query(file, self.whole(file, text)?)?, limit)
     }
 
-    pub(crate) fn up_to_slow_command(&self, file: &Path, whole: &Script, limit: Duration) -> anyhow::Result<Script> {
+    pub(crate) fn up_to_slow_command(
+        &self,
+        file: &Path,
+        whole: &Script,
+        limit: Duration,
+    ) -> anyhow::Result<Script> {
         let target = whole.commands.iter().any(computes).then(|| self.solvers().first()).flatten();
         // A short run, because mostly a query is what is slow.
-        let run = target.map(|target| AllCommands::of(whole, target, limit / 4, self.interrupt)).transpose()?;
+        let run = target
+            .map(|target| AllCommands::of(whole, target, limit / 4, self.interrupt))
+            .transpose()?;
         let Some(slow) = run.and_then(|run| run.slow) else { return Ok(with_only(whole, &[])) };
         note::once(&format!("{}: the slow command is {}", file.display(), slow.text));
         Ok(slow.script)
@@ -78,9 +98,11 @@ impl<'a> Reader<'a> {
         let found = || {
             let cache = Cache::locate().ok()?;
             let profiles = known_profiles(self.profiles, &cache).ok()?;
-            let named = self.specs.iter().filter_map(|spec| provided(spec, &profiles, self.interrupt).ok());
+            let named =
+                self.specs.iter().filter_map(|spec| provided(spec, &profiles, self.interrupt).ok());
             let usual = ["z3", "cvc5"].into_iter().filter(|_| self.specs.is_empty());
-            let usual = usual.filter_map(|name| find(&SolverSpec::parse(name).ok()?, &profiles, &cache).ok());
+            let usual = usual
+                .filter_map(|name| find(&SolverSpec::parse(name).ok()?, &profiles, &cache).ok());
             Some(named.chain(usual).map(InstalledProver::new).collect())
         };
         self.solvers.get_or_init(|| found().unwrap_or_default())

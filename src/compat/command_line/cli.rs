@@ -1,4 +1,5 @@
-//! The released `Cli` and `Verb`: the command line with the subcommands and options of the first two releases.
+//! The released `Cli` and `Verb`: the command line with the subcommands and options of the first
+//! two releases.
 
 use clap::{ArgAction, Parser, Subcommand};
 
@@ -76,7 +77,12 @@ impl Verb {
     ///
     /// # Errors
     /// Those of the verb.
-    pub fn run(&self, verbose: u8, interrupt: &Interrupt, output: &mut StandardOutput) -> anyhow::Result<Status> {
+    pub fn run(
+        &self,
+        verbose: u8,
+        interrupt: &Interrupt,
+        output: &mut StandardOutput,
+    ) -> anyhow::Result<Status> {
         if self.starts_no_process() && interrupt.exit_on_next_signal() {
             return Ok(Status::Interrupted);
         }
@@ -99,7 +105,9 @@ impl Verb {
             Verb::Check(args) => cmd::check::run(args, output)?,
             Verb::Convert(args) => cmd::convert::run(args, output)?,
             Verb::Eval(args) => cmd::eval::run(args, verbose, output)?,
-            Verb::Completions(args) => cmd::completions::run(args, &CommandLine::command(), output)?,
+            Verb::Completions(args) => {
+                cmd::completions::run(args, &CommandLine::command(), output)?
+            }
             Verb::Manual(args) => cmd::manual::run(args, &CommandLine::command(), output)?,
         }
         Ok(Status::Done)

@@ -1,4 +1,5 @@
-//! The released `FuzzArgs`: the arguments of `fuzz` with one reference, the first ten variants, and no choice of the ladder.
+//! The released `FuzzArgs`: the arguments of `fuzz` with one reference, the first ten variants, and
+//! no choice of the ladder.
 
 use std::io::Write;
 use std::num::NonZeroUsize;
@@ -72,8 +73,9 @@ macro_rules! from_shared_fields {
         convert!($to, $from, [
             target, like, instrumented, profiles, budget, solver_budget, evaluations, generations,
             stagnation, generator, seeds, known, no_learn, seed, pop, crossover,
-            mutation, mutators, theory, limit, observe_limit, observe_soft_limit, observe_runs, timings,
-            trace_max_lines, trace_lines, coverage_mode, coverage_rescore, jobs, confirm_limit, no_confirm, no_triage,
+            mutation, mutators, theory, limit, observe_limit, observe_soft_limit, observe_runs,
+            timings, trace_max_lines, trace_lines, coverage_mode, coverage_rescore, jobs,
+            confirm_limit, no_confirm, no_triage,
             no_hunt, out, resume, replay, config, fail_on_defect, json
         ], $($further)*)
     };
@@ -88,17 +90,20 @@ impl FromArgMatches for FuzzArgs {
             || it.fail_on_regression
             || it.variant.is_some_and(search::Variant::needs_ladder)
         {
-            let why = "FuzzArgs cannot hold several references, --ladder, --no-ladder, --fail-on-regression or this variant: use CommandLine\n";
+            let why = "FuzzArgs cannot hold several references, --ladder, --no-ladder, \
+                       --fail-on-regression or this variant: use CommandLine\n";
             return Err(clap::Error::raw(ErrorKind::InvalidValue, why));
         }
-        let (reference, variant) = (it.reference.first().cloned(), it.variant.map(Variant::nearest));
+        let (reference, variant) =
+            (it.reference.first().cloned(), it.variant.map(Variant::nearest));
         Ok(from_shared_fields!(FuzzArgs, it, reference, variant))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
         let mut it = Arguments::from(self.clone());
         it.update_from_arg_matches(matches)?;
-        let (reference, variant) = (it.reference.first().cloned(), it.variant.map(Variant::nearest));
+        let (reference, variant) =
+            (it.reference.first().cloned(), it.variant.map(Variant::nearest));
         *self = from_shared_fields!(FuzzArgs, it, reference, variant);
         Ok(())
     }
@@ -121,7 +126,10 @@ impl Args for FuzzArgs {
 impl From<FuzzArgs> for Arguments {
     fn from(it: FuzzArgs) -> Self {
         let (reference, variant) = (it.reference.into_iter().collect(), it.variant.map(Into::into));
-        from_shared_fields!(Arguments, it, reference, variant, ladder: false, no_ladder: false, fail_on_regression: false)
+        from_shared_fields!(
+            Arguments, it, reference, variant, ladder: false, no_ladder: false,
+            fail_on_regression: false
+        )
     }
 }
 
@@ -129,6 +137,10 @@ impl From<FuzzArgs> for Arguments {
 ///
 /// # Errors
 /// When the user asks for what cannot be had, a solver is missing, or results cannot be written.
-pub fn run(args: &FuzzArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+pub fn run(
+    args: &FuzzArgs,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<Status> {
     Arguments::from(args.clone()).run(interrupt, output)
 }

@@ -1,9 +1,10 @@
-//! Which instances are one defect: those whose reduced forms are equal up to names and literals. Which of the others may
-//! be one all the same is a hint, and joins nothing: two entries for one defect are a smaller lie than one for two.
+//! Which instances are one defect: those whose reduced forms are equal up to names and literals.
+//! Which of the others may be one all the same is a hint, and joins nothing: two entries for one
+//! defect are a smaller lie than one for two.
 //!
-//! Traces never join. What is slow does not end within the limit, so its trace is the beginning of one, and beginnings of
-//! runs of one solver are alike whatever makes them slow: without ids, those of `(= "a" (str.substr a 0 b))` and of
-//! `(distinct "" (int.to.str a))` agree.
+//! Traces never join. What is slow does not end within the limit, so its trace is the beginning of
+//! one, and beginnings of runs of one solver are alike whatever makes them slow: without ids, those
+//! of `(= "a" (str.substr a 0 b))` and of `(distinct "" (int.to.str a))` agree.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -12,7 +13,8 @@ pub use crate::defects::shape::shape;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::trace::{Trace, similarity};
 
-/// Traces of two reduced forms that are at least as similar as this (Eq. 3, lines without the numbers of ids) are alike.
+/// Traces of two reduced forms that are at least as similar as this (Eq. 3, lines without the
+/// numbers of ids) are alike.
 pub const SAME_TRACE: f64 = 0.9;
 /// Operators that tell little of what makes a solver slow.
 const GENERIC: [&str; 7] = ["<", "<=", ">", ">=", "+", "-", "*"];
@@ -32,7 +34,8 @@ const GENERIC_BITS: [&str; 12] = [
     "bvsge",
 ];
 
-/// The scripts in groups of one shape, by their indices; groups stand in the order of their first members.
+/// The scripts in groups of one shape, by their indices; groups stand in the order of their first
+/// members.
 pub fn clusters(scripts: &[&Script]) -> Vec<Vec<usize>> {
     let mut clusters: Vec<(u128, Vec<usize>)> = Vec::new();
     for (index, script) in scripts.iter().enumerate() {
@@ -50,7 +53,8 @@ pub fn clusters(scripts: &[&Script]) -> Vec<Vec<usize>> {
 pub struct Kin<'a> {
     /// Its reduced form.
     pub script: &'a Script,
-    /// The beginning of the target's trace of that, lines without the numbers of ids; if the target writes one.
+    /// The beginning of the target's trace of that, lines without the numbers of ids; if the target
+    /// writes one.
     pub trace: Option<&'a Trace>,
     /// Whether the reduction came to its end: what is left in one that did not tells nothing.
     pub finished: bool,
@@ -61,7 +65,8 @@ pub struct Kin<'a> {
 pub enum Hint {
     /// They have the same operators, apart from connectives and arithmetic.
     Operators(BTreeSet<&'static str>),
-    /// They have some of these operators in common, and the beginnings of their traces are as similar as this.
+    /// They have some of these operators in common, and the beginnings of their traces are as
+    /// similar as this.
     Traces(f64, BTreeSet<&'static str>),
 }
 
@@ -121,7 +126,8 @@ mod tests {
 
     fn script(text: &str) -> Script {
         let declared = "(declare-fun a () String)(declare-fun b () Int)(declare-fun c () Int)";
-        parse(&format!("{declared}{text}(check-sat)"), "test", &ParseOptions::default()).expect("a sound script")
+        parse(&format!("{declared}{text}(check-sat)"), "test", &ParseOptions::default())
+            .expect("a sound script")
     }
 
     fn trace() -> Trace {
@@ -141,7 +147,10 @@ mod tests {
         let of = |term: &str| format!("(declare-fun v () (_ BitVec 8))(assert {term})");
         let remainder = of("(bvult #x0 ((_ extract 3 0) (bvurem v v)))");
         assert_eq!(hint(&remainder, &of("(bvult #x0 ((_ extract 3 0) (bvmul v v)))")), None);
-        assert_eq!(hint(&remainder, &of("(= v (bvurem v v))")).as_deref(), Some("the same operators: `bvurem`"));
+        assert_eq!(
+            hint(&remainder, &of("(= v (bvurem v v))")).as_deref(),
+            Some("the same operators: `bvurem`")
+        );
     }
 
     #[test]
@@ -156,16 +165,26 @@ mod tests {
         );
         assert_ne!(shape(&one), shape(&twin), "a declaration more");
         let renamed = |name: &str| {
-            let text = format!("(declare-fun {name} () String)(assert (= {name} (str.at {name} 0)))(check-sat)");
+            let text = format!(
+                "(declare-fun {name} () String)(assert (= {name} (str.at {name} 0)))(check-sat)"
+            );
             shape(&parse(&text, "test", &ParseOptions::default()).expect("a sound script"))
         };
         assert_eq!(renamed("a"), renamed("name"));
         let turned = |assertion: &str| {
-            let text = format!("(declare-fun a () String)(declare-fun b () String)(assert {assertion})(check-sat)");
+            let text = format!(
+                "(declare-fun a () String)(declare-fun b () String)(assert {assertion})(check-sat)"
+            );
             shape(&parse(&text, "test", &ParseOptions::default()).expect("a sound script"))
         };
-        assert_eq!(turned("(distinct \"\" (str.replace \"\" a b))"), turned("(distinct (str.replace \"\" b a) \"\")"));
-        assert_ne!(turned("(distinct a (str.replace \"\" a b))"), turned("(distinct (str.replace \"\" b a) \"\")"));
+        assert_eq!(
+            turned("(distinct \"\" (str.replace \"\" a b))"),
+            turned("(distinct (str.replace \"\" b a) \"\")")
+        );
+        assert_ne!(
+            turned("(distinct a (str.replace \"\" a b))"),
+            turned("(distinct (str.replace \"\" b a) \"\")")
+        );
     }
 
     #[test]
@@ -176,25 +195,44 @@ mod tests {
                 "(assert (str.in.re (int.to.str b) re.allchar))",
                 "(assert (= (str.replace \"\" (str.at a 1) \"a\") \"a\"))",
             ),
-            ("(assert (distinct \"\" (int.to.str b)))", "(assert (< 0 (str.to.int (str.at \"\" b))))"),
+            (
+                "(assert (distinct \"\" (int.to.str b)))",
+                "(assert (< 0 (str.to.int (str.at \"\" b))))",
+            ),
             ("(assert (< b c))", "(assert (> b c))"),
         ];
         for (one, other) in pairs {
-            assert_eq!(clusters(&[&script(one), &script(other)]), [vec![0], vec![1]], "{one} {other}");
+            assert_eq!(
+                clusters(&[&script(one), &script(other)]),
+                [vec![0], vec![1]],
+                "{one} {other}"
+            );
             assert_eq!(hint(one, other), None, "{one} {other}");
         }
     }
 
     #[test]
     fn a_common_operator_is_a_hint_if_it_is_the_only_one_or_traces_begin_alike() {
-        let (one, other) = ("(assert (= \"a\" (str.substr a 0 b)))", "(assert (= \"a\" (str.substr a b 1)))");
-        assert_eq!(clusters(&[&script(one), &script(other)]), [vec![0], vec![1]], "a hint joins nothing");
+        let (one, other) =
+            ("(assert (= \"a\" (str.substr a 0 b)))", "(assert (= \"a\" (str.substr a b 1)))");
+        assert_eq!(
+            clusters(&[&script(one), &script(other)]),
+            [vec![0], vec![1]],
+            "a hint joins nothing"
+        );
         assert_eq!(hint(one, other).as_deref(), Some("the same operators: `str.substr`"));
         let more = "(assert (< 3 (str.len (str.substr a 0 b))))";
-        assert_eq!(hint(one, more).as_deref(), Some("`str.substr` in both, and traces that begin alike (1.00)"));
+        assert_eq!(
+            hint(one, more).as_deref(),
+            Some("`str.substr` in both, and traces that begin alike (1.00)")
+        );
         let (one, more) = (script(one), script(more));
         let kin = |script, finished| Kin { script, trace: None, finished };
         assert_eq!(Hint::of(&kin(&one, true), &kin(&more, true)), None, "without traces");
-        assert_eq!(Hint::of(&kin(&one, true), &kin(&one, false)), None, "a reduction that was stopped tells nothing");
+        assert_eq!(
+            Hint::of(&kin(&one, true), &kin(&one, false)),
+            None,
+            "a reduction that was stopped tells nothing"
+        );
     }
 }

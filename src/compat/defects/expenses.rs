@@ -53,6 +53,9 @@ mod tests {
         let text = told(&expenses.listed()).expect("something was spent");
         assert_eq!(text, "Solvers took 42 s of CPU time: quick checks 2 s, confirmation 40 s.");
         let json = serde_json::to_value(expenses.listed()).expect("JSON");
-        assert_eq!((&json[0]["purpose"], &json[0]["solver_calls"]), (&"first-looks".into(), &2.into()));
+        assert_eq!(
+            (&json[0]["purpose"], &json[0]["solver_calls"]),
+            (&"first-looks".into(), &2.into())
+        );
     }
 }

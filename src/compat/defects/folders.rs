@@ -1,4 +1,5 @@
-//! The released way to keep candidates in the folders `candidates/` and `defects/` alone. The program keeps them in its store.
+//! The released way to keep candidates in the folders `candidates/` and `defects/` alone. The
+//! program keeps them in its store.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -41,7 +42,11 @@ const NOT_CONFIRMED: &str = "Not confirmed yet.";
 
 impl DefectStore {
     fn empty(candidates: &Path, confirmed: &Path) -> Self {
-        DefectStore { candidates: candidates.to_owned(), confirmed: confirmed.to_owned(), defects: BTreeMap::new() }
+        DefectStore {
+            candidates: candidates.to_owned(),
+            confirmed: confirmed.to_owned(),
+            defects: BTreeMap::new(),
+        }
     }
 
     /// Opens the folders, or makes them, and reads what is there.
@@ -64,7 +69,8 @@ impl DefectStore {
     }
 
     fn home(&self, number: u32, state: DefectState) -> PathBuf {
-        let folder = if state == DefectState::Confirmed { &self.confirmed } else { &self.candidates };
+        let folder =
+            if state == DefectState::Confirmed { &self.confirmed } else { &self.candidates };
         folder.join(format!("{number:03}"))
     }
 
@@ -80,11 +86,20 @@ impl DefectStore {
 
     /// The folder of a suspicion.
     pub fn path(&self, number: u32) -> PathBuf {
-        self.home(number, self.defects.get(&number).map_or(DefectState::Candidate, |record| record.state))
+        self.home(
+            number,
+            self.defects.get(&number).map_or(DefectState::Candidate, |record| record.state),
+        )
     }
 
-    /// Saves a new candidate, unless the individual is one already. The record's number is assigned here.
-    fn add(&mut self, mut record: DefectRecord, instance: &str, runs: &SearchRuns<'_>) -> Result<(), RecordError> {
+    /// Saves a new candidate, unless the individual is one already. The record's number is assigned
+    /// here.
+    fn add(
+        &mut self,
+        mut record: DefectRecord,
+        instance: &str,
+        runs: &SearchRuns<'_>,
+    ) -> Result<(), RecordError> {
         // After damage to the log, the same number may be another script's
         if self.all().any(|defect| defect.id == record.id && defect.class == record.class) {
             return Ok(());
@@ -95,7 +110,11 @@ impl DefectStore {
         write_atomically(&folder.join(INSTANCE), instance.as_bytes())?;
         let search = runs.result(&record);
         write_atomically(&folder.join(RUNS), runs_table(&search, std::iter::empty()).as_bytes())?;
-        let report = candidate_report(&DefectRecord { reason: String::new(), ..record.clone() }, &search, instance);
+        let report = candidate_report(
+            &DefectRecord { reason: String::new(), ..record.clone() },
+            &search,
+            instance,
+        );
         write_atomically(&folder.join(REPORT), report.as_bytes())?;
         write_state(&folder, &record)?;
         self.defects.insert(record.number, record);
@@ -119,15 +138,20 @@ impl DefectStore {
         Ok(read_confirmation(&self.path(number))?.map(|(_, runs)| runs).unwrap_or_default())
     }
 
-    /// The list of the runs of a confirmation of this suspicion's script as it was found, beginning with those `known`.
+    /// The list of the runs of a confirmation of this suspicion's script as it was found, beginning
+    /// with those `known`.
     fn run_list(&self, number: u32, known: &[RunRow]) -> Result<RunList, RecordError> {
         self.begin_confirmation(number, &self.instance(number)?)?;
         RunList::beginning_with(known, self.path(number).join(CONFIRMATION))
     }
 
-    /// Begins, or goes on with, the confirmation of a script of this suspicion: the runs of just this script that need not be
-    /// made again, and the list to which each is added when it ends.
-    fn begin_confirmation(&self, number: u32, script: &str) -> Result<(Vec<RunRow>, RunList), RecordError> {
+    /// Begins, or goes on with, the confirmation of a script of this suspicion: the runs of just
+    /// this script that need not be made again, and the list to which each is added when it ends.
+    fn begin_confirmation(
+        &self,
+        number: u32,
+        script: &str,
+    ) -> Result<(Vec<RunRow>, RunList), RecordError> {
         let folder = self.path(number);
         let known = match read_confirmation(&folder)? {
             Some((confirmed, runs)) if confirmed == script => runs,
@@ -141,8 +165,8 @@ impl DefectStore {
         Ok((known, list))
     }
 
-    /// Records how a confirmation ended: the state, all runs, and what was found out. The list of the runs stays where they
-    /// confirmed: a triage need not make them again.
+    /// Records how a confirmation ended: the state, all runs, and what was found out. The list of
+    /// the runs stays where they confirmed: a triage need not make them again.
     fn conclude(
         &mut self,
         number: u32,
@@ -159,7 +183,8 @@ impl DefectStore {
         if findings.report.is_none() {
             let path = folder.join(REPORT);
             let before = fs::read_to_string(&path).map_err(RecordError::read(&path))?;
-            let report = before.replace(NOT_CONFIRMED, &format!("Not confirmed: {}.", record.reason));
+            let report =
+                before.replace(NOT_CONFIRMED, &format!("Not confirmed: {}.", record.reason));
             write_atomically(&path, report.as_bytes())?;
         }
         write_findings(&folder, findings)?;
@@ -172,8 +197,9 @@ impl DefectStore {
         Ok(())
     }
 
-    /// Lets one folder of `defects/` be one distinct defect, which a triage has confirmed by these runs of its reduced script:
-    /// that of suspicion `number`. The `others`, which are the same, go back to the candidates, with that as their reason.
+    /// Lets one folder of `defects/` be one distinct defect, which a triage has confirmed by these
+    /// runs of its reduced script: that of suspicion `number`. The `others`, which are the same, go
+    /// back to the candidates, with that as their reason.
     ///
     /// # Errors
     /// [`RecordError`] if something cannot be written.
@@ -189,7 +215,11 @@ impl DefectStore {
         let path = folder.join(RUNS);
         write_atomically(&path, &with_confirmation(&path, runs)?)?;
         write_findings(&folder, findings)?;
-        let reason = if record.state == DefectState::Confirmed { record.reason } else { BY_TRIAGE.to_owned() };
+        let reason = if record.state == DefectState::Confirmed {
+            record.reason
+        } else {
+            BY_TRIAGE.to_owned()
+        };
         self.change(DefectRecord { state: DefectState::Confirmed, reason, ..record })?;
         for other in others {
             self.demote(*other, format!("the same defect as individual {id}"))?;
@@ -203,9 +233,11 @@ impl DefectStore {
     /// [`RecordError`] if something cannot be written.
     pub fn demote(&mut self, number: u32, reason: String) -> Result<(), RecordError> {
         match self.defects.get(&number) {
-            Some(record) if record.state == DefectState::Confirmed => {
-                self.change(DefectRecord { state: DefectState::Candidate, reason, ..record.clone() })
-            }
+            Some(record) if record.state == DefectState::Confirmed => self.change(DefectRecord {
+                state: DefectState::Candidate,
+                reason,
+                ..record.clone()
+            }),
             _ => Ok(()),
         }
     }
@@ -254,7 +286,8 @@ pub(super) fn records_in(folder: &Path) -> Result<Vec<(PathBuf, DefectRecord)>, 
         let path = found.join(RECORD);
         // A folder without a state is what a killed process left; its number is used again.
         let Ok(bytes) = fs::read(&path) else { continue };
-        let record = serde_json::from_slice(&bytes).map_err(|error| RecordError::damaged(&path, error))?;
+        let record =
+            serde_json::from_slice(&bytes).map_err(|error| RecordError::damaged(&path, error))?;
         records.push((found, record));
     }
     Ok(records)
@@ -262,7 +295,8 @@ pub(super) fn records_in(folder: &Path) -> Result<Vec<(PathBuf, DefectRecord)>, 
 
 fn write_state(folder: &Path, record: &DefectRecord) -> Result<(), RecordError> {
     let path = folder.join(RECORD);
-    let json = serde_json::to_vec_pretty(record).map_err(|error| RecordError::damaged(&path, error))?;
+    let json =
+        serde_json::to_vec_pretty(record).map_err(|error| RecordError::damaged(&path, error))?;
     write_atomically(&path, &json)
 }
 

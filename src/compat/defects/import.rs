@@ -1,4 +1,5 @@
-//! Runs and triages of older formats: what their folders and `triage.json` say becomes facts of a store.
+//! Runs and triages of older formats: what their folders and `triage.json` say becomes facts of a
+//! store.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,12 +14,14 @@ use crate::defects::oracle::performance::{Confirmed, Verdict};
 use crate::defects::reduce::property::Spent;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::Evidence;
-use crate::defects::reports::candidate::{DefectRecord, DefectState, Imported, SearchResult, SearchRun};
+use crate::defects::reports::candidate::{
+    DefectRecord, DefectState, Imported, SearchResult, SearchRun,
+};
 use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::defects::store::views::{CLUSTERS, INSTANCE, JSON, REPORT, RUNS};
 use crate::defects::store::{
-    Dismissal, Event, Explained, Fact, Folder, Form, Found, Judgement, LearnedPattern, Reduced, Setting, Signature,
-    Store, Stored,
+    Dismissal, Event, Explained, Fact, Folder, Form, Found, Judgement, LearnedPattern, Reduced,
+    Setting, Signature, Store, Stored,
 };
 use crate::fuzzing::record::read_lessons;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
@@ -29,24 +32,38 @@ fn script(store: &Store, text: &str) -> Option<Script> {
     parse(text, "", &ParseOptions { dialect: Some(store.setting().dialect) }).ok()
 }
 
-/// The store of a run with every candidate in its folders. Formats 1 to 3 have `stored` nothing, and format 4 only the
-/// candidates that were examined. Each keeps the number of its folder.
-pub(crate) fn from_folders(root: &Path, stored: Option<Store>, setting: &Setting) -> Result<Store, RecordError> {
+/// The store of a run with every candidate in its folders. Formats 1 to 3 have `stored` nothing,
+/// and format 4 only the candidates that were examined. Each keeps the number of its folder.
+pub(crate) fn from_folders(
+    root: &Path,
+    stored: Option<Store>,
+    setting: &Setting,
+) -> Result<Store, RecordError> {
     let mut folders = Vec::new();
-    for home in [names::CANDIDATES, names::DEFECTS].map(|name| root.join(name)).iter().filter(|home| home.is_dir()) {
+    for home in [names::CANDIDATES, names::DEFECTS]
+        .map(|name| root.join(name))
+        .iter()
+        .filter(|home| home.is_dir())
+    {
         folders.extend(records_in(home)?);
     }
     // A user's copy of a folder, such as `001-copy`, gives way to the folder itself.
     folders.sort_by_key(|(path, record)| {
-        (record.number, *path != folder_of(record).path(root), record.state != DefectState::Confirmed)
+        (
+            record.number,
+            *path != folder_of(record).path(root),
+            record.state != DefectState::Confirmed,
+        )
     });
     folders.dedup_by_key(|(_, record)| record.number);
     let mut store = stored.map_or_else(|| examined(root, &folders, setting), Ok)?;
     let filed = store.folders();
     folders.retain(|(_, record)| !filed.contains_key(&folder_of(record)));
     folders.sort_by_key(|(_, record)| (record.id, record.state != DefectState::Confirmed));
-    let wholes = store.entries().iter().enumerate().filter(|(_, entry)| entry.found.part_of.is_none());
-    let mut ids: BTreeMap<_, _> = wholes.filter_map(|(id, it)| Some((it.found.individual.clone()?, id))).collect();
+    let wholes =
+        store.entries().iter().enumerate().filter(|(_, entry)| entry.found.part_of.is_none());
+    let mut ids: BTreeMap<_, _> =
+        wholes.filter_map(|(id, it)| Some((it.found.individual.clone()?, id))).collect();
     for (path, record) in &folders {
         let individual = (record.id, record.class.clone());
         let Some(&whole) = ids.get(&individual) else {
@@ -57,8 +74,12 @@ pub(crate) fn from_folders(root: &Path, stored: Option<Store>, setting: &Setting
             store.note(whole, Fact::Searched(Box::new(search_in(path, record))));
         }
         // A script with two causes has two folders, and each shows a part of it.
-        let defect = store.defects().find(|it| it.number == Some(record.number) && store.whole(it.best) == whole);
-        let id = defect.filter(|_| record.state == DefectState::Confirmed).map_or(whole, |cause| cause.best);
+        let defect = store
+            .defects()
+            .find(|it| it.number == Some(record.number) && store.whole(it.best) == whole);
+        let id = defect
+            .filter(|_| record.state == DefectState::Confirmed)
+            .map_or(whole, |cause| cause.best);
         if store.entries()[id].folder.is_none() {
             store.note(id, Fact::Folder(Some(folder_of(record))));
         }
@@ -76,9 +97,14 @@ fn folder_of(record: &DefectRecord) -> Folder {
     }
 }
 
-fn add_folder(store: &mut Store, folder: &Path, record: &DefectRecord) -> Result<usize, RecordError> {
+fn add_folder(
+    store: &mut Store,
+    folder: &Path,
+    record: &DefectRecord,
+) -> Result<usize, RecordError> {
     let file = folder.join(INSTANCE);
-    let (text, path) = (fs::read_to_string(&file).map_err(RecordError::read(&file))?, file.display().to_string());
+    let (text, path) =
+        (fs::read_to_string(&file).map_err(RecordError::read(&file))?, file.display().to_string());
     let script = parse(&text, &path, &ParseOptions { dialect: Some(store.setting().dialect) });
     let unreadable = script.as_ref().err().map(|error| Dismissal::Unfit(error.to_string()));
     let (name, individual) = (folder_of(record).name(), Some((record.id, record.class.clone())));
@@ -98,15 +124,25 @@ fn add_folder(store: &mut Store, folder: &Path, record: &DefectRecord) -> Result
     Ok(id)
 }
 
-/// What a folder's `runs.csv` and record say. No step needs the table, so a damaged one only leaves cells empty.
+/// What a folder's `runs.csv` and record say. No step needs the table, so a damaged one only leaves
+/// cells empty.
 fn search_in(folder: &Path, record: &DefectRecord) -> SearchResult {
     let table = csv::ReaderBuilder::new().flexible(true).from_path(folder.join(RUNS));
-    let mut rows = table.into_iter().flat_map(csv::Reader::into_deserialize::<[String; 10]>).map_while(Result::ok);
+    let mut rows = table
+        .into_iter()
+        .flat_map(csv::Reader::into_deserialize::<[String; 10]>)
+        .map_while(Result::ok);
     let (target, reference) = (rows.next().unwrap_or_default(), rows.next().unwrap_or_default());
     let run = |solver: &str, cpu_seconds: f64, row: &[String; 10]| {
         let [.., answer, _, wall, memory] = row;
         let (wall_seconds, peak_memory_bytes) = (number(wall), memory.parse().unwrap_or_default());
-        SearchRun { solver: solver.to_owned(), answer: answer.clone(), cpu_seconds, wall_seconds, peak_memory_bytes }
+        SearchRun {
+            solver: solver.to_owned(),
+            answer: answer.clone(),
+            cpu_seconds,
+            wall_seconds,
+            peak_memory_bytes,
+        }
     };
     let [.., limit, _, _, _, _] = &target;
     SearchResult {
@@ -114,7 +150,11 @@ fn search_in(folder: &Path, record: &DefectRecord) -> SearchResult {
         limit_seconds: number(limit),
         target: run(&record.target, record.target_seconds, &target),
         reference: run(&record.reference, record.reference_seconds, &reference),
-        imported: Some(Imported { state: record.state, reason: record.reason.clone(), runs: rows.collect() }),
+        imported: Some(Imported {
+            state: record.state,
+            reason: record.reason.clone(),
+            runs: rows.collect(),
+        }),
     }
 }
 
@@ -123,8 +163,13 @@ fn number(cell: &str) -> f64 {
     cell.parse().ok().filter(|number: &f64| number.is_finite()).unwrap_or_default()
 }
 
-/// What a run without a store has found out of its candidates. Its confirmed defects keep their numbers.
-fn examined(root: &Path, folders: &[(PathBuf, DefectRecord)], setting: &Setting) -> Result<Store, RecordError> {
+/// What a run without a store has found out of its candidates. Its confirmed defects keep their
+/// numbers.
+fn examined(
+    root: &Path,
+    folders: &[(PathBuf, DefectRecord)],
+    setting: &Setting,
+) -> Result<Store, RecordError> {
     let mut store = Store::new(root, Setting { builds: None, ..setting.clone() });
     let lessons = read_lessons(root)?;
     let was_triaged = root.join(names::TRIAGE).join(JSON).is_file();
@@ -136,25 +181,43 @@ fn examined(root: &Path, folders: &[(PathBuf, DefectRecord)], setting: &Setting)
         let id = add_folder(&mut store, folder, record)?;
         let read = |name: &str| fs::read_to_string(folder.join(name)).ok();
         let reported = read(names::REDUCED).and_then(|text| script(&store, &text));
-        let core = lesson.and_then(|lesson| script(&store, lesson.core.as_ref()?)).or(reported.clone());
+        let core =
+            lesson.and_then(|lesson| script(&store, lesson.core.as_ref()?)).or(reported.clone());
         let found = store.entries()[id].found.script.0.clone();
         let is_confirmed = record.state == DefectState::Confirmed;
         if record.state == DefectState::Refuted {
             store.note(id, Fact::Dismissed(Dismissal::Unfit(record.reason.clone())));
         } else if core.is_some() || is_confirmed {
             let unfinished = core.is_none() || lesson.is_some_and(|lesson| lesson.unfinished);
-            let widened = reported.clone().or_else(|| script(&store, lesson?.widened.as_ref()?)).map(Stored);
-            let reduced = Reduced { unfinished, widened, ..Reduced::imported(core.unwrap_or_else(|| found.clone())) };
+            let widened =
+                reported.clone().or_else(|| script(&store, lesson?.widened.as_ref()?)).map(Stored);
+            let reduced = Reduced {
+                unfinished,
+                widened,
+                ..Reduced::imported(core.unwrap_or_else(|| found.clone()))
+            };
             store.note(id, Fact::Reduced(Box::new(reduced)));
             if let Some(lesson) = lesson {
-                let learned =
-                    lesson.pattern.clone().map(|text| LearnedPattern { text, slow: lesson.slow, tried: lesson.tried });
+                let learned = lesson.pattern.clone().map(|text| LearnedPattern {
+                    text,
+                    slow: lesson.slow,
+                    tried: lesson.tried,
+                });
                 store.note(id, Fact::Generalised(learned));
             }
         }
         if is_confirmed {
-            let (script, report) = (Stored(reported.unwrap_or(found)), evidence_in(&read(REPORT).unwrap_or_default()));
-            store.note(id, Fact::Judged(Box::new(Judgement { script, verdict: None, report, comparison: None })));
+            let (script, report) =
+                (Stored(reported.unwrap_or(found)), evidence_in(&read(REPORT).unwrap_or_default()));
+            store.note(
+                id,
+                Fact::Judged(Box::new(Judgement {
+                    script,
+                    verdict: None,
+                    report,
+                    comparison: None,
+                })),
+            );
             store.note(id, Fact::Numbered(record.number));
         }
         if let Some((ran, runs)) =
@@ -164,8 +227,10 @@ fn examined(root: &Path, folders: &[(PathBuf, DefectRecord)], setting: &Setting)
         }
     }
     if !lessons.is_empty() {
-        let spent =
-            Spent { solver_seconds: lessons.iter().map(|lesson| lesson.solver_seconds).sum(), ..Spent::default() };
+        let spent = Spent {
+            solver_seconds: lessons.iter().map(|lesson| lesson.solver_seconds).sum(),
+            ..Spent::default()
+        };
         store.append(Event::Spent(Expense { purpose: Purpose::Reductions, spent }));
     }
     from_list(&mut store, &root.join(names::TRIAGE));
@@ -173,30 +238,36 @@ fn examined(root: &Path, folders: &[(PathBuf, DefectRecord)], setting: &Setting)
     Ok(store)
 }
 
-/// Takes in what the triage in `folder` says of our candidates, if it had our solvers and limits. What cannot be read is
-/// examined again.
+/// Takes in what the triage in `folder` says of our candidates, if it had our solvers and limits.
+/// What cannot be read is examined again.
 pub(crate) fn from_list(store: &mut Store, folder: &Path) {
     let Ok(Some(list)) = read_json::<Value>(&folder.join(JSON)) else { return };
     // Format 1 has only the defects.
     let defects = list.as_array().or(list["defects"].as_array()).map_or(&[][..], Vec::as_slice);
     let ours = store.setting().conditions.clone();
     // A run's configuration may name a solver without its version.
-    let is =
-        |ours: &str, theirs: &str| theirs == ours || theirs.strip_prefix(ours).is_some_and(|it| it.starts_with('@'));
+    let is = |ours: &str, theirs: &str| {
+        theirs == ours || theirs.strip_prefix(ours).is_some_and(|it| it.starts_with('@'))
+    };
     let has_solvers = |json: &Value| {
         [("target", &ours.target), ("reference", &ours.reference)]
             .iter()
             .all(|(role, name)| json[role].as_str().is_some_and(|it| is(name, it)))
     };
-    let is_ours = has_solvers(&list["conditions"]) && list["conditions"]["limit_seconds"] == ours.limit_seconds;
+    let is_ours = has_solvers(&list["conditions"])
+        && list["conditions"]["limit_seconds"] == ours.limit_seconds;
     let keeps_numbers = store.last_number() == 0;
     for json in defects {
         let Ok(defect) = Defect::deserialize(json) else { continue };
         let confirmed = Confirmed::deserialize(&json["confirmed"]).ok().filter(|it| {
-            let limits = [it.settings.search_limit, it.settings.confirm_limit].map(|limit| limit.as_secs_f64());
-            has_solvers(&json["confirmed"]) && limits == [ours.limit_seconds, ours.confirm_limit_seconds]
+            let limits = [it.settings.search_limit, it.settings.confirm_limit]
+                .map(|limit| limit.as_secs_f64());
+            has_solvers(&json["confirmed"])
+                && limits == [ours.limit_seconds, ours.confirm_limit_seconds]
         });
-        let Some(reported) = script(store, &defect.instance).filter(|_| is_ours || confirmed.is_some()) else {
+        let Some(reported) =
+            script(store, &defect.instance).filter(|_| is_ours || confirmed.is_some())
+        else {
             continue;
         };
         let ids: Vec<_> = defect
@@ -207,10 +278,13 @@ pub(crate) fn from_list(store: &mut Store, folder: &Path) {
             .collect();
         let Some(&Some(id)) = ids.first() else { continue };
         if let Some(pattern) = defect.pattern {
-            let learned = LearnedPattern { text: pattern.text, slow: pattern.slow, tried: pattern.tried };
+            let learned =
+                LearnedPattern { text: pattern.text, slow: pattern.slow, tried: pattern.tried };
             store.note(id, Fact::Generalised(Some(learned)));
         }
-        let report = fs::read_to_string(folder.join(CLUSTERS).join(format!("{:03}", defect.number)).join(REPORT));
+        let report = fs::read_to_string(
+            folder.join(CLUSTERS).join(format!("{:03}", defect.number)).join(REPORT),
+        );
         let (Some(confirmed), Ok(report)) = (confirmed, report) else { continue };
         let verdict = Some(Verdict::Confirmed(Box::new(confirmed)));
         store.note(
@@ -225,22 +299,37 @@ pub(crate) fn from_list(store: &mut Store, folder: &Path) {
         if keeps_numbers {
             store.note(id, Fact::Numbered(defect.number as u32));
         }
-        if let Some(explained) = Explained::deserialize(json).ok().filter(|it| !it.variants.is_empty()) {
+        if let Some(explained) =
+            Explained::deserialize(json).ok().filter(|it| !it.variants.is_empty())
+        {
             store.note(id, Fact::Explained(Box::new(explained)));
         }
     }
 }
 
 /// Notes the form that a member had, and returns our candidate that it is.
-fn from_member(store: &mut Store, member: &Member, reported: &Script, is_first: bool) -> Option<usize> {
+fn from_member(
+    store: &mut Store,
+    member: &Member,
+    reported: &Script,
+    is_first: bool,
+) -> Option<usize> {
     let dialect = store.setting().dialect;
     let id = store.entries().iter().position(|it| {
-        it.found.name == member.name && it.dismissed.is_none() && Size::of(&it.found.script.0, dialect) == member.found
+        it.found.name == member.name
+            && it.dismissed.is_none()
+            && Size::of(&it.found.script.0, dialect) == member.found
     })?;
-    let reduced =
-        member.text.as_ref().and_then(|text| script(store, text)).or_else(|| is_first.then(|| reported.clone()));
+    let reduced = member
+        .text
+        .as_ref()
+        .and_then(|text| script(store, text))
+        .or_else(|| is_first.then(|| reported.clone()));
     let fact = match reduced {
-        Some(script) => Fact::Reduced(Box::new(Reduced { unfinished: member.unfinished, ..Reduced::imported(script) })),
+        Some(script) => Fact::Reduced(Box::new(Reduced {
+            unfinished: member.unfinished,
+            ..Reduced::imported(script)
+        })),
         None => Fact::Narrowed(Box::new(Form {
             script: store.entries()[id].found.script.clone(),
             signature: Some(Signature::of(reported)),
@@ -254,5 +343,8 @@ fn from_member(store: &mut Store, member: &Member, reported: &Script, is_first: 
 fn evidence_in(report: &str) -> Evidence {
     let seeds = report.find("\n## Random seeds").map_or(report.len(), |start| start + 1);
     let ends = ["\n## ", "\nProbably the same as "].map(|mark| report[seeds..].find(mark));
-    Evidence::Markdown(report[..ends.into_iter().flatten().min().map_or(report.len(), |end| seeds + end)].to_owned())
+    Evidence::Markdown(
+        report[..ends.into_iter().flatten().min().map_or(report.len(), |end| seeds + end)]
+            .to_owned(),
+    )
 }

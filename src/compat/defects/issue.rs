@@ -27,8 +27,14 @@ pub struct Issue<'a> {
 impl Issue<'_> {
     /// The text, in Markdown; its first line is the title.
     pub fn markdown(&self) -> String {
-        let Issue { defect: Defect { title, instance, members, .. }, confirmed, machine, family, logic, versions } =
-            *self;
+        let Issue {
+            defect: Defect { title, instance, members, .. },
+            confirmed,
+            machine,
+            family,
+            logic,
+            versions,
+        } = *self;
         let found_bytes = members.first().map(|member| member.found.bytes);
         let is_reduced = members.first().is_some_and(Member::is_reduced);
         let issue = issue::Issue {

@@ -17,7 +17,8 @@ pub fn run(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::Result<Tri
     Ok(listed(request, interrupt)?.into())
 }
 
-/// The files of the triage in `out` that people read: the list, then each defect's report, the worst first.
+/// The files of the triage in `out` that people read: the list, then each defect's report, the
+/// worst first.
 pub fn pages(triage: &Triage, out: &Path) -> Vec<PathBuf> {
     views::pages(triage.defects.iter().map(|defect| defect.number), out)
 }

@@ -2,7 +2,8 @@
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// Something that is known of a defect. What an earlier triage found out is taken over as it is written.
+/// Something that is known of a defect. What an earlier triage found out is taken over as it is
+/// written.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Known<T> {
     /// It was found out by this triage.
@@ -42,7 +43,8 @@ mod tests {
 
     #[test]
     fn what_was_known_before_is_written_as_it_was() {
-        let known: Option<Known<Vec<u8>>> = serde_json::from_str("{\"answer\":\"sat\"}").expect("JSON");
+        let known: Option<Known<Vec<u8>>> =
+            serde_json::from_str("{\"answer\":\"sat\"}").expect("JSON");
         assert_eq!(serde_json::to_string(&known).expect("JSON"), "{\"answer\":\"sat\"}");
         assert!(known.is_some_and(|known| known.now().is_none()));
         assert_eq!(serde_json::from_str::<Option<Known<u8>>>("null").expect("JSON"), None);

@@ -36,9 +36,29 @@ pub struct Triage {
 
 impl From<List> for Triage {
     fn from(list: List) -> Self {
-        let List { instances, defects, dropped, stopped, conditions, solver_seconds, taken_over, spent, .. } = list;
-        let (defects, conditions) = (defects.into_iter().map(Defect::from).collect(), Some(conditions));
-        Triage { instances, defects, dropped, stopped, conditions, solver_seconds, taken_over, spent }
+        let List {
+            instances,
+            defects,
+            dropped,
+            stopped,
+            conditions,
+            solver_seconds,
+            taken_over,
+            spent,
+            ..
+        } = list;
+        let (defects, conditions) =
+            (defects.into_iter().map(Defect::from).collect(), Some(conditions));
+        Triage {
+            instances,
+            defects,
+            dropped,
+            stopped,
+            conditions,
+            solver_seconds,
+            taken_over,
+            spent,
+        }
     }
 }
 
@@ -50,16 +70,22 @@ impl Triage {
 
     /// How many of those are not probably the same as another of them.
     pub fn unlike(&self) -> usize {
-        let is_confirmed =
-            |number: usize| self.defects.iter().any(|other| other.number == number && other.is_confirmed());
+        let is_confirmed = |number: usize| {
+            self.defects.iter().any(|other| other.number == number && other.is_confirmed())
+        };
         let is_like = |like: &Like| is_confirmed(like.number);
-        self.defects.iter().filter(|defect| defect.is_confirmed() && !defect.like.as_ref().is_some_and(is_like)).count()
+        self.defects
+            .iter()
+            .filter(|defect| defect.is_confirmed() && !defect.like.as_ref().is_some_and(is_like))
+            .count()
     }
 
-    /// How many instances are confirmed by the runs that found them, but were not tried here: which defects they are is
-    /// not known.
+    /// How many instances are confirmed by the runs that found them, but were not tried here: which
+    /// defects they are is not known.
     pub fn confirmed_untried(&self) -> usize {
-        let is_one = |dropped: &&Dropped| dropped.confirmed_by_run && matches!(dropped.reason, Reason::NotTried(_));
+        let is_one = |dropped: &&Dropped| {
+            dropped.confirmed_by_run && matches!(dropped.reason, Reason::NotTried(_))
+        };
         self.dropped.iter().filter(is_one).count()
     }
 
@@ -76,7 +102,8 @@ impl Triage {
         if !self.defects.is_empty() {
             writeln!(
                 out,
-                "| defect | class | times slower | complexity | bytes | instances | probably | assertions |"
+                "| defect | class | times slower | complexity | bytes | instances | probably | \
+                 assertions |"
             )?;
             writeln!(out, "| ---: | --- | ---: | ---: | ---: | ---: | --- | --- |")?;
         }
@@ -86,7 +113,9 @@ impl Triage {
         if self.defects.iter().any(|defect| defect.severity.members > 1) {
             writeln!(
                 out,
-                "\nThe instances of one defect are equal up to names and literals when reduced, or its pattern explains them."
+                "\n\
+                 The instances of one defect are equal up to names and literals when reduced, or \
+                 its pattern explains them."
             )?;
         }
         for Defect { number, like, .. } in &self.defects {
@@ -107,8 +136,11 @@ impl Triage {
         let confirmed = self.defects.iter().filter(|defect| defect.confirmed.is_some()).count();
         let by_runs = self.confirmed() - confirmed;
         let like = self.defects.iter().filter(|defect| defect.like.is_some()).count();
-        let mut told =
-            format!("{} in {}", plural(self.defects.len(), "distinct defect"), plural(self.instances, "instance"));
+        let mut told = format!(
+            "{} in {}",
+            plural(self.defects.len(), "distinct defect"),
+            plural(self.instances, "instance")
+        );
         if !self.defects.is_empty() {
             let confirmed = if confirmed == 0 { "none".to_owned() } else { confirmed.to_string() };
             let _ = write!(told, ": {confirmed} confirmed");
@@ -129,7 +161,8 @@ impl Triage {
 fn write_row(out: &mut String, defect: &Defect) -> fmt::Result {
     let Severity { ratio, complexity, members, .. } = defect.severity;
     let times = if ratio > 0.0 { format!("> {ratio:.0}") } else { "-".to_owned() };
-    let like = defect.like.as_ref().map_or_else(|| "-".to_owned(), |like| format!("{:03}", like.number));
+    let like =
+        defect.like.as_ref().map_or_else(|| "-".to_owned(), |like| format!("{:03}", like.number));
     let line = code(&cell(&assertions_in_brief(&defect.instance)));
     writeln!(
         out,
@@ -152,7 +185,11 @@ mod tests {
             reason: Reason::NotTried(Stopped::Budget),
             confirmed_by_run: false,
         };
-        let unfit = Dropped { instance: "c".into(), reason: Reason::SameAs("b".into()), confirmed_by_run: false };
+        let unfit = Dropped {
+            instance: "c".into(),
+            reason: Reason::SameAs("b".into()),
+            confirmed_by_run: false,
+        };
         let like = Like { number: 1, because: "the same operators: `str.substr`".into() };
         let triage = Triage {
             instances: 6,
@@ -160,7 +197,12 @@ mod tests {
                 Defect { confirmed_by_run: true, ..untried(1, "a") },
                 Defect { like: Some(like), ..untried(2, "b") },
             ],
-            dropped: vec![not_tried("d"), unfit, not_tried("e"), Dropped { confirmed_by_run: true, ..not_tried("f") }],
+            dropped: vec![
+                not_tried("d"),
+                unfit,
+                not_tried("e"),
+                Dropped { confirmed_by_run: true, ..not_tried("f") },
+            ],
             stopped: Some(Stopped::Budget),
             taken_over: 1,
             ..Triage::default()
@@ -202,7 +244,9 @@ mod tests {
             confirmed_by_run: false,
         };
         let triage = Triage { instances: 2, dropped: vec![one("a")], ..Triage::default() };
-        assert!(triage.markdown().contains("\n- 1 more was not tried: the triage was interrupted\n"));
+        assert!(
+            triage.markdown().contains("\n- 1 more was not tried: the triage was interrupted\n")
+        );
         assert_eq!(triage.heading(), "No distinct defect in 2 instances");
         let triage = Triage { instances: 1, defects: vec![untried(1, "a")], ..Triage::default() };
         assert_eq!(triage.heading(), "1 distinct defect in 1 instance: none confirmed");

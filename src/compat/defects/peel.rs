@@ -1,11 +1,15 @@
-//! Peeling: from many slow scripts to few defects, of which each is reduced once, and taken out of all others.
+//! Peeling: from many slow scripts to few defects, of which each is reduced once, and taken out of
+//! all others.
 //!
-//! This is released API for library users with their own [`Ask`]. The program groups by cause in its defect store instead.
+//! This is released API for library users with their own [`Ask`]. The program groups by cause in
+//! its defect store instead.
 //!
-//! The simplest script is reduced, and the pattern of its core learned. Wherever that pattern occurs in another script, fresh
-//! variables take its place, and the target is asked once more: if it is quick now, the script is that defect; if it is still
-//! slow, what is left of the script stays in the queue. A script with two defects becomes two of them, and no core holds what
-//! is known already. Nor what is learned afterwards: a defect whose core is explained by a later pattern is that defect.
+//! The simplest script is reduced, and the pattern of its core learned. Wherever that pattern
+//! occurs in another script, fresh variables take its place, and the target is asked once more: if
+//! it is quick now, the script is that defect; if it is still slow, what is left of the script
+//! stays in the queue. A script with two defects becomes two of them, and no core holds what is
+//! known already. Nor what is learned afterwards: a defect whose core is explained by a later
+//! pattern is that defect.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -29,7 +33,8 @@ pub struct Candidate {
 pub enum Left {
     /// The target still is slow where the reference is quick: there is another defect in it.
     Slow,
-    /// The target answers, or the reference is not quick any more: nothing else is known to be in it.
+    /// The target answers, or the reference is not quick any more: nothing else is known to be in
+    /// it.
     Quick,
     /// Nobody was asked, because there is no time.
     Unknown,
@@ -55,8 +60,8 @@ pub trait Ask {
     /// Why solvers could not be asked.
     type Error;
 
-    /// Reduces a script in which none of these patterns occurs, and learns the pattern of what is left, if there may be one
-    /// that occurs in one of the `others`.
+    /// Reduces a script in which none of these patterns occurs, and learns the pattern of what is
+    /// left, if there may be one that occurs in one of the `others`.
     ///
     /// # Errors
     /// When a solver cannot be run.
@@ -99,11 +104,13 @@ pub struct Found<C> {
 pub struct Peeled<C> {
     /// Its core, of the first of `members`.
     pub core: C,
-    /// Further cores of its shape, or which its pattern explains, with the instances that they are of.
+    /// Further cores of its shape, or which its pattern explains, with the instances that they are
+    /// of.
     pub twins: Vec<(usize, C)>,
     /// What explains the other members.
     pub pattern: Option<Pattern>,
-    /// The instances that are this defect, or hold it: that of the core, then those that the pattern explains.
+    /// The instances that are this defect, or hold it: that of the core, then those that the
+    /// pattern explains.
     pub members: Vec<usize>,
 }
 
@@ -116,9 +123,9 @@ pub struct Harvest<C, R> {
     pub others: Vec<(usize, R)>,
 }
 
-/// Peels scripts that are slow. `known` are patterns of which nothing more is to be found out: they are taken out of every
-/// script beforehand, and what they explain is in no defect. `found` are defects that are found out, in the order in which
-/// they were.
+/// Peels scripts that are slow. `known` are patterns of which nothing more is to be found out: they
+/// are taken out of every script beforehand, and what they explain is in no defect. `found` are
+/// defects that are found out, in the order in which they were.
 ///
 /// # Errors
 /// Those of `ask`.
@@ -145,7 +152,8 @@ pub fn peel<A: Ask>(
         }
     }
     while !queue.is_empty() {
-        // Only a new core changes the queue, so it is sorted once for each: a night leaves tens of thousands of scripts.
+        // Only a new core changes the queue, so it is sorted once for each: a night leaves tens of
+        // thousands of scripts.
         queue.make_contiguous().sort_by_cached_key(|each| (ask.size(&each.script), each.index));
         let cores = harvest.defects.iter().map(|defect| ask.script(&defect.core));
         let scripts: Vec<&Script> = queue.iter().map(|each| &each.script).chain(cores).collect();
@@ -160,7 +168,11 @@ pub fn peel<A: Ask>(
         for (candidate, reduced) in taken.into_iter().zip(tried) {
             match reduced {
                 Reduced::Core(core, pattern) => {
-                    let found = Found { index: candidate.index, core, pattern: pattern.map(|pattern| *pattern) };
+                    let found = Found {
+                        index: candidate.index,
+                        core,
+                        pattern: pattern.map(|pattern| *pattern),
+                    };
                     add(found, &mut patterns, &mut harvest.defects, &mut queue, ask, on_defect)?;
                 }
                 Reduced::Untried(reason) => harvest.others.push((candidate.index, reason)),
@@ -175,8 +187,8 @@ pub fn peel<A: Ask>(
     Ok(harvest)
 }
 
-/// Adds a core to the defect of its shape, or as a defect of its own, whose pattern joins `patterns` and is taken out of
-/// the queue.
+/// Adds a core to the defect of its shape, or as a defect of its own, whose pattern joins
+/// `patterns` and is taken out of the queue.
 fn add<A: Ask>(
     found: Found<A::Core>,
     patterns: &mut Vec<Pattern>,
@@ -187,12 +199,15 @@ fn add<A: Ask>(
 ) -> Result<(), A::Error> {
     let Found { index, core, pattern } = found;
     let shaped = shape(ask.script(&core));
-    if let Some(defect) = defects.iter_mut().find(|defect| shape(ask.script(&defect.core)) == shaped) {
+    if let Some(defect) =
+        defects.iter_mut().find(|defect| shape(ask.script(&defect.core)) == shaped)
+    {
         defect.members.push(index);
         defect.twins.push((index, core));
         return Ok(());
     }
-    let mut defect = Peeled { core, twins: Vec::new(), pattern: pattern.clone(), members: vec![index] };
+    let mut defect =
+        Peeled { core, twins: Vec::new(), pattern: pattern.clone(), members: vec![index] };
     if let Some(pattern) = pattern {
         absorb(&pattern, &mut defect, defects, queue, ask)?;
         patterns.push(pattern);
@@ -204,7 +219,8 @@ fn add<A: Ask>(
     Ok(())
 }
 
-/// Joins earlier defects, whose cores a pattern explains, to the defect of that pattern, which is to be the last.
+/// Joins earlier defects, whose cores a pattern explains, to the defect of that pattern, which is
+/// to be the last.
 fn absorb<A: Ask>(
     pattern: &Pattern,
     defect: &mut Peeled<A::Core>,
@@ -215,9 +231,12 @@ fn absorb<A: Ask>(
     let without = |(at, earlier): (usize, &Peeled<A::Core>)| {
         Some((at, pattern.neutralised(ask.script(&earlier.core), Numbers::Same)?.script))
     };
-    let (places, scripts): (Vec<usize>, Vec<Script>) = defects.iter().enumerate().filter_map(without).unzip();
+    let (places, scripts): (Vec<usize>, Vec<Script>) =
+        defects.iter().enumerate().filter_map(without).unzip();
     let left = ask.left(&scripts)?;
-    let is_explained = |place: usize| places.iter().zip(&left).any(|(&at, &left)| at == place && left == Left::Quick);
+    let is_explained = |place: usize| {
+        places.iter().zip(&left).any(|(&at, &left)| at == place && left == Left::Quick)
+    };
     let kept = (0..defects.len()).filter(|&place| !is_explained(place)).collect::<Vec<_>>();
     let all = std::mem::take(defects);
     for (place, earlier) in all.into_iter().enumerate() {
@@ -238,8 +257,9 @@ fn absorb<A: Ask>(
     Ok(())
 }
 
-/// Takes the last of `patterns`, of the defect with this position, out of all scripts in which it occurs; answers which of them
-/// are quick then, and so explained by it. The variable in its place can make an earlier pattern occur, which is taken out too.
+/// Takes the last of `patterns`, of the defect with this position, out of all scripts in which it
+/// occurs; answers which of them are quick then, and so explained by it. The variable in its place
+/// can make an earlier pattern occur, which is taken out too.
 fn take_out<A: Ask>(
     patterns: &[Pattern],
     defect: Option<usize>,

@@ -31,8 +31,8 @@ pub struct Defect {
     pub severity: Severity,
     /// The reduced instance as the target reads it.
     pub instance: String,
-    /// The instances that are this defect: the one that is reported, those that are equal to it up to names and literals when
-    /// reduced, and those that its pattern explains.
+    /// The instances that are this defect: the one that is reported, those that are equal to it up
+    /// to names and literals when reduced, and those that its pattern explains.
     pub members: Vec<Member>,
     /// What makes the target slow, if it could be learned.
     #[serde(default)]
@@ -58,9 +58,14 @@ pub struct Defect {
     pub growth: Option<Known<Growth>>,
 }
 
-/// The list of all defects, `triage.md`, among `raw` instances. `dropped` has names and reasons; `stopped` says of a triage
-/// that was stopped why, and how it goes on.
-pub fn overview(defects: &[Defect], raw: usize, dropped: &[(String, String)], stopped: Option<&str>) -> String {
+/// The list of all defects, `triage.md`, among `raw` instances. `dropped` has names and reasons;
+/// `stopped` says of a triage that was stopped why, and how it goes on.
+pub fn overview(
+    defects: &[Defect],
+    raw: usize,
+    dropped: &[(String, String)],
+    stopped: Option<&str>,
+) -> String {
     use super::overview::{Dropped, Reason, Triage};
     let drop = |(instance, why): &(String, String)| Dropped {
         instance: instance.clone(),
@@ -68,7 +73,8 @@ pub fn overview(defects: &[Defect], raw: usize, dropped: &[(String, String)], st
         confirmed_by_run: false,
     };
     let dropped = dropped.iter().map(drop).collect();
-    let list = Triage { instances: raw, defects: defects.to_vec(), dropped, ..Triage::default() }.markdown();
+    let list = Triage { instances: raw, defects: defects.to_vec(), dropped, ..Triage::default() }
+        .markdown();
     stopped.map_or_else(|| list.clone(), |stopped| format!("{list}\n{stopped}\n"))
 }
 
@@ -89,11 +95,14 @@ impl Defect {
 
     /// Whether more was found out than that it is a defect.
     pub fn is_explained(&self) -> bool {
-        !self.variants.is_empty() || self.versions.is_some() || self.where_time_goes.is_some() || self.growth.is_some()
+        !self.variants.is_empty()
+            || self.versions.is_some()
+            || self.where_time_goes.is_some()
+            || self.growth.is_some()
     }
 
-    /// The report of an earlier triage, as that of this defect: it may have another number now, and so may the one that
-    /// it is probably the same as.
+    /// The report of an earlier triage, as that of this defect: it may have another number now, and
+    /// so may the one that it is probably the same as.
     pub fn renumbered(&self, earlier: &str) -> String {
         let lines: Vec<&str> = earlier.lines().collect();
         let mut out = String::new();
@@ -114,7 +123,8 @@ impl Defect {
         out
     }
 
-    /// The report in Markdown of what this triage found out; `evidence` is the confirmed defect's own (`oracle::evidence`), if it is confirmed.
+    /// The report in Markdown of what this triage found out; `evidence` is the confirmed defect's
+    /// own (`oracle::evidence`), if it is confirmed.
     pub fn markdown(&self, evidence: Option<&str>) -> String {
         let mut out = match evidence {
             Some(evidence) => format!("{}\n", evidence.trim_end()),
@@ -127,7 +137,10 @@ impl Defect {
         };
         out.extend(self.pattern.as_ref().map(markdown::pattern));
         if !self.variants.is_empty() {
-            out += &markdown::variants(self.variants.iter().filter_map(Known::now), self.limit_seconds);
+            out += &markdown::variants(
+                self.variants.iter().filter_map(Known::now),
+                self.limit_seconds,
+            );
         }
         out += &markdown::explanations(
             now(self.versions.as_ref()),
@@ -144,7 +157,8 @@ impl Defect {
         self.confirmed.is_some() || self.confirmed_by_run
     }
 
-    /// The word for what is known of it: its class, or that only a run has confirmed it, or that nobody tried.
+    /// The word for what is known of it: its class, or that only a run has confirmed it, or that
+    /// nobody tried.
     pub fn label(&self) -> &'static str {
         match (&self.confirmed, &self.not_confirmed) {
             (None, _) if self.confirmed_by_run => "by the run",
@@ -160,8 +174,12 @@ impl Defect {
         writeln!(out, "\n{FOUND_AS}\n")?;
 
         if self.members.iter().filter(|member| member.reduced.is_some()).count() > 1 {
-            let explained = if self.pattern.is_some() { ", or the pattern explains them" } else { "" };
-            writeln!(out, "After reduction, all of them are equal up to names and literals{explained}.\n")?;
+            let explained =
+                if self.pattern.is_some() { ", or the pattern explains them" } else { "" };
+            writeln!(
+                out,
+                "After reduction, all of them are equal up to names and literals{explained}.\n"
+            )?;
         }
         writeln!(out, "| instance | bytes | bytes, reduced | complexity | complexity, reduced |")?;
         writeln!(out, "| --- | ---: | ---: | ---: | ---: |")?;
@@ -246,7 +264,11 @@ pub(super) mod tests {
     fn a_report_says_what_was_not_tried_what_was_not_finished_and_what_is_probably_the_same() {
         let like = Like { number: 1, because: "the same operators: `str.substr`".into() };
         let mut defect = Defect { like: Some(like), ..untried(2, "b") };
-        defect.members.push(Member { name: "c".into(), unfinished: false, ..defect.members[0].clone() });
+        defect.members.push(Member {
+            name: "c".into(),
+            unfinished: false,
+            ..defect.members[0].clone()
+        });
         insta::assert_snapshot!(defect.markdown(None), @r"
         # z3str3 may be slow
 
@@ -271,13 +293,17 @@ pub(super) mod tests {
 
     #[test]
     fn the_report_of_an_earlier_triage_names_defects_by_their_numbers_now() {
-        let like = |number| Some(Like { number, because: "the same operators: `str.substr`".into() });
+        let like =
+            |number| Some(Like { number, because: "the same operators: `str.substr`".into() });
         let earlier = Defect { like: like(1), ..untried(2, "b") };
         let now = Defect { like: like(3), ..untried(4, "b") };
         let report = earlier.markdown(Some("# Evidence"));
         assert_eq!(now.renumbered(&report), report.replace("as 001", "as 003"));
         let alone = Defect { like: None, ..now.clone() };
-        assert_eq!(now.renumbered(&alone.markdown(Some("# Evidence"))), now.markdown(Some("# Evidence")));
+        assert_eq!(
+            now.renumbered(&alone.markdown(Some("# Evidence"))),
+            now.markdown(Some("# Evidence"))
+        );
         assert_eq!(alone.renumbered(&report), alone.markdown(Some("# Evidence")));
     }
 }

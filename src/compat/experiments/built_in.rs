@@ -1,4 +1,5 @@
-//! The MulStringFuzz paper's experiments as the releases had them: with all operators, without a census, and with fewer arms.
+//! The MulStringFuzz paper's experiments as the releases had them: with all operators, without a
+//! census, and with fewer arms.
 
 use std::path::Path;
 
@@ -20,8 +21,13 @@ pub(super) fn released_spec(path: &Path) -> Result<Option<Spec>, ExperimentError
     Ok(Some(spec))
 }
 
-/// The released plan of the specification in `path`, if `stored` is a plan without the paper's operators.
-pub(crate) fn released_plan(path: &Path, scale: &str, stored: Plan) -> Result<Option<Plan>, ExperimentError> {
+/// The released plan of the specification in `path`, if `stored` is a plan without the paper's
+/// operators.
+pub(crate) fn released_plan(
+    path: &Path,
+    scale: &str,
+    stored: Plan,
+) -> Result<Option<Plan>, ExperimentError> {
     let spec = released_spec(path)?.filter(|_| PlanFile::from(stored).settings.generator.is_none());
     spec.map(|spec| spec.keys_at(scale).map(PlanFile::plan)).transpose()
 }

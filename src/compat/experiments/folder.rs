@@ -12,8 +12,8 @@ impl ExperimentFolder {
     /// Makes the folder of a plan, or goes on in one that holds runs of it.
     ///
     /// # Errors
-    /// [`ExperimentError::Differs`] if it holds runs of another plan; [`ExperimentError::Occupied`] if it holds anything
-    /// else; [`ExperimentError::Record`] if it cannot be written.
+    /// [`ExperimentError::Differs`] if it holds runs of another plan; [`ExperimentError::Occupied`]
+    /// if it holds anything else; [`ExperimentError::Record`] if it cannot be written.
     pub fn create(root: &Path, plan: Plan) -> Result<Self, ExperimentError> {
         Self::begin(root, PlanFile::from(plan).plan())
     }
@@ -29,10 +29,17 @@ impl ExperimentFolder {
     }
 
     /// What it holds runs of.
-    #[expect(clippy::missing_panics_doc, reason = "no public function returns a folder of planted causes")]
+    #[expect(
+        clippy::missing_panics_doc,
+        reason = "no public function returns a folder of planted causes"
+    )]
     pub fn plan(&self) -> &Plan {
-        let convert = || Box::new(Plan::of(self.plan.clone()).expect("a kind that was released")) as _;
-        self.released.get_or_init(convert).downcast_ref().expect("only this function fills the cell")
+        let convert =
+            || Box::new(Plan::of(self.plan.clone()).expect("a kind that was released")) as _;
+        self.released
+            .get_or_init(convert)
+            .downcast_ref()
+            .expect("only this function fills the cell")
     }
 }
 
@@ -68,16 +75,27 @@ impl<'a> Collected<'a> {
     ///
     /// # Errors
     /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
-    pub fn read(folder: &'a ExperimentFolder, campaigns: &'a Campaigns) -> Result<Self, ExperimentError> {
+    pub fn read(
+        folder: &'a ExperimentFolder,
+        campaigns: &'a Campaigns,
+    ) -> Result<Self, ExperimentError> {
         let (plan, current) = (folder.plan(), campaigns.current());
         let read = tables::Collected::read(folder, &current)?.arms;
-        let arms = plan.arms.iter().zip(read).map(|(arm, read)| ArmRuns { arm, runs: read.runs }).collect();
+        let arms = plan
+            .arms
+            .iter()
+            .zip(read)
+            .map(|(arm, read)| ArmRuns { arm, runs: read.runs })
+            .collect();
         Ok(Collected { plan, campaigns, arms })
     }
 
     /// The arm that the others are compared with.
     pub fn baseline(&self) -> &ArmRuns<'a> {
-        self.arms.iter().find(|arm| arm.arm.name == self.campaigns.baseline).unwrap_or(&self.arms[0])
+        self.arms
+            .iter()
+            .find(|arm| arm.arm.name == self.campaigns.baseline)
+            .unwrap_or(&self.arms[0])
     }
 
     /// How many runs are finished, of how many.
@@ -88,7 +106,8 @@ impl<'a> Collected<'a> {
             .zip(&self.arms)
             .map(|(arm, it)| tables::ArmRuns { arm, runs: it.runs.clone(), censuses: [].into() })
             .collect();
-        tables::Collected { plan: &self.plan.current(), campaigns: &self.campaigns.current(), arms }.finished()
+        tables::Collected { plan: &self.plan.current(), campaigns: &self.campaigns.current(), arms }
+            .finished()
     }
 }
 
@@ -108,7 +127,8 @@ mod tests {
         let scratch = tempfile::tempdir().unwrap();
         for name in ["distinct", "table1", "storm", "storm-coverage"] {
             let plan = Spec::read(&built_in(name)).unwrap().plan("smoke").unwrap();
-            let plan = Adjustments { repeats: Some(2), ..Adjustments::default() }.applied(plan).unwrap();
+            let plan =
+                Adjustments { repeats: Some(2), ..Adjustments::default() }.applied(plan).unwrap();
             ExperimentFolder::create(&scratch.path().join(name), plan.clone()).unwrap();
             let folder = ExperimentFolder::open(&scratch.path().join(name)).unwrap();
             assert_eq!(folder.plan(), &plan);
@@ -122,8 +142,14 @@ mod tests {
     #[test]
     fn a_folder_of_planted_causes_is_refused() {
         let scratch = tempfile::tempdir().unwrap();
-        ExperimentFolder::begin(scratch.path(), experiments::Plan::specified(&built_in("planted"), "smoke").unwrap())
-            .unwrap();
-        assert!(matches!(ExperimentFolder::open(scratch.path()), Err(ExperimentError::Planted { .. })));
+        ExperimentFolder::begin(
+            scratch.path(),
+            experiments::Plan::specified(&built_in("planted"), "smoke").unwrap(),
+        )
+        .unwrap();
+        assert!(matches!(
+            ExperimentFolder::open(scratch.path()),
+            Err(ExperimentError::Planted { .. })
+        ));
     }
 }

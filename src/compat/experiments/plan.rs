@@ -1,4 +1,5 @@
-//! The released plan of an experiment, which names its kind by an enum. It converts to today's by way of the plan's keys.
+//! The released plan of an experiment, which names its kind by an enum. It converts to today's by
+//! way of the plan's keys.
 
 use serde::{Deserialize, Serialize};
 
@@ -47,8 +48,12 @@ impl TryFrom<PlanFile> for Plan {
     fn try_from(file: PlanFile) -> Result<Plan, Self::Error> {
         let PlanFile { title, reproduces, compute, scale, seed, repeats, arm: arms, .. } = file;
         let runs = match (file.hunt, file.coverage, file.baseline, file.measure_limit) {
-            _ if file.planted.is_some() => return Err("an experiment with plants has no plan of this type"),
-            (Some(settings), None, None, None) => Runs::Hunts(Hunts { settings, defects: file.defect }),
+            _ if file.planted.is_some() => {
+                return Err("an experiment with plants has no plan of this type");
+            }
+            (Some(settings), None, None, None) => {
+                Runs::Hunts(Hunts { settings, defects: file.defect })
+            }
             (None, Some(settings), None, None) => Runs::Coverage(Coverages { settings }),
             (None, None, Some(baseline), Some(measure_limit)) => Runs::Campaigns(Campaigns {
                 baseline,
@@ -67,7 +72,16 @@ impl From<Plan> for PlanFile {
     fn from(plan: Plan) -> PlanFile {
         let Plan { title, reproduces, compute, scale, seed, repeats, arms, runs } = plan;
         let arm = arms.into_iter().map(Into::into).collect();
-        let file = PlanFile { title, reproduces, compute, scale, seed, repeats, arm, ..PlanFile::default() };
+        let file = PlanFile {
+            title,
+            reproduces,
+            compute,
+            scale,
+            seed,
+            repeats,
+            arm,
+            ..PlanFile::default()
+        };
         match runs {
             Runs::Campaigns(Campaigns { baseline, measure_limit, triage, settings }) => PlanFile {
                 baseline: Some(baseline),
@@ -77,7 +91,9 @@ impl From<Plan> for PlanFile {
                 ..file
             },
             Runs::Coverage(Coverages { settings }) => PlanFile { coverage: Some(settings), ..file },
-            Runs::Hunts(Hunts { settings, defects }) => PlanFile { hunt: Some(settings), defect: defects, ..file },
+            Runs::Hunts(Hunts { settings, defects }) => {
+                PlanFile { hunt: Some(settings), defect: defects, ..file }
+            }
         }
     }
 }
@@ -89,12 +105,15 @@ impl Plan {
 
     /// Only planted causes have no released plan.
     pub(super) fn of(plan: experiments::Plan) -> Result<Plan, ExperimentError> {
-        Plan::try_from(PlanFile::from(plan)).map_err(|reason| ExperimentError::Planted { reason: reason.into() })
+        Plan::try_from(PlanFile::from(plan))
+            .map_err(|reason| ExperimentError::Planted { reason: reason.into() })
     }
 
-    /// All runs (a union of arms has none), repeat by repeat, so that whoever stops early has complete repeats to compare.
+    /// All runs (a union of arms has none), repeat by repeat, so that whoever stops early has
+    /// complete repeats to compare.
     pub fn tasks(&self) -> impl Iterator<Item = Task<'_>> {
-        let defects = if let Runs::Hunts(hunts) = &self.runs { hunts.defects.as_slice() } else { &[] };
+        let defects =
+            if let Runs::Hunts(hunts) = &self.runs { hunts.defects.as_slice() } else { &[] };
         let arms = self.arms.iter().filter(|arm| arm.union.is_empty());
         let order = experiments::plan::order(arms, defects, self.repeats);
         order.enumerate().map(|(index, (arm, defect, repeat))| Task { index, arm, defect, repeat })
@@ -105,7 +124,9 @@ impl Plan {
     /// # Errors
     /// [`ExperimentError::NoTask`].
     pub fn task(&self, index: usize) -> Result<Task<'_>, ExperimentError> {
-        self.tasks().nth(index).ok_or_else(|| ExperimentError::NoTask { index, count: self.tasks().count() })
+        self.tasks()
+            .nth(index)
+            .ok_or_else(|| ExperimentError::NoTask { index, count: self.tasks().count() })
     }
 
     /// The task that is called so, `ARM/NNN` or `ARM/DEFECT/NNN`.
@@ -121,7 +142,8 @@ impl Plan {
         self.current().seed_of(repeat)
     }
 
-    /// Checks that there are runs, that each has a seed, and that every arm has settings that are in range and end a run.
+    /// Checks that there are runs, that each has a seed, and that every arm has settings that are
+    /// in range and end a run.
     ///
     /// # Errors
     /// What is wrong.
@@ -129,8 +151,8 @@ impl Plan {
         self.current().check()
     }
 
-    /// Whether runs of `earlier` are runs of this plan: further arms, defects and repeats may come, and a triage where
-    /// there was none; nothing else may change.
+    /// Whether runs of `earlier` are runs of this plan: further arms, defects and repeats may come,
+    /// and a triage where there was none; nothing else may change.
     ///
     /// # Errors
     /// What has changed.
@@ -143,7 +165,8 @@ impl Spec {
     /// The experiment at one of its scales.
     ///
     /// # Errors
-    /// [`ExperimentError::NoScale`]; [`ExperimentError::Config`] if an arm's settings are out of range or end no run.
+    /// [`ExperimentError::NoScale`]; [`ExperimentError::Config`] if an arm's settings are out of
+    /// range or end no run.
     pub fn plan(&self, scale: &str) -> Result<Plan, ExperimentError> {
         let plan = experiments::Spec::from(self.clone()).keys_at(scale)?.plan();
         plan.check()?;
@@ -155,7 +178,8 @@ impl Adjustments {
     /// The plan with them.
     ///
     /// # Errors
-    /// One that the experiment's kind of run has no use for, an arm that it does not have, or a plan that contradicts itself.
+    /// One that the experiment's kind of run has no use for, an arm that it does not have, or a
+    /// plan that contradicts itself.
     pub fn applied(&self, plan: Plan) -> anyhow::Result<Plan> {
         Ok(Plan::of(self.apply(PlanFile::from(plan).plan(), &[])?)?)
     }

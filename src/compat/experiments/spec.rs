@@ -11,8 +11,8 @@ use crate::compat::run::config::Config;
 use crate::compat::run::settings::Settings;
 use crate::defects::hunt::choices::StrategyName;
 use crate::experiments::{
-    self as engine, Compute, CoverageSettings, Defect, ExperimentError, Grid, HuntConfig, HuntSettings, Hunts,
-    PaperRow, Published, TriageSettings,
+    self as engine, Compute, CoverageSettings, Defect, ExperimentError, Grid, HuntConfig,
+    HuntSettings, Hunts, PaperRow, Published, TriageSettings,
 };
 
 /// One of the ways to search, to hunt, or to cover, that are compared.
@@ -35,7 +35,8 @@ pub struct Arm {
     pub published: Option<Published>,
     /// Of coverage: what is made of the seeds, and run.
     pub strategy: Option<StrategyName>,
-    /// Of coverage by STORM: which part of a seed's instances it runs, from 1; each part has as many as a seed has mutants.
+    /// Of coverage by STORM: which part of a seed's instances it runs, from 1; each part has as
+    /// many as a seed has mutants.
     pub part: Option<u32>,
     /// Of coverage: the arms whose runs count together as this one's, which has none of its own.
     pub union: Vec<String>,
@@ -47,12 +48,14 @@ pub struct Arm {
 pub struct Scale {
     /// Runs of each arm; of hunts, for each defect.
     pub repeats: u32,
-    /// Of campaigns: CPU time that both solvers have for each member of a result set, after the search.
+    /// Of campaigns: CPU time that both solvers have for each member of a result set, after the
+    /// search.
     pub measure_limit: Option<Duration>,
-    /// Of campaigns: what the triage after each search may spend, over what the experiment says and under what the arm
-    /// does; without a `total` or `budget`, there is none.
+    /// Of campaigns: what the triage after each search may spend, over what the experiment says and
+    /// under what the arm does; without a `total` or `budget`, there is none.
     pub triage: TriageSettings,
-    /// Of campaigns: keys of a run's `config.toml`, over those of the experiment and under those of the arm.
+    /// Of campaigns: keys of a run's `config.toml`, over those of the experiment and under those of
+    /// the arm.
     pub settings: Settings,
     /// Of hunts: keys over those of the experiment and under those of the arm.
     pub hunt: HuntSettings,
@@ -60,8 +63,8 @@ pub struct Scale {
     pub coverage: CoverageSettings,
 }
 
-/// An experiment as its file says it: of hunts if it has `[hunt]`, of coverage if it has `[coverage]`, of campaigns
-/// otherwise.
+/// An experiment as its file says it: of hunts if it has `[hunt]`, of coverage if it has
+/// `[coverage]`, of campaigns otherwise.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(from = "engine::Spec", into = "engine::Spec")]
 pub struct Spec {
@@ -73,8 +76,8 @@ pub struct Spec {
     pub baseline: Option<String>,
     /// Which tables to make.
     pub compute: Vec<Compute>,
-    /// The master seed of the first repeat; each further repeat has the next. All arms of a repeat share it, so that
-    /// they begin with the same population.
+    /// The master seed of the first repeat; each further repeat has the next. All arms of a repeat
+    /// share it, so that they begin with the same population.
     pub seed: u64,
     /// What all campaigns have in common: keys of a run's `config.toml`.
     pub settings: Settings,
@@ -137,15 +140,20 @@ impl From<engine::Scale> for Scale {
 
 impl From<Spec> for engine::Spec {
     fn from(it: Spec) -> Self {
-        convert!(Self, it, [title, reproduces, baseline, compute, seed, triage, hunt, coverage, grid, defect],
-            census: None, settings: it.settings.into(), arm: it.arm.into_iter().map(Into::into).collect(),
+        convert!(Self, it, [
+            title, reproduces, baseline, compute, seed, triage, hunt, coverage, grid, defect
+        ],
+            census: None, settings: it.settings.into(),
+            arm: it.arm.into_iter().map(Into::into).collect(),
             scale: it.scale.into_iter().map(|(name, scale)| (name, scale.into())).collect())
     }
 }
 
 impl From<engine::Spec> for Spec {
     fn from(it: engine::Spec) -> Self {
-        convert!(Self, it, [title, reproduces, baseline, compute, seed, triage, hunt, coverage, grid, defect],
+        convert!(Self, it, [
+            title, reproduces, baseline, compute, seed, triage, hunt, coverage, grid, defect
+        ],
             settings: it.settings.into(), arm: it.arm.into_iter().map(Into::into).collect(),
             scale: it.scale.into_iter().map(|(name, scale)| (name, scale.into())).collect())
     }
@@ -180,12 +188,16 @@ impl Spec {
     /// Reads and checks a specification. Relative paths in it are relative to it.
     ///
     /// # Errors
-    /// [`ExperimentError`] if it cannot be read, is not sound, or asks for a search that [`Settings`] cannot name.
+    /// [`ExperimentError`] if it cannot be read, is not sound, or asks for a search that
+    /// [`Settings`] cannot name.
     pub fn read(path: &Path) -> Result<Self, ExperimentError> {
-        let whole = super::built_in::released_spec(path)?.map_or_else(|| engine::Spec::read(path), Ok)?;
+        let whole =
+            super::built_in::released_spec(path)?.map_or_else(|| engine::Spec::read(path), Ok)?;
         let spec = Spec::from(whole.clone());
         if engine::Spec::from(spec.clone()) != whole {
-            let reason = "this type cannot hold its variants or options: use `mulstringfuzz experiment run`".to_owned();
+            let reason = "this type cannot hold its variants or options: use `mulstringfuzz \
+                          experiment run`"
+                .to_owned();
             return Err(ExperimentError::Spec { path: path.to_owned(), reason });
         }
         Ok(spec)

@@ -7,7 +7,8 @@ use super::spec::Arm;
 use crate::compat::convert;
 use crate::experiments::local::{Failure, Local};
 use crate::experiments::{
-    self as engine, Defect, ExperimentError, ExperimentFolder, Phase, Standing as EngineStanding, TaskState, slurm,
+    self as engine, Defect, ExperimentError, ExperimentFolder, Phase, Standing as EngineStanding,
+    TaskState, slurm,
 };
 use crate::solvers::solver::process::Interrupt;
 
@@ -27,7 +28,12 @@ pub struct Task<'a> {
 impl Task<'_> {
     /// Lends `work` the same task as the engine takes it.
     fn current<T>(&self, work: impl FnOnce(&engine::Task<'_>) -> T) -> T {
-        work(&engine::Task { index: self.index, arm: &self.arm.current(), defect: self.defect, repeat: self.repeat })
+        work(&engine::Task {
+            index: self.index,
+            arm: &self.arm.current(),
+            defect: self.defect,
+            repeat: self.repeat,
+        })
     }
 }
 
@@ -87,7 +93,10 @@ impl<'a> Overview<'a> {
     ///
     /// # Errors
     /// As [`Self::read`].
-    pub fn read_again(folder: &'a ExperimentFolder, earlier: Option<&Self>) -> Result<Self, ExperimentError> {
+    pub fn read_again(
+        folder: &'a ExperimentFolder,
+        earlier: Option<&Self>,
+    ) -> Result<Self, ExperimentError> {
         let earlier = earlier.map(|it| it.of_tasks(folder.plan.tasks()));
         Ok(Self::of(folder, &engine::Overview::read_again(folder, earlier.as_ref())?))
     }
@@ -102,7 +111,8 @@ impl<'a> Overview<'a> {
         self.of_arm(&engine::Arm::named(String::new())).running()
     }
 
-    /// The time until all is finished, if as many processes go on as work now; `None` if that cannot be told.
+    /// The time until all is finished, if as many processes go on as work now; `None` if that
+    /// cannot be told.
     pub fn left(&self) -> Option<Duration> {
         self.of_arm(&engine::Arm::named(String::new())).left()
     }
@@ -114,28 +124,33 @@ impl<'a> Overview<'a> {
 
     fn of(folder: &'a ExperimentFolder, overview: &engine::Overview<'_>) -> Self {
         let standings = folder.plan().tasks().zip(overview.tasks.iter().cloned());
-        let tasks = standings.map(|(task, it)| convert!(Standing, it, [state, fraction, planned_seconds], task));
+        let tasks = standings
+            .map(|(task, it)| convert!(Standing, it, [state, fraction, planned_seconds], task));
         Overview { tasks: tasks.collect(), fraction: overview.fraction }
     }
 
     fn of_tasks<'t>(&self, tasks: impl Iterator<Item = engine::Task<'t>>) -> engine::Overview<'t> {
         let standings = tasks.zip(self.tasks.iter().cloned());
-        let tasks = standings.map(|(task, it)| convert!(EngineStanding, it, [state, fraction, planned_seconds], task));
+        let tasks = standings.map(|(task, it)| {
+            convert!(EngineStanding, it, [state, fraction, planned_seconds], task)
+        });
         engine::Overview { tasks: tasks.collect(), fraction: self.fraction }
     }
 
-    /// The same as if all tasks were of one arm, for questions that do not depend on which the tasks are.
+    /// The same as if all tasks were of one arm, for questions that do not depend on which the
+    /// tasks are.
     fn of_arm<'t>(&self, arm: &'t engine::Arm) -> engine::Overview<'t> {
         self.of_tasks(std::iter::repeat(engine::Task { index: 0, arm, defect: None, repeat: 1 }))
     }
 }
 
 impl Local {
-    /// Runs all tasks that are not finished. `watch` is told where the experiment stands, every few seconds.
+    /// Runs all tasks that are not finished. `watch` is told where the experiment stands, every few
+    /// seconds.
     ///
     /// # Errors
-    /// [`ExperimentError`] if a run directory cannot be read, or this program cannot be started. Tasks that fail are the
-    /// result.
+    /// [`ExperimentError`] if a run directory cannot be read, or this program cannot be started.
+    /// Tasks that fail are the result.
     pub fn run(
         &self,
         folder: &ExperimentFolder,
@@ -146,7 +161,8 @@ impl Local {
     }
 }
 
-/// Waits until nothing of the experiment is in the queue. `watch` is told where the experiment stands, every few seconds.
+/// Waits until nothing of the experiment is in the queue. `watch` is told where the experiment
+/// stands, every few seconds.
 ///
 /// # Errors
 /// [`ExperimentError::Slurm`] if Slurm does not answer for minutes; [`ExperimentError::Record`].

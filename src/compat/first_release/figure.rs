@@ -46,6 +46,7 @@ impl Letters {
     /// How wide a text is, in the unit of `size`.
     pub fn width(&self, text: &str, size: f64) -> f64 {
         let advance = |letter| f64::from(self.font.h_advance_unscaled(self.font.glyph_id(letter)));
-        text.chars().map(advance).sum::<f64>() * size / f64::from(self.font.units_per_em().unwrap_or(1000.0))
+        text.chars().map(advance).sum::<f64>() * size
+            / f64::from(self.font.units_per_em().unwrap_or(1000.0))
     }
 }

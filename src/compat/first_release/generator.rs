@@ -34,7 +34,14 @@ impl StringGenerator {
     }
 
     /// See [`Grammar::term`].
-    pub fn term(&self, terms: &mut Terms, scope: &Scope, sort: Sort, depth: u32, rng: &mut FuzzRng) -> Option<TermId> {
+    pub fn term(
+        &self,
+        terms: &mut Terms,
+        scope: &Scope,
+        sort: Sort,
+        depth: u32,
+        rng: &mut FuzzRng,
+    ) -> Option<TermId> {
         Grammar::term(self, terms, scope, sort, depth, rng)
     }
 }

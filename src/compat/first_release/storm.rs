@@ -19,13 +19,14 @@ impl Storm<'_> {
         })
     }
 
-    /// The usable seeds as they are used: without `let`s and questions. The first call reads all seeds.
+    /// The usable seeds as they are used: without `let`s and questions. The first call reads all
+    /// seeds.
     pub fn prepared(&self) -> &[(String, Script)] {
         &self.usable().scripts
     }
 
-    /// Uses this assignment in the first round of a seed, given by its index in [`Storm::prepared`]. It need not be a model:
-    /// what holds under it is computed.
+    /// Uses this assignment in the first round of a seed, given by its index in
+    /// [`Storm::prepared`]. It need not be a model: what holds under it is computed.
     ///
     /// # Panics
     /// If there is no such seed.

@@ -37,5 +37,7 @@ pub mod console {
 /// Exit codes.
 pub mod exit {
     pub use crate::commands::exit::*;
-    pub use crate::support::failure::{AlreadyReported, ChildFailed, NotWritten, SolverUnusable, message};
+    pub use crate::support::failure::{
+        AlreadyReported, ChildFailed, NotWritten, SolverUnusable, message,
+    };
 }

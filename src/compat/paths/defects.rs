@@ -24,7 +24,9 @@ pub mod oracle {
 
 /// What the reports on defects say, and their order.
 pub mod triage {
-    pub use crate::compat::defects::{cluster, core, expenses, issue, known, overview, peel, report};
+    pub use crate::compat::defects::{
+        cluster, core, expenses, issue, known, overview, peel, report,
+    };
     pub use crate::defects::reports::{benchexec, severity};
 
     /// The same script in other words.

@@ -30,11 +30,12 @@ pub mod config {
 /// The run directory.
 pub mod record {
     pub use crate::compat::defects::folders::{
-        BY_TRIAGE, DefectStore, Findings, RunList, SearchRuns, open_defects, read_confirmation, read_defect,
+        BY_TRIAGE, DefectStore, Findings, RunList, SearchRuns, open_defects, read_confirmation,
+        read_defect,
     };
     pub use crate::fuzzing::record::*;
     pub use crate::support::storage::{
-        RecordError, Row, RunDirectory, Table, can_write, internal_errors, names, read_json, read_last_row, read_rows,
-        write_atomically,
+        RecordError, Row, RunDirectory, Table, can_write, internal_errors, names, read_json,
+        read_last_row, read_rows, write_atomically,
     };
 }

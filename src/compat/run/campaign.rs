@@ -1,11 +1,12 @@
-//! The released `Campaign`, `Setup` and `Source`, by which a program runs the loop on parts of its own.
+//! The released `Campaign`, `Setup` and `Source`, by which a program runs the loop on parts of its
+//! own.
 
 use super::config::Config;
 use super::examiner::{Confirm, Learn, Released};
 use crate::compat::convert;
 use crate::fuzzing::campaign::{
-    self as engine, CampaignError, CompareTraces, Examiner, Extensions, Monitor, Report, Reserve, Setup as EngineSetup,
-    State, restore,
+    self as engine, CampaignError, CompareTraces, Examiner, Extensions, Monitor, Report, Reserve,
+    Setup as EngineSetup, State, restore,
 };
 use crate::fuzzing::record::format::LineTable;
 use crate::fuzzing::record::{Checkpoint, ObservationLog, Recorder};
@@ -49,7 +50,8 @@ pub struct Setup<'a> {
     pub config: &'a Config,
     /// What is bred stays within it.
     pub fragment: &'a Fragment,
-    /// Makes fresh scripts: as [`Variant::uses_swarm`](crate::search::Variant::uses_swarm) has it, a swarm.
+    /// Makes fresh scripts: as [`Variant::uses_swarm`](crate::search::Variant::uses_swarm) has it,
+    /// a swarm.
     pub fresh: &'a dyn Generator,
     /// Makes what mutation adds to scripts.
     pub grammar: &'a dyn Grammar,
@@ -61,7 +63,8 @@ pub struct Setup<'a> {
     pub lines: &'a LineTable,
     /// Where evaluations come from.
     pub source: Source<'a>,
-    /// Eq. 3: [`trace::similarity`](crate::solvers::trace::similarity()), unless another way is to be measured beside it.
+    /// Eq. 3: [`trace::similarity`](crate::solvers::trace::similarity()), unless another way is to
+    /// be measured beside it.
     pub similarity: CompareTraces<'a>,
     /// The part of the budget of wall time that is kept for what comes after the search.
     pub reserve: Reserve,
@@ -75,20 +78,31 @@ pub struct Setup<'a> {
 
 impl std::fmt::Debug for Setup<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Setup").field("config", self.config).field("source", &self.source).finish_non_exhaustive()
+        f.debug_struct("Setup")
+            .field("config", self.config)
+            .field("source", &self.source)
+            .finish_non_exhaustive()
     }
 }
 
 impl Setup<'_> {
     /// Lends `work` the same as the engine takes it, for the run that `recorder` records.
-    fn converted<T>(self, recorder: Recorder, work: impl FnOnce(EngineSetup<'_>, Recorder) -> T) -> T {
+    fn converted<T>(
+        self,
+        recorder: Recorder,
+        work: impl FnOnce(EngineSetup<'_>, Recorder) -> T,
+    ) -> T {
         let config = &self.config.completed_by_run(recorder.directory().root());
         let released;
         let source = match self.source {
             Source::Solvers { evaluate, confirm, learn } => {
                 let learn = learn.filter(|_| config.learn);
                 released = Released { learn, confirm, config, dialect: self.dialect };
-                let examiner = Examiner { solvers: &released, learns: learn.is_some(), confirms: confirm.is_some() };
+                let examiner = Examiner {
+                    solvers: &released,
+                    learns: learn.is_some(),
+                    confirms: confirm.is_some(),
+                };
                 engine::Source::Solvers { evaluate, examiner }
             }
             Source::Replay(log) => engine::Source::Replay(log),
@@ -99,7 +113,10 @@ impl Setup<'_> {
         let setup = convert!(
             EngineSetup,
             self,
-            [fragment, fresh, grammar, dialect, seeds, lines, similarity, reserve, pool, interrupt, monitor],
+            [
+                fragment, fresh, grammar, dialect, seeds, lines, similarity, reserve, pool,
+                interrupt, monitor
+            ],
             config,
             source,
             extensions,
@@ -131,11 +148,12 @@ impl<'a> Campaign<'a> {
         Campaign { setup, recorder, state: None }
     }
 
-    /// An earlier run, from its checkpoint if there is one that fits the record, else from the beginning on recorded
-    /// evaluations.
+    /// An earlier run, from its checkpoint if there is one that fits the record, else from the
+    /// beginning on recorded evaluations.
     ///
     /// # Errors
-    /// [`CampaignError`] if the record cannot be read or written, or an evaluation that is lost cannot be made again.
+    /// [`CampaignError`] if the record cannot be read or written, or an evaluation that is lost
+    /// cannot be made again.
     pub fn resumed(
         setup: Setup<'a>,
         recorder: Recorder,

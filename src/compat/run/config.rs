@@ -7,7 +7,9 @@ use super::settings::Settings;
 use super::variant::{Crowding, Variant};
 use crate::commands::job::triage::usual_config;
 use crate::compat::convert;
-use crate::fuzzing::config::{Added, ConfigError, Confirm, CoverageMode, Mutators, Rescore, Resolved, RunConfig, Stop};
+use crate::fuzzing::config::{
+    Added, ConfigError, Confirm, CoverageMode, Mutators, Rescore, Resolved, RunConfig, Stop,
+};
 use crate::fuzzing::record::format::{Environment, LineTable};
 use crate::fuzzing::record::{Checkpoint, Recorder, read_config};
 use crate::solvers::evaluate::Fusion;
@@ -37,14 +39,15 @@ pub struct Config {
     pub mutators: Mutators,
     /// CPU time of a timing run.
     pub limit: Duration,
-    /// How often the target is timed on each script, of which the median counts: 1 or more, and 1 in all but the
-    /// `StringFuzz` variants.
+    /// How often the target is timed on each script, of which the median counts: 1 or more, and 1
+    /// in all but the `StringFuzz` variants.
     pub timings: u32,
     /// CPU time of an observed run.
     pub observe_limit: Duration,
     /// Whether coverage and trace come from one run.
     pub observe_runs: Fusion,
-    /// The target's own limit of an observed run, in its own units; 0 for none, and `None` until its profile was asked.
+    /// The target's own limit of an observed run, in its own units; 0 for none, and `None` until
+    /// its profile was asked.
     pub observe_soft_limit: Option<u64>,
     /// Lines after which a trace is cut, and the observed run ended.
     pub trace_max_lines: Option<u64>,
@@ -76,8 +79,9 @@ pub struct Config {
 macro_rules! from_shared_fields {
     ($to:ident, $from:expr, $($further:tt)*) => {
         convert!($to, $from, [
-            target, reference, instrumented, seed, population, crossover, mutation, mutators, limit, timings,
-            observe_limit, observe_runs, observe_soft_limit, trace_max_lines, stop, generator, seeds, theories, trace_lines,
+            target, reference, instrumented, seed, population, crossover, mutation, mutators, limit,
+            timings, observe_limit, observe_runs, observe_soft_limit, trace_max_lines, stop,
+            generator, seeds, theories, trace_lines,
             coverage_mode, rescore, confirm, learn, known, resolved
         ], $($further)*)
     };
@@ -98,7 +102,8 @@ impl Config {
         RunConfig::resolve(settings.into()).map(Into::into)
     }
 
-    /// How survivors of one front are told apart: as the variant has it, but by distance if the target writes no traces.
+    /// How survivors of one front are told apart: as the variant has it, but by distance if the
+    /// target writes no traces.
     pub fn crowding(&self) -> Crowding {
         if self.to_engine().crowds_by_traces() { Crowding::Trace } else { Crowding::Distance }
     }
@@ -114,14 +119,22 @@ impl Config {
     /// A run without a ladder, which this type cannot ask for.
     pub(super) fn to_engine(&self) -> RunConfig {
         let it = self.clone();
-        from_shared_fields!(RunConfig, it, variant: it.variant.into(), further_references: Vec::new(), ladder: false,
-            added: Added::default(), screening: None)
+        from_shared_fields!(
+            RunConfig,
+            it,
+            variant: it.variant.into(),
+            further_references: Vec::new(),
+            ladder: false,
+            added: Added::default(),
+            screening: None
+        )
     }
 
     /// This configuration, with what it cannot say as a recorded run has it.
     pub(super) fn completed_by(&self, run: &RunConfig) -> RunConfig {
         let RunConfig { further_references, variant, ladder, added, screening, .. } = run.clone();
-        let variant = if Variant::nearest(variant) == self.variant { variant } else { self.variant.into() };
+        let variant =
+            if Variant::nearest(variant) == self.variant { variant } else { self.variant.into() };
         RunConfig { further_references, variant, ladder, added, screening, ..self.to_engine() }
     }
 
@@ -132,7 +145,8 @@ impl Config {
 }
 
 impl Recorder {
-    /// Begins a record in a new directory. `seeds` are the names and texts of the seeds that were admitted.
+    /// Begins a record in a new directory. `seeds` are the names and texts of the seeds that were
+    /// admitted.
     ///
     /// # Errors
     /// [`RecordError::Write`].
@@ -146,8 +160,9 @@ impl Recorder {
         Self::begin(directory, &config.to_engine(), environment, lines, seeds)
     }
 
-    /// Goes on in the directory of an earlier run. The checkpoint is `None` if there is none or it is of no use (then
-    /// the reason is given); the run then begins anew on the recorded evaluations.
+    /// Goes on in the directory of an earlier run. The checkpoint is `None` if there is none or it
+    /// is of no use (then the reason is given); the run then begins anew on the recorded
+    /// evaluations.
     ///
     /// # Errors
     /// [`RecordError`].
@@ -160,7 +175,8 @@ impl Recorder {
     }
 }
 
-/// Where solvers and limit of a triage come from if the user names none: the first run among the inputs, else the paper.
+/// Where solvers and limit of a triage come from if the user names none: the first run among the
+/// inputs, else the paper.
 ///
 /// # Errors
 /// That run's configuration is damaged.

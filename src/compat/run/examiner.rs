@@ -1,10 +1,13 @@
-//! [`Learn`] and [`Confirm`], by which a library user examines candidates, as an examiner of the defect store.
+//! [`Learn`] and [`Confirm`], by which a library user examines candidates, as an examiner of the
+//! defect store.
 
 use crate::defects::known::{Pattern, Trial};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
 use crate::defects::reports::Evidence;
-use crate::defects::store::{Dismissal, Entry, Error, Examine, Fact, Form, Reduced, Runs, Setting, Stored, Work};
+use crate::defects::store::{
+    Dismissal, Entry, Error, Examine, Fact, Form, Reduced, Runs, Setting, Stored, Work,
+};
 use crate::fuzzing::config::RunConfig;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::script::Script;
@@ -27,10 +30,12 @@ pub struct Learned {
 
 /// Finds out what makes candidates slow.
 pub trait Learn: Sync {
-    /// The core and the pattern of a script in which none of `known` occurs; the pattern gets this name.
+    /// The core and the pattern of a script in which none of `known` occurs; the pattern gets this
+    /// name.
     ///
     /// # Errors
-    /// [`OracleError`] if a solver could not be run; [`OracleError::Interrupted`] if it was stopped before its end.
+    /// [`OracleError`] if a solver could not be run; [`OracleError::Interrupted`] if it was stopped
+    /// before its end.
     fn learn(
         &self,
         script: &Script,
@@ -42,8 +47,8 @@ pub trait Learn: Sync {
 
 /// Confirms candidates.
 pub trait Confirm: Sync {
-    /// Confirms one candidate (see `oracle::performance`). Each finished run goes to `on_run`; what `known` holds is not
-    /// run again.
+    /// Confirms one candidate (see `oracle::performance`). Each finished run goes to `on_run`; what
+    /// `known` holds is not run again.
     ///
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
@@ -84,32 +89,61 @@ impl Examine for Released<'_> {
     }
 
     fn narrow(&self, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {
-        work.facts.push(match self.config.known_patterns().iter().find(|it| it.occurs(entry.script())) {
-            Some(pattern) => Fact::Dismissed(Dismissal::Known(pattern.name.to_string())),
-            None => Fact::Narrowed(Box::new(Form { script: entry.found.script.clone(), signature: None })),
-        });
+        work.facts.push(
+            match self.config.known_patterns().iter().find(|it| it.occurs(entry.script())) {
+                Some(pattern) => Fact::Dismissed(Dismissal::Known(pattern.name.to_string())),
+                None => Fact::Narrowed(Box::new(Form {
+                    script: entry.found.script.clone(),
+                    signature: None,
+                })),
+            },
+        );
         Ok(())
     }
 
     fn reduce(&self, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {
         let known = [&self.config.known_patterns()[..], work.learned].concat();
         let Learned { core, unfinished, widened, trial, solver_seconds } = match self.learn {
-            Some(learn) => learn.learn(entry.script(), &entry.found.pattern_name(), &known, work.interrupt)?,
-            None => Learned { core: Some(entry.script().clone()), unfinished: true, ..Learned::default() },
+            Some(learn) => {
+                learn.learn(entry.script(), &entry.found.pattern_name(), &known, work.interrupt)?
+            }
+            None => Learned {
+                core: Some(entry.script().clone()),
+                unfinished: true,
+                ..Learned::default()
+            },
         };
         work.meter.charge(solver_seconds);
         let Some(core) = core else {
-            work.facts.push(Fact::Dismissed(Dismissal::Unfit("not slow when it is run again".to_owned())));
+            work.facts.push(Fact::Dismissed(Dismissal::Unfit(
+                "not slow when it is run again".to_owned(),
+            )));
             return Ok(());
         };
         let (form, widened) = (Form { script: Stored(core), signature: None }, widened.map(Stored));
-        work.facts.push(Fact::Reduced(Box::new(Reduced { form, unfinished, widened, ..Reduced::default() })));
+        work.facts.push(Fact::Reduced(Box::new(Reduced {
+            form,
+            unfinished,
+            widened,
+            ..Reduced::default()
+        })));
         work.facts.extend(self.learn.map(|_| Fact::Generalised(trial.map(Into::into))));
         Ok(())
     }
 
-    fn verdict(&self, script: &Script, _: bool, runs: Runs<'_>, interrupt: &Interrupt) -> Result<Verdict, OracleError> {
-        self.confirm.ok_or(OracleError::Interrupted)?.confirm(script, runs.known, runs.on_run, interrupt)
+    fn verdict(
+        &self,
+        script: &Script,
+        _: bool,
+        runs: Runs<'_>,
+        interrupt: &Interrupt,
+    ) -> Result<Verdict, OracleError> {
+        self.confirm.ok_or(OracleError::Interrupted)?.confirm(
+            script,
+            runs.known,
+            runs.on_run,
+            interrupt,
+        )
     }
 
     fn usual_runs(&self) -> Option<u32> {
@@ -117,6 +151,8 @@ impl Examine for Released<'_> {
     }
 
     fn evidence(&self, script: &Script, confirmed: &Confirmed) -> Evidence {
-        self.confirm.map(|confirm| Evidence::Markdown(confirm.report(script, confirmed))).unwrap_or_default()
+        self.confirm
+            .map(|confirm| Evidence::Markdown(confirm.report(script, confirmed)))
+            .unwrap_or_default()
     }
 }

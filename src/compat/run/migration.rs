@@ -1,8 +1,9 @@
 //! Brings a run of format 1 or 2 to where this program can go on with it.
 //!
-//! Those formats keep only some of their scripts, and their programs bred the others again. Where today's generators make other
-//! scripts, the generations behind the checkpoint cannot be repeated or completed. They end as they are recorded: their
-//! evaluations, coverage and solver time count, and the population is the one that the run left.
+//! Those formats keep only some of their scripts, and their programs bred the others again. Where
+//! today's generators make other scripts, the generations behind the checkpoint cannot be repeated
+//! or completed. They end as they are recorded: their evaluations, coverage and solver time count,
+//! and the population is the one that the run left.
 
 mod stored;
 
@@ -11,7 +12,9 @@ use std::sync::Arc;
 use super::migrated;
 use crate::fuzzing::campaign::population::{Contender, Known};
 use crate::fuzzing::campaign::scheduler::ranked;
-use crate::fuzzing::campaign::{Campaign, CampaignError, Setup, Source, breeding, restore, statistics};
+use crate::fuzzing::campaign::{
+    Campaign, CampaignError, Setup, Source, breeding, restore, statistics,
+};
 use crate::fuzzing::record::format::{EvaluationRow, GenerationRow};
 use crate::fuzzing::record::{Checkpoint, Recorder};
 use crate::fuzzing::search::nsga2::Ranked;
@@ -21,12 +24,16 @@ use crate::solvers::evaluate::individual::{Evaluated, Individual, IndividualId, 
 use crate::support::storage::{RecordError, RunDirectory, names, read_sound_rows};
 use stored::Stored;
 
-/// Moves the checkpoint of the run in `directory` behind its last evaluation, unless the ordinary loop can get there. It can be
-/// stopped and called again at any point.
+/// Moves the checkpoint of the run in `directory` behind its last evaluation, unless the ordinary
+/// loop can get there. It can be stopped and called again at any point.
 ///
 /// # Errors
-/// [`CampaignError`] if the record cannot be read or written, or is so damaged that going on would lose evaluations.
-pub(crate) fn migrate(setup: Setup<'_>, directory: RunDirectory) -> Result<RunDirectory, CampaignError> {
+/// [`CampaignError`] if the record cannot be read or written, or is so damaged that going on would
+/// lose evaluations.
+pub(crate) fn migrate(
+    setup: Setup<'_>,
+    directory: RunDirectory,
+) -> Result<RunDirectory, CampaignError> {
     let root = directory.root().to_owned();
     if !migrated::lacks_scripts(&root)? {
         return Ok(directory);
@@ -37,8 +44,8 @@ pub(crate) fn migrate(setup: Setup<'_>, directory: RunDirectory) -> Result<RunDi
     // The ordinary loop repairs damaged tables by beginning anew, which needs the scripts.
     let can_begin_anew = campaign.can_repeat_next()?;
     let unrepairable = |name: &str| {
-        let why = "it lacks what the rest of the run has, and the run's format keeps too few scripts to make that again; \
-                   restore the file, or begin a new run with --known";
+        let why = "it lacks what the rest of the run has, and the run's format keeps too few \
+                   scripts to make that again; restore the file, or begin a new run with --known";
         CampaignError::from(RecordError::damaged(&root.join(name), why))
     };
     if let Ok(Some(checkpoint)) = Checkpoint::read(&root.join(names::CHECKPOINT)) {
@@ -52,16 +59,22 @@ pub(crate) fn migrate(setup: Setup<'_>, directory: RunDirectory) -> Result<RunDi
     rows.retain(|row| row.generation >= first);
     let ended = campaign.recorder.log().last_generation().map_or(0, |last| last + 1).max(first);
     let last = rows.last().map(|row| row.generation).max(recorded.last().map(|row| row.generation));
-    let is_cut =
-        ((all - rows.len()) as u64) < campaign.state.totals.evaluations || last.map_or(0, |last| last + 1) < ended;
+    let is_cut = ((all - rows.len()) as u64) < campaign.state.totals.evaluations
+        || last.map_or(0, |last| last + 1) < ended;
     if is_cut || (recorded.len() as u32) < first {
         let table = if is_cut { names::EVALUATIONS } else { names::GENERATIONS };
-        return if can_begin_anew { Ok(campaign.recorder.into_directory()) } else { Err(unrepairable(table)) };
+        return if can_begin_anew {
+            Ok(campaign.recorder.into_directory())
+        } else {
+            Err(unrepairable(table))
+        };
     }
-    let Some(last) = last.filter(|last| *last >= first) else { return Ok(campaign.recorder.into_directory()) };
+    let Some(last) = last.filter(|last| *last >= first) else {
+        return Ok(campaign.recorder.into_directory());
+    };
     campaign.take_in_lessons()?;
-    let may_repeat =
-        matches!(setup.source, Source::Solvers { .. }) && (last == first || campaign.recorder.scripts().has(first));
+    let may_repeat = matches!(setup.source, Source::Solvers { .. })
+        && (last == first || campaign.recorder.scripts().has(first));
     if may_repeat && campaign.can_repeat_next()? {
         return Ok(campaign.recorder.into_directory());
     }
@@ -69,12 +82,16 @@ pub(crate) fn migrate(setup: Setup<'_>, directory: RunDirectory) -> Result<RunDi
     let Some(evaluations) = campaign.evaluations(&rows, &stored)? else {
         // With a checkpoint, no more than the unfinished generation is at stake.
         let is_safe = last == first || can_begin_anew;
-        return if is_safe { Ok(campaign.recorder.into_directory()) } else { Err(unrepairable("observations/log")) };
+        return if is_safe {
+            Ok(campaign.recorder.into_directory())
+        } else {
+            Err(unrepairable("observations/log"))
+        };
     };
     if stored.survivors.is_none() {
         setup.monitor.note(&format!(
-            "the run's format keeps only some of its scripts: generation {last} ends as it is recorded, and the best of the \
-             scripts that were kept go on"
+            "the run's format keeps only some of its scripts: generation {last} ends as it is \
+             recorded, and the best of the scripts that were kept go on"
         ));
     }
     migrated::mark_migrated(&root)?;
@@ -102,12 +119,14 @@ impl Campaign<'_> {
     /// Whether the scripts of the next generation are recorded, or are those that are bred today.
     fn can_repeat_next(&self) -> Result<bool, CampaignError> {
         let recorded = self.recorder.scripts().generation(self.state.next_generation())?;
-        let individuals = recorded.unwrap_or_else(|| breeding::generation(&self.setup, &self.preset, &self.state));
+        let individuals = recorded
+            .unwrap_or_else(|| breeding::generation(&self.setup, &self.preset, &self.state));
         let pairs = individuals.iter().map(|each| (each.id.0, each.fingerprint));
         Ok(self.recorder.log().agrees(pairs))
     }
 
-    /// The evaluations of these rows; whose script is not stored has an empty one. None if the log has lost one.
+    /// The evaluations of these rows; whose script is not stored has an empty one. None if the log
+    /// has lost one.
     fn evaluations(
         &self,
         rows: &[EvaluationRow],
@@ -116,11 +135,18 @@ impl Campaign<'_> {
         let mut found = Vec::new();
         for row in rows {
             let Some(mut individual) = individual(row) else { return Ok(None) };
-            let Some(recorded) = self.recorder.log().find(individual.fingerprint)? else { return Ok(None) };
-            individual.script = stored.scripts.get(&individual.fingerprint).cloned().unwrap_or_default();
-            let evaluated = Evaluated::new(Arc::new(individual), recorded.observation, self.setup.config.limit);
+            let Some(recorded) = self.recorder.log().find(individual.fingerprint)? else {
+                return Ok(None);
+            };
+            individual.script =
+                stored.scripts.get(&individual.fingerprint).cloned().unwrap_or_default();
+            let evaluated =
+                Evaluated::new(Arc::new(individual), recorded.observation, self.setup.config.limit);
             let evaluated = Evaluated { complexity: row.complexity, ..evaluated };
-            found.push((Known::new(evaluated, recorded.trace_lines, Behaviour::default()), row.clone()));
+            found.push((
+                Known::new(evaluated, recorded.trace_lines, Behaviour::default()),
+                row.clone(),
+            ));
         }
         Ok(Some(found))
     }
@@ -136,7 +162,8 @@ impl Campaign<'_> {
         let (config, generation) = (self.setup.config, self.state.next_generation());
         for known in &offspring {
             self.state.totals.count(&known.evaluated);
-            self.state.totals.candidates += u64::from(known.evaluated.valid && known.is_slow(config));
+            self.state.totals.candidates +=
+                u64::from(known.evaluated.valid && known.is_slow(config));
             self.state.next_id = self.state.next_id.max(known.id() + 1);
         }
         self.pay_for(&offspring);
@@ -147,7 +174,11 @@ impl Campaign<'_> {
         for (contender, ranked) in contenders.iter().zip(&mut ranked) {
             let id = contender.known.id();
             let in_row = || rows.iter().find(|row| row.id == id)?.crowding;
-            ranked.crowding = stored.front.iter().find(|row| row.id == id).map_or_else(in_row, |row| row.crowding);
+            ranked.crowding = stored
+                .front
+                .iter()
+                .find(|row| row.id == id)
+                .map_or_else(in_row, |row| row.crowding);
         }
         let alive = contenders.into_iter().zip(&ranked).filter(|(_, ranked)| ranked.survives);
         self.state.population = alive.map(|(contender, ranked)| contender.member(ranked)).collect();
@@ -157,9 +188,12 @@ impl Campaign<'_> {
         Ok(self.recorder.close_generation(generation, rows.len(), (!has_row).then_some(&row))?)
     }
 
-    /// Who survives: those that the run left as its population, else the `size` best whose scripts are stored.
+    /// Who survives: those that the run left as its population, else the `size` best whose scripts
+    /// are stored.
     fn survival(&self, contenders: &[Contender], stored: &Stored, size: usize) -> Vec<Ranked> {
-        let point = |each: &Contender| self.state.objectives(&each.known, each.coverage_score, self.setup.config);
+        let point = |each: &Contender| {
+            self.state.objectives(&each.known, each.coverage_score, self.setup.config)
+        };
         let objectives: Vec<_> = contenders.iter().map(point).collect();
         let mut ranked = ranked(&objectives, &[]);
         let may_survive = |index: &usize| {
@@ -169,7 +203,9 @@ impl Campaign<'_> {
         };
         let mut best: Vec<usize> = (0..contenders.len()).filter(may_survive).collect();
         best.sort_by_key(|&index| ranked[index].rank);
-        for index in best.into_iter().take(if stored.survivors.is_some() { usize::MAX } else { size }) {
+        for index in
+            best.into_iter().take(if stored.survivors.is_some() { usize::MAX } else { size })
+        {
             ranked[index].survives = true;
         }
         ranked
@@ -192,7 +228,11 @@ fn individual(row: &EvaluationRow) -> Option<Individual> {
         script: Script::new(),
         origin: origins.into_iter().find(|origin| origin.label() == row.origin)?,
         operator: row.operator.clone(),
-        parents: row.parents.split_whitespace().map(|id| id.parse().ok().map(IndividualId)).collect::<Option<_>>()?,
+        parents: row
+            .parents
+            .split_whitespace()
+            .map(|id| id.parse().ok().map(IndividualId))
+            .collect::<Option<_>>()?,
         fingerprint: u128::from_str_radix(&row.fingerprint, 16).ok()?,
     })
 }

@@ -1,5 +1,5 @@
-//! `screening.toml`, in which format 4 kept what its `config.toml` could not say. New runs still get a copy, for programs that
-//! read it.
+//! `screening.toml`, in which format 4 kept what its `config.toml` could not say. New runs still
+//! get a copy, for programs that read it.
 
 use std::fs;
 use std::path::Path;
@@ -45,12 +45,29 @@ pub(crate) fn completed(options: RunOptions, root: &Path) -> Result<RunOptions, 
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(options),
         text => text.map_err(RecordError::read(&path))?,
     };
-    let file: ScreeningFile = toml::from_str(&text).map_err(|why| RecordError::damaged(&path, why))?;
-    let ScreeningFile { small_slots, small_skipped, scheduled, unknown_counts, compares_work, .. } = file;
-    let screening = |ladder| Screening { small_slots, small_skipped, scheduled, unknown_counts, compares_work, ladder };
+    let file: ScreeningFile =
+        toml::from_str(&text).map_err(|why| RecordError::damaged(&path, why))?;
+    let ScreeningFile {
+        small_slots, small_skipped, scheduled, unknown_counts, compares_work, ..
+    } = file;
+    let screening = |ladder| Screening {
+        small_slots,
+        small_skipped,
+        scheduled,
+        unknown_counts,
+        compares_work,
+        ladder,
+    };
     Ok(RunOptions {
-        variant: file.variant.filter(|_| options.variant == Some(Variant::Diverse)).or(options.variant),
-        ladder: file.ladder.map(|_| true).filter(|_| !options.variant.is_some_and(Variant::screens)).or(options.ladder),
+        variant: file
+            .variant
+            .filter(|_| options.variant == Some(Variant::Diverse))
+            .or(options.variant),
+        ladder: file
+            .ladder
+            .map(|_| true)
+            .filter(|_| !options.variant.is_some_and(Variant::screens))
+            .or(options.ladder),
         further_references: Some(file.further_references),
         added: Some(Added { objectives: file.objectives, ..Added::default() }),
         screening: file.ladder.map(screening),
@@ -66,16 +83,34 @@ pub(crate) fn write(directory: &RunDirectory, config: &RunConfig) -> Result<(), 
         further_references: config.further_references.clone(),
         ..ScreeningFile::default()
     };
-    if let Some(Screening { small_slots, small_skipped, scheduled, unknown_counts, compares_work, ladder }) =
-        config.screening
+    if let Some(Screening {
+        small_slots,
+        small_skipped,
+        scheduled,
+        unknown_counts,
+        compares_work,
+        ladder,
+    }) = config.screening
     {
         let ladder = Some(ladder);
-        file = ScreeningFile { small_slots, small_skipped, scheduled, unknown_counts, compares_work, ladder, ..file };
+        file = ScreeningFile {
+            small_slots,
+            small_skipped,
+            scheduled,
+            unknown_counts,
+            compares_work,
+            ladder,
+            ..file
+        };
     }
     let path = directory.path(names::SCREENING);
     if file == ScreeningFile::default() {
         // A run that was killed before it began may have left one.
-        return if path.exists() { fs::remove_file(&path).map_err(RecordError::write(&path)) } else { Ok(()) };
+        return if path.exists() {
+            fs::remove_file(&path).map_err(RecordError::write(&path))
+        } else {
+            Ok(())
+        };
     }
     let toml = toml::to_string_pretty(&file).map_err(|error| RecordError::damaged(&path, error))?;
     directory.write(names::SCREENING, toml.as_bytes())

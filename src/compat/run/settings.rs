@@ -9,7 +9,8 @@ use super::config::Config;
 use super::variant::Variant;
 use crate::compat::convert;
 use crate::fuzzing::config::{
-    ConfigError, ConfirmSettings, CoverageSettings, Mutators, ObserveSettings, Resolved, RunOptions, TraceSettings,
+    ConfigError, ConfirmSettings, CoverageSettings, Mutators, ObserveSettings, Resolved,
+    RunOptions, TraceSettings,
 };
 use crate::solvers::trace::TraceLines;
 
@@ -67,7 +68,8 @@ pub struct Settings {
     pub coverage: CoverageSettings,
     /// Confirmation of defects.
     pub confirm: ConfirmSettings,
-    /// Whether the patterns of defects are learned during the run, and kept out of what is bred; not so in the paper.
+    /// Whether the patterns of defects are learned during the run, and kept out of what is bred;
+    /// not so in the paper.
     pub learn: Option<bool>,
     /// Patterns of defects that are known beforehand, as SMT-LIB text.
     pub known: Option<Vec<String>>,
@@ -79,8 +81,9 @@ pub struct Settings {
 macro_rules! from_shared_fields {
     ($to:ident, $from:expr, $($further:tt)*) => {
         convert!($to, $from, [
-            target, reference, instrumented, seed, population, crossover, mutation, mutators, limit, timings,
-            observe_limit, budget, solver_budget, generations, evaluations, stagnation, generator, seeds, theories, trace_lines,
+            target, reference, instrumented, seed, population, crossover, mutation, mutators, limit,
+            timings, observe_limit, budget, solver_budget, generations, evaluations, stagnation,
+            generator, seeds, theories, trace_lines,
             observe, trace, coverage, confirm, learn, known, resolved
         ], $($further)*)
     };
@@ -88,7 +91,9 @@ macro_rules! from_shared_fields {
 
 impl From<Settings> for RunOptions {
     fn from(it: Settings) -> Self {
-        from_shared_fields!(RunOptions, it, variant: it.variant.map(Into::into), ..RunOptions::default())
+        from_shared_fields!(
+            RunOptions, it, variant: it.variant.map(Into::into), ..RunOptions::default()
+        )
     }
 }
 
@@ -105,8 +110,8 @@ impl From<&Config> for Settings {
 }
 
 impl Settings {
-    /// Reads a TOML file. Relative paths in it are relative to it. A variant that [`Variant`] cannot name reads as
-    /// [`Variant::Diverse`].
+    /// Reads a TOML file. Relative paths in it are relative to it. A variant that [`Variant`]
+    /// cannot name reads as [`Variant::Diverse`].
     ///
     /// # Errors
     /// [`ConfigError::Read`] and [`ConfigError::Parse`].

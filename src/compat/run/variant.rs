@@ -1,4 +1,5 @@
-//! The released `Variant`, which names the first ten variants of the search, and what it says of them.
+//! The released `Variant`, which names the first ten variants of the search, and what it says of
+//! them.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,7 +10,9 @@ use crate::fuzzing::search::{self as engine, Measured, Objectives};
 use crate::solvers::evaluate::individual::Needs;
 
 /// One way to search. Names on the command line are in kebab case.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Default, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Default, Serialize, Deserialize,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum Variant {
     /// `MulStringFuzz`: three objectives, trace crowding.
@@ -24,7 +27,8 @@ pub enum Variant {
     NoComplexity,
     /// NSGA-II's own crowding distance in place of trace crowding.
     DefaultCrowding,
-    /// The `StringFuzz` baseline, `stringbreak`: single-objective on the target's time, no crossover.
+    /// The `StringFuzz` baseline, `stringbreak`: single-objective on the target's time, no
+    /// crossover.
     #[serde(rename = "stringfuzz")]
     StringFuzz,
     /// The `StringFuzz` baseline on the runtime difference.
@@ -32,12 +36,12 @@ pub enum Variant {
     StringFuzzRuntimeDifference,
     /// The control: every individual is freshly generated; survival as in [`Variant::Default`].
     Random,
-    /// Not the paper's: [`Variant::Default`], but each fresh script leaves out operators of its own, and a quarter of
-    /// every generation is fresh; timeouts are equal, covered lines count by rarity, and `StringFuzz`'s transformers are
-    /// among the mutations.
+    /// Not the paper's: [`Variant::Default`], but each fresh script leaves out operators of its
+    /// own, and a quarter of every generation is fresh; timeouts are equal, covered lines count by
+    /// rarity, and `StringFuzz`'s transformers are among the mutations.
     Swarm,
-    /// Not the paper's: the fresh scripts and mutations of [`Variant::Swarm`], but of each kind of script the best one is
-    /// kept, whatever the others are.
+    /// Not the paper's: the fresh scripts and mutations of [`Variant::Swarm`], but of each kind of
+    /// script the best one is kept, whatever the others are.
     Diverse,
 }
 
@@ -55,7 +59,8 @@ pub enum TimeObjective {
 pub enum CoverageObjective {
     /// Algorithm 2: a line that no run executed before pays once, and a known one little.
     Reward,
-    /// A line pays the more, the fewer of parents and offspring run it; scored anew in every generation.
+    /// A line pays the more, the fewer of parents and offspring run it; scored anew in every
+    /// generation.
     Rarity,
 }
 
@@ -78,8 +83,8 @@ pub enum Strategy {
     SingleObjective,
     /// Fresh scripts; NSGA-II survival.
     Random,
-    /// Crossover and mutation of the elites of cells, those the more often whose offspring lead somewhere; the best of each
-    /// cell survives ([`elites`](crate::fuzzing::search::elites)).
+    /// Crossover and mutation of the elites of cells, those the more often whose offspring lead
+    /// somewhere; the best of each cell survives ([`elites`](crate::fuzzing::search::elites)).
     Elites,
 }
 
@@ -105,7 +110,11 @@ impl Variant {
 
     /// The time it maximises.
     pub fn time_objective(self) -> TimeObjective {
-        if self.engine().ignores_reference() { TimeObjective::Target } else { TimeObjective::Difference }
+        if self.engine().ignores_reference() {
+            TimeObjective::Target
+        } else {
+            TimeObjective::Difference
+        }
     }
 
     /// How it crowds.
@@ -123,10 +132,14 @@ impl Variant {
         }
     }
 
-    /// What covered lines count for; none if coverage is no objective (it may be measured all the same).
+    /// What covered lines count for; none if coverage is no objective (it may be measured all the
+    /// same).
     pub fn coverage_objective(self) -> Option<CoverageObjective> {
-        let objective =
-            if self.engine().scores_rarity() { CoverageObjective::Rarity } else { CoverageObjective::Reward };
+        let objective = if self.engine().scores_rarity() {
+            CoverageObjective::Rarity
+        } else {
+            CoverageObjective::Reward
+        };
         self.uses_coverage().then_some(objective)
     }
 
@@ -135,51 +148,59 @@ impl Variant {
         self.engine().uses_lines()
     }
 
-    /// Whether the search needs what observed runs show: lines or traces. They are measured in every variant that has
-    /// an instrumented target, but a search that looks at neither is not charged for them.
+    /// Whether the search needs what observed runs show: lines or traces. They are measured in
+    /// every variant that has an instrumented target, but a search that looks at neither is not
+    /// charged for them.
     pub fn observes(self) -> bool {
         self.needs().observed
     }
 
-    /// Which runs the search looks at: the reference's only where the runtime difference is its objective.
+    /// Which runs the search looks at: the reference's only where the runtime difference is its
+    /// objective.
     pub fn needs(self) -> Needs {
         self.engine().needs()
     }
 
-    /// How often the target is timed on each script, of which the median counts: once, but as often as `stringbreak` does
-    /// where that is the search, unless the user says how often. It has to see through the noise of a clock.
+    /// How often the target is timed on each script, of which the median counts: once, but as often
+    /// as `stringbreak` does where that is the search, unless the user says how often. It has to
+    /// see through the noise of a clock.
     pub fn timings(self) -> u32 {
         self.engine().timings()
     }
 
-    /// Whether fresh scripts come from a swarm of configurations ([`Swarm`](crate::smt::generator::Swarm)).
+    /// Whether fresh scripts come from a swarm of configurations
+    /// ([`Swarm`](crate::smt::generator::Swarm)).
     pub fn uses_swarm(self) -> bool {
         self.engine().is_ours()
     }
 
-    /// Whether all targets that ran out where the reference was quick are equally slow. Else the order among them is that of
-    /// the reference's milliseconds, which vary from run to run, and decides who survives. Not so in the paper's variants.
+    /// Whether all targets that ran out where the reference was quick are equally slow. Else the
+    /// order among them is that of the reference's milliseconds, which vary from run to run, and
+    /// decides who survives. Not so in the paper's variants.
     pub fn saturates(self) -> bool {
         self.engine().is_ours()
     }
 
-    /// Whether `StringFuzz`'s transformers are among the mutations of offspring, beside the paper's seven.
+    /// Whether `StringFuzz`'s transformers are among the mutations of offspring, beside the paper's
+    /// seven.
     pub fn uses_transformers(self) -> bool {
         self.engine().is_ours()
     }
 
     /// Whether a script is given up early when the reference is slow on it
-    /// ([`Evaluator::frugal`](crate::solvers::evaluate::Evaluator::frugal)). NSGA-II ranks by Eq. 1, which needs both times in full.
+    /// ([`Evaluator::frugal`](crate::solvers::evaluate::Evaluator::frugal)). NSGA-II ranks by Eq.
+    /// 1, which needs both times in full.
     pub fn is_frugal(self) -> bool {
         self.engine().screens()
     }
 
-    /// The share of every generation after the first that is fresh scripts in place of children. None in the paper's
-    /// variants.
+    /// The share of every generation after the first that is fresh scripts in place of children.
+    /// None in the paper's variants.
     pub fn immigrants(self) -> f64 {
         match self {
             Variant::Swarm => 0.25,
-            // Children of a slow script mostly show its defect again, and those of a quick one are slow less often than fresh scripts.
+            // Children of a slow script mostly show its defect again, and those of a quick one are
+            // slow less often than fresh scripts.
             Variant::Diverse => 0.75,
             _ => 0.0,
         }
@@ -218,8 +239,9 @@ impl From<Variant> for engine::Variant {
 }
 
 impl Objectives {
-    /// The point that `variant` makes of what was measured (paper IV.B). An objective that the variant leaves out is
-    /// zero for everybody, which takes it out of dominance, of crowding and of hypervolume alike.
+    /// The point that `variant` makes of what was measured (paper IV.B). An objective that the
+    /// variant leaves out is zero for everybody, which takes it out of dominance, of crowding and
+    /// of hypervolume alike.
     pub fn of(measured: &Measured, variant: Variant) -> Self {
         let time = match variant.time_objective() {
             TimeObjective::Difference => measured.t_score,
@@ -239,7 +261,10 @@ impl fmt::Display for Variant {
 
 /// A name that is no variant's.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("`{0}` is no variant; choose one of {list}", list = Variant::ALL.map(Variant::name).join(", "))]
+#[error(
+    "`{0}` is no variant; choose one of {list}",
+    list = Variant::ALL.map(Variant::name).join(", ")
+)]
 pub struct UnknownVariant(pub String);
 
 impl FromStr for Variant {
@@ -247,7 +272,10 @@ impl FromStr for Variant {
 
     fn from_str(name: &str) -> Result<Self, UnknownVariant> {
         let name = if name == "paper" { Variant::Default.name() } else { name };
-        Variant::ALL.into_iter().find(|variant| variant.name() == name).ok_or_else(|| UnknownVariant(name.to_owned()))
+        Variant::ALL
+            .into_iter()
+            .find(|variant| variant.name() == name)
+            .ok_or_else(|| UnknownVariant(name.to_owned()))
     }
 }
 
@@ -272,20 +300,28 @@ mod tests {
 
     #[test]
     fn only_the_baselines_and_the_elites_do_without_observation() {
-        let without: Vec<_> = Variant::ALL.into_iter().filter(|variant| !variant.observes()).collect();
-        assert_eq!(without, [Variant::StringFuzz, Variant::StringFuzzRuntimeDifference, Variant::Diverse]);
+        let without: Vec<_> =
+            Variant::ALL.into_iter().filter(|variant| !variant.observes()).collect();
+        assert_eq!(
+            without,
+            [Variant::StringFuzz, Variant::StringFuzzRuntimeDifference, Variant::Diverse]
+        );
     }
 
     #[test]
     fn only_a_search_by_the_difference_needs_the_reference() {
-        let without: Vec<_> = Variant::ALL.into_iter().filter(|variant| !variant.needs().reference).collect();
+        let without: Vec<_> =
+            Variant::ALL.into_iter().filter(|variant| !variant.needs().reference).collect();
         assert_eq!(without, [Variant::OnlyTime, Variant::StringFuzz]);
     }
 
     #[test]
     fn what_is_ours_is_in_none_of_the_papers_variants() {
         for variant in &Variant::ALL[..8] {
-            assert!(!variant.saturates() && !variant.uses_transformers() && !variant.uses_swarm(), "{variant}");
+            assert!(
+                !variant.saturates() && !variant.uses_transformers() && !variant.uses_swarm(),
+                "{variant}"
+            );
             assert_ne!(variant.coverage_objective(), Some(CoverageObjective::Rarity), "{variant}");
             assert_ne!(variant.strategy(), Strategy::Elites, "{variant}");
             assert_eq!(variant.immigrants(), 0.0, "{variant}");
@@ -313,13 +349,17 @@ mod tests {
             assert_eq!(variant.immigrants(), immigrants, "{variant}");
         }
         for variant in [Variant::Swarm, Variant::Diverse] {
-            assert!(variant.saturates() && variant.uses_transformers() && variant.uses_swarm(), "{variant}");
+            assert!(
+                variant.saturates() && variant.uses_transformers() && variant.uses_swarm(),
+                "{variant}"
+            );
         }
     }
 
     #[test]
     fn only_the_elites_give_a_script_up_early() {
-        let frugal: Vec<_> = Variant::ALL.into_iter().filter(|variant| variant.is_frugal()).collect();
+        let frugal: Vec<_> =
+            Variant::ALL.into_iter().filter(|variant| variant.is_frugal()).collect();
         assert_eq!(frugal, [Variant::Diverse]);
     }
 

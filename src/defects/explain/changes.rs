@@ -1,4 +1,5 @@
-//! Which of the functions that differ between two builds a script runs. The cause of a regression is among them.
+//! Which of the functions that differ between two builds a script runs. The cause of a regression
+//! is among them.
 
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,7 +14,8 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::{RunOptions, Solver, Watching};
 use crate::solvers::solver::process::{Breakpoints, Covering, Interrupt, Limits};
 
-/// Builds that differ in more functions, such as those of different compilers, run many of them on every script.
+/// Builds that differ in more functions, such as those of different compilers, run many of them on
+/// every script.
 const MOST_CHANGED: usize = 200;
 
 /// A function of the target whose instructions the reference lacks.
@@ -34,14 +36,23 @@ pub(crate) struct Changes {
 }
 
 impl Changes {
-    /// `None` if the builds differ in many functions or in none, or if the target is stripped or can have no breakpoints.
-    pub(crate) fn between(target: &Solver, reference: &Solver, interrupt: &Interrupt) -> Option<Self> {
+    /// `None` if the builds differ in many functions or in none, or if the target is stripped or
+    /// can have no breakpoints.
+    pub(crate) fn between(
+        target: &Solver,
+        reference: &Solver,
+        interrupt: &Interrupt,
+    ) -> Option<Self> {
         let (file, code) = Code::of(target, interrupt).ok()?;
         let changed = code.changed_from(&Code::of(reference, interrupt).ok()?.1);
-        if !(1..=MOST_CHANGED).contains(&changed.len()) || changed.iter().any(|it| it.symbol.is_empty()) {
+        if !(1..=MOST_CHANGED).contains(&changed.len())
+            || changed.iter().any(|it| it.symbol.is_empty())
+        {
             return None;
         }
-        let change = |it: &Function| (it.addresses.start, Change { function: function_of(&it.symbol), hash: it.hash });
+        let change = |it: &Function| {
+            (it.addresses.start, Change { function: function_of(&it.symbol), hash: it.hash })
+        };
         let by_address: BTreeMap<u32, Change> = changed.into_iter().map(change).collect();
         let breakpoints = Breakpoints::new(&file, by_address.keys().copied().collect()).ok()?;
         let target = target.for_screening(interrupt);
@@ -56,11 +67,23 @@ impl Changes {
         interrupt: &Interrupt,
     ) -> Result<(BTreeSet<Change>, f64), OracleError> {
         let (hit, limits) = (Cell::default(), Limits::cpu(limit.as_secs_f64()));
-        let watching = Watching { covering: Some(Covering { breakpoints: &self.breakpoints, hit: &hit }), pause: None };
-        let (answer, run) = self.target.solve_watching(text, &limits, watching, interrupt, RunOptions::default())?;
+        let watching = Watching {
+            covering: Some(Covering { breakpoints: &self.breakpoints, hit: &hit }),
+            pause: None,
+        };
+        let (answer, run) = self.target.solve_watching(
+            text,
+            &limits,
+            watching,
+            interrupt,
+            RunOptions::default(),
+        )?;
         if answer == Answer::Interrupted {
             return Err(OracleError::Interrupted);
         }
-        Ok((hit.take().iter().filter_map(|address| self.by_address.get(address)).cloned().collect(), run.cpu_seconds))
+        Ok((
+            hit.take().iter().filter_map(|address| self.by_address.get(address)).cloned().collect(),
+            run.cpu_seconds,
+        ))
     }
 }

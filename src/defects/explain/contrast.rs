@@ -49,14 +49,17 @@ impl Contrast {
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Self, OracleError> {
-        let [slow_text, fast_text] = [slow, fast].map(|script| text_for(script, target).unwrap_or_default());
+        let [slow_text, fast_text] =
+            [slow, fast].map(|script| text_for(script, target).unwrap_or_default());
         let only = |one: &str, other: &str| -> Vec<String> {
             let others: BTreeSet<&str> = other.lines().collect();
             one.lines().filter(|line| !others.contains(line)).map(str::to_owned).collect()
         };
-        let (only_in_slow, only_in_fast) = (only(&slow_text, &fast_text), only(&fast_text, &slow_text));
+        let (only_in_slow, only_in_fast) =
+            (only(&slow_text, &fast_text), only(&fast_text, &slow_text));
         let sampled = sampler.sample(target, &fast_text, limit, &Meter::default(), interrupt)?.ok();
-        let functions = location.stacks().zip(sampled.as_ref()).map(hot_functions).unwrap_or_default();
+        let functions =
+            location.stacks().zip(sampled.as_ref()).map(hot_functions).unwrap_or_default();
         let same_meaning = canonical_hash(slow) == canonical_hash(fast);
         Ok(Contrast { same_meaning, only_in_slow, only_in_fast, functions })
     }
@@ -71,34 +74,49 @@ impl Contrast {
     fn write(&self, out: &mut String) -> fmt::Result {
         let sides = [("slow", &self.only_in_slow), ("fast", &self.only_in_fast)];
         if sides.iter().all(|(_, lines)| lines.is_empty()) {
-            writeln!(out, "The scripts have the same commands, so only their order or number can differ.\n")?;
+            writeln!(
+                out,
+                "The scripts have the same commands, so only their order or number can differ.\n"
+            )?;
         } else if self.same_meaning {
-            writeln!(out, "The scripts differ only in names, in the order of assertions or in settings.\n")?;
+            writeln!(
+                out,
+                "The scripts differ only in names, in the order of assertions or in settings.\n"
+            )?;
         }
         for (side, lines) in sides.into_iter().filter(|(_, lines)| !lines.is_empty()) {
             if lines.len() > MOST_LISTED {
                 writeln!(out, "{} lines are only in the {side} script.\n", lines.len())?;
                 continue;
             }
-            let shown: Vec<String> = lines.iter().map(|line| code(&shortened(line, MOST_SHOWN))).collect();
+            let shown: Vec<String> =
+                lines.iter().map(|line| code(&shortened(line, MOST_SHOWN))).collect();
             writeln!(out, "Only the {side} script has {}.\n", shown.join(", "))?;
         }
         if self.functions.is_empty() {
             return writeln!(out, "There are no stacks of both scripts to compare.");
         }
         writeln!(out, "| function on a hot path | ms, slow | ms, fast |\n| --- | ---: | ---: |")?;
-        self.functions.iter().try_for_each(|Function { name, slow_milliseconds, fast_milliseconds }| {
-            writeln!(out, "| {} | {slow_milliseconds} | {fast_milliseconds} |", code(&cell(name)))
-        })
+        self.functions.iter().try_for_each(
+            |Function { name, slow_milliseconds, fast_milliseconds }| {
+                writeln!(
+                    out,
+                    "| {} | {slow_milliseconds} | {fast_milliseconds} |",
+                    code(&cell(name))
+                )
+            },
+        )
     }
 }
 
 /// The innermost functions of both hot paths, each with its time in both runs.
 fn hot_functions((slow, fast): (&Stacks, &Stacks)) -> Vec<Function> {
     let mut seen = BTreeSet::new();
-    let names = [slow, fast].into_iter().flat_map(|it| it.hot_path().into_iter().rev().take(MOST_LISTED));
+    let names =
+        [slow, fast].into_iter().flat_map(|it| it.hot_path().into_iter().rev().take(MOST_LISTED));
     let function = |(name, _): (&str, f64)| {
-        let [slow_milliseconds, fast_milliseconds] = [slow, fast].map(|it| it.samples_in(name).round());
+        let [slow_milliseconds, fast_milliseconds] =
+            [slow, fast].map(|it| it.samples_in(name).round());
         Function { name: name.to_owned(), slow_milliseconds, fast_milliseconds }
     };
     names.filter(|(name, _)| seen.insert(*name)).map(function).collect()

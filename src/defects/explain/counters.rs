@@ -31,7 +31,8 @@ pub(crate) struct Counter {
     pub(crate) values: [u64; 2],
 }
 
-/// The counters that grow most on a script in the solver's dialect; none if it prints no statistics.
+/// The counters that grow most on a script in the solver's dialect; none if it prints no
+/// statistics.
 pub(super) fn growing(
     solver: &Solver,
     text: &str,
@@ -44,7 +45,11 @@ pub(super) fn growing(
         let text = format!("(set-option :{option} {limit})\n{body}\n(get-info :all-statistics)\n");
         let (answer, run) = solver.solve(&text, &Limits::cpu(PATIENCE.as_secs_f64()), interrupt)?;
         meter.charge(run.cpu_seconds);
-        if answer == Answer::Interrupted { Err(OracleError::Interrupted) } else { Ok(statistics(&run.stdout_text())) }
+        if answer == Answer::Interrupted {
+            Err(OracleError::Interrupted)
+        } else {
+            Ok(statistics(&run.stdout_text()))
+        }
     };
     let early = at(LIMITS[0])?;
     Ok(if early.is_empty() { Vec::new() } else { grown(&early, at(LIMITS[1])?) })
@@ -59,14 +64,17 @@ fn time_option(solver: &Solver) -> Option<&'static str> {
     }
 }
 
-/// The command that sets a time limit which the solver then ignores, if it does. Reading is not limited, so it must be quick.
+/// The command that sets a time limit which the solver then ignores, if it does. Reading is not
+/// limited, so it must be quick.
 pub(super) fn ignored_limit(
     solver: &Solver,
     script: &Script,
     meter: &Meter,
     interrupt: &Interrupt,
 ) -> Result<Option<String>, OracleError> {
-    let (Some(option), 1) = (time_option(solver), script.queries().count()) else { return Ok(None) };
+    let (Some(option), 1) = (time_option(solver), script.queries().count()) else {
+        return Ok(None);
+    };
     let command = format!("(set-option :{option} {})", LIMITS[0]);
     let runs_out = |script: &Script, limit: Duration| {
         let text = format!("{command}\n{}", text_for(script, solver).unwrap_or_default());
@@ -83,20 +91,27 @@ pub(super) fn ignored_limit(
     if !runs_out(&script, PATIENCE)? {
         return Ok(None);
     }
-    // A solver that is slow even without the query is still reading the script, and does not ignore its limit.
+    // A solver that is slow even without the query is still reading the script, and does not ignore
+    // its limit.
     script.commands.retain(|it| !it.is_query());
     Ok((!runs_out(&script, PATIENCE / 4)?).then_some(command))
 }
 
 fn grown(early: &BTreeMap<String, u64>, late: BTreeMap<String, u64>) -> Vec<Counter> {
-    let counter = |(name, value)| Counter { values: [early.get(&name).copied().unwrap_or(0), value], name };
+    let counter =
+        |(name, value)| Counter { values: [early.get(&name).copied().unwrap_or(0), value], name };
     let mut counters: Vec<Counter> = late.into_iter().map(counter).collect();
     counters.retain(|Counter { name, values: [early, late] }| {
-        *late > early.saturating_add(early / 4).saturating_add(2) && !GENERIC.iter().any(|word| name.contains(word))
+        *late > early.saturating_add(early / 4).saturating_add(2)
+            && !GENERIC.iter().any(|word| name.contains(word))
     });
-    // Maintainers diagnose by the counters of a theory, which are smaller than those of the SAT solver.
-    let is_of_theory = |name: &str| name.contains("inferences") || name.starts_with("seq-") || name.starts_with("str-");
-    counters.sort_by_key(|it| std::cmp::Reverse((is_of_theory(&it.name), it.values[1] - it.values[0])));
+    // Maintainers diagnose by the counters of a theory, which are smaller than those of the SAT
+    // solver.
+    let is_of_theory = |name: &str| {
+        name.contains("inferences") || name.starts_with("seq-") || name.starts_with("str-")
+    };
+    counters
+        .sort_by_key(|it| std::cmp::Reverse((is_of_theory(&it.name), it.values[1] - it.values[0])));
     counters.truncate(MOST_LISTED);
     counters
 }
@@ -109,8 +124,13 @@ mod tests {
     fn counters_of_both_formats_are_read_and_those_of_a_theory_come_first() {
         let early = statistics("unknown\n(:conflicts 10\n :fixed 5 :num-allocs 1 :time 0.05)");
         let late = r#"(:conflicts 90 :fixed 6 :num-allocs 99) (("sat::decisions" 7) ("s::inferencesLemma" { A: 1, SPLIT: 30 }))"#;
-        let listed: Vec<_> = grown(&early, statistics(late)).into_iter().map(|it| (it.name, it.values)).collect();
-        let expected = [("s::inferencesLemma SPLIT", [0, 30]), ("conflicts", [10, 90]), ("sat::decisions", [0, 7])];
+        let listed: Vec<_> =
+            grown(&early, statistics(late)).into_iter().map(|it| (it.name, it.values)).collect();
+        let expected = [
+            ("s::inferencesLemma SPLIT", [0, 30]),
+            ("conflicts", [10, 90]),
+            ("sat::decisions", [0, 7]),
+        ];
         assert_eq!(listed, expected.map(|(name, values)| (name.to_owned(), values)));
     }
 }

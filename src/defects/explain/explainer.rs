@@ -33,7 +33,8 @@ pub(crate) struct Observed {
     pub(crate) soft: u64,
 }
 
-/// The instrumented target with the names of its functions, or why there is none, and what explaining may take.
+/// The instrumented target with the names of its functions, or why there is none, and what
+/// explaining may take.
 pub(crate) struct Explainer {
     counting: Result<(Observe, FunctionTable), String>,
     /// CPU time of the runs on scaled copies.
@@ -41,8 +42,8 @@ pub(crate) struct Explainer {
 }
 
 impl Explainer {
-    /// Opens the instrumented build that is `named`, which must be there, or that of the target, if it is there.
-    /// `observed` ends the runs that count.
+    /// Opens the instrumented build that is `named`, which must be there, or that of the target, if
+    /// it is there. `observed` ends the runs that count.
     ///
     /// # Errors
     /// When the build that is named is missing, or one that is there is damaged.
@@ -86,8 +87,8 @@ impl Explainer {
             Some(hot) => WhereTime::Counted(hot),
             None => WhereTime::NotCounted {
                 reason: format!(
-                    "{label} produced no counts: the script cannot be written in its dialect, or it ended before \
-                     writing them."
+                    "{label} produced no counts: the script cannot be written in its dialect, or \
+                     it ended before writing them."
                 ),
             },
         })
@@ -124,18 +125,25 @@ fn instrumented(
     Ok(match find(&twin, profiles, cache) {
         Ok(solver) => Ok(solver),
         Err(ProvisionError::NotInstalled { .. }) => Err(format!(
-            "No instrumented build of {} is installed, so nothing was counted. `mulstringfuzz setup {twin}` makes one.",
+            "No instrumented build of {} is installed, so nothing was counted. `mulstringfuzz \
+             setup {twin}` makes one.",
             target.label()
         )),
-        Err(ProvisionError::Profile(ProfileError::UnknownSolver { .. })) => {
-            Err(format!("There is no instrumented build of {}, so nothing was counted.", target.label()))
-        }
-        Err(_) if matches!(target.profile.source, Source::Path { .. }) && twin.name.contains('/') => {
-            Err("Exact line counts need an instrumented build: `gcov-tools/README.md` says how to make one.".to_owned())
+        Err(ProvisionError::Profile(ProfileError::UnknownSolver { .. })) => Err(format!(
+            "There is no instrumented build of {}, so nothing was counted.",
+            target.label()
+        )),
+        Err(_)
+            if matches!(target.profile.source, Source::Path { .. }) && twin.name.contains('/') =>
+        {
+            Err("Exact line counts need an instrumented build: `gcov-tools/README.md` says how to \
+                 make one."
+                .to_owned())
         }
         Err(error) => Err(format!(
-            "The instrumented build of {} cannot be used, so nothing was counted ({error}). Name one with `--instrumented`; \
-             `gcov-tools/README.md` says how to make one of any solver that GCC 12 to 15 compiles.",
+            "The instrumented build of {} cannot be used, so nothing was counted ({error}). Name \
+             one with `--instrumented`; `gcov-tools/README.md` says how to make one of any solver \
+             that GCC 12 to 15 compiles.",
             target.label()
         )),
     })
@@ -150,7 +158,8 @@ fn counting(
 ) -> anyhow::Result<(Observe, FunctionTable)> {
     let notes = solver.notes().unwrap_or_default();
     let instrumented = Instrumented::open(solver, &cache.folder().join("coverage"), interrupt)?;
-    let table = FunctionTable::read(&notes, &instrumented.map).context("cannot read the functions of the target")?;
+    let table = FunctionTable::read(&notes, &instrumented.map)
+        .context("cannot read the functions of the target")?;
     let observe = Observe {
         instrumented: Some(instrumented),
         trace: None,

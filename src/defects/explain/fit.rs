@@ -1,8 +1,9 @@
 //! The law by which time grows with size: polynomial or exponential, fitted by least squares.
 //!
-//! Times span orders of magnitude, and their error is relative: the logarithm of time is fitted, against the logarithm of
-//! size (its slope is a polynomial's degree) and against size itself (its slope is the logarithm of an exponential's
-//! base). The form with the smaller residuals is reported; both have two parameters, so no more need be said for either.
+//! Times span orders of magnitude, and their error is relative: the logarithm of time is fitted,
+//! against the logarithm of size (its slope is a polynomial's degree) and against size itself (its
+//! slope is the logarithm of an exponential's base). The form with the smaller residuals is
+//! reported; both have two parameters, so no more need be said for either.
 
 use serde::{Deserialize, Serialize};
 use statrs::distribution::{ContinuousCDF, StudentsT};
@@ -37,7 +38,8 @@ pub struct Fit {
     pub r_squared_of_other: f64,
     /// Points that were fitted.
     pub points: usize,
-    /// Sizes at which the target ran out of time although the law predicts less than the limit: it grows faster there.
+    /// Sizes at which the target ran out of time although the law predicts less than the limit: it
+    /// grows faster there.
     pub exceeded_at: Vec<f64>,
 }
 
@@ -78,9 +80,12 @@ struct Line {
 /// The least-squares line; `None` if all x are the same.
 fn line(points: &[(f64, f64)]) -> Option<Line> {
     let count = points.len() as f64;
-    let (sum_x, sum_y) = points.iter().fold((0.0, 0.0), |sum, point| (sum.0 + point.0, sum.1 + point.1));
+    let (sum_x, sum_y) =
+        points.iter().fold((0.0, 0.0), |sum, point| (sum.0 + point.0, sum.1 + point.1));
     let (mean_x, mean_y) = (sum_x / count, sum_y / count);
-    let sum = |term: &dyn Fn(f64, f64) -> f64| points.iter().map(|(x, y)| term(x - mean_x, y - mean_y)).sum::<f64>();
+    let sum = |term: &dyn Fn(f64, f64) -> f64| {
+        points.iter().map(|(x, y)| term(x - mean_x, y - mean_y)).sum::<f64>()
+    };
     let (xx, xy, yy) = (sum(&|x, _| x * x), sum(&|x, y| x * y), sum(&|_, y| y * y));
     if points.len() < 3 || xx <= 0.0 {
         return None;
@@ -92,19 +97,24 @@ fn line(points: &[(f64, f64)]) -> Option<Line> {
     Some(Line { intercept: mean_y - slope * mean_x, slope, error, residual, r_squared })
 }
 
-/// Fits both forms to `(size, seconds)` pairs of positive size and time, and keeps the better one. `ran_out` are the
-/// sizes at which the target used up `limit` seconds: lower bounds, which are not fitted but compared. `None` if there
-/// are fewer than [`FEWEST_POINTS`] points.
+/// Fits both forms to `(size, seconds)` pairs of positive size and time, and keeps the better one.
+/// `ran_out` are the sizes at which the target used up `limit` seconds: lower bounds, which are not
+/// fitted but compared. `None` if there are fewer than [`FEWEST_POINTS`] points.
 pub(super) fn fit(points: &[(f64, f64)], ran_out: &[f64], limit: f64) -> Option<Fit> {
     if points.len() < FEWEST_POINTS {
         return None;
     }
-    let powers: Vec<_> = points.iter().map(|(size, seconds)| (libm::log(*size), libm::log(*seconds))).collect();
-    let exponentials: Vec<_> = points.iter().map(|(size, seconds)| (*size, libm::log(*seconds))).collect();
+    let powers: Vec<_> =
+        points.iter().map(|(size, seconds)| (libm::log(*size), libm::log(*seconds))).collect();
+    let exponentials: Vec<_> =
+        points.iter().map(|(size, seconds)| (*size, libm::log(*seconds))).collect();
     let (power, exponential) = (line(&powers)?, line(&exponentials)?);
     let polynomial = power.residual <= exponential.residual;
-    let (form, best, other) =
-        if polynomial { (Form::Polynomial, power, exponential) } else { (Form::Exponential, exponential, power) };
+    let (form, best, other) = if polynomial {
+        (Form::Polynomial, power, exponential)
+    } else {
+        (Form::Exponential, exponential, power)
+    };
     let place = |size: f64| if polynomial { libm::log(size) } else { size };
     let rate = |slope: f64| if polynomial { slope } else { libm::exp(slope) };
     let margin = t_95(points.len() as u32 - 2) * best.error;
@@ -121,8 +131,8 @@ pub(super) fn fit(points: &[(f64, f64)], ran_out: &[f64], limit: f64) -> Option<
     })
 }
 
-/// The t for which a t variable with `degrees` (at least 1) degrees of freedom lies within ±t in 95 of 100 cases, to nine
-/// places: the last bits of the logarithms behind it differ between machines.
+/// The t for which a t variable with `degrees` (at least 1) degrees of freedom lies within ±t in 95
+/// of 100 cases, to nine places: the last bits of the logarithms behind it differ between machines.
 fn t_95(degrees: u32) -> f64 {
     let student = StudentsT::new(0.0, 1.0, f64::from(degrees.max(1)));
     student.map_or(f64::INFINITY, |student| (student.inverse_cdf(0.975) * 1e9).round() / 1e9)
@@ -132,7 +142,8 @@ fn t_95(degrees: u32) -> f64 {
 mod tests {
     use super::*;
 
-    /// What our own sums (Abramowitz and Stegun 26.7.3 and 26.7.4) gave before; those of any textbook's table.
+    /// What our own sums (Abramowitz and Stegun 26.7.3 and 26.7.4) gave before; those of any
+    /// textbook's table.
     #[test]
     fn quantiles_of_t_are_as_they_were() {
         let before = [
@@ -151,18 +162,21 @@ mod tests {
 
     #[test]
     fn a_cubic_and_a_doubling_are_told_apart() {
-        let cubic: Vec<_> = [2.0, 4.0, 8.0, 16.0].map(|size: f64| (size, 0.01 * size.powi(3))).into();
+        let cubic: Vec<_> =
+            [2.0, 4.0, 8.0, 16.0].map(|size: f64| (size, 0.01 * size.powi(3))).into();
         let fitted = fit(&cubic, &[20.0, 40.0], 100.0).expect("four points");
         assert_eq!((fitted.form, fitted.points), (Form::Polynomial, 4));
         assert!((fitted.rate - 3.0).abs() < 1e-9 && fitted.r_squared > 0.999_999);
         assert_eq!(fitted.exceeded_at, [20.0], "80 s are predicted there, and 640 s at 40");
-        let doubling: Vec<_> = [1.0, 2.0, 3.0, 4.0, 6.0].map(|size: f64| (size, 0.1 * size.exp2())).into();
+        let doubling: Vec<_> =
+            [1.0, 2.0, 3.0, 4.0, 6.0].map(|size: f64| (size, 0.1 * size.exp2())).into();
         let fitted = fit(&doubling, &[], 5.0).expect("five points");
         assert_eq!(fitted.form, Form::Exponential);
         assert!((fitted.rate - 2.0).abs() < 1e-9 && fitted.r_squared_of_other < fitted.r_squared);
     }
 
-    /// y = 1, 2, 2, 3 at x = 0, 1, 2, 3: slope 0.6, residual 0.2, error √(0.2/2/5), R² 0.9; t of 2 degrees is 4.3027.
+    /// y = 1, 2, 2, 3 at x = 0, 1, 2, 3: slope 0.6, residual 0.2, error √(0.2/2/5), R² 0.9; t of 2
+    /// degrees is 4.3027.
     #[test]
     fn a_line_and_its_interval_are_those_worked_by_hand() {
         let points = [(0.0, 1.0), (1.0, 2.0), (2.0, 2.0), (3.0, 3.0)];

@@ -1,9 +1,11 @@
-//! How the time grows: target and reference on scaled copies of an instance, and the law that the target's times follow.
+//! How the time grows: target and reference on scaled copies of an instance, and the law that the
+//! target's times follow.
 //!
-//! Sizes are asked in ascending order, and no larger ones after the target ran out of time twice in a row. What ran out
-//! is censored, a lower bound; it is shown, but no law is fitted to it, nor to what takes no longer than the script with
-//! nothing asserted (within [`NOISE_SECONDS`]), nor to what the target gave up on. The trivial script's time is taken off
-//! the others, so that a law is of the work, not of the start.
+//! Sizes are asked in ascending order, and no larger ones after the target ran out of time twice in
+//! a row. What ran out is censored, a lower bound; it is shown, but no law is fitted to it, nor to
+//! what takes no longer than the script with nothing asserted (within [`NOISE_SECONDS`]), nor to
+//! what the target gave up on. The trivial script's time is taken off the others, so that a law is
+//! of the work, not of the start.
 
 use std::time::Duration;
 
@@ -34,7 +36,8 @@ pub struct Scaling<'a> {
     pub reference: &'a dyn Prover,
     /// CPU time of each run.
     pub limit: Duration,
-    /// CPU time of all runs together; the dimensions have equal parts of it, and a run that has begun is finished.
+    /// CPU time of all runs together; the dimensions have equal parts of it, and a run that has
+    /// begun is finished.
     pub budget: Duration,
     /// The threads on which the dimensions are measured.
     pub pool: &'a rayon::ThreadPool,
@@ -112,13 +115,18 @@ impl Scaling<'_> {
             .collect();
         let script = without_status(script);
         // The instance itself is a size of every dimension.
-        let itself = (self.ask(self.target, &script, interrupt)?, self.ask(self.reference, &script, interrupt)?);
+        let itself = (
+            self.ask(self.target, &script, interrupt)?,
+            self.ask(self.reference, &script, interrupt)?,
+        );
         let spent = itself.0.seconds + itself.1.seconds;
         let share = (self.budget.as_secs_f64() - spent) / copies.len().max(1) as f64;
         let along = |(dimension, copies): (Dimension, Vec<Scaled>)| {
             self.along(dimension, &copies, &itself, share, trivial, interrupt)
         };
-        let dimensions = self.pool.install(|| copies.into_par_iter().map(along).collect::<Result<Vec<_>, _>>())?;
+        let dimensions = self
+            .pool
+            .install(|| copies.into_par_iter().map(along).collect::<Result<Vec<_>, _>>())?;
         Ok(Growth {
             target: self.target.name().to_owned(),
             reference: self.reference.name().to_owned(),
@@ -160,7 +168,12 @@ impl Scaling<'_> {
         Ok(Along { dimension, points, budget_ended, law })
     }
 
-    fn ask(&self, prover: &dyn Prover, script: &Script, interrupt: &Interrupt) -> Result<Measured, OracleError> {
+    fn ask(
+        &self,
+        prover: &dyn Prover,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Measured, OracleError> {
         let question = Question { script, seed: None, limit: self.limit, check_model: false };
         let timed = prover.ask(&question, interrupt)?.timed;
         Ok(Measured {
@@ -174,7 +187,8 @@ impl Scaling<'_> {
 
 /// What the target's points say, with the trivial script's seconds and the limit.
 fn law_of(points: &[Point], trivial: f64, limit: f64) -> Law {
-    let ran_out: Vec<f64> = points.iter().filter(|point| point.target.ran_out).map(|point| point.size).collect();
+    let ran_out: Vec<f64> =
+        points.iter().filter(|point| point.target.ran_out).map(|point| point.size).collect();
     if ran_out.len() == points.len() {
         return Law::SlowAtEverySize;
     }
@@ -184,7 +198,8 @@ fn law_of(points: &[Point], trivial: f64, limit: f64) -> Law {
         return Law::FastAtEverySize;
     }
     let usable = solved().filter(is_measurable).filter(|point| point.size > 0.0);
-    let usable: Vec<(f64, f64)> = usable.map(|point| (point.size, point.target.seconds - trivial)).collect();
+    let usable: Vec<(f64, f64)> =
+        usable.map(|point| (point.size, point.target.seconds - trivial)).collect();
     fit(&usable, &ran_out, limit).map_or(Law::TooFewPoints { usable: usable.len() }, Law::Fitted)
 }
 

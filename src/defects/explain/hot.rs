@@ -1,4 +1,5 @@
-//! Where the time goes: observed runs of a slow script, a fast relative and the script without assertions, compared.
+//! Where the time goes: observed runs of a slow script, a fast relative and the script without
+//! assertions, compared.
 
 use std::collections::BTreeMap;
 
@@ -37,9 +38,10 @@ pub struct Hot {
     pub ranking: Ranking,
 }
 
-/// Runs the instrumented target of `observe` on the slow script, on its fast relative if there is one, and on the slow
-/// script without its assertions, which shows what code is generic; `None` without an instrumented target, or if the
-/// slow run left no counters. `table` holds the functions of the target's map.
+/// Runs the instrumented target of `observe` on the slow script, on its fast relative if there is
+/// one, and on the slow script without its assertions, which shows what code is generic; `None`
+/// without an instrumented target, or if the slow run left no counters. `table` holds the functions
+/// of the target's map.
 ///
 /// # Errors
 /// [`EvaluateError`] if a run cannot be had, or the user interrupted.
@@ -63,11 +65,15 @@ pub fn hot(
             functions.entry(function).or_default().push(lines);
         }
         let merged = |lines: Vec<LineCounts>| lines.iter().flat_map(LineCounts::iter).collect();
-        functions.into_iter().map(|(function, lines)| (function, merged(lines))).collect::<Profile>()
+        functions
+            .into_iter()
+            .map(|(function, lines)| (function, merged(lines)))
+            .collect::<Profile>()
     };
     let totals = |counted: &Counted| RunTotals {
         cpu_seconds: counted.cpu_seconds,
-        executions: u64::try_from(instrumented.map.line_counts(&counted.counters).total()).unwrap_or(u64::MAX),
+        executions: u64::try_from(instrumented.map.line_counts(&counted.counters).total())
+            .unwrap_or(u64::MAX),
     };
     let location = |slot| {
         let (file, line) = instrumented.map.location(slot);

@@ -1,4 +1,5 @@
-//! Where a solver is stuck, without an instrumented build: its sampled stacks and the counters that grow.
+//! Where a solver is stuck, without an instrumented build: its sampled stacks and the counters that
+//! grow.
 
 use std::fmt::{self, Write};
 use std::time::Duration;
@@ -37,7 +38,8 @@ pub(crate) struct Location {
     /// The command of a time limit that the target ignores.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     ignored_limit: Option<String>,
-    /// Terms that show a missing rewrite, each with what the target and the reference simplify it to.
+    /// Terms that show a missing rewrite, each with what the target and the reference simplify it
+    /// to.
     #[serde(default)]
     pub(crate) rewrites: Vec<[String; 3]>,
 }
@@ -60,12 +62,17 @@ impl Location {
     ) -> Result<Self, OracleError> {
         let text = |solver| text_for(script, solver).unwrap_or_default();
         let sample = |solver| sampler.sample(solver, &text(solver), limit, meter, interrupt);
-        let is_other_version = are_versions(target, reference) && target.label() != reference.label();
+        let is_other_version =
+            are_versions(target, reference) && target.label() != reference.label();
         let beside = is_other_version.then(|| sample(reference)).transpose()?.and_then(Result::ok);
-        let (stacks, counters) = (sample(target)?, counters::growing(target, &text(target), meter, interrupt)?);
+        let (stacks, counters) =
+            (sample(target)?, counters::growing(target, &text(target), meter, interrupt)?);
         // A solver that has printed counters has kept its limit.
-        let ignored_limit =
-            if counters.is_empty() { counters::ignored_limit(target, script, meter, interrupt)? } else { None };
+        let ignored_limit = if counters.is_empty() {
+            counters::ignored_limit(target, script, meter, interrupt)?
+        } else {
+            None
+        };
         Ok(Location {
             target: target.label(),
             stacks,
@@ -77,21 +84,29 @@ impl Location {
     }
 
     pub(crate) fn function(&self) -> Option<&str> {
-        let stacks = self.stacks.as_ref().ok().filter(|stacks| stacks.samples() >= LEAST_SAMPLES)?;
+        let stacks =
+            self.stacks.as_ref().ok().filter(|stacks| stacks.samples() >= LEAST_SAMPLES)?;
         // A solver's start takes as long in the reference.
         let is_own = |name: &&str| {
-            self.reference.iter().all(|(_, beside)| 1.5 * beside.samples_in(name) < stacks.samples_in(name))
+            self.reference
+                .iter()
+                .all(|(_, beside)| 1.5 * beside.samples_in(name) < stacks.samples_in(name))
         };
         stacks.looping_function().filter(is_own)
     }
 
-    /// The function whose share is furthest above its share in all the `others`, if that is more than noise.
+    /// The function whose share is furthest above its share in all the `others`, if that is more
+    /// than noise.
     pub(crate) fn function_unlike(&self, others: &[&Location]) -> Option<String> {
         if others.is_empty() {
             return None;
         }
         let lead = |name: &str, own: u8| {
-            let most = others.iter().filter_map(|it| it.stacks()).map(|it| it.share(name)).fold(0.0, f64::max);
+            let most = others
+                .iter()
+                .filter_map(|it| it.stacks())
+                .map(|it| it.share(name))
+                .fold(0.0, f64::max);
             f64::from(own) / 100.0 - most
         };
         let leads = self.stacks()?.shares().into_iter().map(|(name, own)| (lead(&name, own), name));
@@ -111,7 +126,10 @@ impl Location {
     /// The sentence that says that the target ignores its own time limit, if it does.
     pub(crate) fn ignored_limit(&self) -> Option<String> {
         let (command, seconds) = (code(self.ignored_limit.as_ref()?), counters::PATIENCE.as_secs());
-        Some(format!("The solver ignores its own timeout: with {command} it still runs after {seconds} s of CPU time."))
+        Some(format!(
+            "The solver ignores its own timeout: with {command} it still runs after {seconds} s \
+             of CPU time."
+        ))
     }
 
     pub(crate) fn flame_graph(&self) -> Option<String> {
@@ -160,22 +178,37 @@ impl Location {
         }
         writeln!(
             out,
-            "The hot path of {samples} stacks, sampled every millisecond. Each function runs inside the one below it.\n"
+            "The hot path of {samples} stacks, sampled every millisecond. Each function runs \
+             inside the one below it.\n"
         )?;
         match &self.reference {
             Some((name, _)) => {
-                writeln!(out, "| function | share | ms | ms, {} |\n| --- | ---: | ---: | ---: |", plain_cell(name))?;
+                writeln!(
+                    out,
+                    "| function | share | ms | ms, {} |\n| --- | ---: | ---: | ---: |",
+                    plain_cell(name)
+                )?;
             }
             None => writeln!(out, "| function | share | ms |\n| --- | ---: | ---: |")?,
         }
         for (name, share) in self.listed() {
-            write!(out, "| {} | {:.0} % | {:.0} |", code(&cell(name)), 100.0 * share, share * samples as f64)?;
+            write!(
+                out,
+                "| {} | {:.0} % | {:.0} |",
+                code(&cell(name)),
+                100.0 * share,
+                share * samples as f64
+            )?;
             if let Some((_, stacks)) = &self.reference {
                 write!(out, " {:.0} |", stacks.samples_in(name))?;
             }
             writeln!(out)?;
         }
-        if has_graph { writeln!(out, "\nThe [flame graph]({FLAME_GRAPH}) has all stacks.") } else { Ok(()) }
+        if has_graph {
+            writeln!(out, "\nThe [flame graph]({FLAME_GRAPH}) has all stacks.")
+        } else {
+            Ok(())
+        }
     }
 
     fn write_counters(&self, out: &mut String) -> fmt::Result {
@@ -186,7 +219,10 @@ impl Location {
             return writeln!(out, "\nThe solver printed no counter that grows.");
         }
         let [early, late] = counters::LIMITS;
-        writeln!(out, "\n| counter that grows | after {early} ms | after {late} ms |\n| --- | ---: | ---: |")?;
+        writeln!(
+            out,
+            "\n| counter that grows | after {early} ms | after {late} ms |\n| --- | ---: | ---: |"
+        )?;
         let row = |Counter { name, values: [early, late] }: &Counter| {
             writeln!(out, "| {} | {early} | {late} |", code(&cell(name)))
         };
@@ -217,8 +253,8 @@ mod tests {
 
     #[test]
     fn defects_that_are_stuck_in_one_function_are_told_apart_by_another() {
-        let [one, other] =
-            ["split", "merge"].map(|it| location(&[("main;check", 80), (&format!("main;check;{it}"), 20)], &[]));
+        let [one, other] = ["split", "merge"]
+            .map(|it| location(&[("main;check", 80), (&format!("main;check;{it}"), 20)], &[]));
         assert_eq!(one.function(), other.function());
         assert_eq!(one.function_unlike(&[&other]).as_deref(), Some("split"));
         assert_eq!([one.function_unlike(&[&one]), one.function_unlike(&[])], [None, None]);

@@ -1,7 +1,8 @@
-//! Why a defect is slow: where in the target's source the time goes, and how it grows with the instance.
+//! Why a defect is slow: where in the target's source the time goes, and how it grows with the
+//! instance.
 //!
-//! [`Hot`] compares the counts of an instrumented run with those of a fast relative; [`Growth`] runs scaled copies of the
-//! instance. Both are plain data for a defect's [report](super::reports).
+//! [`Hot`] compares the counts of an instrumented run with those of a fast relative; [`Growth`]
+//! runs scaled copies of the instance. Both are plain data for a defect's [report](super::reports).
 
 pub mod growth;
 pub(crate) mod variants;

@@ -23,12 +23,14 @@ use crate::support::markdown::{cell, code};
 use crate::support::text::shortened;
 
 const MOST_LISTED: usize = 10;
-/// A quantifier is listed if the slow script has so many times its instances, and at least the least.
+/// A quantifier is listed if the slow script has so many times its instances, and at least the
+/// least.
 const FACTOR: u64 = 4;
 const LEAST: u64 = 20;
 
-/// The quantifiers that the slow script instantiates far more often than the fast one, or most often if there is none.
-/// If none stands out, they are those that only the fast script instantiates: a solver that gives up has missed them.
+/// The quantifiers that the slow script instantiates far more often than the fast one, or most
+/// often if there is none. If none stands out, they are those that only the fast script
+/// instantiates: a solver that gives up has missed them.
 #[derive(Debug, Serialize)]
 pub(crate) struct Instantiations(Vec<Quantifier>);
 
@@ -50,13 +52,17 @@ impl Instantiations {
         interrupt: &Interrupt,
     ) -> Result<Option<Self>, OracleError> {
         let is_quantifier = |id| matches!(slow.terms.head(TermId(id)), Head::Forall | Head::Exists);
-        if !target.profile.family().starts_with("z3") || !(0..slow.terms.len() as u32).any(is_quantifier) {
+        if !target.profile.family().starts_with("z3")
+            || !(0..slow.terms.len() as u32).any(is_quantifier)
+        {
             return Ok(None);
         }
         let (named, terms) = with_names(slow, fast.unwrap_or(slow));
         let Some(of_slow) = counted(&named, target, limit, interrupt)? else { return Ok(None) };
-        let of_fast =
-            fast.map(|fast| counted(&with_names(fast, slow).0, target, limit, interrupt)).transpose()?.flatten();
+        let of_fast = fast
+            .map(|fast| counted(&with_names(fast, slow).0, target, limit, interrupt))
+            .transpose()?
+            .flatten();
         let quantifier = |(name, &slow): (&String, &u64)| Quantifier {
             fast: of_fast.as_ref().map(|counts| counts.get(name).copied().unwrap_or(0)),
             name: name.clone(),
@@ -65,17 +71,23 @@ impl Instantiations {
         let mut all: Vec<Quantifier> = of_slow.iter().map(quantifier).collect();
         all.retain(|it| it.slow >= LEAST.max(FACTOR * it.fast.unwrap_or(0)));
         if all.is_empty() {
-            let missed = of_fast
-                .iter()
-                .flatten()
-                .filter(|(name, count)| **count > 0 && of_slow.get(*name).is_none_or(|it| *it == 0));
-            all.extend(missed.map(|(name, &fast)| Quantifier { name: name.clone(), slow: 0, fast: Some(fast) }));
+            let missed = of_fast.iter().flatten().filter(|(name, count)| {
+                **count > 0 && of_slow.get(*name).is_none_or(|it| *it == 0)
+            });
+            all.extend(missed.map(|(name, &fast)| Quantifier {
+                name: name.clone(),
+                slow: 0,
+                fast: Some(fast),
+            }));
         }
         all.sort_by_key(|it| std::cmp::Reverse(it.slow.abs_diff(it.fast.unwrap_or(0))));
         all.truncate(MOST_LISTED);
         for it in &mut all {
             if let Some(&term) = terms.get(&it.name) {
-                it.name = shortened(&print_term(&slow.terms, term, Dialect::SmtLib26).unwrap_or_default(), MOST_SHOWN);
+                it.name = shortened(
+                    &print_term(&slow.terms, term, Dialect::SmtLib26).unwrap_or_default(),
+                    MOST_SHOWN,
+                );
             }
         }
         Ok((!of_slow.is_empty() || !all.is_empty()).then_some(Instantiations(all)))
@@ -86,11 +98,15 @@ impl Instantiations {
         out += match self.0.first().map(|it| (it.slow, it.fast)) {
             None => "No quantifier stands out by its number of instances.\n",
             Some((0, _)) => {
-                "Only the fast script instantiates these.\n\n| quantifier | slow | fast |\n| --- | ---: | ---: |\n"
+                "Only the fast script instantiates these.\n\n| quantifier | slow | fast |\n\
+                 | --- | ---: | ---: |\n"
             }
-            Some((_, None)) => "These are instantiated most often.\n\n| quantifier | instances |\n| --- | ---: |\n",
+            Some((_, None)) => {
+                "These are instantiated most often.\n\n| quantifier | instances |\n| --- | ---: |\n"
+            }
             Some((_, Some(_))) => {
-                "The slow script instantiates these far more often.\n\n| quantifier | slow | fast |\n| --- | ---: | ---: |\n"
+                "The slow script instantiates these far more often.\n\n\
+                 | quantifier | slow | fast |\n| --- | ---: | ---: |\n"
             }
         };
         for Quantifier { name, slow, fast } in &self.0 {
@@ -101,8 +117,8 @@ impl Instantiations {
     }
 }
 
-/// The instances by the name of their quantifier. Z3 prints them when it ends, so its own timeout must end it.
-/// `None` if it fails or is stopped.
+/// The instances by the name of their quantifier. Z3 prints them when it ends, so its own timeout
+/// must end it. `None` if it fails or is stopped.
 fn counted(
     script: &Script,
     z3: &Solver,
@@ -112,8 +128,12 @@ fn counted(
     let mut script = script.clone();
     script.commands.retain(|it| !it.is_other("set-option :timeout "));
     let text = text_for(&script, z3).unwrap_or_default();
-    let text = format!("(set-option :smt.qi.profile true)\n(set-option :timeout {})\n{text}", limit.as_millis());
-    let (answer, run) = z3.solve(&text, &Limits::cpu(2.0 * limit.as_secs_f64() + 1.0), interrupt)?;
+    let text = format!(
+        "(set-option :smt.qi.profile true)\n(set-option :timeout {})\n{text}",
+        limit.as_millis()
+    );
+    let (answer, run) =
+        z3.solve(&text, &Limits::cpu(2.0 * limit.as_secs_f64() + 1.0), interrupt)?;
     if answer == Answer::Interrupted {
         Err(OracleError::Interrupted)
     } else {
@@ -127,7 +147,8 @@ pub fn quantifier_instances(printed: &str) -> BTreeMap<String, u64> {
     let mut counts = BTreeMap::<String, u64>::new();
     for line in printed.lines().filter_map(|line| line.strip_prefix("[quantifier_instances]")) {
         let mut fields = line.split(" : ").map(str::trim);
-        if let (Some(name), Some(Ok(count))) = (fields.next(), fields.next().map(str::parse::<u64>)) {
+        if let (Some(name), Some(Ok(count))) = (fields.next(), fields.next().map(str::parse::<u64>))
+        {
             let sum = counts.entry(name.to_owned()).or_default();
             *sum = sum.saturating_add(count);
         }
@@ -135,8 +156,9 @@ pub fn quantifier_instances(printed: &str) -> BTreeMap<String, u64> {
     counts
 }
 
-/// The script with a `:qid` for each quantifier that has none, and those quantifiers by it. Z3 would name them by their lines, but
-/// these names are the same in the `other` script after a renaming or in another order.
+/// The script with a `:qid` for each quantifier that has none, and those quantifiers by it. Z3
+/// would name them by their lines, but these names are the same in the `other` script after a
+/// renaming or in another order.
 fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<String, TermId>) {
     let shared: FxHashSet<Symbol> = other.declarations().map(|it| it.name).collect();
     let own = script.declarations().map(|it| it.name).filter(|it| !shared.contains(it));
@@ -146,13 +168,16 @@ fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<String, Term
     for term in (0..script.terms.len() as u32).map(TermId) {
         let parts = script.terms.parts(term);
         let head = match parts.head {
-            Head::Constant(name) | Head::Function(name) if places.contains_key(&name) => places[&name].to_string(),
+            Head::Constant(name) | Head::Function(name) if places.contains_key(&name) => {
+                places[&name].to_string()
+            }
             Head::Annotation(_) => String::new(),
             head => format!("{head:?}"),
         };
         let below: Vec<u64> = parts.arguments.iter().map(|it| hashes[it.0 as usize]).collect();
         let hash = FxBuildHasher.hash_one((head, parts.words, below));
-        let mut arguments: Vec<TermId> = parts.arguments.iter().map(|it| results[it.0 as usize]).collect();
+        let mut arguments: Vec<TermId> =
+            parts.arguments.iter().map(|it| results[it.0 as usize]).collect();
         if let (Head::Forall | Head::Exists, [body]) = (parts.head, &mut arguments[..]) {
             let (attributes, inner) = match named.terms.head(*body) {
                 Head::Annotation(text) => (text.as_str(), named.terms.arguments(*body)[0]),
@@ -160,15 +185,24 @@ fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<String, Term
             };
             if !attributes.contains(":qid") {
                 let head = Head::Annotation(Symbol::new(&format!(":qid q{hash:x} {attributes}")));
-                *body =
-                    named.terms.intern(Parts { head, sort: parts.sort, arguments: &[inner], words: &[], binders: &[] });
+                *body = named.terms.intern(Parts {
+                    head,
+                    sort: parts.sort,
+                    arguments: &[inner],
+                    words: &[],
+                    binders: &[],
+                });
                 unnamed.insert(format!("q{hash:x}"), term);
             }
         }
         hashes.push(hash);
         results.push(named.terms.with_arguments(term, &arguments));
     }
-    named.commands.iter_mut().flat_map(Command::terms_mut).for_each(|term| *term = results[term.0 as usize]);
+    named
+        .commands
+        .iter_mut()
+        .flat_map(Command::terms_mut)
+        .for_each(|term| *term = results[term.0 as usize]);
     (named, unnamed)
 }
 
@@ -180,17 +214,23 @@ mod tests {
 
     #[test]
     fn a_quantifier_has_one_name_in_all_forms() {
-        let text = "(declare-fun f (Int) Int)(declare-fun g (Int) Int)(assert (forall ((x Int)) (> (f x) 0)))\
-            (assert (forall ((x Int)) (! (> (g x) 0) :pattern ((g x)))))(assert (forall ((x Int)) (! (< x x) :qid own)))";
+        let text = "(declare-fun f (Int) Int)(declare-fun g (Int) Int)\
+                    (assert (forall ((x Int)) (> (f x) 0)))\
+                    (assert (forall ((x Int)) (! (> (g x) 0) :pattern ((g x)))))\
+                    (assert (forall ((x Int)) (! (< x x) :qid own)))";
         let script = parse(text, "", &ParseOptions::default()).expect("a script");
         let other = shuffled(&renamed(&script, 1), 1);
         let names = |one, other| with_names(one, other).1.into_keys().collect::<Vec<_>>();
-        assert_eq!((names(&script, &other), 2), (names(&other, &script), names(&script, &script).len()));
+        assert_eq!(
+            (names(&script, &other), 2),
+            (names(&other, &script), names(&script, &script).len())
+        );
     }
 
     #[test]
     fn the_lines_of_one_name_add_up() {
-        let printed = "[quantifier_instances]  a : 12 : 1\nWARNING\n[quantifier_instances] a :      3 :   0 : 1\n";
+        let printed = "[quantifier_instances]  a : 12 : 1\nWARNING\n\
+             [quantifier_instances] a :      3 :   0 : 1\n";
         assert_eq!(quantifier_instances(printed), BTreeMap::from([("a".to_owned(), 15)]));
     }
 }

@@ -1,20 +1,24 @@
-//! Which functions and lines make the difference between a slow run and a fast one: a ranking of exact counts.
+//! Which functions and lines make the difference between a slow run and a fast one: a ranking of
+//! exact counts.
 //!
 //! # The measure
-//! A function's weight in a run is how often its own lines were executed, callees apart: that is exact, repeatable, and
-//! knows no clock. Its *growth* is its weight in the slow run minus that in the fast one, at least 0; its *share* is its
-//! part of the growth of all functions. (Code that the compiler inlined before it instrumented counts as the function's
-//! own.) Growth is of counts, not of counts per second: both runs do the start-up, which
-//! so cancels out, and what the slow run does for longer is what is looked for. (Against a relative that is itself cut
-//! off at the limit the difference says which work is done instead; the runs' seconds, beside the counts, show that.)
+//! A function's weight in a run is how often its own lines were executed, callees apart: that is
+//! exact, repeatable, and knows no clock. Its *growth* is its weight in the slow run minus that in
+//! the fast one, at least 0; its *share* is its part of the growth of all functions. (Code that the
+//! compiler inlined before it instrumented counts as the function's own.) Growth is of counts, not
+//! of counts per second: both runs do the start-up, which so cancels out, and what the slow run
+//! does for longer is what is looked for. (Against a relative that is itself cut off at the limit
+//! the difference says which work is done instead; the runs' seconds, beside the counts, show
+//! that.)
 //!
 //! # Generic code apart
-//! By self counts alone hash tables, vectors, allocation and the bookkeeping of terms lead every ranking, whatever is
-//! slow. They are told apart by what they do, not by a list of names: *generic* is a function whose definition also runs
-//! on the same script without its assertions, when there is nothing to reason about. Templates of one definition go
-//! together. So does what stands in a folder called `util` or `utils`. Generic code is ranked too, but in a table of its
-//! own, with its share of all growth, so that nothing is hidden: to be slow *there* means to be called too often by the
-//! functions of the first table.
+//! By self counts alone hash tables, vectors, allocation and the bookkeeping of terms lead every
+//! ranking, whatever is slow. They are told apart by what they do, not by a list of names:
+//! *generic* is a function whose definition also runs on the same script without its assertions,
+//! when there is nothing to reason about. Templates of one definition go together. So does what
+//! stands in a folder called `util` or `utils`. Generic code is ranked too, but in a table of its
+//! own, with its share of all growth, so that nothing is hidden: to be slow *there* means to be
+//! called too often by the functions of the first table.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -83,15 +87,16 @@ pub struct Ranking {
 }
 
 impl Ranking {
-    /// Ranks the growth from `fast` (nothing, for counts alone) to `slow`; what is in `empty`, the run without
-    /// assertions, is generic. `location` tells a line's file and number.
+    /// Ranks the growth from `fast` (nothing, for counts alone) to `slow`; what is in `empty`, the
+    /// run without assertions, is generic. `location` tells a line's file and number.
     pub(super) fn of(
         slow: &Profile,
         fast: &Profile,
         empty: &Profile,
         location: impl Fn(LineSlot) -> (String, u32),
     ) -> Ranking {
-        let common: BTreeSet<(&str, u32)> = empty.keys().map(|each| (each.file.as_str(), each.line)).collect();
+        let common: BTreeSet<(&str, u32)> =
+            empty.keys().map(|each| (each.file.as_str(), each.line)).collect();
         let is_generic = |each: &SourceFunction| {
             common.contains(&(each.file.as_str(), each.line)) || is_in_generic_folder(&each.file)
         };
@@ -122,17 +127,38 @@ impl Ranking {
             functions.truncate(most);
             let row = |(growth, function, (slow, fast)): (u64, &SourceFunction, (u64, u64))| {
                 let SourceFunction { name, file, line } = function.clone();
-                HotFunction { name, file, line, slow, fast, ratio: ratio(slow, fast), share: share(growth) }
+                HotFunction {
+                    name,
+                    file,
+                    line,
+                    slow,
+                    fast,
+                    ratio: ratio(slow, fast),
+                    share: share(growth),
+                }
             };
             functions.into_iter().map(row).collect()
         };
         lines.retain(|(growth, ..)| *growth > 0);
         lines.sort_by_key(|(growth, slot, ..)| (std::cmp::Reverse(*growth), *slot));
         lines.truncate(LISTED);
-        let line = |(growth, slot, function, (slow, fast)): (u64, LineSlot, &SourceFunction, (u64, u64))| {
+        let line = |(growth, slot, function, (slow, fast)): (
+            u64,
+            LineSlot,
+            &SourceFunction,
+            (u64, u64),
+        )| {
             let (file, line) = location(slot);
             let function = function.name.clone();
-            HotLine { file, line, function, slow, fast, ratio: ratio(slow, fast), share: share(growth) }
+            HotLine {
+                file,
+                line,
+                function,
+                slow,
+                fast,
+                ratio: ratio(slow, fast),
+                share: share(growth),
+            }
         };
         Ranking {
             functions: listed(own, LISTED),
@@ -184,11 +210,16 @@ mod tests {
             (find, counts(&[(30, 900)])),
             (push, counts(&[(40, 40)])),
         ]);
-        let fast = Profile::from([(search, counts(&[(3, 10), (4, 2)])), (parse.clone(), counts(&[(20, 100)]))]);
+        let fast = Profile::from([
+            (search, counts(&[(3, 10), (4, 2)])),
+            (parse.clone(), counts(&[(20, 100)])),
+        ]);
         // Another instance of the same template runs without assertions.
-        let empty = Profile::from([(function("table<char>::find", "table.h", 7), counts(&[(30, 1)]))]);
+        let empty =
+            Profile::from([(function("table<char>::find", "table.h", 7), counts(&[(30, 1)]))]);
         let ranking = Ranking::of(&slow, &fast, &empty, location);
-        let names = |list: &[HotFunction]| list.iter().map(|each| each.name.clone()).collect::<Vec<_>>();
+        let names =
+            |list: &[HotFunction]| list.iter().map(|each| each.name.clone()).collect::<Vec<_>>();
         assert_eq!(names(&ranking.functions), ["search"], "what did not grow is not hot");
         assert_eq!(names(&ranking.generic), ["table<int>::find", "push"]);
         let hottest = &ranking.functions[0];
@@ -197,22 +228,31 @@ mod tests {
         assert!((hottest.share - 48.0 / 988.0).abs() < 1e-12);
         assert!((ranking.generic_share - 940.0 / 988.0).abs() < 1e-12);
         assert_eq!(ranking.lines.len(), 1);
-        assert_eq!((ranking.lines[0].line, ranking.lines[0].slow, ranking.lines[0].fast), (4, 50, 2));
+        assert_eq!(
+            (ranking.lines[0].line, ranking.lines[0].slow, ranking.lines[0].fast),
+            (4, 50, 2)
+        );
     }
 
     #[test]
     fn without_a_relative_counts_rank_alone_and_ten_are_listed() {
-        let slow: Profile =
-            (1..=12).map(|line| (function("f", "a.cpp", line), counts(&[(line, u64::from(line))]))).collect();
+        let slow: Profile = (1..=12)
+            .map(|line| (function("f", "a.cpp", line), counts(&[(line, u64::from(line))])))
+            .collect();
         let ranking = Ranking::of(&slow, &Profile::new(), &Profile::new(), location);
         assert_eq!((ranking.functions.len(), ranking.lines.len()), (10, 10));
         assert_eq!((ranking.functions[0].line, ranking.functions[0].ratio), (12, None));
-        assert_eq!(Ranking::of(&Profile::new(), &slow, &Profile::new(), location), Ranking::default());
+        assert_eq!(
+            Ranking::of(&Profile::new(), &slow, &Profile::new(), location),
+            Ranking::default()
+        );
     }
 
     #[test]
     fn only_folders_are_generic_by_name() {
         assert!(is_in_generic_folder("src/util/vector.h") && is_in_generic_folder("util/vector.h"));
-        assert!(!is_in_generic_folder("util.cpp") && !is_in_generic_folder("smt/util_theory/a.cpp"));
+        assert!(
+            !is_in_generic_folder("util.cpp") && !is_in_generic_folder("smt/util_theory/a.cpp")
+        );
     }
 }

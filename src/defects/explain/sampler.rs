@@ -1,4 +1,5 @@
-//! Runs an unchanged solver with `launchers/stack_sampler.c`, and names the frames by the symbol tables of its files.
+//! Runs an unchanged solver with `launchers/stack_sampler.c`, and names the frames by the symbol
+//! tables of its files.
 
 use std::collections::HashMap;
 use std::fs::{self, File};
@@ -33,7 +34,8 @@ pub(crate) struct Sampler {
 }
 
 impl Sampler {
-    /// The stacks of a new process of `solver` on a script in its dialect. `Err` inside says why there are none.
+    /// The stacks of a new process of `solver` on a script in its dialect. `Err` inside says why
+    /// there are none.
     pub(crate) fn sample(
         &self,
         solver: &Solver,
@@ -49,14 +51,17 @@ impl Sampler {
             Ok(prepared) => prepared,
             Err(error) => return Ok(Err(format!("the sampler cannot be loaded: {error}"))),
         };
-        let (answer, run) = solver.solve_with(text, &Limits::cpu(limit.as_secs_f64()), interrupt, options)?;
+        let (answer, run) =
+            solver.solve_with(text, &Limits::cpu(limit.as_secs_f64()), interrupt, options)?;
         meter.charge(run.cpu_seconds);
         if answer == Answer::Interrupted {
             return Err(OracleError::Interrupted);
         }
         let mut bytes = Vec::new();
         let read = samples.rewind().and_then(|()| samples.take(MOST_BYTES).read_to_end(&mut bytes));
-        Ok(read.map_err(|error| error.to_string()).and_then(|_| self.named(&String::from_utf8_lossy(&bytes))))
+        Ok(read
+            .map_err(|error| error.to_string())
+            .and_then(|_| self.named(&String::from_utf8_lossy(&bytes))))
     }
 
     fn named(&self, samples: &str) -> Result<Stacks, String> {
@@ -67,11 +72,16 @@ impl Sampler {
             for (path, address) in stack {
                 let file = Path::new(path).file_name().unwrap_or_default().to_string_lossy();
                 // The time in these belongs to their callers.
-                if ["libc.so", "libc-", "libstdc++", "ld-linux"].iter().any(|system| file.starts_with(system)) {
+                if ["libc.so", "libc-", "libstdc++", "ld-linux"]
+                    .iter()
+                    .any(|system| file.starts_with(system))
+                {
                     continue;
                 }
                 frames += 1;
-                let functions = files.entry(path.to_owned()).or_insert_with(|| Functions::of(path).unwrap_or_default());
+                let functions = files
+                    .entry(path.to_owned())
+                    .or_insert_with(|| Functions::of(path).unwrap_or_default());
                 names.extend(functions.at(address).inspect(|_| named += 1));
             }
             stacks.add(&names);
@@ -96,7 +106,13 @@ pub fn sampled_frames(samples: &str) -> impl Iterator<Item = Vec<(&str, u64)>> {
     samples.lines().filter_map(move |line| {
         paths.extend(line.strip_prefix("F ").and_then(|rest| rest.split_once(' ')));
         let frames = line.strip_prefix("S ")?.rsplit(' ').filter_map(|frame| frame.split_once(':'));
-        Some(frames.filter_map(|(file, at)| Some((*paths.get(file)?, u64::from_str_radix(at, 16).ok()?))).collect())
+        Some(
+            frames
+                .filter_map(|(file, at)| {
+                    Some((*paths.get(file)?, u64::from_str_radix(at, 16).ok()?))
+                })
+                .collect(),
+        )
     })
 }
 
@@ -106,8 +122,12 @@ fn preloading() -> io::Result<(File, RunOptions)> {
     fcntl(&samples, FcntlArg::F_SETFL(OFlag::O_APPEND))?;
     let mut library = File::from(memfd_create("stack_sampler.so", MFdFlags::MFD_CLOEXEC)?);
     library.write_all(LIBRARY)?;
-    let inherited = vec![(SAMPLES_DESCRIPTOR, samples.try_clone()?.into()), (LIBRARY_DESCRIPTOR, library.into())];
-    let environment = vec![("LD_PRELOAD".into(), format!("/proc/self/fd/{LIBRARY_DESCRIPTOR}").into())];
+    let inherited = vec![
+        (SAMPLES_DESCRIPTOR, samples.try_clone()?.into()),
+        (LIBRARY_DESCRIPTOR, library.into()),
+    ];
+    let environment =
+        vec![("LD_PRELOAD".into(), format!("/proc/self/fd/{LIBRARY_DESCRIPTOR}").into())];
     Ok((samples, RunOptions { inherited, environment, ..RunOptions::default() }))
 }
 
@@ -122,9 +142,11 @@ impl Functions {
     fn of(path: &str) -> Option<Self> {
         let bytes = Path::new(path).is_file().then(|| fs::read(path))?.ok()?;
         let file = object::File::parse(&*bytes).ok()?;
-        let code = file.symbols().chain(file.dynamic_symbols()).filter(|it| it.kind() == SymbolKind::Text);
-        let mut symbols: Vec<_> =
-            code.filter_map(|it| Some((it.address(), it.size(), it.name().ok()?.to_owned()))).collect();
+        let code =
+            file.symbols().chain(file.dynamic_symbols()).filter(|it| it.kind() == SymbolKind::Text);
+        let mut symbols: Vec<_> = code
+            .filter_map(|it| Some((it.address(), it.size(), it.name().ok()?.to_owned())))
+            .collect();
         symbols.sort_unstable();
         Some(Functions { symbols, demangled: HashMap::new() })
     }
@@ -133,6 +155,7 @@ impl Functions {
         let index = self.symbols.partition_point(|(start, ..)| *start <= address).checked_sub(1)?;
         let (start, size, name) = &self.symbols[index];
         let demangle = || function_of(name);
-        (address - start < *size).then(|| self.demangled.entry(index).or_insert_with(demangle).clone())
+        (address - start < *size)
+            .then(|| self.demangled.entry(index).or_insert_with(demangle).clone())
     }
 }

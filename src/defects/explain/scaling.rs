@@ -1,5 +1,6 @@
-//! Scaled copies of an instance, one dimension at a time: `StringFuzz`'s idea, for a defect's instance instead of a
-//! generator's. Every copy is well-sorted, and all but its dimension stays as it is.
+//! Scaled copies of an instance, one dimension at a time: `StringFuzz`'s idea, for a defect's
+//! instance instead of a generator's. Every copy is well-sorted, and all but its dimension stays as
+//! it is.
 
 mod assertions;
 mod terms;
@@ -21,24 +22,33 @@ const LARGEST_TREE: f64 = 1e6;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Dimension {
-    /// The length of every string literal: a shorter one is its beginning, a longer one its repetition. Literals that an
-    /// operator demands (the bounds of `re.range`) stay. Size: characters of all literals together.
+    /// The length of every string literal: a shorter one is its beginning, a longer one its
+    /// repetition. Literals that an operator demands (the bounds of `re.range`) stay. Size:
+    /// characters of all literals together.
     StringLengths,
     /// Every integer constant, rounded. Size: the largest one.
     Integers,
-    /// The assertions, again and again with fresh variables: a conjunction of independent problems. Size: assertions.
+    /// The assertions, again and again with fresh variables: a conjunction of independent problems.
+    /// Size: assertions.
     Assertions,
-    /// The arguments of operators that take any number of them, such as `str.++`: again and again, or the first few. Not
-    /// of connectives, nor of `-`, nor of what must stay linear. Size: such arguments of all terms together.
+    /// The arguments of operators that take any number of them, such as `str.++`: again and again,
+    /// or the first few. Not of connectives, nor of `-`, nor of what must stay linear. Size: such
+    /// arguments of all terms together.
     Arguments,
-    /// The width of every bit-vector of more than one bit, with its literals, slices and extensions. Size: the largest width.
+    /// The width of every bit-vector of more than one bit, with its literals, slices and
+    /// extensions. Size: the largest width.
     Widths,
 }
 
 impl Dimension {
     /// All dimensions, in the order of reports.
-    pub const ALL: [Dimension; 5] =
-        [Dimension::StringLengths, Dimension::Integers, Dimension::Assertions, Dimension::Arguments, Dimension::Widths];
+    pub const ALL: [Dimension; 5] = [
+        Dimension::StringLengths,
+        Dimension::Integers,
+        Dimension::Assertions,
+        Dimension::Arguments,
+        Dimension::Widths,
+    ];
 
     /// What its size counts.
     pub fn title(self) -> &'static str {
@@ -65,9 +75,19 @@ impl Dimension {
     /// The factors by which it is scaled, ascending: numerator and denominator.
     pub(super) fn factors(self) -> &'static [(u32, u32)] {
         match self {
-            Dimension::StringLengths | Dimension::Integers => {
-                &[(0, 1), (1, 4), (1, 2), (3, 4), (1, 1), (3, 2), (2, 1), (3, 1), (4, 1), (6, 1), (8, 1)]
-            }
+            Dimension::StringLengths | Dimension::Integers => &[
+                (0, 1),
+                (1, 4),
+                (1, 2),
+                (3, 4),
+                (1, 1),
+                (3, 2),
+                (2, 1),
+                (3, 1),
+                (4, 1),
+                (6, 1),
+                (8, 1),
+            ],
             Dimension::Widths => &[
                 (1, 16),
                 (3, 32),
@@ -85,7 +105,9 @@ impl Dimension {
                 (4, 1),
             ],
             Dimension::Assertions => &[(1, 1), (2, 1), (3, 1), (4, 1), (6, 1), (8, 1)],
-            Dimension::Arguments => &[(1, 4), (1, 2), (1, 1), (2, 1), (3, 1), (4, 1), (6, 1), (8, 1)],
+            Dimension::Arguments => {
+                &[(1, 4), (1, 2), (1, 1), (2, 1), (3, 1), (4, 1), (6, 1), (8, 1)]
+            }
         }
     }
 }
@@ -101,8 +123,8 @@ pub struct Scaled {
     pub script: Script,
 }
 
-/// The copies of `script` along a dimension, ascending and of different sizes, the script itself among them. Empty if
-/// there is nothing to scale.
+/// The copies of `script` along a dimension, ascending and of different sizes, the script itself
+/// among them. Empty if there is nothing to scale.
 pub fn scaled(script: &Script, dimension: Dimension) -> Vec<Scaled> {
     let script = without_status(script);
     let original = copy(&script, dimension, Factor::ONE);
@@ -112,7 +134,8 @@ pub fn scaled(script: &Script, dimension: Dimension) -> Vec<Scaled> {
         let Some(copy) = copy(&script, dimension, factor) else { continue };
         let is_original = factor == Factor::ONE;
         let taken = |size: f64| original.as_ref().is_some_and(|original| original.size == size);
-        let is_new = copies.last().is_none_or(|last| last.size < copy.size) && (is_original || !taken(copy.size));
+        let is_new = copies.last().is_none_or(|last| last.size < copy.size)
+            && (is_original || !taken(copy.size));
         if (is_new || is_original) && terms::tree_size(&copy.script) <= LARGEST_TREE {
             copies.push(copy);
         }
@@ -129,7 +152,11 @@ fn copy(script: &Script, dimension: Dimension, factor: Factor) -> Option<Scaled>
         Dimension::Widths => widths::scale(&mut copy, factor),
         Dimension::Assertions => assertions::repeat(&mut copy, factor.numerator),
     }?;
-    Some(Scaled { factor: f64::from(factor.numerator) / f64::from(factor.denominator), size, script: copy })
+    Some(Scaled {
+        factor: f64::from(factor.numerator) / f64::from(factor.denominator),
+        size,
+        script: copy,
+    })
 }
 
 /// The script without what it says of its status, which a change makes a lie.
@@ -142,9 +169,9 @@ pub(super) fn without_status(script: &Script) -> Script {
 /// The script with nothing asserted, assumed or optimised.
 pub(super) fn without_assertions(script: &Script) -> Script {
     let mut script = without_status(script);
-    script
-        .commands
-        .retain(|command| !matches!(command, Command::Assert(_) | Command::GetValue(_)) && !command.is_optimised());
+    script.commands.retain(|command| {
+        !matches!(command, Command::Assert(_) | Command::GetValue(_)) && !command.is_optimised()
+    });
     for command in &mut script.commands {
         if matches!(command, Command::CheckSatAssuming(_)) {
             *command = Command::CheckSat;

@@ -19,7 +19,8 @@ const SEARCH_LOOP: [&str; 8] = [
     "CaDiCaL::",
     "::sub_solver::",
 ];
-/// Functions below this share are left out of a comparison: a few hundred samples do not measure them.
+/// Functions below this share are left out of a comparison: a few hundred samples do not measure
+/// them.
 const LEAST_SHARE: f64 = 0.03;
 
 /// The share of all samples in which each function is on the stack, in per cent.
@@ -34,14 +35,16 @@ pub(crate) struct Stacks {
 }
 
 impl Stacks {
-    /// Counts one stack, the outermost function first. Recursion is folded, so that its depth does not split the hot path.
+    /// Counts one stack, the outermost function first. Recursion is folded, so that its depth does
+    /// not split the hot path.
     pub(crate) fn add(&mut self, names: &[String]) {
         let mut stack = Vec::new();
         for name in names {
-            let function = self.functions.iter().position(|known| known == name).unwrap_or_else(|| {
-                self.functions.push(name.clone());
-                self.functions.len() - 1
-            });
+            let function =
+                self.functions.iter().position(|known| known == name).unwrap_or_else(|| {
+                    self.functions.push(name.clone());
+                    self.functions.len() - 1
+                });
             let is_theory = |&it: &usize| theory_of(&self.functions[it]).is_some();
             match stack.iter().position(|&outer| outer == function) {
                 None => stack.push(function),
@@ -61,14 +64,19 @@ impl Stacks {
     }
 
     fn named(&self) -> impl Iterator<Item = (Vec<&str>, f64)> {
-        let (all, name) =
-            (self.samples().max(1) as f64, |&index: &usize| self.functions.get(index).map(String::as_str));
-        self.counts.iter().map(move |(stack, count)| (stack.iter().filter_map(name).collect(), f64::from(*count) / all))
+        let (all, name) = (self.samples().max(1) as f64, |&index: &usize| {
+            self.functions.get(index).map(String::as_str)
+        });
+        self.counts.iter().map(move |(stack, count)| {
+            (stack.iter().filter_map(name).collect(), f64::from(*count) / all)
+        })
     }
 
     /// The share of the samples in which a function is on the stack.
     pub(crate) fn share(&self, function: &str) -> f64 {
-        self.named().filter(|(stack, _)| stack.contains(&function)).fold(0.0, |sum, (_, share)| sum + share)
+        self.named()
+            .filter(|(stack, _)| stack.contains(&function))
+            .fold(0.0, |sum, (_, share)| sum + share)
     }
 
     /// The samples in which a function is on the stack, which are about its milliseconds.
@@ -83,16 +91,20 @@ impl Stacks {
                 *shares.entry(name).or_default() += share;
             }
         }
-        let measured = shares.into_iter().filter(|(name, share)| *share >= LEAST_SHARE && !is_generic(name));
+        let measured =
+            shares.into_iter().filter(|(name, share)| *share >= LEAST_SHARE && !is_generic(name));
         measured.map(|(name, share)| (name.to_owned(), (100.0 * share).round() as u8)).collect()
     }
 
-    /// The chain of the heaviest callees with their shares, the outermost first, without generic functions.
+    /// The chain of the heaviest callees with their shares, the outermost first, without generic
+    /// functions.
     pub(crate) fn hot_path(&self) -> Vec<(&str, f64)> {
         let (mut path, mut below) = (Vec::new(), self.named().collect::<Vec<_>>());
         for depth in 0.. {
             let mut callees: BTreeMap<&str, f64> = BTreeMap::new();
-            for (name, share) in below.iter().filter_map(|(stack, share)| Some((*stack.get(depth)?, share))) {
+            for (name, share) in
+                below.iter().filter_map(|(stack, share)| Some((*stack.get(depth)?, share)))
+            {
                 *callees.entry(name).or_default() += share;
             }
             let heaviest = callees.into_iter().max_by(|one, other| one.1.total_cmp(&other.1));
@@ -103,23 +115,33 @@ impl Stacks {
         path
     }
 
-    /// The function to look at first: the innermost on the hot path that has a large share and is not the general search loop.
+    /// The function to look at first: the innermost on the hot path that has a large share and is
+    /// not the general search loop.
     pub(crate) fn looping_function(&self) -> Option<&str> {
         let path = self.hot_path();
         let below = &path[path.iter().position(|(name, _)| is_general(name)).unwrap_or(0)..];
         // A theory solver may start a solver of its own, but the loop is in the theory.
         let theory = below.iter().find_map(|(name, _)| theory_of(name)).unwrap_or_default();
         // Z3's sequence solvers keep their parts in a namespace of their own.
-        let is_part = |name: &str| name.starts_with(theory) || (theory.ends_with("seq") && name.starts_with("seq::"));
+        let is_part = |name: &str| {
+            name.starts_with(theory) || (theory.ends_with("seq") && name.starts_with("seq::"))
+        };
         let specific = || below.iter().filter(|(name, _)| !is_general(name) && is_part(name));
-        let on_path = specific().rfind(|(_, share)| *share >= LOOPING).or(specific().next()).map(|(name, _)| *name);
+        let on_path = specific()
+            .rfind(|(_, share)| *share >= LOOPING)
+            .or(specific().next())
+            .map(|(name, _)| *name);
         on_path.or_else(|| self.hottest_of_a_theory()).or(path.last().map(|(name, _)| *name))
     }
 
-    /// The search loop calls a theory in many places, so the theory may be hot and yet not on the hot path.
+    /// The search loop calls a theory in many places, so the theory may be hot and yet not on the
+    /// hot path.
     fn hottest_of_a_theory(&self) -> Option<&str> {
-        let of_theories = self.functions.iter().filter(|name| theory_of(name).is_some() && !is_generic(name));
-        let hot = of_theories.map(|name| (name.as_str(), self.share(name))).filter(|(_, share)| *share >= HOT);
+        let of_theories =
+            self.functions.iter().filter(|name| theory_of(name).is_some() && !is_generic(name));
+        let hot = of_theories
+            .map(|name| (name.as_str(), self.share(name)))
+            .filter(|(_, share)| *share >= HOT);
         hot.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(name, _)| name)
     }
 
@@ -132,7 +154,8 @@ impl Stacks {
         title.clone_into(&mut options.title);
         options.deterministic = true;
         let mut svg = Vec::new();
-        inferno::flamegraph::from_lines(&mut options, lines.iter().map(String::as_str), &mut svg).ok()?;
+        inferno::flamegraph::from_lines(&mut options, lines.iter().map(String::as_str), &mut svg)
+            .ok()?;
         String::from_utf8(svg).ok()
     }
 }
@@ -141,22 +164,38 @@ fn is_general(function: &str) -> bool {
     SEARCH_LOOP.iter().any(|part| function.contains(part))
 }
 
-/// The class or namespace of the theory solver that a function belongs to: `smt::theory_str`, `cvc5::internal::theory::strings`.
+/// The class or namespace of the theory solver that a function belongs to: `smt::theory_str`,
+/// `cvc5::internal::theory::strings`.
 fn theory_of(function: &str) -> Option<&str> {
-    let (_, rest) = function.split_once("::theory_").or_else(|| function.split_once("::theory::"))?;
-    let name = rest.split_once("::").map(|(name, _)| name).filter(|name| name.starts_with(char::is_lowercase))?;
+    let (_, rest) =
+        function.split_once("::theory_").or_else(|| function.split_once("::theory::"))?;
+    let name = rest
+        .split_once("::")
+        .map(|(name, _)| name)
+        .filter(|name| name.starts_with(char::is_lowercase))?;
     (!is_general(function)).then(|| &function[..function.len() - rest.len() + name.len()])
 }
 
 /// Containers, allocation and the bookkeeping of terms, which are hot whatever is slow.
 fn is_generic(function: &str) -> bool {
-    let words =
-        ["std::", "vector<", "hashtable<", "_tpl<", "memory::", "alloc", "_manager", "NodeManager", "NodeBuilder"];
-    words.iter().any(|word| function.contains(word)) || function.starts_with("operator") || function.starts_with('_')
+    let words = [
+        "std::",
+        "vector<",
+        "hashtable<",
+        "_tpl<",
+        "memory::",
+        "alloc",
+        "_manager",
+        "NodeManager",
+        "NodeBuilder",
+    ];
+    words.iter().any(|word| function.contains(word))
+        || function.starts_with("operator")
+        || function.starts_with('_')
 }
 
-/// The weighted Jaccard index of two profiles, from 0 to 1. Functions that are nearly always on both stacks, such as `main`, are
-/// left out. `None` if one profile is missing.
+/// The weighted Jaccard index of two profiles, from 0 to 1. Functions that are nearly always on
+/// both stacks, such as `main`, are left out. `None` if one profile is missing.
 pub(crate) fn likeness(one: &Shares, other: &Shares) -> Option<f64> {
     let (mut shared, mut all) = (0.0, 0.0);
     for name in one.keys().chain(other.keys()).collect::<BTreeSet<_>>() {
@@ -175,33 +214,49 @@ pub(super) mod tests {
     pub(in crate::defects::explain) fn stacks(folded: &[(&str, u32)]) -> Stacks {
         let mut stacks = Stacks::default();
         for (stack, count) in folded {
-            (0..*count).for_each(|_| stacks.add(&stack.split(';').map(str::to_owned).collect::<Vec<_>>()));
+            (0..*count)
+                .for_each(|_| stacks.add(&stack.split(';').map(str::to_owned).collect::<Vec<_>>()));
         }
         stacks
     }
 
     #[test]
     fn the_hot_path_folds_recursion_and_leaves_out_generic_code() {
-        let sampled = stacks(&[("main;solve;solve;split;std::sort", 2), ("main;solve;split", 4), ("main;parse", 2)]);
+        let sampled = stacks(&[
+            ("main;solve;solve;split;std::sort", 2),
+            ("main;solve;split", 4),
+            ("main;parse", 2),
+        ]);
         assert_eq!(sampled.hot_path(), [("main", 1.0), ("solve", 0.75), ("split", 0.75)]);
         assert_eq!((sampled.samples(), sampled.share("parse")), (8, 0.25));
     }
 
     #[test]
     fn the_looping_function_is_the_innermost_of_the_first_theory() {
-        let stack = "main;smt::context::check;smt::theory_str::check;smt::theory_str::model;smt::context::check;smt::theory_bv::init";
+        let stack = "main;smt::context::check;smt::theory_str::check;smt::theory_str::model;\
+                     smt::context::check;smt::theory_bv::init";
         assert_eq!(stacks(&[(stack, 9)]).looping_function(), Some("smt::theory_str::model"));
-        let parts =
-            stacks(&[("smt::context::check;smt::theory_nseq::check;seq::mem::propagate;seq::sub_solver::check", 9)]);
+        let parts = stacks(&[(
+            "smt::context::check;smt::theory_nseq::check;seq::mem::propagate;\
+             seq::sub_solver::check",
+            9,
+        )]);
         assert_eq!(parts.looping_function(), Some("seq::mem::propagate"));
-        let spread = stacks(&[("c::TheoryEngine::check;c::theory::eq::merge", 7), ("c::theory::strings::check", 3)]);
+        let spread = stacks(&[
+            ("c::TheoryEngine::check;c::theory::eq::merge", 7),
+            ("c::theory::strings::check", 3),
+        ]);
         assert_eq!(spread.looping_function(), Some("c::theory::strings::check"));
     }
 
     #[test]
     fn shared_outer_functions_do_not_make_two_profiles_alike() {
-        let [one, other] = ["main;solve;split", "main;solve;pivot"].map(|stack| stacks(&[(stack, 5)]).shares());
-        assert_eq!([&one, &other, &Shares::new()].map(|it| likeness(&one, it)), [Some(1.0), Some(0.0), None]);
+        let [one, other] =
+            ["main;solve;split", "main;solve;pivot"].map(|stack| stacks(&[(stack, 5)]).shares());
+        assert_eq!(
+            [&one, &other, &Shares::new()].map(|it| likeness(&one, it)),
+            [Some(1.0), Some(0.0), None]
+        );
     }
 
     #[test]

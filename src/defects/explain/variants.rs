@@ -34,8 +34,18 @@ const LOGICS: [Logic; 5] = [
         sorts: &["String", "Bool", "Int", "RegLan"],
         has_functions: false,
     },
-    Logic { name: "QF_BV", form: "with (set-logic QF_BV)", sorts: &["BitVec", "Bool"], has_functions: false },
-    Logic { name: "QF_UFBV", form: "with (set-logic QF_UFBV)", sorts: &["BitVec", "Bool"], has_functions: true },
+    Logic {
+        name: "QF_BV",
+        form: "with (set-logic QF_BV)",
+        sorts: &["BitVec", "Bool"],
+        has_functions: false,
+    },
+    Logic {
+        name: "QF_UFBV",
+        form: "with (set-logic QF_UFBV)",
+        sorts: &["BitVec", "Bool"],
+        has_functions: true,
+    },
     Logic {
         name: "QF_ABV",
         form: "with (set-logic QF_ABV)",
@@ -55,20 +65,24 @@ pub fn logic_name(script: &Script) -> Option<&'static str> {
     logic_for(script).map(|logic| logic.name)
 }
 
-/// The same if the script is surely of it. Sorts do not tell whether it has quantifiers, or which arithmetic.
+/// The same if the script is surely of it. Sorts do not tell whether it has quantifiers, or which
+/// arithmetic.
 pub(crate) fn certain_logic(script: &Script) -> Option<&'static str> {
     let script = script.compacted();
     let is_beyond = |term| {
         matches!(script.terms.head(term), Head::Forall | Head::Exists)
-            || (script.terms.sort(term) == Sort::INT && !matches!(script.terms.head(term), Head::Literal(_)))
+            || (script.terms.sort(term) == Sort::INT
+                && !matches!(script.terms.head(term), Head::Literal(_)))
     };
     logic_name(&script).filter(|_| !(0..script.terms.len() as u32).map(TermId).any(is_beyond))
 }
 
-/// The smallest of [`LOGICS`] that has a script's sorts and functions; none if there is no such one.
+/// The smallest of [`LOGICS`] that has a script's sorts and functions; none if there is no such
+/// one.
 fn logic_for(script: &Script) -> Option<&'static Logic> {
     let terms = (0..script.terms.len() as u32).map(TermId);
-    let sorts: HashSet<&str> = terms.map(|term| script.terms.sort(term).expression().name.as_str()).collect();
+    let sorts: HashSet<&str> =
+        terms.map(|term| script.terms.sort(term).expression().name.as_str()).collect();
     let functions = script.declarations().any(|declared| !declared.parameters.is_empty());
     LOGICS.iter().find(|logic| {
         sorts.contains(logic.sorts[0])
@@ -87,8 +101,8 @@ pub struct Variant {
     pub timed: Timed,
 }
 
-/// The forms: as it is, with and without `set-logic`, and with other names, of other lengths and in another order of the
-/// alphabet.
+/// The forms: as it is, with and without `set-logic`, and with other names, of other lengths and in
+/// another order of the alphabet.
 pub fn forms(script: &Script) -> Vec<(&'static str, Script)> {
     let mut without = script.clone();
     without.remove_logic();
@@ -101,7 +115,9 @@ pub fn forms(script: &Script) -> Vec<(&'static str, Script)> {
         }
         (None, None) => None,
     };
-    with.into_iter().chain([("without set-logic", without), ("with other names", other_names(script))]).collect()
+    with.into_iter()
+        .chain([("without set-logic", without), ("with other names", other_names(script))])
+        .collect()
 }
 
 /// Declared symbols get names that sort the other way round than theirs.
@@ -145,11 +161,14 @@ mod tests {
 
     #[test]
     fn the_forms_differ_in_logic_and_names_alone() {
-        let text = "(declare-fun x () String)\n(declare-fun y () String)\n(assert (= x y))\n(check-sat)\n";
+        let text =
+            "(declare-fun x () String)\n(declare-fun y () String)\n(assert (= x y))\n(check-sat)\n";
         let script = parse(text, "test", &ParseOptions::default()).expect("a sound script");
         let texts: Vec<String> = forms(&script)
             .iter()
-            .map(|(_, form)| print(form, Dialect::SmtLib26, &PrintOptions::default()).expect("it can be spelled"))
+            .map(|(_, form)| {
+                print(form, Dialect::SmtLib26, &PrintOptions::default()).expect("it can be spelled")
+            })
             .collect();
         assert_eq!(texts[0], format!("(set-logic QF_S)\n{text}"));
         assert_eq!(texts[1], text);
@@ -163,8 +182,12 @@ mod tests {
             logic_for(&script).map(|logic| logic.name)
         };
         assert_eq!(logic("(declare-fun x () String)(assert (< (str.len x) 3))"), Some("QF_S"));
-        assert_eq!(logic("(declare-fun x () (_ BitVec 8))(assert (= x (bvmul x x)))"), Some("QF_BV"));
-        let array = "(declare-fun a () (Array (_ BitVec 2) (_ BitVec 3)))(assert (= a (store a #b00 #b000)))";
+        assert_eq!(
+            logic("(declare-fun x () (_ BitVec 8))(assert (= x (bvmul x x)))"),
+            Some("QF_BV")
+        );
+        let array = "(declare-fun a () (Array (_ BitVec 2) (_ BitVec 3)))\
+                     (assert (= a (store a #b00 #b000)))";
         assert_eq!(logic(array), Some("QF_ABV"));
         let function = "(declare-fun f ((_ BitVec 8)) (_ BitVec 8))(assert (= #x00 (f #x01)))";
         assert_eq!(logic(function), Some("QF_UFBV"));

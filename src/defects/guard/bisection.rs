@@ -1,12 +1,15 @@
-//! Which revision to try next, for many tests together. Revision 0 is said to be good, and the last one bad.
+//! Which revision to try next, for many tests together. Revision 0 is said to be good, and the last
+//! one bad.
 
 use super::test::Outcome;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Order {
-    /// For commits, whose builds cost much. An end of the range is only built if a result depends on it.
+    /// For commits, whose builds cost much. An end of the range is only built if a result depends
+    /// on it.
     Halving,
-    /// For releases. A script often fails in several stretches of them, and passing costs next to nothing.
+    /// For releases. A script often fails in several stretches of them, and passing costs next to
+    /// nothing.
     OldestFirst,
 }
 
@@ -41,17 +44,27 @@ impl Bisection {
     fn bounds(&self, test: usize) -> (Option<usize>, Option<usize>) {
         let outcomes = &self.outcomes[test];
         let bad = outcomes.iter().position(|it| *it == Some(Outcome::Fail));
-        (outcomes[..bad.unwrap_or(outcomes.len())].iter().rposition(|it| *it == Some(Outcome::Pass)), bad)
+        (
+            outcomes[..bad.unwrap_or(outcomes.len())]
+                .iter()
+                .rposition(|it| *it == Some(Outcome::Pass)),
+            bad,
+        )
     }
 
     /// The revisions that can still tell something about a test.
     fn open(&self, test: usize) -> Vec<usize> {
         let ((good, bad), outcomes) = (self.bounds(test), &self.outcomes[test]);
-        (good.map_or(0, |good| good + 1)..bad.unwrap_or(outcomes.len())).filter(|&it| outcomes[it].is_none()).collect()
+        (good.map_or(0, |good| good + 1)..bad.unwrap_or(outcomes.len()))
+            .filter(|&it| outcomes[it].is_none())
+            .collect()
     }
 
     /// The next revision and the tests to run on it. One that `is_free` comes first.
-    pub(crate) fn next(&self, is_free: impl Fn(usize, usize) -> bool) -> Option<(usize, Vec<usize>)> {
+    pub(crate) fn next(
+        &self,
+        is_free: impl Fn(usize, usize) -> bool,
+    ) -> Option<(usize, Vec<usize>)> {
         let open: Vec<Vec<usize>> = (0..self.outcomes.len()).map(|test| self.open(test)).collect();
         let (test, widest) = open.iter().enumerate().max_by_key(|(_, it)| it.len())?;
         let revision = if self.order == Order::OldestFirst {
@@ -92,7 +105,11 @@ mod tests {
     use crate::support::random::{choose_front, rng_for};
 
     /// The findings, and the number of builds.
-    fn bisected(tests: usize, order: Order, outcome: impl Fn(usize, usize) -> Outcome) -> (Vec<Finding>, usize) {
+    fn bisected(
+        tests: usize,
+        order: Order,
+        outcome: impl Fn(usize, usize) -> Outcome,
+    ) -> (Vec<Finding>, usize) {
         let (mut bisection, mut builds) = (Bisection::new(tests, 30, order), 0);
         while let Some((revision, open)) = bisection.next(|_, _| false) {
             builds += 1;
@@ -115,9 +132,9 @@ mod tests {
                 _ if revision < culprits[test] => Outcome::Pass,
                 _ => Outcome::Fail,
             });
-            let expected = culprits
-                .iter()
-                .map(|&bad| Finding::Between((0..bad).rfind(|it| !broken.contains(it)).expect("the first"), bad));
+            let expected = culprits.iter().map(|&bad| {
+                Finding::Between((0..bad).rfind(|it| !broken.contains(it)).expect("the first"), bad)
+            });
             assert_eq!(findings, expected.collect::<Vec<_>>());
             all.push(builds);
         }
@@ -132,7 +149,9 @@ mod tests {
             bisected(3, Order::Halving, always).0,
             [Finding::GoodUntil(29), Finding::BadFrom(0), Finding::Untested]
         );
-        let twice = |_, revision| if revision == 3 || revision > 20 { Outcome::Fail } else { Outcome::Pass };
+        let twice = |_, revision| {
+            if revision == 3 || revision > 20 { Outcome::Fail } else { Outcome::Pass }
+        };
         assert_eq!(bisected(1, Order::OldestFirst, twice), (vec![Finding::Between(2, 3)], 4));
     }
 }

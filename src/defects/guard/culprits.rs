@@ -23,7 +23,9 @@ pub(crate) fn by_store(
     for Verdict { test, culprit, .. } in verdicts {
         let Ok(culprit) = culprit else { continue };
         let file = std::path::absolute(&test.file)?;
-        if let Some(home) = file.ancestors().take(DEEPEST + 1).find(|it| it.join(names::STORE).is_file()) {
+        if let Some(home) =
+            file.ancestors().take(DEEPEST + 1).find(|it| it.join(names::STORE).is_file())
+        {
             all.entry(home.to_owned()).or_default().insert(read(&test.file)?, culprit.clone());
         }
     }
@@ -33,7 +35,9 @@ pub(crate) fn by_store(
 /// Notes the culprits that tell the store something new.
 pub(crate) fn note(store: &mut Store, culprits: &Culprits) {
     let new = |entry: &Entry| {
-        let culprit = culprits.get(&store.setting().text(entry.witness())).filter(|_| !entry.found.is_known)?;
+        let culprit = culprits
+            .get(&store.setting().text(entry.witness()))
+            .filter(|_| !entry.found.is_known)?;
         // A commit says more than a release.
         let is_news = entry
             .culprit

@@ -32,9 +32,12 @@ pub(crate) enum Format {
 }
 
 impl Test {
-    /// The right answer to each query; `None` if one is not known. A `sat` needs a model that holds, or two solvers of different
-    /// families, and an `unsat` the latter.
-    pub(crate) fn verified_answers(&self, judge: Judge<'_>) -> Result<Option<Vec<Answer>>, OracleError> {
+    /// The right answer to each query; `None` if one is not known. A `sat` needs a model that
+    /// holds, or two solvers of different families, and an `unsat` the latter.
+    pub(crate) fn verified_answers(
+        &self,
+        judge: Judge<'_>,
+    ) -> Result<Option<Vec<Answer>>, OracleError> {
         let verified = |query| {
             let (single, mut said) = (plain_query(&self.script, query), BTreeSet::new());
             for prover in judge.provers {
@@ -46,7 +49,10 @@ impl Test {
                     said.insert((testimony.timed.answer.name(), prover.family()));
                 }
             }
-            let agreed = said.first().zip(said.last()).filter(|(one, other)| one != other && one.0 == other.0);
+            let agreed = said
+                .first()
+                .zip(said.last())
+                .filter(|(one, other)| one != other && one.0 == other.0);
             Ok(agreed.and_then(|((answer, _), _)| Answer::said(answer)))
         };
         self.expected
@@ -62,22 +68,36 @@ impl Test {
     }
 
     /// Whether it was found in another solver than the suite's, and the suite's refuses it.
-    pub(crate) fn is_foreign_to(&self, own: &dyn Prover, interrupt: &Interrupt) -> Result<bool, OracleError> {
+    pub(crate) fn is_foreign_to(
+        &self,
+        own: &dyn Prover,
+        interrupt: &Interrupt,
+    ) -> Result<bool, OracleError> {
         let profile = self.found_in.as_ref().and_then(|it| Profiles::built_in().get(it).ok());
         if profile.is_none_or(|(profile, _)| profile.family() == own.family()) {
             return Ok(false);
         }
-        let question = Question { script: &self.without_tactics(), seed: None, limit: READING, check_model: false };
+        let question = Question {
+            script: &self.without_tactics(),
+            seed: None,
+            limit: READING,
+            check_model: false,
+        };
         Ok(own.ask(&question, interrupt)?.timed.answer.is_refusal())
     }
 
     fn without_tactics(&self) -> Script {
         let mut script = self.script.clone();
-        script.commands.iter_mut().filter(|it| it.has_tactic()).for_each(|it| *it = Command::CheckSat);
+        script
+            .commands
+            .iter_mut()
+            .filter(|it| it.has_tactic())
+            .for_each(|it| *it = Command::CheckSat);
         script
     }
 
-    /// The name of its files. Numbers of defects repeat from run to run, and the tests of all runs go into one suite.
+    /// The name of its files. Numbers of defects repeat from run to run, and the tests of all runs
+    /// go into one suite.
     pub(crate) fn exported_name(&self) -> String {
         format!("fuzz-{:08x}", canonical_hash(&self.script) as u32)
     }
@@ -99,7 +119,9 @@ impl Test {
                 .map(String::as_str)
                 .chain(arguments)
                 .chain(checks_model.then_some("model_validate=true"));
-            for (name, value) in arguments.filter(|it| !it.starts_with('-')).filter_map(|it| it.split_once('=')) {
+            for (name, value) in
+                arguments.filter(|it| !it.starts_with('-')).filter_map(|it| it.split_once('='))
+            {
                 let bar = if value.contains(' ') { "|" } else { "" };
                 let _ = writeln!(head, "(set-option :{name} {bar}{value}{bar})");
             }

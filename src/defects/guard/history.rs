@@ -1,4 +1,5 @@
-//! A solver's releases or commits, and the search through them for the first bad one of each test. One build serves all tests.
+//! A solver's releases or commits, and the search through them for the first bad one of each test.
+//! One build serves all tests.
 
 mod commits;
 mod git;
@@ -15,7 +16,8 @@ use crate::support::stderr::progress;
 pub(crate) use commits::{Build, Commits};
 pub(crate) use releases::Releases;
 
-/// If the first so many builds all fail, or all refuse a script, the commits are unlikely to be at fault.
+/// If the first so many builds all fail, or all refuse a script, the commits are unlikely to be at
+/// fault.
 const MOST_FAILURES: usize = 4;
 
 /// Finds a solver, and fetches it if necessary.
@@ -88,9 +90,15 @@ pub(crate) fn bisect<'a>(
     let (revisions, order) = (history.revisions().to_vec(), history.order());
     let (mut bisection, mut tried) = (Bisection::new(tests.len(), revisions.len(), order), 0);
     let mut refusals = vec![Some(0); tests.len()];
-    while let Some((revision, open)) = bisection.next(|test, revision| history.is_free(&tests[test], revision)) {
+    while let Some((revision, open)) =
+        bisection.next(|test, revision| history.is_free(&tests[test], revision))
+    {
         tried += 1;
-        match history.test(revision, &open.iter().map(|&test| &tests[test]).collect::<Vec<_>>(), interrupt)? {
+        match history.test(
+            revision,
+            &open.iter().map(|&test| &tests[test]).collect::<Vec<_>>(),
+            interrupt,
+        )? {
             Ok(outcomes) => {
                 let count = |outcome| outcomes.iter().filter(|it| **it == outcome).count();
                 let (name, scripts) = (&revisions[revision].name, counted(open.len(), "script"));
@@ -106,7 +114,8 @@ pub(crate) fn bisect<'a>(
                         .filter(|_| outcome == Outcome::Error && order == Order::Halving)
                         .map(|count| count + 1);
                     if refusals[test] == Some(MOST_FAILURES) {
-                        (0..revisions.len()).for_each(|it| bisection.note(test, it, Outcome::Error));
+                        (0..revisions.len())
+                            .for_each(|it| bisection.note(test, it, Outcome::Error));
                     }
                 }
             }
@@ -118,7 +127,11 @@ pub(crate) fn bisect<'a>(
     }
     let verdict = |(index, test)| {
         let finding = bisection.finding(index);
-        let first_bad = if let Finding::Between(_, bad) | Finding::BadFrom(bad) = finding { Some(bad) } else { None };
+        let first_bad = if let Finding::Between(_, bad) | Finding::BadFrom(bad) = finding {
+            Some(bad)
+        } else {
+            None
+        };
         Verdict { test, first_bad, culprit: culprit(finding, &revisions) }
     };
     let verdicts = tests.iter().enumerate().map(verdict).collect();
@@ -137,8 +150,8 @@ fn culprit(finding: Finding, revisions: &[Revision]) -> Result<Culprit, String> 
         }),
         Finding::BadFrom(0) => Err(format!("{} already fails, so try an older --good", name(0))),
         Finding::BadFrom(bad) => Err(format!(
-            "{} fails, and no earlier revision gave a verdict: repeat the command if the machine was busy, or try an \
-             older --good",
+            "{} fails, and no earlier revision gave a verdict: repeat the command if the machine \
+             was busy, or try an older --good",
             name(bad)
         )),
         Finding::GoodUntil(good) => Err(format!("{} still passes", name(good))),
@@ -152,7 +165,11 @@ mod tests {
 
     #[test]
     fn revisions_without_a_verdict_are_not_taken_for_bad_ones() {
-        let revisions = ["a", "b"].map(|name| Revision { name: name.to_owned(), subject: None, is_merge: false });
+        let revisions = ["a", "b"].map(|name| Revision {
+            name: name.to_owned(),
+            subject: None,
+            is_merge: false,
+        });
         let said = |bad| culprit(Finding::BadFrom(bad), &revisions).expect_err("no culprit");
         assert!(said(0).starts_with("a already fails"));
         assert!(said(1).starts_with("b fails, and no earlier revision gave a verdict"));

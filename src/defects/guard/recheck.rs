@@ -18,7 +18,8 @@ pub(crate) struct KnownDefect {
     /// Whether it was fixed in the run before, and fails again.
     #[serde(default)]
     pub(crate) returned: bool,
-    /// Whether it has returned, but the target does not do significantly worse than the reference on other seeds.
+    /// Whether it has returned, but the target does not do significantly worse than the reference
+    /// on other seeds.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) by_luck: bool,
     /// The script that fails again, as the target reads it.
@@ -29,8 +30,8 @@ pub(crate) struct KnownDefect {
     pub(crate) checks: u32,
 }
 
-/// Tries the known defects of a store on the target, and says what became of each. `before` has the last results.
-/// This run does not pass a fixed one on to later runs.
+/// Tries the known defects of a store on the target, and says what became of each. `before` has the
+/// last results. This run does not pass a fixed one on to later runs.
 pub(crate) fn recheck(
     before: &BTreeMap<String, KnownDefect>,
     store: &mut Store,
@@ -38,7 +39,9 @@ pub(crate) fn recheck(
     interrupt: &Interrupt,
 ) -> anyhow::Result<BTreeMap<String, KnownDefect>> {
     let mut witnesses = BTreeMap::<String, Vec<usize>>::new();
-    for (id, entry) in store.entries().iter().enumerate().filter(|(_, it)| it.found.name.starts_with("defect ")) {
+    for (id, entry) in
+        store.entries().iter().enumerate().filter(|(_, it)| it.found.name.starts_with("defect "))
+    {
         witnesses.entry(entry.found.name.clone()).or_default().push(id);
     }
     let mut now = BTreeMap::new();
@@ -66,19 +69,35 @@ pub(crate) fn recheck(
         for id in ids.into_iter().filter(|_| fixed) {
             store.note(id, Fact::Dismissed(Dismissal::Answered));
         }
-        now.insert(name, KnownDefect { cause, fixed, returned, by_luck, script, checks: checks + 1 });
+        now.insert(
+            name,
+            KnownDefect { cause, fixed, returned, by_luck, script, checks: checks + 1 },
+        );
     }
     Ok(now)
 }
 
-/// Whether the target passes a witness. In doubt a defect keeps its state, so that noise or a wrong reference fails no run.
-fn passes(script: &Script, was_fixed: bool, session: &Session, interrupt: &Interrupt) -> anyhow::Result<bool> {
+/// Whether the target passes a witness. In doubt a defect keeps its state, so that noise or a wrong
+/// reference fails no run.
+fn passes(
+    script: &Script,
+    was_fixed: bool,
+    session: &Session,
+    interrupt: &Interrupt,
+) -> anyhow::Result<bool> {
     let limit = if was_fixed { session.limit() } else { session.short_limit() };
-    let mut test =
-        Test { script: script.clone(), expected: vec![None; script.queries().count()], limit, ..Test::default() };
+    let mut test = Test {
+        script: script.clone(),
+        expected: vec![None; script.queries().count()],
+        limit,
+        ..Test::default()
+    };
     if !was_fixed {
-        let reply = session.references.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
-        test.expected = reply.answers(script).into_iter().map(|it| it.is_solved().then_some(it)).collect();
+        let reply = session
+            .references
+            .ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        test.expected =
+            reply.answers(script).into_iter().map(|it| it.is_solved().then_some(it)).collect();
     }
     Ok(match test.run(&session.target, interrupt)?.outcome {
         test::Outcome::Error => was_fixed,

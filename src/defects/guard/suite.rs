@@ -1,4 +1,5 @@
-//! Which tests a list of scripts stands for: their expected answers and limits, and the further witnesses of their defects.
+//! Which tests a list of scripts stands for: their expected answers and limits, and the further
+//! witnesses of their defects.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -26,7 +27,8 @@ const LIMIT: Duration = Duration::from_secs(5);
 /// Further witnesses of one defect that are taken, the smallest first.
 const MOST_WITNESSES: usize = 8;
 
-/// Reads users' files. The dialect of a script may depend on the run that it lies in, which this folder does not know.
+/// Reads users' files. The dialect of a script may depend on the run that it lies in, which this
+/// folder does not know.
 pub(crate) trait Files {
     fn text(&self, file: &Path) -> anyhow::Result<String>;
 
@@ -54,16 +56,27 @@ impl Suite<'_> {
         for file in scripts {
             let best = self.test(file)?;
             let folder = file.with_file_name(WITNESSES);
-            let has_others = file.ends_with(names::REDUCED) && !self.named.contains(file) && folder.is_dir();
+            let has_others =
+                file.ends_with(names::REDUCED) && !self.named.contains(file) && folder.is_dir();
             let mut others = if has_others { self.files.scripts_in(&folder)? } else { Vec::new() };
             others.sort_by_cached_key(|it| it.metadata().map_or(0, |it| it.len()));
             tests.push(best.clone());
-            let Some(home) = file.ancestors().nth(3).filter(|_| !others.is_empty()) else { continue };
+            let Some(home) = file.ancestors().nth(3).filter(|_| !others.is_empty()) else {
+                continue;
+            };
             let confirmed = stores.entry(home.to_owned()).or_insert_with(|| confirmed_in(home));
             for (place, other) in others.iter().enumerate() {
                 let (found_in, answered_by) = (best.found_in.clone(), best.answered_by.clone());
-                let test = Test { limit: best.limit, checks_model: false, found_in, answered_by, ..self.test(other)? };
-                if (self.all_witnesses && place < MOST_WITNESSES) || confirmed.contains(&canonical_hash(&test.script)) {
+                let test = Test {
+                    limit: best.limit,
+                    checks_model: false,
+                    found_in,
+                    answered_by,
+                    ..self.test(other)?
+                };
+                if (self.all_witnesses && place < MOST_WITNESSES)
+                    || confirmed.contains(&canonical_hash(&test.script))
+                {
                     tests.push(test);
                 }
             }
@@ -79,9 +92,11 @@ impl Suite<'_> {
         let expected = expected(file, &text, beside.as_deref(), &script)?;
         // A solver would turn a wrong answer into an error.
         script.commands.retain(|it| !matches!(it, Command::Other(text) if is_status(*text)));
-        let folder =
-            file.parent().filter(|_| file.ends_with(names::REDUCED) && file.with_file_name(INSTANCE).is_file());
-        let name = folder.filter(|it| !it.as_os_str().is_empty()).unwrap_or(file).display().to_string();
+        let folder = file
+            .parent()
+            .filter(|_| file.ends_with(names::REDUCED) && file.with_file_name(INSTANCE).is_file());
+        let name =
+            folder.filter(|it| !it.as_os_str().is_empty()).unwrap_or(file).display().to_string();
         let mut test = Test {
             name,
             file: file.to_owned(),
@@ -101,7 +116,8 @@ impl Suite<'_> {
         };
         if let Some(confirmed) = folder.and_then(report_in).and_then(|report| report.confirmed) {
             // What is only slower may be answered just after the limit.
-            test.limit = confirmed.settings.search_limit / if confirmed.answered_after().is_some() { 2 } else { 1 };
+            test.limit = confirmed.settings.search_limit
+                / if confirmed.answered_after().is_some() { 2 } else { 1 };
             if confirmed.gigabytes().is_some() {
                 (test.limit, test.checks_memory) = (confirmed.settings.confirm_limit, true);
             }
@@ -116,8 +132,10 @@ impl Suite<'_> {
                 .split_once("unsat to query ")
                 .and_then(|(_, rest)| rest.split(',').next()?.parse().ok())
                 .unwrap_or(1_usize);
-            if let Some(expected) =
-                test.expected.get_mut(query.saturating_sub(1)).filter(|_| finding.kind == Kind::RefutationUnsoundness)
+            if let Some(expected) = test
+                .expected
+                .get_mut(query.saturating_sub(1))
+                .filter(|_| finding.kind == Kind::RefutationUnsoundness)
             {
                 *expected = Some(Answer::Sat);
             }
@@ -153,10 +171,11 @@ pub(crate) fn is_defect(folder: &Path) -> bool {
         && [REPORT_JSON, "defect.json", FINDING_JSON].iter().any(|it| folder.join(it).is_file())
 }
 
-/// The script that tests the defect in a folder. An unconfirmed defect has none, and neither has a mere disagreement.
+/// The script that tests the defect in a folder. An unconfirmed defect has none, and neither has a
+/// mere disagreement.
 pub(crate) fn script_of(folder: &Path) -> Option<PathBuf> {
-    let is_unconfirmed =
-        report_in(folder).is_some_and(|it| it.confirmed.is_none() && it.confirmed_by_run != Some(true));
+    let is_unconfirmed = report_in(folder)
+        .is_some_and(|it| it.confirmed.is_none() && it.confirmed_by_run != Some(true));
     if is_unconfirmed || finding_in(folder).is_some_and(|it| it.kind == Kind::Disagreement) {
         return None;
     }
@@ -165,14 +184,26 @@ pub(crate) fn script_of(folder: &Path) -> Option<PathBuf> {
 
 /// Whether the script belongs to a finding about the solver of this label.
 pub(crate) fn is_about(script: &Path, solver: &str) -> bool {
-    script.parent().and_then(finding_in).is_some_and(|finding| finding.solvers.iter().any(|it| it == solver))
+    script
+        .parent()
+        .and_then(finding_in)
+        .is_some_and(|finding| finding.solvers.iter().any(|it| it == solver))
 }
 
-/// What a script says of its answers: by `; EXPECT:` lines, the text of a file `NAME.expected.out` `beside` it, or `:status`.
-fn expected(file: &Path, text: &str, beside: Option<&str>, script: &Script) -> anyhow::Result<Vec<Option<Answer>>> {
+/// What a script says of its answers: by `; EXPECT:` lines, the text of a file `NAME.expected.out`
+/// `beside` it, or `:status`.
+fn expected(
+    file: &Path,
+    text: &str,
+    beside: Option<&str>,
+    script: &Script,
+) -> anyhow::Result<Vec<Option<Answer>>> {
     let commented = directives(text, "EXPECT:").filter(|_| beside.is_none());
-    let listed: Vec<_> =
-        commented.chain(beside.iter().flat_map(|it| it.lines())).filter_map(Answer::said).map(Some).collect();
+    let listed: Vec<_> = commented
+        .chain(beside.iter().flat_map(|it| it.lines()))
+        .filter_map(Answer::said)
+        .map(Some)
+        .collect();
     let queries = script.queries().count();
     if !listed.is_empty() {
         ensure!(
@@ -202,8 +233,14 @@ fn directives<'a>(text: &'a str, name: &'a str) -> impl Iterator<Item = &'a str>
     text.lines().filter_map(move |line| line.strip_prefix(';')?.trim_start().strip_prefix(name))
 }
 
-/// The scripts that were each reported as a defect. They stay tests when their causes turn out to be one.
+/// The scripts that were each reported as a defect. They stay tests when their causes turn out to
+/// be one.
 fn confirmed_in(home: &Path) -> Vec<u128> {
     let store = Store::read(home).ok().flatten();
-    store.iter().flat_map(Store::entries).filter(|it| it.is_confirmed()).map(|it| canonical_hash(it.script())).collect()
+    store
+        .iter()
+        .flat_map(Store::entries)
+        .filter(|it| it.is_confirmed())
+        .map(|it| canonical_hash(it.script()))
+        .collect()
 }

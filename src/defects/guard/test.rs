@@ -55,7 +55,8 @@ pub(crate) struct Test {
 pub(crate) enum Outcome {
     Pass,
     Fail,
-    /// The run says nothing about the defect: the solver refused the script, or was killed or starved.
+    /// The run says nothing about the defect: the solver refused the script, or was killed or
+    /// starved.
     Error,
 }
 
@@ -73,33 +74,51 @@ fn may_be_cut_short(run: &Timed) -> bool {
 }
 
 impl Test {
-    pub(crate) fn run(&self, solver: &dyn Prover, interrupt: &Interrupt) -> Result<Tested, OracleError> {
-        let is_had =
-            |option: &str| IMPLIED.contains(&option) || solver.name().split_whitespace().any(|it| it == option);
+    pub(crate) fn run(
+        &self,
+        solver: &dyn Prover,
+        interrupt: &Interrupt,
+    ) -> Result<Tested, OracleError> {
+        let is_had = |option: &str| {
+            IMPLIED.contains(&option) || solver.name().split_whitespace().any(|it| it == option)
+        };
         if let Some(option) = self.options.iter().find(|it| !is_had(it)) {
             let detail = format!("its COMMAND-LINE has {option}: add that to the solver's options");
             return Ok(Tested { outcome: Outcome::Error, detail, seconds: 0.0 });
         }
         let mut seconds = 0.0;
         for _ in 0..ATTEMPTS {
-            let all = AllCommands::of(self.whole.as_ref().unwrap_or(&self.script), solver, self.limit, interrupt)?;
-            let is_doubtful = solver.family().starts_with("z3") && may_be_cut_short(&all.reply.timed);
+            let all = AllCommands::of(
+                self.whole.as_ref().unwrap_or(&self.script),
+                solver,
+                self.limit,
+                interrupt,
+            )?;
+            let is_doubtful =
+                solver.family().starts_with("z3") && may_be_cut_short(&all.reply.timed);
             let tested = self.judged(all, solver, interrupt)?;
             if tested.outcome != Outcome::Pass || !is_doubtful {
                 return Ok(tested);
             }
             seconds = tested.seconds;
         }
-        let detail = "it passed, but Z3 changes tactics by the clock, and the machine is too busy".to_owned();
+        let detail = "it passed, but Z3 changes tactics by the clock, and the machine is too busy"
+            .to_owned();
         Ok(Tested { outcome: Outcome::Error, detail, seconds })
     }
 
-    fn judged(&self, all: AllCommands, solver: &dyn Prover, interrupt: &Interrupt) -> Result<Tested, OracleError> {
+    fn judged(
+        &self,
+        all: AllCommands,
+        solver: &dyn Prover,
+        interrupt: &Interrupt,
+    ) -> Result<Tested, OracleError> {
         let Test { script, limit, .. } = self;
         let question = Question { script, seed: None, limit: *limit, check_model: false };
         let AllCommands { reply, slow } = all;
-        let (answers, ended) =
-            (reply.answers(script), |outcome, detail| Ok(Tested { outcome, detail, seconds: reply.timed.cpu_seconds }));
+        let (answers, ended) = (reply.answers(script), |outcome, detail| {
+            Ok(Tested { outcome, detail, seconds: reply.timed.cpu_seconds })
+        });
         let is_judged = self.checks_model && !has_option_of_meaning(script);
         for (query, (answer, expected)) in answers.iter().zip(&self.expected).enumerate() {
             let place = to_query(query, answers.len());
@@ -123,14 +142,23 @@ impl Test {
                             .answer
                             .is_solved() =>
                 {
-                    return ended(Outcome::Fail, format!("unsat{place}, but small values satisfy it"));
+                    return ended(
+                        Outcome::Fail,
+                        format!("unsat{place}, but small values satisfy it"),
+                    );
                 }
                 (Answer::Sat | Answer::Unsat, _) => {}
                 (Answer::Timeout, _) if ran_out(&reply.timed, *limit) => {
-                    return ended(Outcome::Fail, format!("no answer{place} in {} s", limit.as_secs_f64()));
+                    return ended(
+                        Outcome::Fail,
+                        format!("no answer{place} in {} s", limit.as_secs_f64()),
+                    );
                 }
                 (Answer::Timeout, _) if reply.timed.wall_seconds > limit.as_secs_f64() => {
-                    return ended(Outcome::Error, "the solver slept, or got no CPU time".to_owned());
+                    return ended(
+                        Outcome::Error,
+                        "the solver slept, or got no CPU time".to_owned(),
+                    );
                 }
                 _ if answer.is_refusal() || *answer == Answer::Killed => {
                     return ended(Outcome::Error, answer.to_string());
@@ -139,7 +167,10 @@ impl Test {
             }
         }
         if self.checks_memory && reply.timed.peak_memory_bytes >= MUCH_MEMORY {
-            return ended(Outcome::Fail, format!("takes {} MB", reply.timed.peak_memory_bytes / 1_000_000));
+            return ended(
+                Outcome::Fail,
+                format!("takes {} MB", reply.timed.peak_memory_bytes / 1_000_000),
+            );
         }
         if let Some(SlowCommand { text, stopped: Some(run), .. }) = &slow {
             let why = match &run.answer {

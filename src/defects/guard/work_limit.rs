@@ -1,4 +1,5 @@
-//! A limit on the solver's work in an exported test. The solvers' suites wait for minutes, so a slow solver would pass without it.
+//! A limit on the solver's work in an exported test. The solvers' suites wait for minutes, so a
+//! slow solver would pass without it.
 
 use std::time::Duration;
 
@@ -12,14 +13,16 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::statistics::statistics;
 
-/// A test allows so many times the work of the good version, and at least the least, so that later versions have room.
+/// A test allows so many times the work of the good version, and at least the least, so that later
+/// versions have room.
 const FACTOR: u64 = 10;
 const LEAST_WORK: u64 = 100_000;
 /// CPU time of each run. A solver that takes longer may still end before a suite stops it.
 const PATIENCE: Duration = Duration::from_secs(10);
 
 impl Test {
-    /// The test with a limit on the work, under which `good` gives these answers. `None` if there is no such limit.
+    /// The test with a limit on the work, under which `good` gives these answers. `None` if there
+    /// is no such limit.
     pub(crate) fn with_work_limit(
         &self,
         good: &dyn Prover,
@@ -29,9 +32,14 @@ impl Test {
         let is_z3 = good.family().starts_with("z3");
         let mut counted = self.script.clone();
         counted.commands.push(command("(get-info :all-statistics)"));
-        let ask =
-            |check_model| good.ask(&Question { script: &counted, seed: None, limit: PATIENCE, check_model }, interrupt);
-        // Z3's suite validates every model. A test of speed must not fail for a model that the good version gets wrong too.
+        let ask = |check_model| {
+            good.ask(
+                &Question { script: &counted, seed: None, limit: PATIENCE, check_model },
+                interrupt,
+            )
+        };
+        // Z3's suite validates every model. A test of speed must not fail for a model that the good
+        // version gets wrong too.
         let mut reply = ask(is_z3)?;
         let mut test = Test { whole: None, ..self.clone() };
         if is_z3 && !self.checks_model && !reply.timed.answer.is_solved() {
@@ -39,7 +47,10 @@ impl Test {
             test.script.commands.insert(0, command("(set-option :model_validate false)"));
         }
         let Some(work) = work_in(&statistics(&reply.output)) else { return Ok(None) };
-        let (option, most) = (if is_z3 { "rlimit" } else { "rlimit-per" }, work.saturating_mul(FACTOR).max(LEAST_WORK));
+        let (option, most) = (
+            if is_z3 { "rlimit" } else { "rlimit-per" },
+            work.saturating_mul(FACTOR).max(LEAST_WORK),
+        );
         test.script.commands.insert(0, command(&format!("(set-option :{option} {most})")));
         Ok(test.passes_in_suite(good, answers, interrupt)?.then_some(test))
     }
@@ -52,7 +63,8 @@ impl Test {
         interrupt: &Interrupt,
     ) -> Result<bool, OracleError> {
         let expected = answers.iter().cloned().map(Some).collect();
-        let test = Test { expected, limit: PATIENCE, whole: None, checks_memory: false, ..self.clone() };
+        let test =
+            Test { expected, limit: PATIENCE, whole: None, checks_memory: false, ..self.clone() };
         Ok(test.run(solver, interrupt)?.outcome == Outcome::Pass)
     }
 }

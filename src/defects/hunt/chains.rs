@@ -6,10 +6,12 @@ use crate::smt::operator::type_aware::{Seed, Settings};
 use crate::smt::smtlib::fragment::Fragment;
 use crate::support::random::rng_for;
 
-/// Steps of a chain before the next seed's turn comes, unless the user says otherwise. The paper has used 10 to 100.
+/// Steps of a chain before the next seed's turn comes, unless the user says otherwise. The paper
+/// has used 10 to 100.
 pub const CHAIN: u32 = 30;
 
-/// Numbers of one-step mutants before the next seed's turn comes: finding out what there is costs more than making some.
+/// Numbers of one-step mutants before the next seed's turn comes: finding out what there is costs
+/// more than making some.
 const BLOCK: u64 = 1000;
 
 /// How chains are made.
@@ -25,7 +27,8 @@ pub struct ChainSettings {
     pub seed: u64,
 }
 
-/// Mutants of seeds. A round is a chain that begins with the seed, so that it is a function of the seed and the round.
+/// Mutants of seeds. A round is a chain that begins with the seed, so that it is a function of the
+/// seed and the round.
 #[derive(Debug)]
 pub struct Chains<'a> {
     seeds: &'a dyn Seeds,
@@ -36,12 +39,14 @@ pub struct Chains<'a> {
 }
 
 impl<'a> Chains<'a> {
-    /// Mutants that hold what `solvers` admits in any logic. Seeds that cannot be mutated give nothing.
+    /// Mutants that hold what `solvers` admits in any logic. Seeds that cannot be mutated give
+    /// nothing.
     pub fn new(seeds: &'a dyn Seeds, solvers: Fragment, settings: ChainSettings) -> Self {
         Chains { seeds, solvers, settings, prepared: Prepared::new() }
     }
 
-    /// The steps of a chain that made a mutant. Algorithm 1 goes on where a step made none, and after a trigger.
+    /// The steps of a chain that made a mutant. Algorithm 1 goes on where a step made none, and
+    /// after a trigger.
     fn chain(&self, seed: usize, script: &Seed, round: u32) -> Option<Vec<Case>> {
         let name = self.seeds.name(seed);
         let ChainSettings { mutation, steps, seed: master, .. } = &self.settings;

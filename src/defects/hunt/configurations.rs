@@ -1,5 +1,5 @@
-//! Many configurations of a solver: of each solver one is drawn for an instance, so that a hunt covers many without asking
-//! all of them about each.
+//! Many configurations of a solver: of each solver one is drawn for an instance, so that a hunt
+//! covers many without asking all of them about each.
 
 use std::collections::BTreeMap;
 
@@ -19,23 +19,34 @@ impl OptionSets {
     /// Reads the text of the file with this name, for these solvers.
     ///
     /// # Errors
-    /// [`ListError`]: what is no TOML, a solver that is not asked, no set at all, quotes that are not closed.
+    /// [`ListError`]: what is no TOML, a solver that is not asked, no set at all, quotes that are
+    /// not closed.
     pub fn read(text: &str, name: &str, solvers: &[SolverSpec]) -> Result<OptionSets, ListError> {
         let at = |offset, reason: &str| ListError::at(name, text, offset, reason);
         let written: BTreeMap<Spanned<String>, Spanned<Vec<Spanned<String>>>> =
-            toml::from_str(text).map_err(|error| at(error.span().map_or(0, |span| span.start), error.message()))?;
+            toml::from_str(text)
+                .map_err(|error| at(error.span().map_or(0, |span| span.start), error.message()))?;
         let mut sets = BTreeMap::new();
         for (solver, written) in written {
             if !solvers.iter().any(|spec| spec.name == *solver.get_ref()) {
-                return Err(at(solver.span().start, &format!("no --solver is called `{}`", solver.get_ref())));
+                return Err(at(
+                    solver.span().start,
+                    &format!("no --solver is called `{}`", solver.get_ref()),
+                ));
             }
             if written.get_ref().is_empty() {
-                return Err(at(written.span().start, "the list of option sets is empty; use \"\" for no options"));
+                return Err(at(
+                    written.span().start,
+                    "the list of option sets is empty; use \"\" for no options",
+                ));
             }
             let one = |set: &Spanned<String>| {
                 words(set.get_ref()).ok_or_else(|| at(set.span().start, "a quote is not closed"))
             };
-            sets.insert(solver.get_ref().clone(), written.get_ref().iter().map(one).collect::<Result<_, _>>()?);
+            sets.insert(
+                solver.get_ref().clone(),
+                written.get_ref().iter().map(one).collect::<Result<_, _>>()?,
+            );
         }
         Ok(OptionSets(sets))
     }
@@ -43,7 +54,10 @@ impl OptionSets {
     /// The configurations of a solver: its own options, and those of each set.
     pub fn of(&self, solver: &SolverSpec) -> Vec<SolverSpec> {
         let Some(sets) = self.0.get(&solver.name) else { return vec![solver.clone()] };
-        let with = |set: &Vec<String>| SolverSpec { options: [&solver.options[..], set].concat(), ..solver.clone() };
+        let with = |set: &Vec<String>| SolverSpec {
+            options: [&solver.options[..], set].concat(),
+            ..solver.clone()
+        };
         sets.iter().map(with).collect()
     }
 }
@@ -66,14 +80,15 @@ struct Group {
 }
 
 impl Configurations {
-    /// Solvers of which those with equal numbers are configurations of one; `seed` decides which are drawn.
+    /// Solvers of which those with equal numbers are configurations of one; `seed` decides which
+    /// are drawn.
     pub fn new(numbers: &[usize], seed: u64) -> Self {
         let all: Vec<(usize, bool)> = numbers.iter().map(|&number| (number, false)).collect();
         Self::with_tactics(&all, 0.0, seed)
     }
 
-    /// The same of solvers of which it is said, too, whether a tactic asks them: such a configuration is drawn for this share
-    /// of the instances (0 to 1).
+    /// The same of solvers of which it is said, too, whether a tactic asks them: such a
+    /// configuration is drawn for this share of the instances (0 to 1).
     pub fn with_tactics(solvers: &[(usize, bool)], share: f64, seed: u64) -> Self {
         let mut groups: BTreeMap<usize, Group> = BTreeMap::new();
         for (place, &(number, by_tactic)) in solvers.iter().enumerate() {
@@ -85,10 +100,14 @@ impl Configurations {
 
     /// The places of those that are asked about an instance: one of each solver.
     pub fn of(&self, case: &Case) -> Vec<usize> {
-        let name = case.seed.bytes().fold(0, |hash: u64, byte| mix(hash.wrapping_add(u64::from(byte) + 1)));
+        let name = case
+            .seed
+            .bytes()
+            .fold(0, |hash: u64, byte| mix(hash.wrapping_add(u64::from(byte) + 1)));
         let draw = |(slot, Group { plain, by_tactic }): (usize, &Group)| {
             let mut rng = rng_for(self.seed.wrapping_add(name), case.number, slot as u32);
-            let is_plain = by_tactic.is_empty() || !plain.is_empty() && !chance(&mut rng, self.share);
+            let is_plain =
+                by_tactic.is_empty() || !plain.is_empty() && !chance(&mut rng, self.share);
             let places = if is_plain { plain } else { by_tactic };
             places[below(&mut rng, places.len())]
         };
@@ -108,11 +127,15 @@ mod tests {
     #[test]
     fn a_solver_has_a_configuration_for_each_set_and_without_sets_its_own() {
         let solvers = specs(&["z3@5.4.1 a=1", "cvc5"]);
-        let sets = OptionSets::read("z3 = [\"\", \"b=2 'c=x y'\"]\n", "o.toml", &solvers).expect("it is sound");
-        let shown = |solver: &SolverSpec| sets.of(solver).iter().map(ToString::to_string).collect::<Vec<_>>();
+        let sets = OptionSets::read("z3 = [\"\", \"b=2 'c=x y'\"]\n", "o.toml", &solvers)
+            .expect("it is sound");
+        let shown = |solver: &SolverSpec| {
+            sets.of(solver).iter().map(ToString::to_string).collect::<Vec<_>>()
+        };
         assert_eq!(shown(&solvers[0]), ["z3@5.4.1 a=1", "z3@5.4.1 a=1 b=2 'c=x y'"]);
         assert_eq!(shown(&solvers[1]), ["cvc5"]);
-        let error = |text| OptionSets::read(text, "o.toml", &solvers).expect_err("it is wrong").to_string();
+        let error =
+            |text| OptionSets::read(text, "o.toml", &solvers).expect_err("it is wrong").to_string();
         assert_eq!(error("z3 = [\"\"]\nz4 = [\"\"]\n"), "o.toml:2:1: no --solver is called `z4`");
         assert_eq!(error("z3 = [\n  \"'a\"]\n"), "o.toml:2:3: a quote is not closed");
         assert!(error("z3 = []\n").starts_with("o.toml:1:6: the list of option sets is empty"));
@@ -124,8 +147,12 @@ mod tests {
         let configurations = Configurations::new(&[0, 0, 0, 1], 7);
         let mut times = [0; 4];
         for number in 0..600 {
-            let places = configurations.of(&Case::open("seed".to_owned(), number, Script::default()));
-            assert_eq!(places, configurations.of(&Case::open("seed".to_owned(), number, Script::default())));
+            let places =
+                configurations.of(&Case::open("seed".to_owned(), number, Script::default()));
+            assert_eq!(
+                places,
+                configurations.of(&Case::open("seed".to_owned(), number, Script::default()))
+            );
             assert_eq!((places.len(), places[1]), (2, 3));
             times[places[0]] += 1;
         }
@@ -139,7 +166,8 @@ mod tests {
             let configurations = Configurations::with_tactics(&solvers, share, 7);
             let mut times = [0; 5];
             for number in 0..600 {
-                let places = configurations.of(&Case::open("seed".to_owned(), number, Script::default()));
+                let places =
+                    configurations.of(&Case::open("seed".to_owned(), number, Script::default()));
                 for place in places {
                     times[place] += 1;
                 }

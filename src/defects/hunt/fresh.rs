@@ -23,8 +23,8 @@ pub struct Fresh {
 }
 
 impl Fresh {
-    /// The formulas of a generator of this name that a master seed gives, so many of which may be asked about in one
-    /// process.
+    /// The formulas of a generator of this name that a master seed gives, so many of which may be
+    /// asked about in one process.
     pub fn new(generator: Layered, name: &'static str, together: usize, seed: u64) -> Self {
         Fresh { generator, name, together, seed }
     }
@@ -39,13 +39,20 @@ impl Source for Fresh {
         self.name.to_owned()
     }
 
-    /// Each formula counts as a seed of its own: two that show a wrong answer seldom show the same defect.
+    /// Each formula counts as a seed of its own: two that show a wrong answer seldom show the same
+    /// defect.
     fn cases(&self, seed: usize, round: u32) -> Result<Option<Vec<Case>>, Unusable> {
-        let Some(first) = (round as usize).checked_mul(AT_ONCE * A_ROUND as usize) else { return Ok(None) };
+        let Some(first) = (round as usize).checked_mul(AT_ONCE * A_ROUND as usize) else {
+            return Ok(None);
+        };
         let first = first + seed * A_ROUND as usize;
         let cases = (0..A_ROUND).map(|place| {
             let number = first + place as usize + 1;
-            let script = self.generator.generate(&mut rng_for(self.seed, round, seed as u32 * A_ROUND + place));
+            let script = self.generator.generate(&mut rng_for(
+                self.seed,
+                round,
+                seed as u32 * A_ROUND + place,
+            ));
             Case::open(format!("{} {number}", self.name), 1, script)
         });
         Ok(Some(cases.collect()))

@@ -1,7 +1,8 @@
 //! What all solvers say of one instance, and who is wrong about it.
 //!
-//! A finding on a script with options or tactics of its own is reported without them if it does not need them. If it does, a
-//! crash always counts, a wrong answer only on the user's unchanged script, and an `unknown` never.
+//! A finding on a script with options or tactics of its own is reported without them if it does not
+//! need them. If it does, a crash always counts, a wrong answer only on the user's unchanged
+//! script, and an `unknown` never.
 
 use super::source::Case;
 use super::{Found, Screening};
@@ -12,7 +13,8 @@ use crate::defects::oracle::model::without_own_options;
 use crate::defects::oracle::testimony::Testimony;
 use crate::solvers::solver::answer::Answer;
 
-/// One of so many instances is screened by new processes: only they show a crash while a solver frees its memory.
+/// One of so many instances is screened by new processes: only they show a crash while a solver
+/// frees its memory.
 const PROCESS_ONE_IN: u32 = 32;
 
 /// What was heard of a case.
@@ -29,7 +31,8 @@ pub(super) struct Heard {
 }
 
 impl Judge<'_> {
-    /// What all say of a case. If anybody seems wrong in the screening, only new processes under the whole limit count.
+    /// What all say of a case. If anybody seems wrong in the screening, only new processes under
+    /// the whole limit count.
     ///
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
@@ -43,9 +46,14 @@ impl Judge<'_> {
         // Each seed counts its instances from 1, and a short hunt sees only the first few.
         let turn = case.seed.bytes().map(u32::from).fold(case.number, u32::wrapping_add);
         for &prover in self.provers {
-            let served = prover.for_screening(self.interrupt).filter(|_| !turn.is_multiple_of(PROCESS_ONE_IN));
-            let limit = ladder.map_or(self.limit, |ladder| ladder.limit(prover.name(), &case.seed, self.limit));
-            let ask = |limit| Testimony::of(served.unwrap_or(prover), &case.script, limit, self.interrupt);
+            let served = prover
+                .for_screening(self.interrupt)
+                .filter(|_| !turn.is_multiple_of(PROCESS_ONE_IN));
+            let limit = ladder
+                .map_or(self.limit, |ladder| ladder.limit(prover.name(), &case.seed, self.limit));
+            let ask = |limit| {
+                Testimony::of(served.unwrap_or(prover), &case.script, limit, self.interrupt)
+            };
             let mut testimony = ask(limit)?;
             // A model that nobody has checked yet is worth the whole limit.
             if limit < self.limit && testimony.own_check == Some(Answer::Timeout) {
@@ -55,7 +63,8 @@ impl Judge<'_> {
             if let Some(ladder) = ladder {
                 ladder.note(prover.name(), &case.seed, &testimony.timed, limit, self.limit);
             }
-            is_evidence &= served.is_none() && (limit == self.limit || testimony.seconds() < limit.as_secs_f64());
+            is_evidence &= served.is_none()
+                && (limit == self.limit || testimony.seconds() < limit.as_secs_f64());
             testimonies.push(testimony);
         }
         if is_evidence {
@@ -77,7 +86,8 @@ impl Judge<'_> {
             return Ok(Heard { found, ..heard });
         };
         let plain = case.with_script(plain);
-        let persisting = self.found(&plain, &self.testimonies(&plain.script)?, &mut heard.seconds)?;
+        let persisting =
+            self.found(&plain, &self.testimonies(&plain.script)?, &mut heard.seconds)?;
         for found in found {
             let Finding { kind, solvers, .. } = &found.finding;
             let is_crash = *kind == Kind::Crash;
@@ -100,14 +110,24 @@ impl Judge<'_> {
         Ok(heard)
     }
 
-    /// Who is wrong in these testimonies, crashes first. Their CPU seconds and those of further runs are added to `seconds`.
-    fn found(self, case: &Case, said: &[Testimony], seconds: &mut f64) -> Result<Vec<Found>, OracleError> {
-        let (mut accusations, further) =
-            if case.is_satisfied() { self.accusations(&case.script, case.truth(), said)? } else { (Vec::new(), 0.0) };
+    /// Who is wrong in these testimonies, crashes first. Their CPU seconds and those of further
+    /// runs are added to `seconds`.
+    fn found(
+        self,
+        case: &Case,
+        said: &[Testimony],
+        seconds: &mut f64,
+    ) -> Result<Vec<Found>, OracleError> {
+        let (mut accusations, further) = if case.is_satisfied() {
+            self.accusations(&case.script, case.truth(), said)?
+        } else {
+            (Vec::new(), 0.0)
+        };
         *seconds += further + said.iter().map(Testimony::seconds).sum::<f64>();
         accusations.sort_by_key(|it| it.finding.kind != Kind::Crash);
         let found = |Accusation { finding, alone, .. }| {
-            let (script, testimonies) = alone.unwrap_or_else(|| (case.script.clone(), said.to_vec()));
+            let (script, testimonies) =
+                alone.unwrap_or_else(|| (case.script.clone(), said.to_vec()));
             Found { case: case.with_script(script), testimonies, finding }
         };
         Ok(accusations.into_iter().map(found).collect())

@@ -1,5 +1,5 @@
-//! What stays of a finding while its instance shrinks: the same solver is wrong in the same way, and what proves it
-//! proves it still.
+//! What stays of a finding while its instance shrinks: the same solver is wrong in the same way,
+//! and what proves it proves it still.
 
 use std::sync::Mutex;
 use std::time::Duration;
@@ -44,18 +44,25 @@ pub struct KeptFinding<'a> {
     by_query: Option<(Found, Vec<&'a dyn Prover>)>,
 }
 
-/// A smaller instance is expected to be answered in five times the CPU time of the one that was found, and in a fifth of a
-/// second: most that are not are slow for a reason of their own, and waiting for them would be most of the work.
+/// A smaller instance is expected to be answered in five times the CPU time of the one that was
+/// found, and in a fifth of a second: most that are not are slow for a reason of their own, and
+/// waiting for them would be most of the work.
 const PATIENCE: u32 = 5;
 const LEAST_LIMIT: Duration = Duration::from_millis(200);
 
-/// CPU time of solvers for one finding, in limits of a run: then the smallest instance so far is kept.
+/// CPU time of solvers for one finding, in limits of a run: then the smallest instance so far is
+/// kept.
 pub const MOST_LIMITS: f64 = 300.0;
 
 impl<'a> KeptFinding<'a> {
-    /// What is to be kept of `found`, whose minimising gets at most `left` of CPU time, and no more than 300 limits;
-    /// `None` if its solver is not among the provers, or what proves it is gone.
-    pub fn of(found: &Found, provers: &[&'a dyn Prover], limit: Duration, left: Option<Duration>) -> Option<Self> {
+    /// What is to be kept of `found`, whose minimising gets at most `left` of CPU time, and no more
+    /// than 300 limits; `None` if its solver is not among the provers, or what proves it is gone.
+    pub fn of(
+        found: &Found,
+        provers: &[&'a dyn Prover],
+        limit: Duration,
+        left: Option<Duration>,
+    ) -> Option<Self> {
         let by_name = |name: &str| provers.iter().copied().find(|prover| prover.name() == name);
         let said = |name: &str| found.testimonies.iter().find(|testimony| testimony.solver == name);
         let name = found.finding.solvers.first()?;
@@ -69,16 +76,17 @@ impl<'a> KeptFinding<'a> {
             answer: testimony.timed.answer.clone(),
             crash: testimony.crash().map(|(message, on)| (message.to_owned(), on)),
             limit,
-            allowance: left.map_or(f64::INFINITY, |left| left.as_secs_f64()).min(MOST_LIMITS * limit.as_secs_f64()),
+            allowance: left
+                .map_or(f64::INFINITY, |left| left.as_secs_f64())
+                .min(MOST_LIMITS * limit.as_secs_f64()),
             spent: Mutex::new(0.0),
             prescreen: Prescreen::default(),
             by_query: None,
         };
         let opposing = |wanted: &str| {
-            let other = found
-                .testimonies
-                .iter()
-                .find(|each| each.solver != *name && !each.model_is_wrong() && each.timed.answer.name() == wanted)?;
+            let other = found.testimonies.iter().find(|each| {
+                each.solver != *name && !each.model_is_wrong() && each.timed.answer.name() == wanted
+            })?;
             Some((by_name(&other.solver)?, other.timed.answer.clone()))
         };
         let is_by_query = match kept.kind {
@@ -134,13 +142,23 @@ impl<'a> KeptFinding<'a> {
         *self.spent.lock().unwrap_or_else(std::sync::PoisonError::into_inner) += seconds;
     }
 
-    fn testimony(&self, prover: &dyn Prover, script: &Script, interrupt: &Interrupt) -> Result<Testimony, OracleError> {
+    fn testimony(
+        &self,
+        prover: &dyn Prover,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Testimony, OracleError> {
         let testimony = Testimony::of(prover, script, self.limit, interrupt)?;
         self.add(testimony.seconds());
         Ok(testimony)
     }
 
-    fn answer(&self, prover: &dyn Prover, script: &Script, interrupt: &Interrupt) -> Result<Answer, OracleError> {
+    fn answer(
+        &self,
+        prover: &dyn Prover,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Answer, OracleError> {
         let question = Question { script, seed: None, limit: self.limit, check_model: false };
         let timed = prover.ask(&question, interrupt)?.timed;
         self.add(timed.cpu_seconds);
@@ -148,7 +166,12 @@ impl<'a> KeptFinding<'a> {
     }
 
     /// Whether the guilty solver is wrong about `script` as it was.
-    fn is_wrong(&self, guilty: &dyn Prover, script: &Script, interrupt: &Interrupt) -> Result<bool, OracleError> {
+    fn is_wrong(
+        &self,
+        guilty: &dyn Prover,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<bool, OracleError> {
         Ok(match self.kind {
             Kind::InvalidModel | Kind::SolutionUnsoundness => {
                 self.testimony(guilty, script, interrupt)?.model_is_wrong()
@@ -164,13 +187,19 @@ impl<'a> KeptFinding<'a> {
             }
             Kind::Crash => match &self.crash {
                 Some((message, CrashOn::Script)) => {
-                    matches!(self.answer(guilty, script, interrupt)?, Answer::Crash(it) if is_same_crash(&it, message))
+                    matches!(
+                        self.answer(guilty, script, interrupt)?,
+                        Answer::Crash(it) if is_same_crash(&it, message)
+                    )
                 }
-                // One that did not come again is kept by nothing: a smaller script that does not show it proves nothing.
+                // One that did not come again is kept by nothing: a smaller script that does not
+                // show it proves nothing.
                 Some((_, CrashOn::Once)) | None => false,
                 Some((message, on)) => {
                     let testimony = self.testimony(guilty, script, interrupt)?;
-                    testimony.crash().is_some_and(|(it, where_now)| where_now == *on && is_same_crash(it, message))
+                    testimony.crash().is_some_and(|(it, where_now)| {
+                        where_now == *on && is_same_crash(it, message)
+                    })
                 }
             },
             Kind::Disagreement | Kind::Incompleteness => {
@@ -181,16 +210,31 @@ impl<'a> KeptFinding<'a> {
 }
 
 impl Property for KeptFinding<'_> {
-    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
-        // A testimony asks for a model even of a script that asks nothing; what is reported must ask by itself.
+    fn judge(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Judgement, OracleError> {
+        // A testimony asks for a model even of a script that asks nothing; what is reported must
+        // ask by itself.
         if !script.commands.iter().any(is_question) {
             return Ok(Judgement::Fails);
         }
         if let Some((found, provers)) = &self.by_query {
             let mut seconds = 0.0;
-            let shown = Shown::asked(found, script, Judge { provers, limit: self.limit, interrupt }, &mut seconds)?;
+            let shown = Shown::asked(
+                found,
+                script,
+                Judge { provers, limit: self.limit, interrupt },
+                &mut seconds,
+            )?;
             self.add(seconds);
-            return Ok(if shown.is_some_and(|it| !it.is_once()) { Judgement::Holds } else { Judgement::Fails });
+            return Ok(if shown.is_some_and(|it| !it.is_once()) {
+                Judgement::Holds
+            } else {
+                Judgement::Fails
+            });
         }
         // The truth costs no run of a solver.
         if self.witness.as_ref().is_some_and(|witness| witness.carried_to(script).is_none()) {
@@ -211,7 +255,8 @@ impl Property for KeptFinding<'_> {
 }
 
 impl Found {
-    /// The witness that proves a wrong `unsat`: the case's own assignment, or a solver's model that holds.
+    /// The witness that proves a wrong `unsat`: the case's own assignment, or a solver's model that
+    /// holds.
     pub fn witness(&self, provers: &[&dyn Prover]) -> Option<Witness> {
         let script = &self.case.script;
         if let Some(assignment) = &self.case.assignment {
@@ -220,7 +265,8 @@ impl Found {
         // Assumptions are no assertions, so a model of the latter proves nothing.
         asking_for_model(script)?;
         self.testimonies.iter().find_map(|testimony| {
-            let dialect = provers.iter().find(|prover| prover.name() == testimony.solver)?.dialect();
+            let dialect =
+                provers.iter().find(|prover| prover.name() == testimony.solver)?.dialect();
             let given = model::read(&testimony.model, "model", script, dialect).ok()?;
             Witness::of(script, &given)
         })

@@ -1,5 +1,5 @@
-//! Which findings are probably one defect: the same solver, with whatever options, is wrong in the same direction, about the
-//! same operators, or crashes at the same place.
+//! Which findings are probably one defect: the same solver, with whatever options, is wrong in the
+//! same direction, about the same operators, or crashes at the same place.
 
 use std::collections::BTreeSet;
 
@@ -35,8 +35,12 @@ enum About {
 
 impl Likeness {
     pub(crate) fn is_like_in_any_version(&self, other: &Likeness) -> bool {
-        let names =
-            |it: &Likeness| it.solvers.iter().map(|name| name.split('@').next().map(str::to_owned)).collect::<Vec<_>>();
+        let names = |it: &Likeness| {
+            it.solvers
+                .iter()
+                .map(|name| name.split('@').next().map(str::to_owned))
+                .collect::<Vec<_>>()
+        };
         self.is_like_in_any_solver(other) && names(self) == names(other)
     }
 
@@ -53,7 +57,9 @@ impl Likeness {
         };
         let about = match finding.kind {
             Kind::Crash => About::Place(place_of_crash(finding.message())),
-            _ => About::Operators(small.telling_operators().into_iter().map(str::to_owned).collect()),
+            _ => {
+                About::Operators(small.telling_operators().into_iter().map(str::to_owned).collect())
+            }
         };
         let tells = about != About::Operators(BTreeSet::new());
         tells.then(|| Likeness { direction, solvers: finding.programs(), about })
@@ -68,7 +74,10 @@ mod tests {
     use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn likeness(kind: Kind, solver: &str, evidence: &str, assertion: &str) -> Option<Likeness> {
-        let text = format!("(declare-fun a () String)\n(declare-fun n () Int)\n(assert {assertion})\n(check-sat)\n");
+        let text = format!(
+            "(declare-fun a () String)\n(declare-fun n () Int)\n(assert \
+             {assertion})\n(check-sat)\n"
+        );
         let small = parse(&text, "small", &ParseOptions::default()).expect("a script");
         let finding = Finding {
             kind,
@@ -76,7 +85,11 @@ mod tests {
             because: String::new(),
             evidence: vec![evidence.to_owned()],
         };
-        let found = Found { case: Case::open("seed".into(), 1, small.clone()), testimonies: Vec::new(), finding };
+        let found = Found {
+            case: Case::open("seed".into(), 1, small.clone()),
+            testimonies: Vec::new(),
+            finding,
+        };
         Likeness::of(&found, &small)
     }
 
@@ -88,7 +101,10 @@ mod tests {
         assert_ne!(one, model(Kind::InvalidModel, "(str.<= \"a\" a)"));
         assert_ne!(one, model(Kind::RefutationUnsoundness, "(str.< \"a\" a)"));
         assert_ne!(one, likeness(Kind::InvalidModel, "cvc4", "", "(str.< \"a\" a)"));
-        assert_eq!(one, likeness(Kind::InvalidModel, "z3 smt.arith.solver=2", "", "(str.< \"a\" a)"));
+        assert_eq!(
+            one,
+            likeness(Kind::InvalidModel, "z3 smt.arith.solver=2", "", "(str.< \"a\" a)")
+        );
         assert_eq!(model(Kind::InvalidModel, "(= a \"b\")"), None, "nothing tells it from others");
     }
 

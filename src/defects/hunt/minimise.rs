@@ -1,5 +1,5 @@
-//! Small instances under ground truth: STORM's binary search for the least bounds (Algorithm 2), then our reducer, which
-//! accepts nothing that the assignment does not satisfy.
+//! Small instances under ground truth: STORM's binary search for the least bounds (Algorithm 2),
+//! then our reducer, which accepts nothing that the assignment does not satisfy.
 
 use super::kept::KeptFinding;
 use super::source::Case;
@@ -14,7 +14,8 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::random::{FuzzRng, rng_for};
 
-/// The least bounds, as in STORM's implementation: with fewer assertions too little is left of an instance.
+/// The least bounds, as in STORM's implementation: with fewer assertions too little is left of an
+/// instance.
 const LEAST_ASSERTIONS: u32 = 1;
 
 /// Reduces an instance while `kept` holds. `None` if it does not hold of the instance itself.
@@ -42,10 +43,11 @@ pub fn shrunk(
     reduce(script, kept, &plan, &|_, _, _| {}, interrupt)
 }
 
-/// STORM's own minimisation (Algorithm 2, which prints the part about depth): the fewest assertions, then the least depth, for
-/// which one of NM instances made of the instance still shows the defect. The smallest one by the bound takes its place, so
-/// that the result was made within the [`Bounds`] that were found; also after an interrupt. An instance that asks several times is made
-/// of such ones. All are under the assignment of the first.
+/// STORM's own minimisation (Algorithm 2, which prints the part about depth): the fewest
+/// assertions, then the least depth, for which one of NM instances made of the instance still shows
+/// the defect. The smallest one by the bound takes its place, so that the result was made within
+/// the [`Bounds`] that were found; also after an interrupt. An instance that asks several times is
+/// made of such ones. All are under the assignment of the first.
 ///
 /// # Errors
 /// [`OracleError`] if a solver could not be run.
@@ -59,7 +61,8 @@ pub fn by_bounds(
     let Some(assignment) = &case.assignment else { return Ok(case.script.clone()) };
     let best = case.script.clone();
     let asks_often = best.is_incremental();
-    let mut search = BoundSearch { best, asks_often, assignment, kept, interrupt, rng: rng_for(seed, 0, 0) };
+    let mut search =
+        BoundSearch { best, asks_often, assignment, kept, interrupt, rng: rng_for(seed, 0, 0) };
     match search.run(bounds) {
         Ok(()) | Err(OracleError::Interrupted) => Ok(search.best),
         Err(error) => Err(error),
@@ -77,14 +80,17 @@ struct BoundSearch<'a> {
 
 impl BoundSearch<'_> {
     fn run(&mut self, bounds: Bounds) -> Result<(), OracleError> {
-        let assertions = self
-            .least(LEAST_ASSERTIONS, bounds.assertions, assertions_of, |assertions| Bounds { assertions, ..bounds })?;
+        let assertions =
+            self.least(LEAST_ASSERTIONS, bounds.assertions, assertions_of, |assertions| Bounds {
+                assertions,
+                ..bounds
+            })?;
         self.least(0, bounds.depth, depth, |depth| Bounds { depth, assertions })?;
         Ok(())
     }
 
-    /// Binary search for the least bound from `low` to `high` of what `measure` measures; whatever shows the defect within a
-    /// bound may be well below it.
+    /// Binary search for the least bound from `low` to `high` of what `measure` measures; whatever
+    /// shows the defect within a bound may be well below it.
     fn least(
         &mut self,
         mut low: u32,
@@ -104,12 +110,18 @@ impl BoundSearch<'_> {
         Ok(high)
     }
 
-    /// Makes NM instances of the best one within these bounds, and takes the first that shows the defect, the least by
-    /// `measure` before the others and the shorter before the longer: that is the one that the paper selects among all that
-    /// show it.
-    fn find_within(&mut self, bounds: Bounds, measure: fn(&Script) -> u32) -> Result<bool, OracleError> {
+    /// Makes NM instances of the best one within these bounds, and takes the first that shows the
+    /// defect, the least by `measure` before the others and the shorter before the longer: that is
+    /// the one that the paper selects among all that show it.
+    fn find_within(
+        &mut self,
+        bounds: Bounds,
+        measure: fn(&Script) -> u32,
+    ) -> Result<bool, OracleError> {
         let Some(seed) = prepared(&self.best) else { return Ok(false) };
-        let Some(pools) = Pools::under(seed, self.assignment, bounds, &mut self.rng) else { return Ok(false) };
+        let Some(pools) = Pools::under(seed, self.assignment, bounds, &mut self.rng) else {
+            return Ok(false);
+        };
         let mut candidates: Vec<Script> = (0..instances_for(pools.initial().len()))
             .map(|_| pools.instance(bounds, self.asks_often, &mut self.rng).compacted())
             .collect();

@@ -1,4 +1,5 @@
-//! Hunting wrong answers: instances made of seeds, what solvers say about them, and who is wrong, each defect once.
+//! Hunting wrong answers: instances made of seeds, what solvers say about them, and who is wrong,
+//! each defect once.
 
 pub mod chains;
 pub mod choices;
@@ -56,8 +57,8 @@ pub struct Found {
 }
 
 impl Found {
-    /// What tells findings of one seed apart before anything is minimised: the kind, the solvers without their options, and
-    /// of a crash the place that its message names.
+    /// What tells findings of one seed apart before anything is minimised: the kind, the solvers
+    /// without their options, and of a crash the place that its message names.
     pub fn key(&self) -> (Kind, Vec<String>, String) {
         let place = match self.finding.kind {
             Kind::Crash => place_of_crash(self.finding.message()),
@@ -75,7 +76,8 @@ static NO_LISTS: LazyLock<Lists> = LazyLock::new(Lists::default);
 pub struct Plan<'a> {
     /// Instances at most.
     pub instances: u64,
-    /// CPU time of solvers, minimising included, after which no further instance is begun; none for no bound.
+    /// CPU time of solvers, minimising included, after which no further instance is begun; none for
+    /// no bound.
     pub budget: Option<Duration>,
     /// A kind of defect with whose first finding the hunt ends.
     pub until: Option<Kind>,
@@ -85,7 +87,8 @@ pub struct Plan<'a> {
     pub pool: &'a rayon::ThreadPool,
     /// The seeds in the order of their turns; that of their numbers if none.
     pub order: Option<&'a [usize]>,
-    /// Whether the tally says how many instances of each seed were asked about, which takes a line a seed.
+    /// Whether the tally says how many instances of each seed were asked about, which takes a line
+    /// a seed.
     pub by_seed: bool,
     /// Which solvers are configurations of one; all are asked about each instance if none.
     pub configurations: Option<&'a Configurations>,
@@ -186,18 +189,19 @@ pub trait Keeper<E> {
     /// Those of whoever keeps.
     fn keep(&mut self, found: Found, left: Option<Duration>) -> Result<Kept, E>;
 
-    /// All that was kept so far is counted in `state`. What was kept after the last call is found again by a hunt that goes
-    /// on from there.
+    /// All that was kept so far is counted in `state`. What was kept after the last call is found
+    /// again by a hunt that goes on from there.
     ///
     /// # Errors
     /// Those of whoever keeps.
     fn settle(&mut self, state: &State) -> Result<(), E>;
 }
 
-/// Asks `provers` about what `source` makes, round by round, from where `state` is, and hands each finding to `keeper`, in an
-/// order that does not depend on the number of threads. `state` is kept up to the moment, whatever ends the hunt. An
-/// interrupt ends it early, and is no error; it is in the middle of a step then, and what it was asking is asked again when
-/// it goes on. What was asked together with the finding that ends it is not counted.
+/// Asks `provers` about what `source` makes, round by round, from where `state` is, and hands each
+/// finding to `keeper`, in an order that does not depend on the number of threads. `state` is kept
+/// up to the moment, whatever ends the hunt. An interrupt ends it early, and is no error; it is in
+/// the middle of a step then, and what it was asking is asked again when it goes on. What was asked
+/// together with the finding that ends it is not counted.
 ///
 /// # Errors
 /// [`OracleError`] if a solver could not be run, and those of `keeper`.
@@ -230,7 +234,8 @@ pub(crate) fn hunt_screened<E: From<OracleError>>(
         if position.turn < source.seeds() {
             Step { source, provers, plan, screening, interrupt }.make(state, keeper)?;
         } else if position.fruitful {
-            state.position = Position { round: position.round.saturating_add(1), ..Position::default() };
+            state.position =
+                Position { round: position.round.saturating_add(1), ..Position::default() };
         } else {
             return Ok(Ended::Seeds);
         }

@@ -61,8 +61,8 @@ pub struct Outcome {
     pub seen: Vec<Seen>,
 }
 
-/// What is known to show a defect: a finding of the same kind and place, of the same solvers, made of the same seed, is a
-/// repetition of it.
+/// What is known to show a defect: a finding of the same kind and place, of the same solvers, made
+/// of the same seed, is a repetition of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seen {
     /// The defect's number.
@@ -87,7 +87,8 @@ pub struct Defect {
     pub found_as: Option<Kind>,
     /// Who is wrong.
     pub solvers: Vec<String>,
-    /// The logic that the instance sets on which it was found, if it sets one: a small one seldom needs any.
+    /// The logic that the instance sets on which it was found, if it sets one: a small one seldom
+    /// needs any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub logic: Option<String>,
     /// Whether the instance on which it was found asks several times, among `push` and `pop`.
@@ -109,8 +110,8 @@ pub struct Defect {
     /// Whether it did not show when all were asked again.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub once: bool,
-    /// Whether the hunt was stopped while it dealt with this defect: it is not counted, and a hunt that goes on finds it
-    /// again and makes it small.
+    /// Whether the hunt was stopped while it dealt with this defect: it is not counted, and a hunt
+    /// that goes on finds it again and makes it small.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unfinished: bool,
     /// The first defect that is probably the same ([`Likeness`]); none if this is the first.
@@ -136,7 +137,8 @@ pub struct Defect {
 impl Outcome {
     /// The files worth opening in the hunt's folder `out`: each defect's report, then the numbers.
     pub fn pages(&self, out: &Path) -> Vec<PathBuf> {
-        let report = |defect: &Defect| out.join(names::FINDINGS).join(&defect.number).join(names::REPORT);
+        let report =
+            |defect: &Defect| out.join(names::FINDINGS).join(&defect.number).join(names::REPORT);
         self.defects.iter().map(report).chain([out.join(names::HUNT)]).collect()
     }
 
@@ -180,14 +182,19 @@ impl Outcome {
         self.defects.iter().filter(|defect| defect.like.is_none()).count()
     }
 
-    /// How many wrong answers, wrong models and crashes there are that are probably none of the others.
+    /// How many wrong answers, wrong models and crashes there are that are probably none of the
+    /// others.
     pub fn wrong_answers(&self) -> usize {
         self.defects.iter().filter(|defect| defect.like.is_none() && defect.kind.is_wrong()).count()
     }
 
-    /// How many findings there are of which nobody is wrong for certain, that are probably none of the others.
+    /// How many findings there are of which nobody is wrong for certain, that are probably none of
+    /// the others.
     pub fn other_findings(&self) -> usize {
-        self.defects.iter().filter(|defect| defect.like.is_none() && !defect.kind.is_wrong()).count()
+        self.defects
+            .iter()
+            .filter(|defect| defect.like.is_none() && !defect.kind.is_wrong())
+            .count()
     }
 
     /// How many findings are probably the same as an earlier one.
@@ -195,8 +202,9 @@ impl Outcome {
         self.defects.iter().filter(|defect| defect.like.is_some()).count()
     }
 
-    /// The solvers that are worth comparing on the findings: every configuration that is wrong, and of each program the first
-    /// one by name, which is that without options if it took part. Tactics and sets of options make dozens of the others.
+    /// The solvers that are worth comparing on the findings: every configuration that is wrong, and
+    /// of each program the first one by name, which is that without options if it took part.
+    /// Tactics and sets of options make dozens of the others.
     pub fn solvers_to_compare(&self) -> BTreeSet<&String> {
         let mut programs = BTreeSet::new();
         let firsts = self.tally.answers.keys().filter(|solver| programs.insert(program(solver)));
@@ -205,16 +213,27 @@ impl Outcome {
 
     /// The table that is printed.
     pub fn text(&self) -> String {
-        let Tally { instances, unsatisfied, barren_seeds, answers, solver_seconds, minimising_seconds, .. } =
-            &self.tally;
+        let Tally {
+            instances,
+            unsatisfied,
+            barren_seeds,
+            answers,
+            solver_seconds,
+            minimising_seconds,
+            ..
+        } = &self.tally;
         let asked = counted(*instances as usize, "instance");
-        let mut text = format!("{asked}, {:.1} s of solver CPU time\n", solver_seconds + minimising_seconds);
+        let mut text =
+            format!("{asked}, {:.1} s of solver CPU time\n", solver_seconds + minimising_seconds);
         match unsatisfied {
             0 => {}
             1 => text += "1 instance was not satisfied by its assignment and was skipped\n",
             _ => {
-                let _ =
-                    writeln!(text, "{unsatisfied} instances were not satisfied by their assignments and were skipped");
+                let _ = writeln!(
+                    text,
+                    "{unsatisfied} instances were not satisfied by their assignments and were \
+                     skipped"
+                );
             }
         }
         if *barren_seeds > 0 {
@@ -222,17 +241,26 @@ impl Outcome {
         }
         text += &self.left_out();
         for (solver, counts) in answers {
-            let counts: Vec<String> = counts.iter().map(|(answer, count)| format!("{count} {answer}")).collect();
+            let counts: Vec<String> =
+                counts.iter().map(|(answer, count)| format!("{count} {answer}")).collect();
             let _ = writeln!(text, "{solver}: {}", counts.join(", "));
         }
         for (known, times) in &self.tally.known {
-            let _ = writeln!(text, "{} matched the known text {known:?}", counted(*times as usize, "finding"));
+            let _ = writeln!(
+                text,
+                "{} matched the known text {known:?}",
+                counted(*times as usize, "finding")
+            );
         }
         let shown = self.tally.against_status.iter().take(SHOWN_AGAINST_STATUS);
         text.extend(shown.map(|line| format!("note: {line}\n")));
         if let more @ 1.. = self.tally.against_status.len().saturating_sub(SHOWN_AGAINST_STATUS) {
-            let (answers, contradict) = if more == 1 { ("answer", "contradicts") } else { ("answers", "contradict") };
-            let _ = writeln!(text, "note: {more} more {answers} {contradict} a :status; hunt.json has them");
+            let (answers, contradict) =
+                if more == 1 { ("answer", "contradicts") } else { ("answers", "contradict") };
+            let _ = writeln!(
+                text,
+                "note: {more} more {answers} {contradict} a :status; hunt.json has them"
+            );
         }
         if self.tally.excused > 0 {
             let excused = counted(self.tally.excused as usize, "answer");
@@ -240,7 +268,10 @@ impl Outcome {
         }
         if !self.tally.internal_errors.is_empty() {
             let failed = counted(self.tally.internal_errors.len(), "internal error");
-            let _ = writeln!(text, "{failed} in mulstringfuzz: see internal-errors, and please report them");
+            let _ = writeln!(
+                text,
+                "{failed} in mulstringfuzz: see internal-errors, and please report them"
+            );
         }
         if self.defects.is_empty() {
             return match self.tally.nothing_compared() {
@@ -270,8 +301,9 @@ impl Outcome {
         let Tally { unreadable_seeds, unfit_seeds, .. } = &self.tally;
         let counts = [(unreadable_seeds, "could not be read"), (unfit_seeds, "could not be used")];
         let said = counts.into_iter().filter(|(count, _)| **count > 0);
-        let said: Vec<String> =
-            said.map(|(count, why)| format!("{} {why}", counted(*count as usize, "seed"))).collect();
+        let said: Vec<String> = said
+            .map(|(count, why)| format!("{} {why}", counted(*count as usize, "seed")))
+            .collect();
         if said.is_empty() {
             return String::new();
         }
@@ -282,7 +314,8 @@ impl Outcome {
     fn count(&self) -> String {
         let mut line = counted(self.defects.len(), "finding");
         if let alike @ 1.. = self.alike_findings() {
-            let _ = write!(line, ", {alike} of them probably the same as an earlier one (column like)");
+            let _ =
+                write!(line, ", {alike} of them probably the same as an earlier one (column like)");
         }
         if let once @ 1.. = self.defects.iter().filter(|defect| defect.once).count() {
             let _ = write!(line, ", {once} not reproduced in a second run");
@@ -308,17 +341,24 @@ mod tests {
     #[test]
     fn counts_agree_with_their_nouns() {
         let text = |instances, unsatisfied, barren_seeds| {
-            let tally = Tally { instances, unsatisfied, barren_seeds, judged: 1, ..Tally::default() };
+            let tally =
+                Tally { instances, unsatisfied, barren_seeds, judged: 1, ..Tally::default() };
             Outcome { complete: true, tally, ..Outcome::default() }.text()
         };
         let one = text(1, 1, 1);
-        for line in ["1 instance, 0.0 s", "1 instance was not satisfied by its assignment and was", "1 seed gave"] {
+        for line in [
+            "1 instance, 0.0 s",
+            "1 instance was not satisfied by its assignment and was",
+            "1 seed gave",
+        ] {
             assert!(one.contains(line), "{line}: {one}");
         }
         let two = text(2, 2, 2);
-        for line in
-            ["2 instances, 0.0 s", "2 instances were not satisfied by their assignments and were", "2 seeds gave"]
-        {
+        for line in [
+            "2 instances, 0.0 s",
+            "2 instances were not satisfied by their assignments and were",
+            "2 seeds gave",
+        ] {
             assert!(two.contains(line), "{line}: {two}");
         }
     }
@@ -327,12 +367,16 @@ mod tests {
     fn configurations_that_nobody_accuses_are_not_compared_again() {
         let mut outcome = Outcome::of_one(Kind::Crash, 9, 1.0);
         outcome.defects[0].solvers = vec!["z3@4.8.7 check-sat-using=horn".to_owned()];
-        // The accused one is not among them: a finding is tried on configurations that were never drawn.
+        // The accused one is not among them: a finding is tried on configurations that were never
+        // drawn.
         for solver in ["cvc4@1.8 -a", "cvc4@1.8 -b", "z3@4.8.7", "z3@4.8.7 a=1", "z3@5.4.1"] {
             outcome.tally.answers.entry(solver.to_owned()).or_default();
         }
         let compared = Vec::from_iter(outcome.solvers_to_compare());
-        assert_eq!(compared, ["cvc4@1.8 -a", "z3@4.8.7", "z3@4.8.7 check-sat-using=horn", "z3@5.4.1"]);
+        assert_eq!(
+            compared,
+            ["cvc4@1.8 -a", "z3@4.8.7", "z3@4.8.7 check-sat-using=horn", "z3@5.4.1"]
+        );
     }
 
     #[test]
@@ -346,8 +390,8 @@ mod tests {
         };
         let others = [again("002"), Defect { once: true, ..again("003") }];
         outcome.defects.extend(others);
-        let last = "3 findings, 2 of them probably the same as an earlier one (column like), 1 not reproduced in a \
-             second run\n";
+        let last = "3 findings, 2 of them probably the same as an earlier one (column like), 1 \
+                    not reproduced in a second run\n";
         assert!(outcome.text().ends_with(last), "{}", outcome.text());
     }
 }

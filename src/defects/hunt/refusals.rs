@@ -1,4 +1,5 @@
-//! What solvers refuse in a hunt: where they refuse nearly all, nothing was looked at, and "no defects" would be a lie.
+//! What solvers refuse in a hunt: where they refuse nearly all, nothing was looked at, and "no
+//! defects" would be a lie.
 
 use serde::{Deserialize, Serialize};
 
@@ -32,13 +33,18 @@ impl Tally {
             .collect()
     }
 
-    /// Why nothing was compared, in the solvers' own words, if refusals are the reason; `None` if something was compared, or
-    /// found all the same, or the solvers took the scripts but decided none.
+    /// Why nothing was compared, in the solvers' own words, if refusals are the reason; `None` if
+    /// something was compared, or found all the same, or the solvers took the scripts but decided
+    /// none.
     pub fn nothing_compared(&self) -> Option<String> {
-        let is_refused = self.instances > 0 && self.refused as f64 > NEARLY_ALL * self.instances as f64;
+        let is_refused =
+            self.instances > 0 && self.refused as f64 > NEARLY_ALL * self.instances as f64;
         (is_refused && self.judged == 0 && self.findings.is_empty()).then(|| {
-            let lines: Vec<String> =
-                self.refusals.iter().map(|(solver, refusals)| self.line(solver, refusals)).collect();
+            let lines: Vec<String> = self
+                .refusals
+                .iter()
+                .map(|(solver, refusals)| self.line(solver, refusals))
+                .collect();
             format!("nothing was compared: {}", lines.join("; "))
         })
     }
@@ -75,7 +81,10 @@ mod tests {
 
     #[test]
     fn a_solver_that_refuses_nearly_all_of_enough_scripts_is_named() {
-        assert_eq!(tally(10, 10, 0).warnings(), ["yices refuses 10 of 10 scripts: error (no strings)"]);
+        assert_eq!(
+            tally(10, 10, 0).warnings(),
+            ["yices refuses 10 of 10 scripts: error (no strings)"]
+        );
         assert!(tally(10, 9, 0).warnings().is_empty() && tally(7, 7, 0).warnings().is_empty());
     }
 }

@@ -53,7 +53,8 @@ pub fn markdown(found: &Found, texts: &Texts<'_>) -> String {
     }
     let _ = writeln!(page, "## Instance\n\n{}", fenced("smt2", texts.instance));
     if !texts.assignment.is_empty() {
-        let _ = writeln!(page, "This assignment satisfies it:\n\n{}", fenced("smt2", texts.assignment));
+        let _ =
+            writeln!(page, "This assignment satisfies it:\n\n{}", fenced("smt2", texts.assignment));
     }
     if !finding.evidence.is_empty() {
         let _ = writeln!(page, "## Evidence\n\n{}", fenced("", &finding.evidence.join("\n")));
@@ -67,12 +68,19 @@ pub fn markdown(found: &Found, texts: &Texts<'_>) -> String {
     }
     push_answers(&mut page, texts.testimonies);
     page.push_str("\n## How to reproduce\n\nSave the instance as `instance.smt2`");
-    page.push_str(if texts.assignment.is_empty() { ".\n" } else { ", and the assignment as `assignment.smt2`.\n" });
+    page.push_str(if texts.assignment.is_empty() {
+        ".\n"
+    } else {
+        ", and the assignment as `assignment.smt2`.\n"
+    });
     if texts.seen.is_some() {
         page.push_str("The finding did not reproduce. These are the original commands.\n");
     }
-    for testimony in
-        texts.seen.unwrap_or(texts.testimonies).iter().filter(|each| finding.solvers.contains(&each.solver))
+    for testimony in texts
+        .seen
+        .unwrap_or(texts.testimonies)
+        .iter()
+        .filter(|each| finding.solvers.contains(&each.solver))
     {
         let (solver, version) = (plain(&testimony.solver), plain(&testimony.version));
         let lines = commands(finding.kind, testimony, texts.dialect).join("\n");
@@ -82,19 +90,25 @@ pub fn markdown(found: &Found, texts: &Texts<'_>) -> String {
         page.push_str("\nThe assignment satisfies it:\n\n```sh\n");
         // An assignment is always written as the newest standard has it.
         let dialect = Dialect::SmtLib26.name();
-        let _ = writeln!(page, "mulstringfuzz eval instance.smt2 --model assignment.smt2 --dialect {dialect}\n```");
+        let _ = writeln!(
+            page,
+            "mulstringfuzz eval instance.smt2 --model assignment.smt2 --dialect {dialect}\n```"
+        );
     }
     page
 }
 
 /// A table of what the solvers say.
 fn push_answers(page: &mut String, testimonies: &[Testimony]) {
-    page.push_str("| solver | version | answers | model | CPU |\n| --- | --- | --- | --- | ---: |\n");
+    page.push_str(
+        "| solver | version | answers | model | CPU |\n| --- | --- | --- | --- | ---: |\n",
+    );
     for testimony in testimonies {
         let mut answers = if testimony.answers.len() > 1 {
             let end = &testimony.timed.answer;
             let is_cut = !end.is_solved() && !matches!(end, Answer::Unknown(_));
-            testimony.answers.join(" ") + &if is_cut { format!(", then {}", end.name()) } else { String::new() }
+            testimony.answers.join(" ")
+                + &if is_cut { format!(", then {}", end.name()) } else { String::new() }
         } else if testimony.timed.answer.is_refusal() {
             format!("{}: {}", testimony.timed.answer.name(), testimony.timed.answer.detail())
         } else {
@@ -132,7 +146,10 @@ fn commands(kind: Kind, testimony: &Testimony, dialect: Dialect) -> Vec<String> 
             if matches!(testimony.verdict, ModelVerdict::Refuted(_)) {
                 lines = vec![
                     format!("{command} > model.txt"),
-                    format!("mulstringfuzz eval instance.smt2 --model model.txt --dialect {} -v", dialect.name()),
+                    format!(
+                        "mulstringfuzz eval instance.smt2 --model model.txt --dialect {} -v",
+                        dialect.name()
+                    ),
                 ];
             }
             let fails = checked.filter(|(answer, _)| matches!(answer, Answer::InvalidModel(_)));

@@ -25,8 +25,9 @@ pub(crate) enum Screening {
     Ladder(Ladder),
 }
 
-/// Limits that follow what a solver needs for the instances of each seed. A few hard instances would take most of the time
-/// otherwise, and one short limit for all would leave hard seeds untested.
+/// Limits that follow what a solver needs for the instances of each seed. A few hard instances
+/// would take most of the time otherwise, and one short limit for all would leave hard seeds
+/// untested.
 #[derive(Debug, Default)]
 pub(crate) struct Ladder(Mutex<HashMap<String, OfSolver>>);
 
@@ -38,7 +39,8 @@ struct OfSolver {
 }
 
 impl Ladder {
-    /// The limit of a solver's next instance of a seed. A solver has the `whole` one until its first answer.
+    /// The limit of a solver's next instance of a seed. A solver has the `whole` one until its
+    /// first answer.
     pub(super) fn limit(&self, solver: &str, seed: &str, whole: Duration) -> Duration {
         match self.solvers().get(solver) {
             Some(OfSolver { quickest: Some(quickest), next }) => {
@@ -49,12 +51,21 @@ impl Ladder {
     }
 
     /// Takes in a run that had this `limit`.
-    pub(super) fn note(&self, solver: &str, seed: &str, run: &Timed, limit: Duration, whole: Duration) {
+    pub(super) fn note(
+        &self,
+        solver: &str,
+        seed: &str,
+        run: &Timed,
+        limit: Duration,
+        whole: Duration,
+    ) {
         let mut solvers = self.solvers();
         let OfSolver { quickest, next } = solvers.entry(solver.to_owned()).or_default();
         let limit = match run.answer {
             // Instances that ran side by side had the same limit, and each of them counts.
-            Answer::Timeout if limit < whole => whole.min(2 * limit.max(next.get(seed).copied().unwrap_or_default())),
+            Answer::Timeout if limit < whole => {
+                whole.min(2 * limit.max(next.get(seed).copied().unwrap_or_default()))
+            }
             // More time did not help.
             Answer::Timeout => SHORTEST,
             Answer::Sat | Answer::Unsat | Answer::Unknown(_) => {
@@ -88,7 +99,8 @@ mod tests {
         let ask = |needed: Duration| {
             let limit = ladder.limit(solver, seed, whole);
             let answer = if needed <= limit { Answer::Sat } else { Answer::Timeout };
-            let run = Timed { answer, cpu_seconds: needed.min(limit).as_secs_f64(), ..Timed::skipped() };
+            let run =
+                Timed { answer, cpu_seconds: needed.min(limit).as_secs_f64(), ..Timed::skipped() };
             ladder.note(solver, seed, &run, limit, whole);
             limit.as_millis()
         };
@@ -100,7 +112,10 @@ mod tests {
         let ladder = Ladder::default();
         assert_eq!(limits(&ladder, "z3", "easy", &[4, NEVER, 4, 4]), [500, 25, 50, 25]);
         assert_eq!(limits(&ladder, "z3", "hard", &[120; 6]), [25, 50, 100, 200, 180, 180]);
-        assert_eq!(limits(&ladder, "z3", "hopeless", &[NEVER; 7]), [25, 50, 100, 200, 400, 500, 25]);
+        assert_eq!(
+            limits(&ladder, "z3", "hopeless", &[NEVER; 7]),
+            [25, 50, 100, 200, 400, 500, 25]
+        );
         assert_eq!(limits(&ladder, "z3", "easy", &[4]), [25]);
     }
 

@@ -1,4 +1,5 @@
-//! Seeds, read when their turn comes: a folder of them may be larger than the memory, or take longer to read than a hunt.
+//! Seeds, read when their turn comes: a folder of them may be larger than the memory, or take
+//! longer to read than a hunt.
 
 use std::collections::HashMap;
 use std::fmt::Debug;

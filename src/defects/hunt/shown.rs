@@ -1,5 +1,6 @@
-//! A finding with the script that shows it. The fields are private, and each constructor takes the answers from runs on that
-//! very script, so a report cannot show one script with the answers of another.
+//! A finding with the script that shows it. The fields are private, and each constructor takes the
+//! answers from runs on that very script, so a report cannot show one script with the answers of
+//! another.
 
 use super::Found;
 use super::witness::Witness;
@@ -27,33 +28,56 @@ impl<'a> Shown<'a> {
     /// The finding on the script on which it was found.
     pub(crate) fn as_found(found: &'a Found, provers: &[&dyn Prover]) -> Self {
         let Found { case, testimonies, finding } = found.clone();
-        Shown { found, script: case.script, testimonies, finding, witness: found.witness(provers), denied: None }
+        Shown {
+            found,
+            script: case.script,
+            testimonies,
+            finding,
+            witness: found.witness(provers),
+            denied: None,
+        }
     }
 
-    /// Asks the solvers about `script`, and adds their CPU seconds to `seconds`. `None` if it is another script than the one that
-    /// was found, and does not show the finding.
+    /// Asks the solvers about `script`, and adds their CPU seconds to `seconds`. `None` if it is
+    /// another script than the one that was found, and does not show the finding.
     pub(crate) fn asked(
         found: &'a Found,
         script: &Script,
         judge: Judge<'_>,
         seconds: &mut f64,
     ) -> Result<Option<Self>, OracleError> {
-        let was_asked = |prover: &&dyn Prover| found.testimonies.iter().any(|each| each.solver == prover.name());
+        let was_asked = |prover: &&dyn Prover| {
+            found.testimonies.iter().any(|each| each.solver == prover.name())
+        };
         let provers: Vec<&dyn Prover> = judge.provers.iter().copied().filter(was_asked).collect();
         let judge = Judge { provers: &provers, ..judge };
         let testimonies = judge.testimonies(script)?;
         *seconds += testimonies.iter().map(Testimony::seconds).sum::<f64>();
         let witness = found.witness(&provers).and_then(|witness| witness.carried_to(script));
-        // The model that proved it may satisfy the smaller script, although no solver gives one for that.
-        let mut truths =
-            if witness.is_some() { vec![found.case.truth(), Truth::Satisfied] } else { vec![Truth::Unknown] };
+        // The model that proved it may satisfy the smaller script, although no solver gives one for
+        // that.
+        let mut truths = if witness.is_some() {
+            vec![found.case.truth(), Truth::Satisfied]
+        } else {
+            vec![Truth::Unknown]
+        };
         truths.dedup();
         for truth in truths {
             let (accusations, further) = judge.accusations(script, truth, &testimonies)?;
             *seconds += further;
-            let mut findings = accusations.into_iter().filter(|it| it.alone.is_none()).map(|it| it.finding);
-            if let Some(finding) = findings.find(|it| found.finding.is_like(it) && !crashed_once(it, &testimonies)) {
-                return Ok(Some(Shown { found, script: script.clone(), testimonies, finding, witness, denied: None }));
+            let mut findings =
+                accusations.into_iter().filter(|it| it.alone.is_none()).map(|it| it.finding);
+            if let Some(finding) =
+                findings.find(|it| found.finding.is_like(it) && !crashed_once(it, &testimonies))
+            {
+                return Ok(Some(Shown {
+                    found,
+                    script: script.clone(),
+                    testimonies,
+                    finding,
+                    witness,
+                    denied: None,
+                }));
             }
         }
         Ok((*script == found.case.script).then(|| Shown {
@@ -80,7 +104,8 @@ impl<'a> Shown<'a> {
 /// Whether the finding is a crash that did not come when the solver was asked again.
 fn crashed_once(finding: &Finding, testimonies: &[Testimony]) -> bool {
     let guilty = testimonies.iter().find(|each| finding.solvers.first() == Some(&each.solver));
-    finding.kind == Kind::Crash && guilty.and_then(Testimony::crash).is_some_and(|(_, on)| on == CrashOn::Once)
+    finding.kind == Kind::Crash
+        && guilty.and_then(Testimony::crash).is_some_and(|(_, on)| on == CrashOn::Once)
 }
 
 fn not_again(found: &Found) -> Finding {

@@ -18,7 +18,11 @@ impl InstanceSize {
     /// The size of the script with this text; `None` if it is no script.
     pub fn of(text: &str) -> Option<InstanceSize> {
         let script = parse(text, "instance", &ParseOptions::default()).ok()?;
-        Some(InstanceSize { bytes: text.len(), assertions: script.assertions().count(), depth: depth(&script) })
+        Some(InstanceSize {
+            bytes: text.len(),
+            assertions: script.assertions().count(),
+            depth: depth(&script),
+        })
     }
 }
 
@@ -28,9 +32,12 @@ mod tests {
 
     #[test]
     fn predicates_have_no_depth() {
-        let text =
-            "(declare-fun x () Int)\n(assert (= (+ x 1) 2))\n(assert (not (and (= x 1) (or (= x 2) (= x 3)))))\n";
-        assert_eq!(InstanceSize::of(text), Some(InstanceSize { bytes: text.len(), assertions: 2, depth: 3 }));
+        let text = "(declare-fun x () Int)\n(assert (= (+ x 1) 2))\n\
+                    (assert (not (and (= x 1) (or (= x 2) (= x 3)))))\n";
+        assert_eq!(
+            InstanceSize::of(text),
+            Some(InstanceSize { bytes: text.len(), assertions: 2, depth: 3 })
+        );
         assert_eq!(InstanceSize::of("(assert"), None);
     }
 }

@@ -1,4 +1,5 @@
-//! Where instances come from: the seeds themselves, STORM's instances of them, or (`chains.rs`) mutants.
+//! Where instances come from: the seeds themselves, STORM's instances of them, or (`chains.rs`)
+//! mutants.
 
 use std::collections::HashMap;
 use std::fmt::Debug;
@@ -29,7 +30,8 @@ pub struct Case {
     pub script: Script,
     /// An assignment that satisfies it by construction, if there is one.
     pub assignment: Option<Interpretation>,
-    /// What `(set-info :status …)` of the seed says of its only question: `sat` or `unsat`. Whoever wrote it may be wrong.
+    /// What `(set-info :status …)` of the seed says of its only question: `sat` or `unsat`. Whoever
+    /// wrote it may be wrong.
     pub status: Option<String>,
     /// CPU seconds of solvers that making it took.
     pub seconds: f64,
@@ -55,7 +57,12 @@ impl Case {
     }
 
     /// A script that an assignment satisfies; that is made sure of.
-    pub fn satisfied(seed: String, number: u32, script: Script, assignment: Interpretation) -> Case {
+    pub fn satisfied(
+        seed: String,
+        number: u32,
+        script: Script,
+        assignment: Interpretation,
+    ) -> Case {
         let satisfied = worth(&script, &assignment, Limits::SMALL) == ModelVerdict::Satisfies;
         Case { assignment: Some(assignment), satisfied, ..Case::open(seed, number, script) }
     }
@@ -85,7 +92,8 @@ pub trait Source: Sync {
         format!("seed {}", seed + 1)
     }
 
-    /// The instances of a seed in a round; `None` if it gives none. Equal arguments give equal instances.
+    /// The instances of a seed in a round; `None` if it gives none. Equal arguments give equal
+    /// instances.
     ///
     /// # Errors
     /// Why the seed gives none in any round.
@@ -118,7 +126,9 @@ fn status_of(script: &Script) -> Option<String> {
     });
     let (only, None) = (said.next()?, said.next()) else { return None };
     let asks_once = script.commands.iter().filter(|command| is_question(command)).count() == 1;
-    let word = only.split(|c: char| c.is_whitespace() || "()".contains(c)).rfind(|word| !word.is_empty())?;
+    let word = only
+        .split(|c: char| c.is_whitespace() || "()".contains(c))
+        .rfind(|word| !word.is_empty())?;
     (asks_once && ["sat", "unsat"].contains(&word)).then(|| word.to_owned())
 }
 
@@ -137,7 +147,8 @@ impl Source for Themselves<'_> {
         }
         let script = self.seeds.read(seed)?;
         let name = self.seeds.name(seed);
-        let judged = as_judged(&script).ok_or_else(|| Unusable::Unfit(format!("{name} {NO_QUERY}")))?;
+        let judged =
+            as_judged(&script).ok_or_else(|| Unusable::Unfit(format!("{name} {NO_QUERY}")))?;
         let open = Case::open(name, 1, judged);
         Ok(Some(vec![Case { status: status_of(&script), tests_options: true, ..open }]))
     }
@@ -159,15 +170,16 @@ pub struct StormSettings {
 /// Instances of one assignment, before the next seed's turn comes: a round.
 pub const INSTANCES_A_ROUND: u32 = 10;
 
-/// Further assignments that are tried in a round if no fragment's truth is known under its own. Whether the evaluator can decide
-/// a quantified formula depends on the assignment, and a round without instances is a seed's last.
+/// Further assignments that are tried in a round if no fragment's truth is known under its own.
+/// Whether the evaluator can decide a quantified formula depends on the assignment, and a round
+/// without instances is a seed's last.
 const FURTHER_ASSIGNMENTS: usize = 30;
 
 /// The largest NM, whatever a seed's pool is.
 const MOST_INSTANCES: u32 = 1000;
 
-/// Who gives the first assignment of a seed, as a solver does in STORM's paper. It need not be a model: what holds under it
-/// is computed.
+/// Who gives the first assignment of a seed, as a solver does in STORM's paper. It need not be a
+/// model: what holds under it is computed.
 pub trait FirstAssignment: Debug + Sync {
     /// An assignment for a script, if there is one, and how many CPU seconds of solvers it took.
     ///
@@ -176,8 +188,8 @@ pub trait FirstAssignment: Debug + Sync {
     fn of(&self, script: &Script) -> Result<(Option<Interpretation>, f64), OracleError>;
 }
 
-/// STORM's instances: each round has an assignment of its own, of which the first is inclined to satisfy the seed, the
-/// second is any, the third is inclined to refute it, and so on.
+/// STORM's instances: each round has an assignment of its own, of which the first is inclined to
+/// satisfy the seed, the second is any, the third is inclined to refute it, and so on.
 #[derive(Debug)]
 pub struct Storm<'a> {
     pub(crate) seeds: &'a dyn Seeds,
@@ -220,7 +232,12 @@ impl<'a> Storm<'a> {
     }
 
     /// The assignment of a round, and how many CPU seconds of solvers it took.
-    fn assignment(&self, script: &Script, round: u32, rng: &mut FuzzRng) -> Result<(Interpretation, f64), OracleError> {
+    fn assignment(
+        &self,
+        script: &Script,
+        round: u32,
+        rng: &mut FuzzRng,
+    ) -> Result<(Interpretation, f64), OracleError> {
         let assignments = Assignments::of(script);
         let mut seconds = 0.0;
         if let Some(first) = self.first.filter(|_| round == 0) {
@@ -284,7 +301,9 @@ impl Source for Storm<'_> {
             Some(model) if round == 0 => (model.clone(), 0.0),
             _ => self.assignment(&script, round, &mut rng)?,
         };
-        let Some((assignment, pools)) = pools_under(&script, assignment, bounds, &mut rng) else { return Ok(None) };
+        let Some((assignment, pools)) = pools_under(&script, assignment, bounds, &mut rng) else {
+            return Ok(None);
+        };
         // NM instances of a seed in all, over its rounds.
         let most = instances.unwrap_or_else(|| instances_for(pools.initial().len()) as u32);
         let instance = |number: u32| {

@@ -31,15 +31,21 @@ pub(super) struct Step<'a> {
     pub(super) interrupt: &'a Interrupt,
 }
 
-/// What came of asking about an instance: what was heard, or what our own failure says; nothing if it was not asked about.
+/// What came of asking about an instance: what was heard, or what our own failure says; nothing if
+/// it was not asked about.
 type Asked = Option<Settled>;
 
 /// What was heard, or what our own failure says.
 type Settled = Result<Result<Heard, OracleError>, String>;
 
 impl Step<'_> {
-    /// Makes the step at which `state` is, or the rest of it, and counts it there as far as it comes.
-    pub(super) fn make<E: From<OracleError>>(self, state: &mut State, keeper: &mut dyn Keeper<E>) -> Result<(), E> {
+    /// Makes the step at which `state` is, or the rest of it, and counts it there as far as it
+    /// comes.
+    pub(super) fn make<E: From<OracleError>>(
+        self,
+        state: &mut State,
+        keeper: &mut dyn Keeper<E>,
+    ) -> Result<(), E> {
         let first = state.position.turn;
         let last = (first + SEEDS_AT_ONCE).min(self.source.seeds());
         let made = self.made(first..last, state.position.round)?;
@@ -47,8 +53,10 @@ impl Step<'_> {
             return Ok(());
         }
         let all = made.cases.len();
-        let room = usize::try_from(self.plan.instances - state.tally.instances).unwrap_or(usize::MAX);
-        let cases: Vec<Case> = made.cases.into_iter().skip(state.position.case).take(room).collect();
+        let room =
+            usize::try_from(self.plan.instances - state.tally.instances).unwrap_or(usize::MAX);
+        let cases: Vec<Case> =
+            made.cases.into_iter().skip(state.position.case).take(room).collect();
         let asked = self.ask(&cases, state.tally.left_of(self.plan.budget));
         let is_whole = self.count(cases, asked, state, keeper)?;
         if state.position.case == all {
@@ -64,9 +72,12 @@ impl Step<'_> {
     /// The instances of the seeds that have these turns.
     fn made(self, turns: Range<usize>, round: u32) -> Result<Made, OracleError> {
         let Step { source, plan, .. } = self;
-        let of_seed = |seed| isolated(|| source.cases(seed, round)).map_err(|message| (source.name(seed), message));
-        let each: Vec<_> =
-            plan.pool.install(|| turns.into_par_iter().map(|turn| of_seed(plan.seed_at(turn))).collect());
+        let of_seed = |seed| {
+            isolated(|| source.cases(seed, round)).map_err(|message| (source.name(seed), message))
+        };
+        let each: Vec<_> = plan
+            .pool
+            .install(|| turns.into_par_iter().map(|turn| of_seed(plan.seed_at(turn))).collect());
         let mut made = Made::default();
         for each in each {
             match each {
@@ -79,7 +90,9 @@ impl Step<'_> {
                 Ok(Err(Unusable::Oracle(OracleError::Interrupted))) => {}
                 Ok(Err(Unusable::Oracle(error))) => return Err(error),
                 Ok(Err(why)) => made.seeds.left_out.push(why),
-                Err((seed, message)) => made.seeds.failed.push(InternalError::on_seed(seed, message)),
+                Err((seed, message)) => {
+                    made.seeds.failed.push(InternalError::on_seed(seed, message))
+                }
             }
         }
         Ok(made)
@@ -101,8 +114,13 @@ impl Step<'_> {
                     continue;
                 }
                 let drawn = plan.configurations.map(|all| all.of(case));
-                let drawn: Option<Vec<&dyn Prover>> = drawn.map(|it| it.into_iter().map(|at| provers[at]).collect());
-                let hearing = Judge { provers: drawn.as_deref().unwrap_or(provers), limit: plan.limit, interrupt };
+                let drawn: Option<Vec<&dyn Prover>> =
+                    drawn.map(|it| it.into_iter().map(|at| provers[at]).collect());
+                let hearing = Judge {
+                    provers: drawn.as_deref().unwrap_or(provers),
+                    limit: plan.limit,
+                    interrupt,
+                };
                 let result = isolated(|| hearing.hear(case, self.screening));
                 if let Ok(Ok(heard)) = &result {
                     queue.charge(heard.seconds);
@@ -115,8 +133,8 @@ impl Step<'_> {
         heard.into_iter().map(OnceLock::into_inner).collect()
     }
 
-    /// Asks about instances in blocks of at most so many, and hears those that all agree on. A failure is met again when
-    /// an instance is asked about on its own.
+    /// Asks about instances in blocks of at most so many, and hears those that all agree on. A
+    /// failure is met again when an instance is asked about on its own.
     fn ask_together(self, cases: &[Case], most: usize, queue: &Queue, heard: &[OnceLock<Settled>]) {
         let Step { provers, plan, interrupt, .. } = self;
         plan.pool.install(|| {
@@ -124,7 +142,8 @@ impl Step<'_> {
                 if interrupt.is_set() || queue.is_over() {
                     return;
                 }
-                let Ok(Ok((agreed, seconds))) = isolated(|| together::agreed(cases, provers, plan.limit, interrupt))
+                let Ok(Ok((agreed, seconds))) =
+                    isolated(|| together::agreed(cases, provers, plan.limit, interrupt))
                 else {
                     return;
                 };
@@ -139,9 +158,9 @@ impl Step<'_> {
         });
     }
 
-    /// Counts what was heard, in the order of the instances, up to the first about which not all were asked. What was found
-    /// after that is kept, but not counted: it is found again by a hunt that goes on. Answers whether all was counted that was
-    /// kept.
+    /// Counts what was heard, in the order of the instances, up to the first about which not all
+    /// were asked. What was found after that is kept, but not counted: it is found again by a hunt
+    /// that goes on. Answers whether all was counted that was kept.
     fn count<E: From<OracleError>>(
         self,
         cases: Vec<Case>,
@@ -199,7 +218,8 @@ impl Step<'_> {
                     break;
                 }
             }
-            // What was being made small when the interrupt came is made small when the hunt goes on.
+            // What was being made small when the interrupt came is made small when the hunt goes
+            // on.
             counts &= !self.interrupt.is_set();
             if counts {
                 state.tally = tally;
@@ -241,7 +261,8 @@ impl SeedsMet {
     }
 }
 
-/// Instances that are to be asked about, first come first served, so that those that were begun are the first ones.
+/// Instances that are to be asked about, first come first served, so that those that were begun are
+/// the first ones.
 struct Queue {
     all: usize,
     state: Mutex<(usize, Option<Duration>)>,

@@ -1,5 +1,6 @@
-//! What a hunt asked about and found: the tables of TypeFuzz's Fig. 5 (by kind, logic and number of options) and of STORM's
-//! Tables 2 (seeds by logic and solver) and 3 (defects with their logics, by solver and incremental mode).
+//! What a hunt asked about and found: the tables of TypeFuzz's Fig. 5 (by kind, logic and number of
+//! options) and of STORM's Tables 2 (seeds by logic and solver) and 3 (defects with their logics,
+//! by solver and incremental mode).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -13,12 +14,14 @@ use crate::support::number::counted;
 const MOST_OPTIONS: usize = 3;
 
 impl Outcome {
-    /// The tables, in Markdown. Of findings that are probably the same, the one with the fewest options counts, if it
-    /// can be repeated; one of several solvers counts for each, and once in all.
+    /// The tables, in Markdown. Of findings that are probably the same, the one with the fewest
+    /// options counts, if it can be repeated; one of several solvers counts for each, and once in
+    /// all.
     pub fn tables(&self) -> String {
         let mut groups: BTreeMap<&str, &Defect> = BTreeMap::new();
         for defect in self.defects.iter().filter(|each| !each.once && !each.unfinished) {
-            let first = groups.entry(defect.like.as_deref().unwrap_or(&defect.number)).or_insert(defect);
+            let first =
+                groups.entry(defect.like.as_deref().unwrap_or(&defect.number)).or_insert(defect);
             if defect.options < first.options {
                 *first = defect;
             }
@@ -28,8 +31,11 @@ impl Outcome {
         let mut text = format!("# {}\n", counted(defects.len(), "distinct finding"));
         if left_out > 0 {
             let more = counted(left_out, "more finding");
-            let _ =
-                writeln!(text, "\nNot counted: {more}, probably duplicates, not reproduced, or not fully processed.");
+            let _ = writeln!(
+                text,
+                "\n\
+                 Not counted: {more}, probably duplicates, not reproduced, or not fully processed."
+            );
         }
         text += &self.seeds_by_logic();
         if defects.is_empty() {
@@ -43,22 +49,34 @@ impl Outcome {
         text += &by_mode(&defects);
         text += &table("kind", &defects, |defect| (defect.kind as usize, defect.kind.to_string()));
         text += &table("logic", &defects, |defect| (0, logic_of(defect).to_owned()));
-        text + &table("options", &defects, |defect| (defect.options.min(MOST_OPTIONS), options(defect)))
+        text + &table("options", &defects, |defect| {
+            (defect.options.min(MOST_OPTIONS), options(defect))
+        })
     }
 }
 
 impl Outcome {
-    /// Of how many seeds of each logic each solver took the first instance; nothing where no seed was counted.
+    /// Of how many seeds of each logic each solver took the first instance; nothing where no seed
+    /// was counted.
     fn seeds_by_logic(&self) -> String {
-        let solvers: BTreeSet<&String> = self.tally.logics.values().flat_map(BTreeMap::keys).collect();
+        let solvers: BTreeSet<&String> =
+            self.tally.logics.values().flat_map(BTreeMap::keys).collect();
         if solvers.is_empty() {
             return String::new();
         }
         let names: Vec<&str> = solvers.iter().map(|solver| solver.as_str()).collect();
-        let mut text = format!("\n| seeds of | {} |\n| --- |{}\n", names.join(" | "), " ---: |".repeat(names.len()));
+        let mut text = format!(
+            "\n| seeds of | {} |\n| --- |{}\n",
+            names.join(" | "),
+            " ---: |".repeat(names.len())
+        );
         for (logic, by_solver) in &self.tally.logics {
             let count = |solver: &&String| by_solver.get(*solver).copied().unwrap_or(0).to_string();
-            let _ = writeln!(text, "| {logic} | {} |", solvers.iter().map(count).collect::<Vec<_>>().join(" | "));
+            let _ = writeln!(
+                text,
+                "| {logic} | {} |",
+                solvers.iter().map(count).collect::<Vec<_>>().join(" | ")
+            );
         }
         text
     }
@@ -78,7 +96,8 @@ fn by_mode(defects: &[&Defect]) -> String {
             *count += 1;
         }
     }
-    let mut text = "\n| solver | incremental | logics | defects |\n| --- | --- | --- | ---: |\n".to_owned();
+    let mut text =
+        "\n| solver | incremental | logics | defects |\n| --- | --- | --- | ---: |\n".to_owned();
     for ((solver, incremental), (logics, count)) in rows {
         let mode = if incremental { "yes" } else { "" };
         let logics: Vec<&str> = logics.into_iter().collect();
@@ -88,14 +107,21 @@ fn by_mode(defects: &[&Defect]) -> String {
 }
 
 /// How many defects each solver has in each row; rows in the order of their keys.
-fn table<K: Ord>(heading: &str, defects: &[&Defect], key: impl Fn(&Defect) -> (K, String)) -> String {
-    let solvers: BTreeSet<String> = defects.iter().flat_map(|defect| programs(&defect.solvers)).collect();
+fn table<K: Ord>(
+    heading: &str,
+    defects: &[&Defect],
+    key: impl Fn(&Defect) -> (K, String),
+) -> String {
+    let solvers: BTreeSet<String> =
+        defects.iter().flat_map(|defect| programs(&defect.solvers)).collect();
     let mut rows: BTreeMap<(K, String), Vec<&Defect>> = BTreeMap::new();
     for &defect in defects {
         rows.entry(key(defect)).or_default().push(defect);
     }
     let counts = |defects: &[&Defect]| {
-        let of = |solver: &String| defects.iter().filter(|defect| programs(&defect.solvers).contains(solver)).count();
+        let of = |solver: &String| {
+            defects.iter().filter(|defect| programs(&defect.solvers).contains(solver)).count()
+        };
         let cells: Vec<String> = solvers.iter().map(|solver| of(solver).to_string()).collect();
         format!("{} | {}", cells.join(" | "), defects.len())
     };
@@ -132,7 +158,10 @@ mod tests {
             with(&["z3@4.8.10 rewriter.flat=false"], Kind::InvalidModel, 1, Some("QF_S")),
             with(&["cvc4@1.6 -a -b -c -d"], Kind::Crash, 4, None),
             with(&["cvc4@1.6", "z3@4.8.10"], Kind::Disagreement, 0, Some("QF_NIA")),
-            Defect { like: Some("002".into()), ..with(&["z3@4.8.10 a=1 b=2"], Kind::InvalidModel, 2, Some("QF_S")) },
+            Defect {
+                like: Some("002".into()),
+                ..with(&["z3@4.8.10 a=1 b=2"], Kind::InvalidModel, 2, Some("QF_S"))
+            },
         ];
         for (number, defect) in (1..).zip(&mut outcome.defects) {
             defect.number = format!("{number:03}");
@@ -142,7 +171,9 @@ mod tests {
         outcome.defects[2].like = Some("000".into());
         outcome.defects.insert(0, once);
         outcome.defects[1].incremental = true;
-        let seeds = |counts: &[(&str, u64)]| counts.iter().map(|&(name, count)| (name.to_owned(), count)).collect();
+        let seeds = |counts: &[(&str, u64)]| {
+            counts.iter().map(|&(name, count)| (name.to_owned(), count)).collect()
+        };
         outcome.tally.logics.insert("QF_S".into(), seeds(&[("cvc4@1.6", 9), ("z3@4.8.10", 10)]));
         outcome.tally.logics.insert("QF_NIA".into(), seeds(&[("z3@4.8.10", 3)]));
         insta::assert_snapshot!(outcome.tables(), @"

@@ -48,7 +48,8 @@ pub struct Tally {
     pub logics: BTreeMap<String, BTreeMap<String, u64>>,
     /// What each solver refused last, in its own words, and how many scripts it refused.
     pub refusals: BTreeMap<String, Refusals>,
-    /// Instances on which enough solvers answered to judge: two, or one where the truth is known or nobody else is asked.
+    /// Instances on which enough solvers answered to judge: two, or one where the truth is known or
+    /// nobody else is asked.
     pub judged: u64,
     /// Instances on which too few solvers took the script for that.
     pub refused: u64,
@@ -61,7 +62,8 @@ pub struct Tally {
     /// The same by who has them, and the kind: on how many instances.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub accused: BTreeMap<String, BTreeMap<Kind, u64>>,
-    /// Findings that the user's lists name as known, by the text that they are known by. They are no findings.
+    /// Findings that the user's lists name as known, by the text that they are known by. They are
+    /// no findings.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub known: BTreeMap<String, u64>,
     /// What seemed to be a defect under options of a script's own, and is none without them.
@@ -94,7 +96,8 @@ impl InternalError {
     /// A failure on a case.
     pub fn on(case: &Case, message: String) -> Self {
         // This dialect spells everything.
-        let script = print(&case.script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
+        let script =
+            print(&case.script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
         InternalError { seed: case.seed.clone(), instance: case.number, message, script }
     }
 }
@@ -103,7 +106,8 @@ impl Case {
     /// The answers that contradict what the seed says of itself, a line each.
     pub fn against_status(&self, testimonies: &[Testimony]) -> Vec<String> {
         let Some(status) = &self.status else { return Vec::new() };
-        let differs = |each: &&Testimony| each.timed.answer.is_solved() && each.timed.answer.name() != status;
+        let differs =
+            |each: &&Testimony| each.timed.answer.is_solved() && each.timed.answer.name() != status;
         let line = |each: &Testimony| {
             format!(
                 "{} answers {} to {}, which says :status {status}",
@@ -119,12 +123,14 @@ impl Case {
 impl Tally {
     /// CPU time of solvers that was spent, minimising included.
     pub fn spent(&self) -> Duration {
-        Duration::try_from_secs_f64(self.solver_seconds + self.minimising_seconds).unwrap_or(Duration::MAX)
+        Duration::try_from_secs_f64(self.solver_seconds + self.minimising_seconds)
+            .unwrap_or(Duration::MAX)
     }
 
     /// Why the first seeds that give nothing do not, a line each, and how many more there are.
     pub fn reasons(&self) -> String {
-        let mut lines: Vec<String> = self.left_out.iter().map(|line| format!("  {line}\n")).collect();
+        let mut lines: Vec<String> =
+            self.left_out.iter().map(|line| format!("  {line}\n")).collect();
         let all = self.unreadable_seeds + self.unfit_seeds;
         if let more @ 1.. = all.saturating_sub(self.left_out.len() as u64) {
             lines.push(format!("  and {more} more\n"));
@@ -170,7 +176,10 @@ impl Tally {
     fn count_logic(&mut self, case: &Case, heard: &Heard) {
         let taking = heard.testimonies.iter().filter(|each| !each.timed.answer.is_refusal());
         let names: Vec<String> = taking.map(|each| each.solver.clone()).collect();
-        let logic = case.script.logic().map_or_else(|| NO_LOGIC.to_owned(), |logic| logic.as_str().to_owned());
+        let logic = case
+            .script
+            .logic()
+            .map_or_else(|| NO_LOGIC.to_owned(), |logic| logic.as_str().to_owned());
         let by_solver = self.logics.entry(logic).or_default();
         for program in programs(&names) {
             *by_solver.entry(program).or_default() += 1;
@@ -196,10 +205,12 @@ impl Tally {
             self.count_logic(case, heard);
         }
         self.against_status.extend(case.against_status(&heard.testimonies));
-        let is_known =
-            case.assignment.is_some() || heard.testimonies.iter().any(|each| each.verdict == ModelVerdict::Satisfies);
+        let is_known = case.assignment.is_some()
+            || heard.testimonies.iter().any(|each| each.verdict == ModelVerdict::Satisfies);
         let enough = if is_known || heard.testimonies.len() == 1 { 1 } else { 2 };
-        let that = |is: fn(&Answer) -> bool| heard.testimonies.iter().filter(|each| is(&each.timed.answer)).count();
+        let that = |is: fn(&Answer) -> bool| {
+            heard.testimonies.iter().filter(|each| is(&each.timed.answer)).count()
+        };
         self.judged += u64::from(that(Answer::is_solved) >= enough);
         self.refused += u64::from(that(|answer| !answer.is_refusal()) < enough);
     }

@@ -19,16 +19,29 @@ fn refuted(text: &str, word: &str) -> Answer {
 }
 
 fn parsed(text: &str) -> Vec<(String, Script)> {
-    vec![("seed".to_owned(), parse(text, "seed", &ParseOptions { dialect: None }).expect("a script"))]
+    vec![(
+        "seed".to_owned(),
+        parse(text, "seed", &ParseOptions { dialect: None }).expect("a script"),
+    )]
 }
 
 fn seeds() -> Vec<(String, Script)> {
-    let text = "(declare-fun a () String)\n(declare-fun x () Int)\n(assert (or (= x 4) (str.contains a \"needle\")))\n\
-        (assert (not (= (str.len a) (+ x 1))))\n(assert (= (str.replace a \"b\" \"c\") a))\n(check-sat)\n";
-    vec![("seed".to_owned(), parse(text, "seed", &ParseOptions { dialect: None }).expect("a script"))]
+    let text = "(declare-fun a () String)\n(declare-fun x () Int)\n\
+                (assert (or (= x 4) (str.contains a \"needle\")))\n\
+                (assert (not (= (str.len a) (+ x 1))))\n\
+                (assert (= (str.replace a \"b\" \"c\") a))\n(check-sat)\n";
+    vec![(
+        "seed".to_owned(),
+        parse(text, "seed", &ParseOptions { dialect: None }).expect("a script"),
+    )]
 }
 
-fn run(source: &dyn Source, provers: &[&dyn Prover], instances: u64, jobs: usize) -> (Tally, Vec<Found>) {
+fn run(
+    source: &dyn Source,
+    provers: &[&dyn Prover],
+    instances: u64,
+    jobs: usize,
+) -> (Tally, Vec<Found>) {
     run_within(None, source, provers, instances, jobs)
 }
 
@@ -58,7 +71,9 @@ struct List {
 impl Keeper<OracleError> for List {
     fn keep(&mut self, found: Found, _: Option<Duration>) -> Result<Kept, OracleError> {
         self.kept.push(found);
-        if let Some((_, interrupt)) = self.stop.as_ref().filter(|(after, _)| self.kept.len() >= *after) {
+        if let Some((_, interrupt)) =
+            self.stop.as_ref().filter(|(after, _)| self.kept.len() >= *after)
+        {
             interrupt.set();
         }
         Ok(Kept { seconds: 1.0, internal_error: None })
@@ -85,7 +100,8 @@ fn storm(seed: u64) -> Storm<'static> {
 fn an_assignment_that_decides_no_fragment_does_not_end_a_seed() {
     let seeds = parsed(include_str!("../../../experiments/typefuzz/quantifiers-alternate.smt2"));
     let bounds = crate::smt::operator::storm::Bounds::default();
-    let storm = Storm::new(&seeds, StormSettings { bounds, incremental: 0.0, instances: None, seed: 1 });
+    let storm =
+        Storm::new(&seeds, StormSettings { bounds, incremental: 0.0, instances: None, seed: 1 });
     for round in 0..10 {
         assert!(storm.cases(0, round).expect("a usable seed").is_some(), "round {round}");
     }
@@ -104,7 +120,8 @@ fn every_instance_of_storm_is_satisfied_and_a_wrong_unsat_is_found() {
 
 #[test]
 fn a_budget_binds_asking_and_minimising() {
-    // Half a second an answer: eight answers are four seconds, and no group of instances is asked about beyond them.
+    // Half a second an answer: eight answers are four seconds, and no group of instances is asked
+    // about beyond them.
     let quiet = Scripted::new("quiet", |text| refuted(text, "nothing at all")).taking(0.5);
     let (tally, _) = run_within(Some(Duration::from_secs(4)), &storm(1), &[&quiet], 100, 1);
     assert_eq!((tally.instances, tally.solver_seconds), (8, 4.0));
@@ -120,10 +137,12 @@ fn minimising_gets_what_is_left_and_waits_little_longer_than_for_the_finding() {
     let allergic = Scripted::new("allergic", |text| refuted(text, "str.contains")).taking(0.5);
     let (_, found) = run(&storm(5), &[&allergic], 60, 1);
     let first = found.first().expect("a finding");
-    let kept = |limit, left| KeptFinding::of(first, &[&allergic], limit, left).expect("it can be kept");
+    let kept =
+        |limit, left| KeptFinding::of(first, &[&allergic], limit, left).expect("it can be kept");
     let nothing = kept(Duration::from_secs(1), Some(Duration::ZERO));
     assert!(nothing.is_spent());
-    let small = shrunk(&first.case.script, &nothing, Dialect::SmtLib26, &Interrupt::new()).expect("no solver runs");
+    let small = shrunk(&first.case.script, &nothing, Dialect::SmtLib26, &Interrupt::new())
+        .expect("no solver runs");
     assert!(nothing.spent() <= 1.0, "hardly anybody is asked");
     assert!(small.is_none_or(|small| small.script.tokens() > 5));
     // It was answered in half a second.
@@ -149,8 +168,10 @@ fn a_finding_shrinks_under_its_truth() {
     let allergic = Scripted::new("allergic", |text| refuted(text, "str.contains")).taking(0.5);
     let (_, found) = run(&storm(5), &[&allergic], 60, 1);
     let first = found.first().expect("a finding");
-    let kept = KeptFinding::of(first, &[&allergic], Duration::from_secs(1), None).expect("it can be kept");
-    let reduction = shrunk(&first.case.script, &kept, Dialect::SmtLib26, &Interrupt::new()).expect("no solver runs");
+    let kept =
+        KeptFinding::of(first, &[&allergic], Duration::from_secs(1), None).expect("it can be kept");
+    let reduction = shrunk(&first.case.script, &kept, Dialect::SmtLib26, &Interrupt::new())
+        .expect("no solver runs");
     let script = reduction.expect("the instance shows it").script;
     assert_eq!(script.assertions().count(), 1);
     assert!(script.commands.contains(&Command::CheckSat), "the instance asks by itself");
@@ -161,8 +182,12 @@ fn a_finding_shrinks_under_its_truth() {
 
 #[test]
 fn a_storm_ends_when_its_seeds_have_had_their_instances() {
-    let (tally, _) =
-        run(&storm(7), &[&Scripted::new("quiet", |text| refuted(text, "nothing at all")).taking(0.5)], 100_000, 2);
+    let (tally, _) = run(
+        &storm(7),
+        &[&Scripted::new("quiet", |text| refuted(text, "nothing at all")).taking(0.5)],
+        100_000,
+        2,
+    );
     assert_eq!(tally.instances, 300, "NM of a small pool");
 }
 
@@ -185,29 +210,49 @@ fn bit_vectors(option: &str, question: &str) -> Vec<(String, Script)> {
 #[test]
 fn nobody_is_accused_of_giving_up_as_the_script_itself_told_it_to() {
     let gives_up = |text: &str| {
-        let is_told = ["(set-option :smt.relevancy", "check-sat-using"].iter().any(|own| text.contains(own));
+        let is_told =
+            ["(set-option :smt.relevancy", "check-sat-using"].iter().any(|own| text.contains(own));
         if is_told { Answer::Unknown(String::new()) } else { Answer::Sat }
     };
     let solver = Scripted::new("obedient", gives_up);
-    for (option, question) in [("(set-option :smt.relevancy 0)\n", "(check-sat)"), ("", "(check-sat-using skip)")] {
-        let (tally, found) = run(&Themselves::new(&bit_vectors(option, question)), &[&solver], 10, 1);
+    for (option, question) in
+        [("(set-option :smt.relevancy 0)\n", "(check-sat)"), ("", "(check-sat-using skip)")]
+    {
+        let (tally, found) =
+            run(&Themselves::new(&bit_vectors(option, question)), &[&solver], 10, 1);
         assert!(found.is_empty(), "{question}: {:?}", found[0].finding);
         assert_eq!((tally.instances, tally.excused), (1, 1));
-        assert_eq!(tally.answers["obedient"].get("unknown"), Some(&1), "it was asked as the script is");
+        assert_eq!(
+            tally.answers["obedient"].get("unknown"),
+            Some(&1),
+            "it was asked as the script is"
+        );
     }
     // Limits are part of the test, and excused. A theory that is switched off is switched on.
-    for option in [":rlimit 10", ":smt.max_conflicts 1", ":tlimit 5", ":smt.string_solver none", ":smt.arith.solver 0"]
-    {
+    for option in [
+        ":rlimit 10",
+        ":smt.max_conflicts 1",
+        ":tlimit 5",
+        ":smt.string_solver none",
+        ":smt.arith.solver 0",
+    ] {
         let seeds = bit_vectors(&format!("(set-option {option})\n"), "(check-sat)");
         let never = Scripted::new("never", |text| {
-            if text.contains("set-option :r") || text.contains("set-option :smt") || text.contains(":tlimit") {
+            if text.contains("set-option :r")
+                || text.contains("set-option :smt")
+                || text.contains(":tlimit")
+            {
                 Answer::Unknown(String::new())
             } else {
                 Answer::Sat
             }
         });
         let (tally, found) = run(&Themselves::new(&seeds), &[&never], 10, 1);
-        assert_eq!((found.len(), tally.excused), (0, u64::from(!option.contains("solver"))), "{option}");
+        assert_eq!(
+            (found.len(), tally.excused),
+            (0, u64::from(!option.contains("solver"))),
+            "{option}"
+        );
     }
 }
 
@@ -218,8 +263,12 @@ fn a_defect_that_persists_without_own_options_is_reported_without_them() {
     let (tally, found) = run(&Themselves::new(&seeds), &[&stubborn], 10, 1);
     assert_eq!((found.len(), tally.excused), (1, 0));
     assert_eq!(found[0].finding.kind, Kind::Incompleteness);
-    let text = print(&found[0].case.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
-    assert!(text.contains("(check-sat)") && !text.contains("using") && !text.contains("relevancy"), "{text}");
+    let text = print(&found[0].case.script, Dialect::SmtLib26, &PrintOptions::default())
+        .expect("it prints");
+    assert!(
+        text.contains("(check-sat)") && !text.contains("using") && !text.contains("relevancy"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -230,14 +279,16 @@ fn a_crash_keeps_the_options_under_which_it_was_seen() {
     let seeds = bit_vectors("(set-option :smt.relevancy 0)\n", "(check-sat)");
     let (_, found) = run(&Themselves::new(&seeds), &[&fragile], 10, 1);
     assert_eq!(found.len(), 1);
-    let text = print(&found[0].case.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+    let text = print(&found[0].case.script, Dialect::SmtLib26, &PrintOptions::default())
+        .expect("it prints");
     assert!(text.contains("relevancy"), "{text}");
 }
 
 #[test]
 fn an_answer_against_the_status_of_a_seed_is_mentioned_and_accuses_nobody() {
     let seeds = bit_vectors("(set-info :status sat)\n", "(check-sat)");
-    let (agrees, differs) = (Scripted::new("agrees", |_| Answer::Unsat), Scripted::new("differs", |_| Answer::Unsat));
+    let (agrees, differs) =
+        (Scripted::new("agrees", |_| Answer::Unsat), Scripted::new("differs", |_| Answer::Unsat));
     let (tally, found) = run(&Themselves::new(&seeds), &[&agrees, &differs], 10, 1);
     assert!(found.is_empty());
     let line = |solver: &str| format!("{solver} answers unsat to seed, which says :status sat");
@@ -264,8 +315,9 @@ fn an_answer_against_the_status_of_a_seed_is_mentioned_and_accuses_nobody() {
 fn a_hunt_that_is_stopped_at_any_finding_goes_on_as_if_it_had_not_been() {
     let allergic = Scripted::new("allergic", |text| refuted(text, "str.contains")).taking(0.5);
     let (whole, found) = run(&storm(3), &[&allergic], 60, 3);
-    let text =
-        |found: &Found| print(&found.case.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+    let text = |found: &Found| {
+        print(&found.case.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints")
+    };
     let texts = |found: &[Found]| found.iter().map(text).collect::<Vec<_>>();
     let pool = rayon::ThreadPoolBuilder::new().num_threads(3).build().expect("threads");
     let plan = Plan { instances: 60, ..Plan::new(Duration::from_secs(1), &pool) };
@@ -275,7 +327,8 @@ fn a_hunt_that_is_stopped_at_any_finding_goes_on_as_if_it_had_not_been() {
         // Once at each finding, then after two, so that it gets on.
         let stop = Some((1 + stops % 2, interrupt.clone()));
         let mut list = List { stop, ..List::default() };
-        let ended = hunt(&storm(3), &[&allergic], &plan, &mut list, &mut state, &interrupt).expect("no solver runs");
+        let ended = hunt(&storm(3), &[&allergic], &plan, &mut list, &mut state, &interrupt)
+            .expect("no solver runs");
         list.kept.truncate(list.counted);
         counted.append(&mut list.kept);
         if ended != Ended::Interrupted {
@@ -309,11 +362,19 @@ fn a_seed_that_cannot_be_read_is_counted_and_the_others_have_their_turns() {
     let says_sat = Scripted::new("says sat", |_| Answer::Sat);
     let (tally, _) = run(&Themselves::new(&seeds), &[&says_sat], 100, 2);
     assert_eq!((tally.instances, tally.unreadable_seeds, tally.barren_seeds), (10, 10, 0));
-    assert_eq!((tally.left_out.len(), tally.left_out[1].as_str()), (8, "2.smt2: the file is empty"));
+    assert_eq!(
+        (tally.left_out.len(), tally.left_out[1].as_str()),
+        (8, "2.smt2: the file is empty")
+    );
     assert!(tally.reasons().ends_with("  and 2 more\n"), "{}", tally.reasons());
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("threads");
     let order: Vec<usize> = (0..20).rev().collect();
-    let plan = Plan { instances: 1, order: Some(&order), by_seed: true, ..Plan::new(Duration::from_secs(1), &pool) };
+    let plan = Plan {
+        instances: 1,
+        order: Some(&order),
+        by_seed: true,
+        ..Plan::new(Duration::from_secs(1), &pool)
+    };
     let (mut list, mut state) = (List::default(), State::default());
     hunt(&Themselves::new(&seeds), &[&says_sat], &plan, &mut list, &mut state, &Interrupt::new())
         .expect("no solver runs");
@@ -329,7 +390,8 @@ fn first_found(solver: &dyn Prover, incremental: f64, shows: impl Fn(&Script) ->
 }
 
 fn least_by_bounds(found: &Found, solver: &dyn Prover) -> Script {
-    let kept = KeptFinding::of(found, &[solver], Duration::from_secs(1), None).expect("it can be kept");
+    let kept =
+        KeptFinding::of(found, &[solver], Duration::from_secs(1), None).expect("it can be kept");
     let bounds = crate::smt::operator::storm::Bounds::default();
     by_bounds(&found.case, bounds, &kept, 3, &Interrupt::new()).expect("no solver runs")
 }
@@ -341,13 +403,19 @@ fn the_least_bounds_that_show_a_defect_are_those_of_what_shows_it() {
     let least = least_by_bounds(&found, &allergic);
     assert_eq!(least.assertions().count(), 1);
     assert!(crate::smt::operator::storm::depth(&least) <= 1, "an atom, or its negation");
-    assert!(print(&least, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints").contains("str.contains"));
+    assert!(
+        print(&least, Dialect::SmtLib26, &PrintOptions::default())
+            .expect("it prints")
+            .contains("str.contains")
+    );
 }
 
 #[test]
 fn a_defect_of_incremental_mode_stays_one_within_its_bounds() {
     let allergic = Scripted::new("allergic", |text| refuted(text, "(push")).taking(0.5);
-    let found = first_found(&allergic, 1.0, |script| script.is_incremental() && script.assertions().count() > 5);
+    let found = first_found(&allergic, 1.0, |script| {
+        script.is_incremental() && script.assertions().count() > 5
+    });
     let least = least_by_bounds(&found, &allergic);
     assert!(least.is_incremental());
     assert_eq!(least.assertions().count(), 2, "one before the first question, and one after it");

@@ -1,7 +1,9 @@
-//! Many small instances asked about in one process: where all solvers agree, that is all that is asked.
+//! Many small instances asked about in one process: where all solvers agree, that is all that is
+//! asked.
 //!
-//! Most of what a small formula costs is the start of a process. What a solver refuses, does not come to, or answers
-//! otherwise than the others is asked about once more, on its own and with the question for a model.
+//! Most of what a small formula costs is the start of a process. What a solver refuses, does not
+//! come to, or answers otherwise than the others is asked about once more, on its own and with the
+//! question for a model.
 
 use std::time::Duration;
 
@@ -13,7 +15,8 @@ use crate::defects::oracle::testimony::Testimony;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 
-/// What was heard of instances that all provers agree on; none of the others. With it, the CPU seconds of all runs.
+/// What was heard of instances that all provers agree on; none of the others. With it, the CPU
+/// seconds of all runs.
 ///
 /// # Errors
 /// [`OracleError`] if a solver could not be run, or the user interrupted.
@@ -32,15 +35,17 @@ pub(super) fn agreed(
         all.push(together);
     }
     let heard = (0..cases.len()).map(|place| {
-        let answers: Option<Vec<&Answer>> = all.iter().map(|each| each.answers[place].as_ref()).collect();
+        let answers: Option<Vec<&Answer>> =
+            all.iter().map(|each| each.answers[place].as_ref()).collect();
         let answers = answers?;
         let contradict = answers.contains(&&Answer::Sat) && answers.contains(&&Answer::Unsat);
         if contradict {
             return None;
         }
         let share = |at: usize| all[at].seconds / cases.len() as f64;
-        let testimonies: Vec<Testimony> =
-            (0..provers.len()).map(|at| Testimony::in_passing(provers[at], answers[at].clone(), share(at))).collect();
+        let testimonies: Vec<Testimony> = (0..provers.len())
+            .map(|at| Testimony::in_passing(provers[at], answers[at].clone(), share(at)))
+            .collect();
         let seconds = testimonies.iter().map(Testimony::seconds).sum();
         Some(Heard { testimonies, seconds, ..Heard::default() })
     });

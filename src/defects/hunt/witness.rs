@@ -1,7 +1,9 @@
-//! Ground truth that survives reduction: an assignment that satisfies a script, carried over to its smaller forms.
+//! Ground truth that survives reduction: an assignment that satisfies a script, carried over to its
+//! smaller forms.
 //!
-//! A candidate of a reduction has new variables, or other names for old ones. They get values of what is known, tried in
-//! a fixed order up to a bound: a candidate for which none is found is not accepted, however satisfiable it may be.
+//! A candidate of a reduction has new variables, or other names for old ones. They get values of
+//! what is known, tried in a fixed order up to a bound: a candidate for which none is found is not
+//! accepted, however satisfiable it may be.
 
 use crate::defects::oracle::worth::{ModelVerdict, worth};
 use crate::smt::semantics::evaluate::Limits;
@@ -30,38 +32,46 @@ enum Choice {
 }
 
 impl Witness {
-    /// The witness that `interpretation`, completed by default values, is for `script`; `None` if it is none.
+    /// The witness that `interpretation`, completed by default values, is for `script`; `None` if
+    /// it is none.
     pub fn of(script: &Script, interpretation: &Interpretation) -> Option<Witness> {
         let declarations = script.declarations().cloned().collect();
         let mut interpretation = interpretation.clone();
         if worth(script, &interpretation, Limits::default()) != ModelVerdict::Satisfies {
             interpretation.complete(script);
         }
-        let satisfies = worth(script, &interpretation, Limits::default()) == ModelVerdict::Satisfies;
+        let satisfies =
+            worth(script, &interpretation, Limits::default()) == ModelVerdict::Satisfies;
         satisfies.then_some(Witness { interpretation, declarations })
     }
 
     /// A witness for a smaller form of the script, if one is found.
     pub fn carried_to(&self, script: &Script) -> Option<Witness> {
         let declarations: Vec<Declaration> = script.declarations().cloned().collect();
-        let unknown: Vec<&Declaration> = declarations.iter().filter(|each| !self.declarations.contains(each)).collect();
-        let satisfied =
-            |interpretation: &Interpretation| worth(script, interpretation, Limits::SMALL) == ModelVerdict::Satisfies;
+        let unknown: Vec<&Declaration> =
+            declarations.iter().filter(|each| !self.declarations.contains(each)).collect();
+        let satisfied = |interpretation: &Interpretation| {
+            worth(script, interpretation, Limits::SMALL) == ModelVerdict::Satisfies
+        };
         if unknown.is_empty() {
             return satisfied(&self.interpretation)
                 .then(|| Witness { interpretation: self.interpretation.clone(), declarations });
         }
-        let choices: Vec<Vec<Choice>> = unknown.iter().map(|declaration| self.choices(declaration)).collect();
+        let choices: Vec<Vec<Choice>> =
+            unknown.iter().map(|declaration| self.choices(declaration)).collect();
         if choices.iter().any(Vec::is_empty) {
             return None;
         }
-        let number = choices.iter().fold(1_usize, |product, each| product.saturating_mul(each.len()));
+        let number =
+            choices.iter().fold(1_usize, |product, each| product.saturating_mul(each.len()));
         let found = (0..number.min(MOST_CHOICES)).find_map(|mut index| {
             let mut interpretation = self.interpretation.clone();
             for (declaration, choices) in unknown.iter().zip(&choices) {
                 match &choices[index % choices.len()] {
                     Choice::Value(value) => interpretation.set(declaration.name, value.clone()),
-                    Choice::Function(function) => interpretation.set_function(declaration.name, function.clone()),
+                    Choice::Function(function) => {
+                        interpretation.set_function(declaration.name, function.clone())
+                    }
                 }
                 index /= choices.len();
             }
@@ -71,17 +81,18 @@ impl Witness {
     }
 
     fn choices(&self, declaration: &Declaration) -> Vec<Choice> {
-        let alike = self
-            .declarations
-            .iter()
-            .filter(|each| each.sort == declaration.sort && each.parameters == declaration.parameters);
+        let alike = self.declarations.iter().filter(|each| {
+            each.sort == declaration.sort && each.parameters == declaration.parameters
+        });
         if !declaration.parameters.is_empty() {
             let functions = alike.filter_map(|each| self.interpretation.function(each.name));
             return functions.take(MOST_VALUES).cloned().map(Choice::Function).collect();
         }
         let known = alike.filter_map(|each| self.interpretation.value(each.name).cloned());
         let mut values: Vec<Value> = Vec::new();
-        for value in known.chain(Value::default_of(declaration.sort)).chain(simple(declaration.sort)) {
+        for value in
+            known.chain(Value::default_of(declaration.sort)).chain(simple(declaration.sort))
+        {
             if !values.contains(&value) && values.len() < MOST_VALUES {
                 values.push(value);
             }

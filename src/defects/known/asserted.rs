@@ -1,5 +1,5 @@
-//! Patterns of assertions: predicates that a script asserts, each for itself and in any order, with the same terms at the same
-//! places.
+//! Patterns of assertions: predicates that a script asserts, each for itself and in any order, with
+//! the same terms at the same places.
 
 use std::cell::Cell;
 
@@ -9,18 +9,21 @@ use super::pattern::{Bindings, Numbers, Pattern};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{Head, TermId, Terms};
 
-/// How many terms are tried for the parts of a pattern in one script, where those for one part do not decide; a pattern that
-/// has not been found by then does not occur.
+/// How many terms are tried for the parts of a pattern in one script, where those for one part do
+/// not decide; a pattern that has not been found by then does not occur.
 const MOST_TRIES: u32 = 100_000;
 
-/// What a script asserts or assumes, without its names and other annotations, the parts of conjunctions one by one, each once.
+/// What a script asserts or assumes, without its names and other annotations, the parts of
+/// conjunctions one by one, each once.
 pub(super) fn conjuncts(script: &Script) -> Vec<TermId> {
-    let asks = |command: &&Command| matches!(command, Command::Assert(_) | Command::CheckSatAssuming(_));
+    let asks =
+        |command: &&Command| matches!(command, Command::Assert(_) | Command::CheckSatAssuming(_));
     let roots = script.commands.iter().filter(asks).flat_map(Command::terms);
     flattened(&script.terms, roots.collect())
 }
 
-/// The parts of a conjunction, those of conjunctions among them too, each once; of another term, that alone.
+/// The parts of a conjunction, those of conjunctions among them too, each once; of another term,
+/// that alone.
 pub(super) fn parts(terms: &Terms, term: TermId) -> Vec<TermId> {
     flattened(terms, vec![term])
 }
@@ -34,7 +37,9 @@ fn flattened(terms: &Terms, mut roots: Vec<TermId>) -> Vec<TermId> {
             continue;
         }
         match terms.head(term) {
-            Head::Operator(op) if op.name() == "and" => roots.extend(terms.arguments(term).iter().rev()),
+            Head::Operator(op) if op.name() == "and" => {
+                roots.extend(terms.arguments(term).iter().rev())
+            }
             Head::Annotation(_) => roots.extend(terms.arguments(term)),
             _ => found.push(term),
         }
@@ -42,7 +47,8 @@ fn flattened(terms: &Terms, mut roots: Vec<TermId>) -> Vec<TermId> {
     found
 }
 
-/// The assertions of a script that are the pattern's first part where the script asserts the others, too.
+/// The assertions of a script that are the pattern's first part where the script asserts the
+/// others, too.
 pub(super) fn occurrences<'s>(
     pattern: &'s Pattern,
     script: &'s Script,
@@ -50,11 +56,14 @@ pub(super) fn occurrences<'s>(
 ) -> impl Iterator<Item = TermId> + 's {
     let conjuncts = conjuncts(script);
     let fits = |part: TermId| -> Vec<TermId> {
-        let is_fit = |&term: &TermId| pattern.binds(part, &script.terms, term, numbers, &mut Bindings::default());
+        let is_fit = |&term: &TermId| {
+            pattern.binds(part, &script.terms, term, numbers, &mut Bindings::default())
+        };
         conjuncts.iter().copied().filter(is_fit).collect()
     };
     let parts = parts(&pattern.terms, pattern.root);
-    let mut parts: Vec<Part> = parts.into_iter().map(|part| Part { part, candidates: fits(part) }).collect();
+    let mut parts: Vec<Part> =
+        parts.into_iter().map(|part| Part { part, candidates: fits(part) }).collect();
     if let [_, others @ ..] = &mut parts[..] {
         // What few terms fit decides soonest.
         others.sort_by_key(|other| other.candidates.len());
@@ -90,7 +99,8 @@ impl Search<'_> {
             && self.completes(others, &mut vec![term], &found)
     }
 
-    /// Whether the script asserts all these parts with what has been found for others, none of what is taken twice.
+    /// Whether the script asserts all these parts with what has been found for others, none of what
+    /// is taken twice.
     fn completes(&self, parts: &[Part], taken: &mut Vec<TermId>, found: &Bindings) -> bool {
         let Some((Part { part, candidates }, rest)) = parts.split_first() else { return true };
         candidates.iter().any(|&candidate| {
@@ -120,27 +130,49 @@ mod tests {
     use crate::smt::smtlib::parser::{ParseOptions, parse};
     use crate::smt::smtlib::printer::{PrintOptions, print};
 
-    const BOTH: &str = "(define-fun both ((s String) (n Int)) Bool \
-        (! (and (> (str.to_int s) n) (str.contains s \"a\")) :assertions))";
+    const BOTH: &str = "(define-fun both ((s String) (n Int)) Bool (! (and (> (str.to_int s) n) \
+                        (str.contains s \"a\")) :assertions))";
 
     fn script(assertions: &str) -> Script {
-        let text = format!("(declare-const a String)(declare-const b String){assertions}(check-sat)");
-        parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a sound script")
+        let text =
+            format!("(declare-const a String)(declare-const b String){assertions}(check-sat)");
+        parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
+            .expect("a sound script")
     }
 
     #[test]
     fn it_occurs_where_all_parts_are_asserted_of_the_same_terms() {
         let occurs = |assertions: &str| pattern(BOTH).occurs(&script(assertions));
-        assert!(occurs("(assert (str.contains a \"a\"))(assert (> (str.to_int a) 5))"), "in any order");
-        assert!(occurs("(assert (and (str.contains a \"a\") (and (= a b) (> (str.to_int a) 5))))"), "in conjunctions");
-        assert!(!occurs("(assert (str.contains b \"a\"))(assert (> (str.to_int a) 5))"), "of another variable");
-        assert!(!occurs("(assert (str.contains a \"a\"))(assert (not (> (str.to_int a) 5)))"), "not asserted");
+        assert!(
+            occurs("(assert (str.contains a \"a\"))(assert (> (str.to_int a) 5))"),
+            "in any order"
+        );
+        assert!(
+            occurs("(assert (and (str.contains a \"a\") (and (= a b) (> (str.to_int a) 5))))"),
+            "in conjunctions"
+        );
+        assert!(
+            !occurs("(assert (str.contains b \"a\"))(assert (> (str.to_int a) 5))"),
+            "of another variable"
+        );
+        assert!(
+            !occurs("(assert (str.contains a \"a\"))(assert (not (> (str.to_int a) 5)))"),
+            "not asserted"
+        );
         assert!(!occurs("(assert (> (str.to_int a) 5))"), "one of them");
         // The first `>` fits, but not with what else there is: the second does.
-        assert!(occurs("(assert (> (str.to_int b) 5))(assert (> (str.to_int a) 5))(assert (str.contains a \"a\"))"));
-        let twice =
-            pattern("(define-fun f ((s String) (t String)) Bool (! (and (str.< s t) (str.< t s)) :assertions))");
-        assert!(!twice.occurs(&script("(assert (str.< a a))")), "each part is an assertion of its own");
+        assert!(occurs(
+            "(assert (> (str.to_int b) 5))(assert (> (str.to_int a) 5))\
+             (assert (str.contains a \"a\"))"
+        ));
+        let twice = pattern(
+            "(define-fun f ((s String) (t String)) Bool (! (and (str.< s t) (str.< t s)) \
+             :assertions))",
+        );
+        assert!(
+            !twice.occurs(&script("(assert (str.< a a))")),
+            "each part is an assertion of its own"
+        );
     }
 
     #[test]
@@ -150,23 +182,30 @@ mod tests {
         });
         assert!(!pattern(BOTH).occurs(&script(&many)), "one part is nowhere");
         let four = pattern(
-            "(define-fun f ((n Int) (m Int) (k Int) (s String) (t String)) Bool (! (and (> (str.to_int s) n) \
-             (> (str.to_int s) m) (> (str.to_int s) k) (= n (str.len s))) :assertions))",
+            "(define-fun f ((n Int) (m Int) (k Int) (s String) (t String)) Bool (! (and (> \
+             (str.to_int s) n) (> (str.to_int s) m) (> (str.to_int s) k) (= n (str.len s))) \
+             :assertions))",
         );
         assert!(!four.occurs(&script(&many)), "8 thousand million ways to choose three");
-        let nested =
-            (0..5_000).fold("(str.contains a \"a\")".to_owned(), |inner, n| format!("(and (= b \"{n}\") {inner})"));
-        assert!(pattern(BOTH).occurs(&script(&format!("(assert (> (str.to_int a) 5))(assert {nested})"))));
+        let nested = (0..5_000).fold("(str.contains a \"a\")".to_owned(), |inner, n| {
+            format!("(and (= b \"{n}\") {inner})")
+        });
+        assert!(
+            pattern(BOTH)
+                .occurs(&script(&format!("(assert (> (str.to_int a) 5))(assert {nested})")))
+        );
     }
 
     #[test]
     fn without_it_its_first_part_is_a_fresh_variable() {
         let with = script(
-            "(assert (str.contains a \"a\"))(assert (or (> (str.to_int a) 5) (= a b)))(assert (> (str.to_int a) 5))",
+            "(assert (str.contains a \"a\"))(assert (or (> (str.to_int a) 5) (= a b)))\
+             (assert (> (str.to_int a) 5))",
         );
         let without = pattern(BOTH).neutralised(&with, Numbers::Same).expect("it occurs");
         assert!(!pattern(BOTH).occurs(&without.script));
-        let text = print(&without.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+        let text =
+            print(&without.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
         insta::assert_snapshot!(text, @r#"
         (declare-fun a () String)
         (declare-fun b () String)
@@ -184,18 +223,23 @@ mod tests {
     fn it_is_printed_as_it_is_read_and_is_of_predicates() {
         assert_eq!(pattern(BOTH).to_string(), BOTH);
         let error = |text: &str| read(text, "my.smt2").expect_err("no pattern").to_string();
-        let place = error("(define-fun f ((p Bool) (s String)) Bool (! (and p (str.< s s)) :assertions))");
+        let place =
+            error("(define-fun f ((p Bool) (s String)) Bool (! (and p (str.< s s)) :assertions))");
         assert_eq!(
             place,
-            "my.smt2: the pattern f is an assertion pattern (:assertions): expected a predicate with arguments, or \
-             `and` of such"
+            "my.smt2: the pattern f is an assertion pattern (:assertions): expected a predicate \
+             with arguments, or `and` of such"
         );
-        assert!(error("(define-fun f ((s String)) String (! (str.++ s s) :assertions))").contains("predicate"));
+        assert!(
+            error("(define-fun f ((s String)) String (! (str.++ s s) :assertions))")
+                .contains("predicate")
+        );
     }
 
     #[test]
     fn an_assertion_with_a_name_is_asserted_all_the_same() {
-        let named = script("(assert (! (str.contains a \"a\") :named one))(assert (> (str.to_int a) 5))");
+        let named =
+            script("(assert (! (str.contains a \"a\") :named one))(assert (> (str.to_int a) 5))");
         assert!(pattern(BOTH).occurs(&named));
     }
 }

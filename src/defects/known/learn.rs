@@ -1,12 +1,13 @@
-//! Learning a pattern from a reduced core, by intervention: which application in it makes the target slow, and what of that
-//! matters.
+//! Learning a pattern from a reduced core, by intervention: which application in it makes the
+//! target slow, and what of that matters.
 //!
-//! An application is *needed* if the target is quick with a fresh variable in its place. Of each of its arguments it is asked
-//! whether a fresh variable keeps the target slow, and of those of which it does, whether literals do, too: beside variables,
-//! since of two arguments of which one has to be a variable, each may be a literal. A pattern then has to prove itself on
-//! fresh scripts that contain it ([`super::sample`]): where most of them are quick, it is not the application alone that is
-//! slow, and the next larger one is tried. Where no application is slow by itself, it is what the core asserts together
-//! ([`assertions`]).
+//! An application is *needed* if the target is quick with a fresh variable in its place. Of each of
+//! its arguments it is asked whether a fresh variable keeps the target slow, and of those of which
+//! it does, whether literals do, too: beside variables, since of two arguments of which one has to
+//! be a variable, each may be a literal. A pattern then has to prove itself on fresh scripts that
+//! contain it ([`super::sample`]): where most of them are quick, it is not the application alone
+//! that is slow, and the next larger one is tried. Where no application is slow by itself, it is
+//! what the core asserts together ([`assertions`]).
 
 mod assertions;
 mod study;
@@ -28,7 +29,8 @@ pub type IsSlow<'a> = &'a mut dyn FnMut(&Script) -> Result<bool, OracleError>;
 
 /// Fresh scripts on which a pattern has to prove itself.
 pub const SAMPLES: u32 = 20;
-/// Where the target is slow on all of the first scripts, so many decide. Quick ones cost nothing, and all are tried.
+/// Where the target is slow on all of the first scripts, so many decide. Quick ones cost nothing,
+/// and all are tried.
 const FIRST_SAMPLES: u32 = 6;
 /// How many scripts with wider bit-vectors are tried; most of them decide.
 const WIDER_SAMPLES: u32 = 5;
@@ -91,8 +93,8 @@ pub fn try_out(
     Ok(trial)
 }
 
-/// Whether the target is slow on most of a few fresh scripts that contain a pattern with wider bit-vectors; not so if it has
-/// none that could be wider.
+/// Whether the target is slow on most of a few fresh scripts that contain a pattern with wider
+/// bit-vectors; not so if it has none that could be wider.
 fn is_slow_when_wider(
     pattern: &Pattern,
     fragment: &Fragment,
@@ -103,14 +105,17 @@ fn is_slow_when_wider(
     let (mut slow, mut quick) = (0, 0);
     while slow.max(quick) <= WIDER_SAMPLES / 2 {
         let wide = widened(pattern, between(rng, 1, WIDER_BITS));
-        let Some(script) = wide.and_then(|wide| sampler.script(&wide, rng)) else { return Ok(false) };
+        let Some(script) = wide.and_then(|wide| sampler.script(&wide, rng)) else {
+            return Ok(false);
+        };
         if is_slow(&script)? { slow += 1 } else { quick += 1 }
     }
     Ok(slow > quick)
 }
 
-/// The fragment in the logic that a core sets, if that has a grammar of its own: its pattern is tried on scripts of that.
-/// Reduction mostly drops `set-logic`, so a core outside the fragment gets the first such logic that admits it.
+/// The fragment in the logic that a core sets, if that has a grammar of its own: its pattern is
+/// tried on scripts of that. Reduction mostly drops `set-logic`, so a core outside the fragment
+/// gets the first such logic that admits it.
 fn in_logic_of(core: &Script, fragment: &Fragment) -> Fragment {
     let own = core.logic().filter(|logic| Preset::of_logic(logic.as_str()).is_some());
     if let Some(logic) = own {
@@ -123,8 +128,8 @@ fn in_logic_of(core: &Script, fragment: &Fragment) -> Fragment {
         .unwrap_or_else(|| fragment.clone())
 }
 
-/// Learns the pattern of a reduced core, which gets this name. Every question is one script for `is_slow`. If it is only to
-/// explain `others`, what occurs in none of them is not tried.
+/// Learns the pattern of a reduced core, which gets this name. Every question is one script for
+/// `is_slow`. If it is only to explain `others`, what occurs in none of them is not tried.
 ///
 /// # Errors
 /// Those of `is_slow`.
@@ -144,11 +149,19 @@ pub fn learn(
         if useless.iter().any(|&inner| core.terms.contains(term, inner)) {
             continue;
         }
-        let mut study = Study { core: core.clone(), root: term, sampler: Sampler::new(&fragment), rng, is_slow };
+        let mut study = Study {
+            core: core.clone(),
+            root: term,
+            sampler: Sampler::new(&fragment),
+            rng,
+            is_slow,
+        };
         if !study.is_needed()? {
             continue;
         }
-        if others.is_some_and(|others| !others.iter().any(|script| has_operator_of(script, core, term))) {
+        if others
+            .is_some_and(|others| !others.iter().any(|script| has_operator_of(script, core, term)))
+        {
             useless.push(term);
             continue;
         }

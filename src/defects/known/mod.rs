@@ -1,4 +1,5 @@
-//! Known defects: where what is known to make a solver slow occurs in a script, and the script without it.
+//! Known defects: where what is known to make a solver slow occurs in a script, and the script
+//! without it.
 
 mod asserted;
 mod learn;

@@ -1,4 +1,5 @@
-//! A property of scripts in which nothing known occurs: what is reduced to it is a defect of its own.
+//! A property of scripts in which nothing known occurs: what is reduced to it is a defect of its
+//! own.
 
 use super::pattern::{Neutralised, Numbers, Pattern};
 use crate::defects::oracle::OracleError;
@@ -6,8 +7,8 @@ use crate::defects::reduce::property::{Judgement, Property, Rigour};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 
-/// A property that counts only where none of the patterns occurs. Without it a reduction of two defects always ends at the
-/// simpler one.
+/// A property that counts only where none of the patterns occurs. Without it a reduction of two
+/// defects always ends at the simpler one.
 #[derive(Clone, Copy)]
 #[expect(missing_debug_implementations, reason = "a property has none")]
 pub struct Modulo<'a> {
@@ -18,11 +19,20 @@ pub struct Modulo<'a> {
 }
 
 impl Property for Modulo<'_> {
-    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+    fn unsat_core(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<usize>, OracleError> {
         self.property.unsat_core(script, interrupt)
     }
 
-    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+    fn judge(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Judgement, OracleError> {
         if self.known.iter().any(|pattern| pattern.occurs(script)) {
             return Ok(Judgement::Fails);
         }
@@ -42,8 +52,8 @@ impl Property for Modulo<'_> {
     }
 }
 
-/// The script without any of the patterns, up to their numbers if those are free, and how many terms of it each replaced;
-/// `None` if none fits.
+/// The script without any of the patterns, up to their numbers if those are free, and how many
+/// terms of it each replaced; `None` if none fits.
 pub fn neutralised<'p>(
     script: &Script,
     known: &'p [Pattern],
@@ -51,9 +61,11 @@ pub fn neutralised<'p>(
 ) -> Option<(Script, Vec<(&'p Pattern, usize)>)> {
     let mut without: Option<Script> = None;
     let mut replaced: Vec<(&Pattern, usize)> = Vec::new();
-    // A variable in the place of one pattern can make another occur. Each replacement takes an application away, so this
-    // ends.
-    let next = |script: &Script| known.iter().find_map(|each| Some((each, each.neutralised(script, numbers)?)));
+    // A variable in the place of one pattern can make another occur. Each replacement takes an
+    // application away, so this ends.
+    let next = |script: &Script| {
+        known.iter().find_map(|each| Some((each, each.neutralised(script, numbers)?)))
+    };
     while let Some((pattern, next)) = next(without.as_ref().unwrap_or(script)) {
         let Neutralised { script, replaced: terms } = next;
         without = Some(script);
@@ -75,7 +87,7 @@ mod tests {
     use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     const KNOWN: &str = "(define-fun at ((s String) (n Int)) String (str.at s (! n :not-literal)))\
-        (define-fun long ((s String)) Bool (< 9 (str.len s)))";
+                         (define-fun long ((s String)) Bool (< 9 (str.len s)))";
 
     #[derive(Debug)]
     struct Always;
@@ -89,8 +101,9 @@ mod tests {
     #[test]
     fn all_that_is_known_is_taken_out_and_what_holds_it_does_not_count() {
         let options = ParseOptions { dialect: Some(Dialect::SmtLib26) };
-        let text = "(declare-const a String)(declare-const i Int)(assert (= (str.at a i) (str.at a (+ i 1))))\
-            (assert (< 9 (str.len (str.at a i))))(check-sat)";
+        let text = "(declare-const a String)(declare-const i Int)\
+                    (assert (= (str.at a i) (str.at a (+ i 1))))\
+                    (assert (< 9 (str.len (str.at a i))))(check-sat)";
         let script = parse(text, "test", &options).expect("a sound script");
         let known = read(KNOWN, "known").expect("patterns");
         let judge = |script: &Script| {
@@ -101,7 +114,8 @@ mod tests {
         assert_eq!(judge(&script), Judgement::Fails);
         let (without, replaced) = neutralised(&script, &known, Numbers::Same).expect("both occur");
         assert_eq!(judge(&without), Judgement::Holds);
-        let counts: Vec<_> = replaced.iter().map(|(pattern, count)| (pattern.name.as_str(), *count)).collect();
+        let counts: Vec<_> =
+            replaced.iter().map(|(pattern, count)| (pattern.name.as_str(), *count)).collect();
         assert_eq!(counts, [("at", 2), ("long", 1)]);
         assert!(neutralised(&without, &known, Numbers::Same).is_none());
     }
@@ -110,11 +124,14 @@ mod tests {
     fn a_pattern_that_occurs_again_once_another_is_gone_is_counted_in_all() {
         // The second index has no variable until one stands for the comparison.
         let text = "(declare-const a String)(declare-const i Int)\
-            (assert (= (str.at a i) (str.at a (ite (< 9 (str.len \"x\")) 1 2))))(check-sat)";
-        let script = parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a sound script");
+                    (assert (= (str.at a i) (str.at a (ite (< 9 (str.len \"x\")) 1 2))))\
+                    (check-sat)";
+        let script = parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
+            .expect("a sound script");
         let known = read(KNOWN, "known").expect("patterns");
         let (_, replaced) = neutralised(&script, &known, Numbers::Same).expect("both occur");
-        let counts: Vec<_> = replaced.iter().map(|(pattern, count)| (pattern.name.as_str(), *count)).collect();
+        let counts: Vec<_> =
+            replaced.iter().map(|(pattern, count)| (pattern.name.as_str(), *count)).collect();
         assert_eq!(counts, [("at", 2), ("long", 1)]);
     }
 
@@ -157,7 +174,8 @@ mod tests {
 
     #[test]
     fn it_has_the_unsat_core_of_its_property() {
-        let script = parse("(assert true)(assert false)", "test", &ParseOptions::default()).expect("a sound script");
+        let script = parse("(assert true)(assert false)", "test", &ParseOptions::default())
+            .expect("a sound script");
         let modulo = Modulo { property: &Hasty::default(), known: &[] };
         assert_eq!(modulo.unsat_core(&script, &Interrupt::new()).expect("no solver"), [0, 1]);
     }

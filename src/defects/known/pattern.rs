@@ -12,7 +12,8 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, TermId, Terms};
 
-/// How many arguments of a long equation are tried as the sides of a pattern: all pairs of them are.
+/// How many arguments of a long equation are tried as the sides of a pattern: all pairs of them
+/// are.
 const MOST_SIDES: usize = 4;
 
 /// What may stand at a place of a pattern.
@@ -20,8 +21,8 @@ const MOST_SIDES: usize = 4;
 pub enum Place {
     /// Any term of the sort.
     Any,
-    /// A term with a variable in it: a solver that evaluates what it knows is quick on a literal, and on what is made of
-    /// literals.
+    /// A term with a variable in it: a solver that evaluates what it knows is quick on a literal,
+    /// and on what is made of literals.
     NotLiteral,
     /// A term without a variable.
     Literal,
@@ -38,12 +39,14 @@ impl Place {
     }
 }
 
-/// What may stand for the numbers of a pattern: its literals, the indices of its operators, and those of its sorts.
+/// What may stand for the numbers of a pattern: its literals, the indices of its operators, and
+/// those of its sorts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Numbers {
     /// They themselves: the pattern *occurs*.
     Same,
-    /// Any others, too: a literal of the sort at another width stands for a literal. The pattern is *resembled*.
+    /// Any others, too: a literal of the sort at another width stands for a literal. The pattern is
+    /// *resembled*.
     Any,
 }
 
@@ -60,7 +63,8 @@ pub struct Pattern {
     pub(super) root: TermId,
     /// Whether it occurs at larger widths of bit-vectors, too.
     pub(super) wider: bool,
-    /// Whether it is of assertions: a script has to assert it, or, of a conjunction, each part for itself.
+    /// Whether it is of assertions: a script has to assert it, or, of a conjunction, each part for
+    /// itself.
     pub(super) asserted: bool,
 }
 
@@ -77,8 +81,9 @@ pub struct Neutralised {
 }
 
 impl Pattern {
-    /// Whether `term` is an instance of `part` of the pattern, with these terms at its places, and those that this adds; what
-    /// it adds is of no use if it is none. Where the part is an equation, its two sides may be any two of the term's.
+    /// Whether `term` is an instance of `part` of the pattern, with these terms at its places, and
+    /// those that this adds; what it adds is of no use if it is none. Where the part is an
+    /// equation, its two sides may be any two of the term's.
     pub(super) fn binds(
         &self,
         part: TermId,
@@ -88,8 +93,11 @@ impl Pattern {
         found: &mut Bindings,
     ) -> bool {
         let head = self.terms.head(part);
-        let is_equation = matches!(head, Head::Operator(op) if matches!(op.name(), "=" | "distinct"));
-        let (true, &[left, right]) = (is_equation && head == terms.head(term), self.terms.arguments(part)) else {
+        let is_equation =
+            matches!(head, Head::Operator(op) if matches!(op.name(), "=" | "distinct"));
+        let (true, &[left, right]) =
+            (is_equation && head == terms.head(term), self.terms.arguments(part))
+        else {
             return self.binds_all(vec![(part, term)], terms, numbers, found);
         };
         let sides = || terms.arguments(term).iter().copied().take(MOST_SIDES).enumerate();
@@ -105,7 +113,8 @@ impl Pattern {
         false
     }
 
-    /// Whether each term is an instance of the part of the pattern that it is paired with, argument by argument.
+    /// Whether each term is an instance of the part of the pattern that it is paired with, argument
+    /// by argument.
     fn binds_all(
         &self,
         mut stack: Vec<(TermId, TermId)>,
@@ -114,7 +123,8 @@ impl Pattern {
         found: &mut Bindings,
     ) -> bool {
         let is_free = numbers == Numbers::Any;
-        // A pattern is as deep as a reduced core, a few applications; its depth bounds the loop, not the script's.
+        // A pattern is as deep as a reduced core, a few applications; its depth bounds the loop,
+        // not the script's.
         while let Some((ours, theirs)) = stack.pop() {
             let (wanted, given) = (self.terms.parts(ours), terms.parts(theirs));
             let is_of_sort = wanted.sort == given.sort
@@ -132,26 +142,32 @@ impl Pattern {
             }
             // `#b0001` stands for `#x1`.
             let is_literal = |head: Head| matches!(head, Head::Literal(_));
-            let is_headed = wanted.head == given.head || is_free && is_literal(wanted.head) && is_literal(given.head);
+            let is_headed = wanted.head == given.head
+                || is_free && is_literal(wanted.head) && is_literal(given.head);
             let is_like = is_headed
-                && (wanted.words == given.words || is_free || self.wider && is_extension(wanted.head))
+                && (wanted.words == given.words
+                    || is_free
+                    || self.wider && is_extension(wanted.head))
                 && wanted.binders == given.binders;
             if !is_like {
                 return false;
             }
-            let Some(arguments) = arguments_of(terms, theirs, wanted.arguments.len()) else { return false };
+            let Some(arguments) = arguments_of(terms, theirs, wanted.arguments.len()) else {
+                return false;
+            };
             stack.extend(wanted.arguments.iter().copied().zip(arguments.iter().copied()));
         }
         true
     }
 
-    /// Whether it occurs in what the script asserts or assumes, outside what quantifiers and `let` bind.
+    /// Whether it occurs in what the script asserts or assumes, outside what quantifiers and `let`
+    /// bind.
     pub fn occurs(&self, script: &Script) -> bool {
         self.occurrences(script, Numbers::Same).next().is_some()
     }
 
-    /// The script with a fresh variable of its sort for each term that the pattern fits, up to its numbers if those are
-    /// free; `None` if it fits none.
+    /// The script with a fresh variable of its sort for each term that the pattern fits, up to its
+    /// numbers if those are free; `None` if it fits none.
     pub fn neutralised(&self, script: &Script, numbers: Numbers) -> Option<Neutralised> {
         let found: Vec<TermId> = self.occurrences(script, numbers).collect();
         if found.is_empty() {
@@ -171,26 +187,37 @@ impl Pattern {
         Some(Neutralised { replaced: found.len(), script: script.compacted() })
     }
 
-    /// The terms of a script that are instances, of a pattern of assertions those of its first part.
-    pub(crate) fn occurrences<'s>(&'s self, script: &'s Script, numbers: Numbers) -> impl Iterator<Item = TermId> + 's {
+    /// The terms of a script that are instances, of a pattern of assertions those of its first
+    /// part.
+    pub(crate) fn occurrences<'s>(
+        &'s self,
+        script: &'s Script,
+        numbers: Numbers,
+    ) -> impl Iterator<Item = TermId> + 's {
         let asserted = self.asserted.then(|| asserted::occurrences(self, script, numbers));
         let anywhere = (!self.asserted).then(|| self.instances(script, numbers));
         asserted.into_iter().flatten().chain(anywhere.into_iter().flatten())
     }
 
     /// The terms of a script that are instances of the application, in the order of their ids.
-    fn instances<'s>(&'s self, script: &'s Script, numbers: Numbers) -> impl Iterator<Item = TermId> + 's {
+    fn instances<'s>(
+        &'s self,
+        script: &'s Script,
+        numbers: Numbers,
+    ) -> impl Iterator<Item = TermId> + 's {
         let terms = &script.terms;
         let roots = script.commands.iter().filter(|each| asks(each)).flat_map(Command::terms);
         terms.subterms(roots).filter(move |&term| {
-            terms.is_closed(term) && self.binds(self.root, terms, term, numbers, &mut Bindings::default())
+            terms.is_closed(term)
+                && self.binds(self.root, terms, term, numbers, &mut Bindings::default())
         })
     }
 
     /// The places with their sorts and what they take, those that occur in the application.
     pub(super) fn places(&self) -> impl Iterator<Item = (Symbol, Sort, Place)> + '_ {
         let sorts = self.terms.free_variables(self.root);
-        let sort = move |name: Symbol| sorts.iter().find(|(each, _)| *each == name).map(|&(_, sort)| sort);
+        let sort =
+            move |name: Symbol| sorts.iter().find(|(each, _)| *each == name).map(|&(_, sort)| sort);
         self.places.iter().filter_map(move |&(name, place)| Some((name, sort(name)?, place)))
     }
 
@@ -200,8 +227,9 @@ impl Pattern {
     }
 }
 
-/// The arguments of a term if it has `count` of them, or else the pieces of a concatenation if there are that many without its
-/// brackets. Otherwise a reduction that must avoid a pattern keeps one pair of brackets, and reports the same defect again.
+/// The arguments of a term if it has `count` of them, or else the pieces of a concatenation if
+/// there are that many without its brackets. Otherwise a reduction that must avoid a pattern keeps
+/// one pair of brackets, and reports the same defect again.
 fn arguments_of(terms: &Terms, term: TermId, count: usize) -> Option<Cow<'_, [TermId]>> {
     let (head, arguments) = (terms.head(term), terms.arguments(term));
     if arguments.len() == count {
@@ -238,7 +266,8 @@ fn has_variable(terms: &Terms, root: TermId) -> bool {
     false
 }
 
-/// Whether a command asserts or assumes its terms: definitions precede what could be declared for them.
+/// Whether a command asserts or assumes its terms: definitions precede what could be declared for
+/// them.
 fn asks(command: &Command) -> bool {
     matches!(command, Command::Assert(_) | Command::CheckSatAssuming(_) | Command::GetValue(_))
 }
@@ -253,12 +282,13 @@ mod tests {
 
     use super::*;
 
-    const SUBSTR: &str = "(define-fun substr ((s String) (from Int) (n Int)) String \
-        (str.substr s (! from :not-literal) n))";
+    const SUBSTR: &str = "(define-fun substr ((s String) (from Int) (n Int)) String (str.substr s \
+                          (! from :not-literal) n))";
 
     fn script(assertions: &str) -> Script {
         let text = format!("(declare-const a String)(declare-const b Int){assertions}(check-sat)");
-        parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a sound script")
+        parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
+            .expect("a sound script")
     }
 
     #[test]
@@ -268,14 +298,21 @@ mod tests {
         assert!(occurs("(assert (= 1 (str.len (str.substr \"x\" (+ b 1) b))))"));
         assert!(!occurs("(assert (= a (str.substr a 2 b)))"), "a literal");
         assert!(!occurs("(assert (= a (str.at a b)))"));
-        assert!(!occurs("(assert (forall ((i Int)) (= a (str.substr a i 1))))"), "it would need the bound variable");
+        assert!(
+            !occurs("(assert (forall ((i Int)) (= a (str.substr a i 1))))"),
+            "it would need the bound variable"
+        );
     }
 
     #[test]
     fn an_equation_occurs_whichever_way_round_it_is_written() {
         let twice = pattern("(define-fun twice ((s String)) Bool (= (str.to_int (str.++ s s)) 1))");
-        let occurs =
-            |atom: &str| twice.occurs(&script(&format!("(assert {})", atom.replace('T', "(str.to_int (str.++ a a))"))));
+        let occurs = |atom: &str| {
+            twice.occurs(&script(&format!(
+                "(assert {})",
+                atom.replace('T', "(str.to_int (str.++ a a))")
+            )))
+        };
         assert!(occurs("(= T 1)") && occurs("(= 1 T)") && occurs("(= b 1 T)"));
         assert!(!occurs("(= T 2)") && !occurs("(distinct 1 T)") && !occurs("(= T T)"));
     }
@@ -285,7 +322,10 @@ mod tests {
         let around = pattern("(define-fun around ((s String)) String (str.++ s \"-\" s))");
         let occurs = |term: &str| around.occurs(&script(&format!("(assert (= \"x\" {term}))")));
         assert!(occurs("(str.++ (str.++ a \"-\") a)") && occurs("(str.++ a (str.++ \"-\" a))"));
-        assert!(occurs("(str.++ (str.++ a a) \"-\" (str.++ a a))"), "a place takes a concatenation");
+        assert!(
+            occurs("(str.++ (str.++ a a) \"-\" (str.++ a a))"),
+            "a place takes a concatenation"
+        );
         assert!(!occurs("(str.++ (str.++ \"-\" a) a)"), "in another order");
         assert!(
             !occurs("(str.++ a \"-\")") && !occurs("(str.++ (str.++ a \"-\") (str.++ a a))"),
@@ -294,29 +334,38 @@ mod tests {
         let five = pattern("(define-fun five ((s String)) String (str.++ s s s s s))");
         assert!(five.occurs(&script("(assert (= a (str.++ a (str.++ a a a a))))")));
         let difference = pattern("(define-fun f ((n Int)) Int (- n 1 n))");
-        assert!(!difference.occurs(&script("(assert (= 0 (- b (- 1 b))))")), "brackets matter to other operators");
+        assert!(
+            !difference.occurs(&script("(assert (= 0 (- b (- 1 b))))")),
+            "brackets matter to other operators"
+        );
     }
 
     #[test]
     fn what_differs_in_literals_alone_resembles_it() {
-        let long = pattern("(define-fun long ((s String)) Bool (str.prefixof \"aaaa\" (str.++ s s)))");
+        let long =
+            pattern("(define-fun long ((s String)) Bool (str.prefixof \"aaaa\" (str.++ s s)))");
         let other = script("(assert (str.prefixof \"b\" (str.++ a a)))");
         assert!(!long.occurs(&other) && long.is_resembled_in(&other));
-        assert!(!long.is_resembled_in(&script("(assert (str.prefixof a (str.++ a a)))")), "no literal");
+        assert!(
+            !long.is_resembled_in(&script("(assert (str.prefixof a (str.++ a a)))")),
+            "no literal"
+        );
     }
 
     #[test]
     fn what_differs_in_widths_resembles_it() {
         let square = pattern(
-            "(define-fun square ((x (_ BitVec 8))) Bool \
-             (= (bvmul ((_ sign_extend 4) x) ((_ sign_extend 4) x)) #x004))",
+            "(define-fun square ((x (_ BitVec 8))) Bool (= (bvmul ((_ sign_extend 4) x) ((_ \
+             sign_extend 4) x)) #x004))",
         );
         let at = |width: u32, literal: &str| {
             let text = format!(
                 "(declare-const v (_ BitVec {width}))\
-                 (assert (= (bvmul ((_ sign_extend 1) v) ((_ sign_extend 1) v)) {literal}))(check-sat)"
+                 (assert (= (bvmul ((_ sign_extend 1) v) ((_ sign_extend 1) v)) {literal}))\
+                 (check-sat)"
             );
-            parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a sound script")
+            parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
+                .expect("a sound script")
         };
         let wider = at(10, "#b00000000100");
         assert!(!square.occurs(&wider) && square.is_resembled_in(&wider));
@@ -331,7 +380,8 @@ mod tests {
         let same = pattern("(define-fun twice ((s String)) Bool (str.prefixof s s))");
         assert!(same.occurs(&script("(assert (str.prefixof (str.at a b) (str.at a b)))")));
         assert!(!same.occurs(&script("(assert (str.prefixof a (str.at a b)))")));
-        let literal = pattern("(define-fun at ((s String) (n Int)) String (str.at s (! n :literal)))");
+        let literal =
+            pattern("(define-fun at ((s String) (n Int)) String (str.at s (! n :literal)))");
         assert!(literal.occurs(&script("(assert (= a (str.at a 1)))")));
         assert!(!literal.occurs(&script("(assert (= a (str.at a b)))")));
     }
@@ -344,7 +394,8 @@ mod tests {
         );
         let without = pattern(SUBSTR).neutralised(&with, Numbers::Same).expect("it occurs");
         assert!(!pattern(SUBSTR).occurs(&without.script));
-        let text = print(&without.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+        let text =
+            print(&without.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
         insta::assert_snapshot!(text, @r#"
         (declare-fun a () String)
         (declare-fun b () Int)
@@ -368,6 +419,8 @@ mod tests {
     #[test]
     fn it_occurs_in_what_is_asked_for_and_not_in_a_definition() {
         assert!(pattern(SUBSTR).occurs(&script("(check-sat)(get-value ((str.substr a b 1)))")));
-        assert!(!pattern(SUBSTR).occurs(&script("(define-fun unused () String (str.substr a b 1))")));
+        assert!(
+            !pattern(SUBSTR).occurs(&script("(define-fun unused () String (str.substr a b 1))"))
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! Fresh scripts that contain a pattern: one assertion, a random predicate about a random instance of it; or, of a pattern of
-//! assertions, these and a random one about a variable of theirs.
+//! Fresh scripts that contain a pattern: one assertion, a random predicate about a random instance
+//! of it; or, of a pattern of assertions, these and a random one about a variable of theirs.
 
 use super::asserted::parts;
 use super::pattern::{Pattern, Place};
@@ -64,14 +64,18 @@ impl Sampler {
             let mut roots = parts(&script.terms, instance);
             // Scripts that assert this assert something else of the same variables, too.
             let about = pick(rng, &variables.all[beside..]).map(|&(.., variable)| variable);
-            let other = about.map(|variable| self.grammar.assertion_using(&mut script.terms, &scope, variable, rng));
+            let other = about.map(|variable| {
+                self.grammar.assertion_using(&mut script.terms, &scope, variable, rng)
+            });
             roots.extend(other.flatten());
             roots
         } else if sort == Sort::BOOL {
             vec![negated_at_times(&mut script.terms, instance, rng)]
         } else {
             let stand_in = script.terms.constant(Symbol::new("instance"), sort);
-            let root = if let Some(root) = self.grammar.assertion_using(&mut script.terms, &scope, stand_in, rng) {
+            let root = if let Some(root) =
+                self.grammar.assertion_using(&mut script.terms, &scope, stand_in, rng)
+            {
                 root
             } else {
                 let other = variables.fresh(&mut script.terms, sort);
@@ -83,7 +87,11 @@ impl Sampler {
         script.terms.mark_used(roots.iter().copied(), &mut used);
         for (name, sort, term) in variables.all {
             if used[term.0 as usize] {
-                script.commands.push(Command::Declare(Declaration { name, parameters: Vec::new(), sort }));
+                script.commands.push(Command::Declare(Declaration {
+                    name,
+                    parameters: Vec::new(),
+                    sort,
+                }));
             }
         }
         script.commands.extend(roots.into_iter().map(Command::Assert));
@@ -94,14 +102,21 @@ impl Sampler {
     /// Sorts of the variables beside an instance.
     fn beside(&self, rng: &mut FuzzRng) -> Vec<Sort> {
         if self.beside.is_empty() {
-            return (0..BESIDE.len()).filter_map(|_| self.grammar.variable_sort(&Scope::default(), rng)).collect();
+            return (0..BESIDE.len())
+                .filter_map(|_| self.grammar.variable_sort(&Scope::default(), rng))
+                .collect();
         }
         self.beside.to_vec()
     }
 
-    /// A random literal, or for a sort without literals, a random term without variables; `None` for a sort of which nothing
-    /// is known.
-    pub(super) fn literal(&self, terms: &mut Terms, sort: Sort, rng: &mut FuzzRng) -> Option<TermId> {
+    /// A random literal, or for a sort without literals, a random term without variables; `None`
+    /// for a sort of which nothing is known.
+    pub(super) fn literal(
+        &self,
+        terms: &mut Terms,
+        sort: Sort,
+        rng: &mut FuzzRng,
+    ) -> Option<TermId> {
         if sort == Sort::REGLAN {
             return self.grammar.term(terms, &Scope::default(), sort, 1, rng);
         }
@@ -186,12 +201,18 @@ mod tests {
     fn no_variable_stands_for_a_regular_expression() {
         let made = scripts("(define-fun f ((s String) (r RegLan)) Bool (str.in_re s r))");
         assert_eq!(made.len(), 40);
-        assert!(made.iter().flat_map(Script::declarations).all(|declared| declared.sort != Sort::REGLAN));
+        assert!(
+            made.iter()
+                .flat_map(Script::declarations)
+                .all(|declared| declared.sort != Sort::REGLAN)
+        );
     }
 
     #[test]
     fn there_is_no_script_where_a_place_needs_a_literal_that_the_logic_lacks() {
-        let less = |first: &str| format!("(define-fun f ((x (_ BitVec 8)) (y (_ BitVec 8))) Bool (bvult {first} y))");
+        let less = |first: &str| {
+            format!("(define-fun f ((x (_ BitVec 8)) (y (_ BitVec 8))) Bool (bvult {first} y))")
+        };
         assert_eq!(scripts(&less("x")).len(), 40);
         assert!(scripts(&less("(! x :literal)")).is_empty());
     }

@@ -27,7 +27,8 @@ const OR_WIDER: &str = ":or-wider";
 /// The attribute of what a script has to assert, each part of a conjunction for itself.
 const ASSERTIONS: &str = ":assertions";
 /// The attributes of places.
-const ATTRIBUTES: [(&str, Place); 2] = [(":not-literal", Place::NotLiteral), (":literal", Place::Literal)];
+const ATTRIBUTES: [(&str, Place); 2] =
+    [(":not-literal", Place::NotLiteral), (":literal", Place::Literal)];
 
 /// Why a text holds no patterns.
 #[derive(Debug, thiserror::Error)]
@@ -36,15 +37,17 @@ pub enum PatternError {
     #[error(transparent)]
     Parse(#[from] parser::ParseError),
     /// It defines nothing.
-    #[error("{file} holds no pattern: expected (define-fun NAME ((PLACE SORT) …) SORT APPLICATION)")]
+    #[error(
+        "{file} holds no pattern: expected (define-fun NAME ((PLACE SORT) …) SORT APPLICATION)"
+    )]
     Empty {
         /// The file.
         file: String,
     },
     /// It is of assertions, and a part of it cannot be one.
     #[error(
-        "{file}: the pattern {name} is an assertion pattern ({ASSERTIONS}): expected a predicate with arguments, or \
-         `and` of such"
+        "{file}: the pattern {name} is an assertion pattern ({ASSERTIONS}): expected a predicate \
+         with arguments, or `and` of such"
     )]
     NoAssertions {
         /// The file.
@@ -67,13 +70,14 @@ pub fn write(patterns: &[&Pattern]) -> String {
     patterns.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n") + "\n"
 }
 
-/// The section of a report on a pattern with this text, and on how it did on fresh scripts; its last sentence is left open, for
-/// what else it explains.
+/// The section of a report on a pattern with this text, and on how it did on fresh scripts; its
+/// last sentence is left open, for what else it explains.
 pub fn section(text: &str, slow: u32, tried: u32) -> String {
     let of_scripts = if tried == 1 { "script" } else { "scripts" };
     format!(
-        "\n## What is slow\n\n{}The target is slow on {slow} of {tried} fresh {of_scripts} with it, and quick on \
-         the reduced instance without it",
+        "\n## What is slow\n\n\
+         {}The target is slow on {slow} of {tried} fresh {of_scripts} with it, and quick on the \
+         reduced instance without it",
         fenced("smt2", text.trim_end())
     )
 }
@@ -83,7 +87,9 @@ impl fmt::Display for Pattern {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut script = Script::new();
         let places: Vec<_> = self.places().collect();
-        let annotation = |place: Place| ATTRIBUTES.into_iter().find(|(_, kind)| *kind == place).map(|(name, _)| name);
+        let annotation = |place: Place| {
+            ATTRIBUTES.into_iter().find(|(_, kind)| *kind == place).map(|(name, _)| name)
+        };
         let body = script.terms.rebuild(&self.terms, self.root, &mut |terms, term| {
             let Head::Bound(name) = self.terms.head(term) else { return None };
             let &(_, sort, place) = places.iter().find(|(each, ..)| *each == name)?;
@@ -91,8 +97,13 @@ impl fmt::Display for Pattern {
             Some(annotation(place).map_or(bound, |attribute| annotated(terms, bound, attribute)))
         });
         let said = [(ASSERTIONS, self.asserted), (OR_WIDER, self.wider)];
-        let said: Vec<&str> = said.into_iter().filter_map(|(attribute, holds)| holds.then_some(attribute)).collect();
-        let body = if said.is_empty() { body } else { annotated(&mut script.terms, body, &said.join(" ")) };
+        let said: Vec<&str> =
+            said.into_iter().filter_map(|(attribute, holds)| holds.then_some(attribute)).collect();
+        let body = if said.is_empty() {
+            body
+        } else {
+            annotated(&mut script.terms, body, &said.join(" "))
+        };
         script.commands.push(Command::Define(Definition {
             name: self.name,
             parameters: places.iter().map(|&(name, sort, _)| (name, sort)).collect(),
@@ -100,7 +111,8 @@ impl fmt::Display for Pattern {
             body,
         }));
         // This dialect spells everything.
-        let text = printer::print(&script, Dialect::SmtLib26, &PrintOptions::default()).map_err(|_| fmt::Error)?;
+        let text = printer::print(&script, Dialect::SmtLib26, &PrintOptions::default())
+            .map_err(|_| fmt::Error)?;
         f.write_str(text.trim_end())
     }
 }
@@ -122,8 +134,9 @@ pub fn read(text: &str, file: &str) -> Result<Vec<Pattern>, PatternError> {
         Command::Define(definition) => Some(definition),
         _ => None,
     });
-    let patterns: Vec<Pattern> =
-        definitions.map(|definition| pattern(definition, &script.terms, file)).collect::<Result<_, _>>()?;
+    let patterns: Vec<Pattern> = definitions
+        .map(|definition| pattern(definition, &script.terms, file))
+        .collect::<Result<_, _>>()?;
     if patterns.is_empty() {
         return Err(PatternError::Empty { file: file.to_owned() });
     }
@@ -137,7 +150,8 @@ pub(in crate::defects::known) fn read_one(text: &str) -> Pattern {
 }
 
 fn pattern(definition: &Definition, terms: &Terms, file: &str) -> Result<Pattern, PatternError> {
-    let mut places: Vec<_> = definition.parameters.iter().map(|&(name, _)| (name, Place::Any)).collect();
+    let mut places: Vec<_> =
+        definition.parameters.iter().map(|&(name, _)| (name, Place::Any)).collect();
     let mut own = Terms::new();
     // What is said of the whole is no part of it.
     let (said, body) = match (terms.head(definition.body), terms.arguments(definition.body)) {
@@ -148,18 +162,26 @@ fn pattern(definition: &Definition, terms: &Terms, file: &str) -> Result<Pattern
     let (wider, asserted) = (says(OR_WIDER), says(ASSERTIONS));
     let root = own.rebuild(terms, body, &mut |own, term| {
         let Head::Annotation(attributes) = terms.head(term) else { return None };
-        let (_, kind) = ATTRIBUTES.into_iter().find(|(name, _)| *name == attributes.as_str().trim())?;
+        let (_, kind) =
+            ATTRIBUTES.into_iter().find(|(name, _)| *name == attributes.as_str().trim())?;
         let inner: TermId = *terms.arguments(term).first()?;
         let Head::Bound(name) = terms.head(inner) else { return None };
         places.iter_mut().filter(|(place, _)| *place == name).for_each(|(_, place)| *place = kind);
         Some(own.import(terms, inner))
     });
     if own.arguments(root).is_empty() {
-        return Err(PatternError::NoApplication { file: file.to_owned(), name: definition.name.as_str().to_owned() });
+        return Err(PatternError::NoApplication {
+            file: file.to_owned(),
+            name: definition.name.as_str().to_owned(),
+        });
     }
-    let is_predicate = |&part: &TermId| own.sort(part) == Sort::BOOL && !own.arguments(part).is_empty();
+    let is_predicate =
+        |&part: &TermId| own.sort(part) == Sort::BOOL && !own.arguments(part).is_empty();
     if asserted && !asserted::parts(&own, root).iter().all(is_predicate) {
-        return Err(PatternError::NoAssertions { file: file.to_owned(), name: definition.name.as_str().to_owned() });
+        return Err(PatternError::NoAssertions {
+            file: file.to_owned(),
+            name: definition.name.as_str().to_owned(),
+        });
     }
     Ok(Pattern { name: definition.name, places, terms: own, root, wider, asserted })
 }
@@ -170,10 +192,13 @@ mod tests {
 
     #[test]
     fn the_section_of_a_report_shows_the_pattern_and_counts_its_scripts() {
-        for (slow, tried, counted) in [(1, 1, "1 of 1 fresh script"), (10, 13, "10 of 13 fresh scripts")] {
+        for (slow, tried, counted) in
+            [(1, 1, "1 of 1 fresh script"), (10, 13, "10 of 13 fresh scripts")]
+        {
             let expected = format!(
                 "\n## What is slow\n\n```smt2\n(pattern)\n```\n\
-                 The target is slow on {counted} with it, and quick on the reduced instance without it"
+                 The target is slow on {counted} with it, and quick on the reduced instance \
+                 without it"
             );
             assert_eq!(section("(pattern)\n", slow, tried), expected);
         }

@@ -9,8 +9,8 @@ use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, Terms};
 
-/// The pattern that occurs wherever all that `script` asserts is asserted, with any terms for its variables; none if that cannot
-/// be said as a pattern.
+/// The pattern that occurs wherever all that `script` asserts is asserted, with any terms for its
+/// variables; none if that cannot be said as a pattern.
 pub(crate) fn of_whole(script: &Script, name: &str) -> Option<Pattern> {
     let mut script = script.clone();
     let parts = conjuncts(&script);
@@ -21,7 +21,8 @@ pub(crate) fn of_whole(script: &Script, name: &str) -> Option<Pattern> {
         places.extend(seen.insert(variable).then_some((variable, Place::NotLiteral)));
         Some(terms.bound(variable, script.terms.sort(term)))
     });
-    let pattern = Pattern { name: Symbol::new(name), places, terms, root, wider: false, asserted: true };
+    let pattern =
+        Pattern { name: Symbol::new(name), places, terms, root, wider: false, asserted: true };
     // A run stores its patterns as text.
     read(&pattern.to_string(), name).ok()?.pop()
 }
@@ -32,7 +33,9 @@ mod tests {
     use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn script(assertions: &str) -> Script {
-        let text = format!("(declare-fun s () String)(declare-fun t () String)(declare-fun p () Bool){assertions}");
+        let text = format!(
+            "(declare-fun s () String)(declare-fun t () String)(declare-fun p () Bool){assertions}"
+        );
         parse(&text, "test", &ParseOptions::default()).expect("a script")
     }
 
@@ -40,9 +43,17 @@ mod tests {
     fn a_script_occurs_where_all_of_it_is_asserted() {
         let both = "(assert (str.prefixof s \"a\"))(assert (str.contains t s))";
         let pattern = of_whole(&script(both), "both").expect("a pattern");
-        assert!(pattern.occurs(&script("(assert p)(assert (str.contains s t))(assert (str.prefixof t \"a\"))")));
+        assert!(pattern.occurs(&script(
+            "(assert p)(assert (str.contains s t))(assert (str.prefixof t \"a\"))"
+        )));
         assert!(!pattern.occurs(&script("(assert (str.contains t s))")));
-        assert!(of_whole(&script("(assert (str.contains t s))"), "one").is_some_and(|one| one.occurs(&script(both))));
-        assert!(of_whole(&script("(assert p)"), "everything").is_none() && of_whole(&script(""), "nothing").is_none());
+        assert!(
+            of_whole(&script("(assert (str.contains t s))"), "one")
+                .is_some_and(|one| one.occurs(&script(both)))
+        );
+        assert!(
+            of_whole(&script("(assert p)"), "everything").is_none()
+                && of_whole(&script(""), "nothing").is_none()
+        );
     }
 }

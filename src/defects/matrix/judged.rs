@@ -17,12 +17,17 @@ use crate::solvers::solver::answer::Answer;
 /// What each solver says, judged by our evaluator; `None` after an interrupt.
 pub(super) fn runs(subject: &Subject, judge: Judge<'_>) -> Option<Vec<Run>> {
     let script = as_judged(&subject.script).unwrap_or_default();
-    let ask = |prover: &&dyn Prover| or_cell(|| Testimony::of(*prover, &script, judge.limit, judge.interrupt));
-    let heard: Vec<Result<Testimony, Cell>> = judge.provers.iter().map(ask).collect::<Option<_>>()?;
+    let ask = |prover: &&dyn Prover| {
+        or_cell(|| Testimony::of(*prover, &script, judge.limit, judge.interrupt))
+    };
+    let heard: Vec<Result<Testimony, Cell>> =
+        judge.provers.iter().map(ask).collect::<Option<_>>()?;
     let testimonies: Vec<Testimony> = heard.iter().flatten().cloned().collect();
     let accusations = or_cell(|| judge.accusations(&script, subject.truth(), &testimonies))?;
     let run = |each: &Result<Testimony, Cell>| match (each, &accusations) {
-        (Ok(testimony), Ok((accusations, _))) => judged(testimony, script.queries().count(), accusations, judge.limit),
+        (Ok(testimony), Ok((accusations, _))) => {
+            judged(testimony, script.queries().count(), accusations, judge.limit)
+        }
         (Err(cell), _) | (_, Err(cell)) => cell.clone().into(),
     };
     Some(heard.iter().map(run).collect())
@@ -33,24 +38,40 @@ impl Subject {
     fn truth(&self) -> Truth {
         // What is assumed for one question is no assertion.
         let assumes = |command: &Command| matches!(command, Command::CheckSatAssuming(..));
-        let Some(assignment) = self.assignment.as_ref().filter(|_| !self.script.commands.iter().any(assumes)) else {
+        let Some(assignment) =
+            self.assignment.as_ref().filter(|_| !self.script.commands.iter().any(assumes))
+        else {
             return Truth::Unknown;
         };
-        let satisfies = |assignment| worth(&self.script, assignment, Limits::default()) == ModelVerdict::Satisfies;
+        let satisfies = |assignment| {
+            worth(&self.script, assignment, Limits::default()) == ModelVerdict::Satisfies
+        };
         let completed = || {
             let mut assignment = assignment.clone();
             assignment.complete(&self.script);
             assignment
         };
-        if satisfies(assignment) || satisfies(&completed()) { Truth::Satisfied } else { Truth::Unknown }
+        if satisfies(assignment) || satisfies(&completed()) {
+            Truth::Satisfied
+        } else {
+            Truth::Unknown
+        }
     }
 }
 
 /// A solver's run on so many queries, and what is said against it.
-fn judged(testimony: &Testimony, queries: usize, accusations: &[Accusation], limit: Duration) -> Run {
-    let answers = spread(queries, testimony.answers.iter().map(String::as_str), &testimony.timed.answer);
+fn judged(
+    testimony: &Testimony,
+    queries: usize,
+    accusations: &[Accusation],
+    limit: Duration,
+) -> Run {
+    let answers =
+        spread(queries, testimony.answers.iter().map(String::as_str), &testimony.timed.answer);
     let mut run = Run::of(&testimony.timed, answers, limit);
-    let is_against_it = |it: &&Accusation| it.finding.kind.is_wrong() && it.finding.solvers.contains(&testimony.solver);
+    let is_against_it = |it: &&Accusation| {
+        it.finding.kind.is_wrong() && it.finding.solvers.contains(&testimony.solver)
+    };
     // The first one about a query stands.
     for Accusation { finding, query, .. } in accusations.iter().filter(is_against_it).rev() {
         let (verdict, answer) = match finding.kind {
@@ -59,8 +80,15 @@ fn judged(testimony: &Testimony, queries: usize, accusations: &[Accusation], lim
             Kind::RefutationUnsoundness => (Verdict::Wrong, Answer::Unsat),
             _ => (Verdict::Wrong, Answer::Sat),
         };
-        let query = query.or_else(|| run.cells.iter().position(|cell| cell.result == answer.name())).unwrap_or(0);
-        run.cells[query] = Cell { verdict, result: answer.name(), detail: finding.because.clone(), ..run.cells[query] };
+        let query = query
+            .or_else(|| run.cells.iter().position(|cell| cell.result == answer.name()))
+            .unwrap_or(0);
+        run.cells[query] = Cell {
+            verdict,
+            result: answer.name(),
+            detail: finding.because.clone(),
+            ..run.cells[query]
+        };
     }
     run
 }
@@ -93,7 +121,8 @@ mod tests {
 
     #[test]
     fn an_unsat_is_wrong_where_a_model_or_the_assignment_shows_it() {
-        let right = Scripted::new("z3@1", |_| Answer::Sat).printing("sat\n((define-fun x () Int 4))\n");
+        let right =
+            Scripted::new("z3@1", |_| Answer::Sat).printing("sat\n((define-fun x () Int 4))\n");
         let wrong = Scripted::new("z3@2", |_| Answer::Unsat);
         let model = matrix(None, &[&right, &wrong]);
         assert_eq!(verdicts(&model), [Verdict::Answers, Verdict::Wrong]);
@@ -114,7 +143,8 @@ mod tests {
 
     #[test]
     fn models_that_do_not_hold_and_crashes_are_told_apart() {
-        let model = Scripted::new("z3@1", |_| Answer::Sat).printing("sat\n((define-fun x () Int 1))\n");
+        let model =
+            Scripted::new("z3@1", |_| Answer::Sat).printing("sat\n((define-fun x () Int 1))\n");
         let crash = Scripted::new("z3@2", |_| Answer::Crash("ASSERTION VIOLATION".into()));
         let both = matrix(None, &[&model, &crash]);
         assert_eq!(verdicts(&both), [Verdict::Wrong, Verdict::Fails]);

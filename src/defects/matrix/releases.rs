@@ -1,5 +1,5 @@
-//! How many of the defects each solver has, and how many have shown themselves up to it: TypeFuzz's Fig. 6, where the
-//! solvers are releases from old to new.
+//! How many of the defects each solver has, and how many have shown themselves up to it: TypeFuzz's
+//! Fig. 6, where the solvers are releases from old to new.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -42,7 +42,12 @@ impl Matrix {
                 }
             }
             let so_far = seen.len();
-            releases.push(Release { solver: solver.clone(), defects, new: so_far - before, so_far });
+            releases.push(Release {
+                solver: solver.clone(),
+                defects,
+                new: so_far - before,
+                so_far,
+            });
         }
         releases
     }
@@ -50,7 +55,8 @@ impl Matrix {
     /// What solvers do on instances on which they are bad, each once, in a fixed order.
     pub fn kinds_of_defect(&self) -> Vec<Verdict> {
         let bad = self.rows.iter().flat_map(|row| &row.cells).map(|cell| cell.verdict);
-        let mut kinds: Vec<Verdict> = bad.filter(|verdict| verdict.is_bad(self.measure) == Some(true)).collect();
+        let mut kinds: Vec<Verdict> =
+            bad.filter(|verdict| verdict.is_bad(self.measure) == Some(true)).collect();
         kinds.sort_unstable();
         kinds.dedup();
         kinds
@@ -81,7 +87,12 @@ mod tests {
         use Verdict::{Answers, Fails, Slow, Wrong};
         let solvers = ["z3@1", "z3@2", "z3@3", "cvc4@1"].map(str::to_owned).to_vec();
         let row = |verdicts: [Verdict; 4]| {
-            let cells = verdicts.map(|verdict| Cell { result: "sat", detail: String::new(), seconds: 0.0, verdict });
+            let cells = verdicts.map(|verdict| Cell {
+                result: "sat",
+                detail: String::new(),
+                seconds: 0.0,
+                verdict,
+            });
             Row::of_cells("a", cells.to_vec(), &solvers, Measure::Answers)
         };
         let rows = vec![
@@ -99,7 +110,8 @@ mod tests {
             internal_errors: 0,
         };
         let releases = matrix.releases();
-        let counts: Vec<[usize; 3]> = releases.iter().map(|each| [each.total(), each.new, each.so_far]).collect();
+        let counts: Vec<[usize; 3]> =
+            releases.iter().map(|each| [each.total(), each.new, each.so_far]).collect();
         assert_eq!(counts, [[1, 1, 1], [3, 2, 3], [1, 0, 3], [1, 1, 1]]);
         assert_eq!(releases[1].defects, [(Wrong, 2), (Fails, 1)].into());
         assert_eq!(matrix.kinds_of_defect(), [Wrong, Fails]);

@@ -36,20 +36,29 @@ impl Run {
         if answers.is_empty() {
             return Cell::failed(format!("the script {NO_QUERY}")).into();
         }
-        let cell = |answer: &Answer| Cell::of(&Timed { answer: answer.clone(), ..timed.clone() }, limit);
+        let cell =
+            |answer: &Answer| Cell::of(&Timed { answer: answer.clone(), ..timed.clone() }, limit);
         let mut cells: Vec<Cell> = answers.iter().map(cell).collect();
-        let end =
-            cells.iter().position(|cell| matches!(cell.verdict, Verdict::Slow | Verdict::Fails)).unwrap_or(cells.len());
+        let end = cells
+            .iter()
+            .position(|cell| matches!(cell.verdict, Verdict::Slow | Verdict::Fails))
+            .unwrap_or(cells.len());
         for cell in cells.iter_mut().skip(end + 1).filter(|cell| cell.verdict != Verdict::Answers) {
             (cell.verdict, cell.detail) = (Verdict::Unclear, "not reached".to_owned());
         }
         Run { cells, answers }
     }
 
-    pub(super) fn of_all_commands(script: &Script, AllCommands { reply, slow }: &AllCommands, limit: Duration) -> Self {
+    pub(super) fn of_all_commands(
+        script: &Script,
+        AllCommands { reply, slow }: &AllCommands,
+        limit: Duration,
+    ) -> Self {
         let mut run = match slow.as_ref().and_then(|it| it.stopped.as_ref()) {
             Some(stopped) => Cell::of(stopped, limit).into(),
-            None if script.queries().next().is_some() => Run::of(&reply.timed, reply.answers(script), limit),
+            None if script.queries().next().is_some() => {
+                Run::of(&reply.timed, reply.answers(script), limit)
+            }
             None if matches!(reply.timed.answer, Answer::Unknown(_)) => Cell {
                 result: DONE,
                 detail: String::new(),
@@ -71,69 +80,124 @@ impl Run {
     }
 
     fn at(&self, query: usize) -> Cell {
-        let (count, mut cell) = (self.cells.len(), self.cells[query.min(self.cells.len() - 1)].clone());
+        let (count, mut cell) =
+            (self.cells.len(), self.cells[query.min(self.cells.len() - 1)].clone());
         if count > 1 && !self.answers[0].is_refusal() {
             let what = if cell.detail.is_empty() { cell.result } else { &cell.detail };
-            cell.detail = format!("{QUERY}{} of {count}: {what} (all answers: {})", query + 1, listed(&self.answers));
+            cell.detail = format!(
+                "{QUERY}{} of {count}: {what} (all answers: {})",
+                query + 1,
+                listed(&self.answers)
+            );
         }
         cell
     }
 
     /// The first query that it does not answer rightly, else the last.
     pub(super) fn summary(&self) -> Cell {
-        self.at(self.cells.iter().position(|cell| cell.verdict != Verdict::Answers).unwrap_or(self.cells.len() - 1))
+        self.at(self
+            .cells
+            .iter()
+            .position(|cell| cell.verdict != Verdict::Answers)
+            .unwrap_or(self.cells.len() - 1))
     }
 }
 
 impl Row {
-    /// The row of the first query with a regression, else with a contradiction, a bad solver or no answer; else of the last.
-    pub(super) fn of(instance: &str, runs: &[Run], provers: &[&dyn Prover], measure: Measure) -> Row {
-        let at = |query| Row::of_query(instance, runs.iter().map(|run| run.at(query)).collect(), provers, measure);
-        let mut rows: Vec<Row> = (0..runs.iter().map(|run| run.cells.len()).max().unwrap_or(1)).map(at).collect();
+    /// The row of the first query with a regression, else with a contradiction, a bad solver or no
+    /// answer; else of the last.
+    pub(super) fn of(
+        instance: &str,
+        runs: &[Run],
+        provers: &[&dyn Prover],
+        measure: Measure,
+    ) -> Row {
+        let at = |query| {
+            Row::of_query(
+                instance,
+                runs.iter().map(|run| run.at(query)).collect(),
+                provers,
+                measure,
+            )
+        };
+        let mut rows: Vec<Row> =
+            (0..runs.iter().map(|run| run.cells.len()).max().unwrap_or(1)).map(at).collect();
         let signs: [fn(&Row) -> bool; 5] = [
             |row| row.regressed,
             |row| row.contradiction.is_some(),
-            |row| row.first_bad.is_some() && row.cells.iter().any(|cell| cell.verdict == Verdict::Answers),
+            |row| {
+                row.first_bad.is_some()
+                    && row.cells.iter().any(|cell| cell.verdict == Verdict::Answers)
+            },
             |row| row.first_bad.is_some(),
             |row| row.cells.iter().any(|cell| cell.verdict != Verdict::Answers),
         ];
         let contradiction = rows.iter().find_map(|row| row.contradiction.clone());
-        let telling = signs.iter().find_map(|sign| rows.iter().position(sign)).unwrap_or(rows.len() - 1);
+        let telling =
+            signs.iter().find_map(|sign| rows.iter().position(sign)).unwrap_or(rows.len() - 1);
         Row { contradiction, ..rows.swap_remove(telling) }
     }
 
     #[cfg(test)]
-    pub(super) fn of_cells(instance: &str, cells: Vec<Cell>, solvers: &[String], measure: Measure) -> Row {
+    pub(super) fn of_cells(
+        instance: &str,
+        cells: Vec<Cell>,
+        solvers: &[String],
+        measure: Measure,
+    ) -> Row {
         let named: Vec<_> = solvers
             .iter()
-            .map(|name| crate::defects::oracle::scripted::Scripted::new(name.clone().leak(), |_| Answer::Sat))
+            .map(|name| {
+                crate::defects::oracle::scripted::Scripted::new(name.clone().leak(), |_| {
+                    Answer::Sat
+                })
+            })
             .collect();
-        Row::of_query(instance, cells, &named.iter().map(|it| it as &dyn Prover).collect::<Vec<_>>(), measure)
+        Row::of_query(
+            instance,
+            cells,
+            &named.iter().map(|it| it as &dyn Prover).collect::<Vec<_>>(),
+            measure,
+        )
     }
 
-    fn of_query(instance: &str, cells: Vec<Cell>, provers: &[&dyn Prover], measure: Measure) -> Row {
+    fn of_query(
+        instance: &str,
+        cells: Vec<Cell>,
+        provers: &[&dyn Prover],
+        measure: Measure,
+    ) -> Row {
         // Where it is decided who is wrong, nobody else contradicts anybody.
-        let solved = |word: &str| cells.iter().position(|cell| cell.result == word && cell.verdict == Verdict::Answers);
+        let solved = |word: &str| {
+            cells.iter().position(|cell| cell.result == word && cell.verdict == Verdict::Answers)
+        };
         let contradiction = solved(Answer::Sat.name()).zip(solved(Answer::Unsat.name()));
         // Of two that contradict each other, one is wrong.
-        let is_doubtful =
-            |cell: &Cell| measure == Measure::Answers && contradiction.is_some() && cell.verdict == Verdict::Answers;
-        let is =
-            |index: usize, bad: bool| cells[index].verdict.is_bad(measure) == Some(bad) && !is_doubtful(&cells[index]);
-        // That one solver is bad where another is good, or an older version where a newer one is, is no regression.
+        let is_doubtful = |cell: &Cell| {
+            measure == Measure::Answers
+                && contradiction.is_some()
+                && cell.verdict == Verdict::Answers
+        };
+        let is = |index: usize, bad: bool| {
+            cells[index].verdict.is_bad(measure) == Some(bad) && !is_doubtful(&cells[index])
+        };
+        // That one solver is bad where another is good, or an older version where a newer one is,
+        // is no regression.
         let follows = |early: usize, late: usize| {
             let version = |index: usize| provers[index].version().parse::<Version>().ok();
             provers[early].family() == provers[late].family() && version(early) <= version(late)
         };
         let bad = (0..cells.len()).find(|&index| is(index, true));
-        let good_after = |bad: usize| (bad..cells.len()).find(|&index| is(index, false) && follows(bad, index));
+        let good_after =
+            |bad: usize| (bad..cells.len()).find(|&index| is(index, false) && follows(bad, index));
         // A program cannot regress from itself, whatever its seed and options are.
         let precedes = |early: usize, late: usize| {
             let files = provers[early].executable().zip(provers[late].executable());
             follows(early, late) && !files.is_some_and(|(one, other)| is_same_file(one, other))
         };
-        let regression = (0..cells.len())
-            .find(|&late| is(late, true) && (0..late).any(|early| is(early, false) && precedes(early, late)));
+        let regression = (0..cells.len()).find(|&late| {
+            is(late, true) && (0..late).any(|early| is(early, false) && precedes(early, late))
+        });
         let named = |index: usize| provers[index].name().to_owned();
         Row {
             instance: instance.to_owned(),

@@ -21,7 +21,9 @@ impl Matrix {
     /// A solver that is slow on some instance, and one that answers it: the last of each.
     pub fn slow_and_quick(&self) -> Option<(&str, &str)> {
         self.rows.iter().find_map(|row| {
-            let last = |verdict| self.solvers.get(row.cells.iter().rposition(|cell| cell.verdict == verdict)?);
+            let last = |verdict| {
+                self.solvers.get(row.cells.iter().rposition(|cell| cell.verdict == verdict)?)
+            };
             Some((last(Verdict::Slow)?.as_str(), last(Verdict::Answers)?.as_str()))
         })
     }
@@ -35,14 +37,20 @@ impl Matrix {
         writeln!(out, "| --- |{} --- | --- |", " ---: |".repeat(self.solvers.len()))?;
         for row in &self.rows {
             let cells: Vec<String> = row.cells.iter().map(|cell| self.cell(cell, row)).collect();
-            let or_none = |name: &Option<String>| name.as_deref().map_or_else(|| "-".to_owned(), plain_cell);
+            let or_none =
+                |name: &Option<String>| name.as_deref().map_or_else(|| "-".to_owned(), plain_cell);
             let (bad, good) = (or_none(&row.first_bad), or_none(&row.first_good));
             let regressed = match &row.regressed_on {
                 Some(on) if row.first_bad.as_ref() == Some(on) => " (regression)".to_owned(),
                 Some(on) => format!(" (regression: {})", plain_cell(on)),
                 None => String::new(),
             };
-            writeln!(out, "| {} | {} | {bad}{regressed} | {good} |", plain_cell(&row.instance), cells.join(" | "))?;
+            writeln!(
+                out,
+                "| {} | {} | {bad}{regressed} | {good} |",
+                plain_cell(&row.instance),
+                cells.join(" | ")
+            )?;
         }
         writeln!(out, "\nCPU seconds; `>` means no answer within {} s.", self.limit_seconds)?;
         for row in &self.rows {
@@ -50,11 +58,16 @@ impl Matrix {
                 let (instance, solver) = (plain(&row.instance), plain(&solver));
                 writeln!(
                     out,
-                    "{instance} is unstable: {solver} answers it only with some random seeds. --perturb 10 counts them."
+                    "{instance} is unstable: {solver} answers it only with some random seeds. \
+                     --perturb 10 counts them."
                 )?;
             }
             if let Some((one, other)) = &row.contradiction {
-                writeln!(out, "{}: {one} and {other} contradict each other, marked with `!`.", plain(&row.instance))?;
+                writeln!(
+                    out,
+                    "{}: {one} and {other} contradict each other, marked with `!`.",
+                    plain(&row.instance)
+                )?;
             }
         }
         self.write_details(out)?;
@@ -71,15 +84,19 @@ impl Matrix {
         }
         if self.internal_errors > 0 {
             let runs = counted(self.internal_errors, "run");
-            writeln!(out, "\n{runs} failed with an internal error in mulstringfuzz: please report it.")?;
+            writeln!(
+                out,
+                "\n{runs} failed with an internal error in mulstringfuzz: please report it."
+            )?;
         }
         Ok(())
     }
 
     /// A solver that is good with one random seed and bad with another.
     fn unstable_on(&self, row: &Row) -> Option<String> {
-        let unseeded =
-            |name: &str| name.split(' ').filter(|it| seed::named_by(it).is_none()).collect::<Vec<_>>().join(" ");
+        let unseeded = |name: &str| {
+            name.split(' ').filter(|it| seed::named_by(it).is_none()).collect::<Vec<_>>().join(" ")
+        };
         let those = |is_bad| -> Vec<String> {
             let cells = row.cells.iter().zip(&self.solvers);
             cells
@@ -96,7 +113,8 @@ impl Matrix {
         let mut gap = "\n";
         for row in &self.rows {
             for (Cell { detail, verdict, .. }, solver) in row.cells.iter().zip(&self.solvers) {
-                if detail.starts_with(QUERY) || (!detail.is_empty() && *verdict != Verdict::GivesUp) {
+                if detail.starts_with(QUERY) || (!detail.is_empty() && *verdict != Verdict::GivesUp)
+                {
                     writeln!(
                         out,
                         "{}- {}",
@@ -122,22 +140,32 @@ impl Matrix {
             let of = |kind| release.defects.get(kind).copied().unwrap_or(0).to_string();
             let counts: Vec<String> = kinds.iter().map(of).collect();
             let (total, new, so_far) = (release.total(), release.new, release.so_far);
-            writeln!(out, "| {} | {} | {total} | {new} | {so_far} |", plain_cell(&release.solver), counts.join(" | "))?;
+            writeln!(
+                out,
+                "| {} | {} | {total} | {new} | {so_far} |",
+                plain_cell(&release.solver),
+                counts.join(" | ")
+            )?;
         }
         writeln!(
             out,
-            "\nBad on: instances on which the solver fails. New: those on which no earlier version fails. So far: \
-             those on which this or an earlier version fails."
+            "\n\
+             Bad on: instances on which the solver fails. New: those on which no earlier version \
+             fails. So far: those on which this or an earlier version fails."
         )
     }
 
     fn cell(&self, cell: &Cell, row: &Row) -> String {
         match cell.verdict {
             _ if cell.is_internal_error() => cell.result.to_owned(),
-            Verdict::Slow if cell.result == Answer::MemoryOut.name() => format!("memory, {:.2}", cell.seconds),
+            Verdict::Slow if cell.result == Answer::MemoryOut.name() => {
+                format!("memory, {:.2}", cell.seconds)
+            }
             Verdict::Wrong => format!("wrong {} {:.2}", cell.result, cell.seconds),
             Verdict::Slow => format!("> {}", self.limit_seconds),
-            Verdict::Answers if row.contradiction.is_some() => format!("{}! {:.2}", cell.result, cell.seconds),
+            Verdict::Answers if row.contradiction.is_some() => {
+                format!("{}! {:.2}", cell.result, cell.seconds)
+            }
             _ => format!("{} {:.2}", cell.result, cell.seconds),
         }
     }
@@ -160,7 +188,8 @@ mod tests {
             cell("timeout", 5.01, Verdict::Slow),
             cell("sat", 0.25, Verdict::Answers),
         ];
-        let left_out = vec![LeftOut { instance: "bad".into(), reason: "bad.smt2:1:1: no command".into() }];
+        let left_out =
+            vec![LeftOut { instance: "bad".into(), reason: "bad.smt2:1:1: no command".into() }];
         let matrix = Matrix {
             measure: Measure::Time,
             limit_seconds: 5.0,
@@ -191,8 +220,10 @@ mod tests {
         let solvers = vec!["z3@1".to_owned(), "z3@2".to_owned()];
         let wrong = || cell("unsat", 0.012, Verdict::Wrong);
         let rows = [vec![wrong(), wrong()], vec![cell("sat", 0.25, Verdict::Answers), wrong()]];
-        let rows =
-            ["001", "002"].iter().zip(rows).map(|(name, cells)| Row::of_cells(name, cells, &solvers, Measure::Answers));
+        let rows = ["001", "002"]
+            .iter()
+            .zip(rows)
+            .map(|(name, cells)| Row::of_cells(name, cells, &solvers, Measure::Answers));
         let matrix = Matrix {
             measure: Measure::Answers,
             limit_seconds: 5.0,

@@ -1,4 +1,5 @@
-//! Times all commands of a user's script. A solver may be quick on the queries, and slow on a `get-value` after them.
+//! Times all commands of a user's script. A solver may be quick on the queries, and slow on a
+//! `get-value` after them.
 
 use std::time::Duration;
 
@@ -51,25 +52,31 @@ pub(crate) struct SlowCommand {
 }
 
 impl AllCommands {
-    /// The answers come from a run of the queries alone, because a solver with no model to print would seem to refuse the script.
+    /// The answers come from a run of the queries alone, because a solver with no model to print
+    /// would seem to refuse the script.
     pub(crate) fn of(
         script: &Script,
         prover: &dyn Prover,
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Self, OracleError> {
-        let further: Vec<usize> = (0..script.commands.len()).filter(|&it| computes(&script.commands[it])).collect();
+        let further: Vec<usize> =
+            (0..script.commands.len()).filter(|&it| computes(&script.commands[it])).collect();
         let ask = |kept: &[usize]| {
             let script = &with_only(script, kept);
             prover.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)
         };
         let mut reply = ask(&[])?;
-        if further.is_empty() || !(reply.timed.answer.is_solved() || matches!(reply.timed.answer, Answer::Unknown(_))) {
+        if further.is_empty()
+            || !(reply.timed.answer.is_solved() || matches!(reply.timed.answer, Answer::Unknown(_)))
+        {
             return Ok(AllCommands { reply, slow: None });
         }
         let (whole, queries_seconds) = (ask(&further)?.timed, reply.timed.cpu_seconds);
         // Noise alone may stop a run whose queries take most of the limit.
-        let is_noise = |run: &Timed| run.answer == Answer::Timeout && 2.0 * queries_seconds > limit.as_secs_f64();
+        let is_noise = |run: &Timed| {
+            run.answer == Answer::Timeout && 2.0 * queries_seconds > limit.as_secs_f64()
+        };
         let is_slow = |run: &Timed| {
             stopped(run, limit).is_some_and(|it| !is_noise(&it))
                 || run.cpu_seconds > 2.0 * queries_seconds + NOTICEABLE_SECONDS
@@ -88,12 +95,14 @@ impl AllCommands {
         let mut cut = script.clone();
         cut.commands.truncate(further[quick] + 1);
         let script = with_only(&cut, &further[quick..slow]);
-        let slow = SlowCommand { text: last_command(&script), script, stopped: stopped(&whole, limit) };
+        let slow =
+            SlowCommand { text: last_command(&script), script, stopped: stopped(&whole, limit) };
         Ok(AllCommands { reply, slow: Some(slow) })
     }
 }
 
-/// The run, if it did not end. An error about an earlier command hides a timeout in the answer, so the time decides.
+/// The run, if it did not end. An error about an earlier command hides a timeout in the answer, so
+/// the time decides.
 fn stopped(run: &Timed, limit: Duration) -> Option<Timed> {
     match run.answer {
         Answer::Crash(_) | Answer::MemoryOut => Some(run.clone()),
@@ -121,7 +130,10 @@ pub(crate) fn with_only(script: &Script, kept: &[usize]) -> Script {
 }
 
 fn last_command(script: &Script) -> String {
-    let alone = Script { commands: script.commands.last().cloned().into_iter().collect(), terms: script.terms.clone() };
+    let alone = Script {
+        commands: script.commands.last().cloned().into_iter().collect(),
+        terms: script.terms.clone(),
+    };
     let text = print(&alone, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
     shortened(&text.split_whitespace().collect::<Vec<_>>().join(" "), MOST_SHOWN)
 }
@@ -142,7 +154,8 @@ mod tests {
         let of = |commands: &str| {
             let text = format!("(declare-const q Bool)(check-sat){commands}");
             let script = parse(&text, "", &ParseOptions::default()).expect("a script");
-            AllCommands::of(&script, &solver, Duration::from_secs(5), &Interrupt::new()).expect("nothing is run")
+            AllCommands::of(&script, &solver, Duration::from_secs(5), &Interrupt::new())
+                .expect("nothing is run")
         };
         let refused = of("(get-model)");
         assert!(refused.slow.is_none() && refused.reply.timed.answer == Answer::Unsat);

@@ -1,7 +1,8 @@
 //! Who is wrong: from what is known of a script, and what several solvers say about it.
 //!
-//! Nobody is accused by a vote alone: an `unsat` is wrong if some assignment satisfies the script by our evaluator, and a
-//! `sat` if its model does not hold. Where neither is there, solvers that contradict each other are reported as that.
+//! Nobody is accused by a vote alone: an `unsat` is wrong if some assignment satisfies the script
+//! by our evaluator, and a `sat` if its model does not hold. Where neither is there, solvers that
+//! contradict each other are reported as that.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -15,7 +16,19 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::profile::SolverSpec;
 
 /// The kinds of defect.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize, clap::ValueEnum)]
+#[derive(
+    Clone,
+    Copy,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Debug,
+    Serialize,
+    Deserialize,
+    clap::ValueEnum,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum Kind {
     /// `unsat`, although an assignment satisfies the script.
@@ -45,7 +58,8 @@ impl Kind {
         }
     }
 
-    /// Whether a solver is wrong for certain: not where nothing tells which of two it is, nor where one gives up.
+    /// Whether a solver is wrong for certain: not where nothing tells which of two it is, nor where
+    /// one gives up.
     pub fn is_wrong(self) -> bool {
         !matches!(self, Kind::Disagreement | Kind::Incompleteness)
     }
@@ -62,12 +76,13 @@ impl fmt::Display for Kind {
 pub struct Finding {
     /// Its kind.
     pub kind: Kind,
-    /// The solver that is wrong; of a disagreement those in the minority, or all that contradict each other.
+    /// The solver that is wrong; of a disagreement those in the minority, or all that contradict
+    /// each other.
     pub solvers: Vec<String>,
     /// Why, in one sentence.
     pub because: String,
-    /// The lines that prove it: an assertion that a model refutes, a crash's message, and what a crash that came once
-    /// printed.
+    /// The lines that prove it: an assertion that a model refutes, a crash's message, and what a
+    /// crash that came once printed.
     pub evidence: Vec<String>,
 }
 
@@ -82,14 +97,19 @@ impl Finding {
         self.evidence.first().map_or("", String::as_str)
     }
 
-    /// Whether another finding, on a smaller script, is the same one: the same solver is wrong in the same way. A wrong model is
-    /// one whether another solver says `unsat` or nobody does; who is in the minority may change with the script.
+    /// Whether another finding, on a smaller script, is the same one: the same solver is wrong in
+    /// the same way. A wrong model is one whether another solver says `unsat` or nobody does; who
+    /// is in the minority may change with the script.
     pub fn is_like(&self, other: &Finding) -> bool {
-        let is_of_model = |kind: Kind| matches!(kind, Kind::InvalidModel | Kind::SolutionUnsoundness);
+        let is_of_model =
+            |kind: Kind| matches!(kind, Kind::InvalidModel | Kind::SolutionUnsoundness);
         match self.kind {
-            Kind::InvalidModel | Kind::SolutionUnsoundness => is_of_model(other.kind) && self.solvers == other.solvers,
+            Kind::InvalidModel | Kind::SolutionUnsoundness => {
+                is_of_model(other.kind) && self.solvers == other.solvers
+            }
             Kind::Disagreement => {
-                other.kind == self.kind && self.solvers.iter().any(|solver| other.solvers.contains(solver))
+                other.kind == self.kind
+                    && self.solvers.iter().any(|solver| other.solvers.contains(solver))
             }
             _ => self.kind == other.kind && self.solvers == other.solvers,
         }
@@ -117,7 +137,8 @@ pub enum Truth {
     Satisfied,
 }
 
-/// Logics in which every script is decidable. Strings with lengths and quantifiers beyond them are not known to be.
+/// Logics in which every script is decidable. Strings with lengths and quantifiers beyond them are
+/// not known to be.
 const DECIDABLE: &[&str] = &[
     "QF_UF",
     "QF_BV",
@@ -162,10 +183,16 @@ pub fn judge(truth: Truth, logic: Option<&str>, testimonies: &[Testimony]) -> Ve
 /// Why the script is satisfiable, and whose model shows it.
 fn proof_of_sat(truth: Truth, testimonies: &[Testimony]) -> Option<(String, Option<String>)> {
     if truth == Truth::Satisfied {
-        return Some(("the assignment that comes with it satisfies every assertion".to_owned(), None));
+        return Some((
+            "the assignment that comes with it satisfies every assertion".to_owned(),
+            None,
+        ));
     }
     let holder = testimonies.iter().find(|each| each.verdict == ModelVerdict::Satisfies)?;
-    Some((format!("{}'s model satisfies every assertion", holder.solver), Some(holder.solver.clone())))
+    Some((
+        format!("{}'s model satisfies every assertion", holder.solver),
+        Some(holder.solver.clone()),
+    ))
 }
 
 fn says(testimony: &Testimony, answer: &str) -> bool {
@@ -181,7 +208,10 @@ fn crash(testimony: &Testimony) -> Option<Finding> {
         CrashOn::Once => "crashed once, and not when it was asked again",
     };
     let printed = testimony.crashed_once.iter().flat_map(|printed| printed.lines());
-    let evidence = std::iter::once(message).chain(printed.filter(|line| *line != message)).map(str::to_owned).collect();
+    let evidence = std::iter::once(message)
+        .chain(printed.filter(|line| *line != message))
+        .map(str::to_owned)
+        .collect();
     Some(Finding {
         kind: Kind::Crash,
         solvers: vec![testimony.solver.clone()],
@@ -206,12 +236,12 @@ fn wrong_model(testimony: &Testimony, all: &[Testimony], satisfiable: bool) -> O
         return None;
     }
     let opposed = all.iter().find(|other| says(other, "unsat")).filter(|_| !satisfiable);
-    let by_own_check =
-        [Some(&testimony.timed.answer), testimony.own_check.as_ref()].into_iter().flatten().find_map(|answer| {
-            match answer {
-                Answer::InvalidModel(message) => Some(format!("its own check: {message}")),
-                _ => None,
-            }
+    let by_own_check = [Some(&testimony.timed.answer), testimony.own_check.as_ref()]
+        .into_iter()
+        .flatten()
+        .find_map(|answer| match answer {
+            Answer::InvalidModel(message) => Some(format!("its own check: {message}")),
+            _ => None,
         });
     let mut evidence = match &testimony.verdict {
         ModelVerdict::Refuted(lines) => lines.clone(),
@@ -222,9 +252,14 @@ fn wrong_model(testimony: &Testimony, all: &[Testimony], satisfiable: bool) -> O
     let (kind, because) = match opposed {
         Some(other) => (
             Kind::SolutionUnsoundness,
-            format!("{solver} answers sat with a model that does not hold, and {} answers unsat", other.solver),
+            format!(
+                "{solver} answers sat with a model that does not hold, and {} answers unsat",
+                other.solver
+            ),
         ),
-        None => (Kind::InvalidModel, format!("{solver} answers sat with a model that does not hold")),
+        None => {
+            (Kind::InvalidModel, format!("{solver} answers sat with a model that does not hold"))
+        }
     };
     Some(Finding { kind, solvers: vec![solver.clone()], because, evidence })
 }
@@ -233,7 +268,10 @@ fn incomplete(testimony: &Testimony, logic: Option<&str>) -> Option<Finding> {
     let logic = logic.filter(|logic| DECIDABLE.contains(logic))?;
     let Answer::Unknown(reason) = &testimony.timed.answer else { return None };
     // What we make of an output that is too long is no word of the solver.
-    let place = to_query(testimony.answers.iter().position(|answer| answer == "unknown")?, testimony.answers.len());
+    let place = to_query(
+        testimony.answers.iter().position(|answer| answer == "unknown")?,
+        testimony.answers.len(),
+    );
     // A tactic may be a simplification that leaves most of what it is given open.
     if SolverSpec::parse(&testimony.solver).is_ok_and(|solver| solver.tactic().is_some()) {
         return None;
@@ -252,21 +290,27 @@ fn incomplete(testimony: &Testimony, logic: Option<&str>) -> Option<Finding> {
     })
 }
 
-/// Solvers that contradict each other although nothing speaks against the models of those that say `sat`.
+/// Solvers that contradict each other although nothing speaks against the models of those that say
+/// `sat`.
 fn disagreement(testimonies: &[Testimony]) -> Option<Finding> {
     let questions = testimonies.iter().map(|each| each.answers.len()).max()?;
     for question in 0..questions {
         let saying = |answer: &str| -> Vec<&Testimony> {
             testimonies
                 .iter()
-                .filter(|each| each.answers.get(question).is_some_and(|it| it == answer) && !each.model_is_wrong())
+                .filter(|each| {
+                    each.answers.get(question).is_some_and(|it| it == answer)
+                        && !each.model_is_wrong()
+                })
                 .collect()
         };
         let (sat, unsat) = (saying("sat"), saying("unsat"));
         if sat.is_empty() || unsat.is_empty() {
             continue;
         }
-        let names = |side: &[&Testimony]| side.iter().map(|each| each.solver.clone()).collect::<Vec<String>>();
+        let names = |side: &[&Testimony]| {
+            side.iter().map(|each| each.solver.clone()).collect::<Vec<String>>()
+        };
         let (sat, unsat) = (names(&sat), names(&unsat));
         let solvers = match sat.len().cmp(&unsat.len()) {
             std::cmp::Ordering::Less => sat.clone(),

@@ -1,5 +1,5 @@
-//! Who is wrong, query by query. An incremental script or a tactic yields no model, so a doubtful query is asked again by
-//! itself, without the script's options and tactics.
+//! Who is wrong, query by query. An incremental script or a tactic yields no model, so a doubtful
+//! query is asked again by itself, without the script's options and tactics.
 
 use std::time::Duration;
 
@@ -36,7 +36,10 @@ pub(crate) struct Judge<'a> {
 
 impl Judge<'_> {
     pub(crate) fn testimonies(self, script: &Script) -> Result<Vec<Testimony>, OracleError> {
-        self.provers.iter().map(|prover| Testimony::of(*prover, script, self.limit, self.interrupt)).collect()
+        self.provers
+            .iter()
+            .map(|prover| Testimony::of(*prover, script, self.limit, self.interrupt))
+            .collect()
     }
 
     /// Who is wrong in these testimonies, and the CPU seconds of the further runs.
@@ -52,15 +55,20 @@ impl Judge<'_> {
             Caveat::Recursion(_) | Caveat::Objective => true,
             // Solvers by other authors may define it otherwise.
             Caveat::Extension(_) => {
-                mixes_families && findings.iter().all(|it| matches!(it.kind, Kind::Crash | Kind::Disagreement))
+                mixes_families
+                    && findings.iter().all(|it| matches!(it.kind, Kind::Crash | Kind::Disagreement))
             }
             Caveat::Partial(_) => false,
         };
         if Caveat::all_of(script).iter().any(excuses) {
             let crashes = findings.into_iter().filter(|finding| finding.kind == Kind::Crash);
-            return Ok((crashes.map(|finding| Accusation { finding, query: None, alone: None }).collect(), 0.0));
+            return Ok((
+                crashes.map(|finding| Accusation { finding, query: None, alone: None }).collect(),
+                0.0,
+            ));
         }
-        let is_proved = truth == Truth::Satisfied || said.iter().any(|it| it.verdict == ModelVerdict::Satisfies);
+        let is_proved = truth == Truth::Satisfied
+            || said.iter().any(|it| it.verdict == ModelVerdict::Satisfies);
         let (mut all, mut seconds) = (Vec::<Accusation>::new(), 0.0);
         for query in if is_proved { Vec::new() } else { doubtful(script, said) } {
             let single = plain_query(script, query);
@@ -76,16 +84,24 @@ impl Judge<'_> {
                 }));
             } else if asking_for_model(script).is_none() {
                 let is_wrong_sat = |it: &Finding| {
-                    it.kind == Kind::SolutionUnsoundness && saying("sat").any(|sat| it.solvers.contains(&sat.solver))
+                    it.kind == Kind::SolutionUnsoundness
+                        && saying("sat").any(|sat| it.solvers.contains(&sat.solver))
                 };
-                for finding in judge(Truth::Unknown, None, &again).into_iter().filter(is_wrong_sat) {
-                    all.push(Accusation { finding, query: Some(query), alone: Some((single.clone(), again.clone())) });
+                for finding in judge(Truth::Unknown, None, &again).into_iter().filter(is_wrong_sat)
+                {
+                    all.push(Accusation {
+                        finding,
+                        query: Some(query),
+                        alone: Some((single.clone(), again.clone())),
+                    });
                 }
             }
         }
         let first_disputed = (0..script.queries().count()).find(|&query| is_disputed(said, query));
         let is_settled = all.iter().any(|it| it.query == first_disputed);
-        let open = findings.into_iter().filter(|finding| !(is_settled && finding.kind == Kind::Disagreement));
+        let open = findings
+            .into_iter()
+            .filter(|finding| !(is_settled && finding.kind == Kind::Disagreement));
         all.extend(open.map(|finding| Accusation { finding, query: None, alone: None }));
         Ok((all, seconds))
     }
@@ -102,7 +118,8 @@ fn wrong_unsat(solver: &str, place: &str, proof: &Testimony) -> Finding {
         kind: Kind::RefutationUnsoundness,
         solvers: vec![solver.to_owned()],
         because: format!(
-            "{solver} answers unsat{place}, but a model satisfies every assertion in force; {} gives it for a plain check-sat",
+            "{solver} answers unsat{place}, but a model satisfies every assertion in force; {} \
+             gives it for a plain check-sat",
             proof.solver
         ),
         evidence: proof.model.lines().map(str::to_owned).collect(),
@@ -117,22 +134,31 @@ fn is_disputed(said: &[Testimony], query: usize) -> bool {
     ["sat", "unsat"].iter().all(|answer| said.iter().any(|it| says(it, query, answer)))
 }
 
-/// The queries with an `unsat` that another answer contradicts, or that the script's own options or tactics may have caused.
+/// The queries with an `unsat` that another answer contradicts, or that the script's own options or
+/// tactics may have caused.
 fn doubtful(script: &Script, said: &[Testimony]) -> Vec<usize> {
     let anybody = |query, answer| said.iter().any(|it| says(it, query, answer));
     let places: Vec<usize> = script.queries().collect();
-    let mut queries: Vec<usize> = (0..places.len()).filter(|&query| anybody(query, "unsat")).collect();
+    let mut queries: Vec<usize> =
+        (0..places.len()).filter(|&query| anybody(query, "unsat")).collect();
     if queries.is_empty() {
         return queries;
     }
-    let forgets = |it: &Command| matches!(it, Command::Pop(_) | Command::CheckSatAssuming(_)) || it.is_other("reset");
+    let forgets = |it: &Command| {
+        matches!(it, Command::Pop(_) | Command::CheckSatAssuming(_)) || it.is_other("reset")
+    };
     let is_contradicted = |query: usize| {
         let next = places.get(query + 1).filter(|_| anybody(query + 1, "sat"));
-        is_disputed(said, query) || next.is_some_and(|&next| !script.commands[places[query]..next].iter().any(forgets))
+        is_disputed(said, query)
+            || next.is_some_and(|&next| !script.commands[places[query]..next].iter().any(forgets))
     };
     let has_options = without_own_options(script).is_some();
-    queries.retain(|&query| has_options || (is_contradicted(query) && asking_for_model(script).is_none()));
-    queries.sort_by_key(|&query| (!is_contradicted(query), !script.commands[places[query]].has_tactic()));
+    queries.retain(|&query| {
+        has_options || (is_contradicted(query) && asking_for_model(script).is_none())
+    });
+    queries.sort_by_key(|&query| {
+        (!is_contradicted(query), !script.commands[places[query]].has_tactic())
+    });
     queries.truncate(MOST_ASKED_AGAIN);
     queries
 }

@@ -1,4 +1,5 @@
-//! The forms of a script that mean the same: with another random seed, other names, or another order of assertions.
+//! The forms of a script that mean the same: with another random seed, other names, or another
+//! order of assertions.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -63,7 +64,10 @@ impl Form {
         interrupt: &Interrupt,
     ) -> Result<Reply, OracleError> {
         let seed = (self.change == Change::Seed).then_some(self.number);
-        prover.ask(&Question { script: &self.script(script), seed, limit, check_model: false }, interrupt)
+        prover.ask(
+            &Question { script: &self.script(script), seed, limit, check_model: false },
+            interrupt,
+        )
     }
 
     /// The form as a script that needs no argument on the command line of a solver of this family.
@@ -73,7 +77,9 @@ impl Form {
             Change::Seed => &["random-seed"],
             _ => &[],
         };
-        let set = |option| Command::Other(Symbol::new(&format!("(set-option :{option} {})", self.number)));
+        let set = |option| {
+            Command::Other(Symbol::new(&format!("(set-option :{option} {})", self.number)))
+        };
         let mut script = self.script(script).into_owned();
         script.commands.splice(0..0, options.iter().map(set));
         script

@@ -1,5 +1,5 @@
-//! Which evaluated instances are defects: the suspicion, its confirmation with evidence, and its report; and which
-//! solvers are wrong.
+//! Which evaluated instances are defects: the suspicion, its confirmation with evidence, and its
+//! report; and which solvers are wrong.
 
 pub(crate) mod all_commands;
 pub mod candidate;

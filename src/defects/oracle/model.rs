@@ -1,5 +1,5 @@
-//! What a script asks: its questions alone, its question for a model, and a reference's model as a script of its own, in which
-//! the values that it gives are asserted.
+//! What a script asks: its questions alone, its question for a model, and a reference's model as a
+//! script of its own, in which the values that it gives are asserted.
 
 use super::all_commands::{blocks_models, computes};
 use crate::smt::smtlib::dialect::Dialect;
@@ -17,10 +17,12 @@ pub struct Model {
     pub values: Vec<(String, String)>,
 }
 
-/// The script that asks for the values of all declared constants; `None` if there are none, or if it declares
-/// functions, whose interpretation no list of values can hold.
+/// The script that asks for the values of all declared constants; `None` if there are none, or if
+/// it declares functions, whose interpretation no list of values can hold.
 pub fn asking_for_values(script: &Script) -> Option<Script> {
-    if has_unread_query(script) || script.declarations().any(|declaration| !declaration.parameters.is_empty()) {
+    if has_unread_query(script)
+        || script.declarations().any(|declaration| !declaration.parameters.is_empty())
+    {
         return None;
     }
     let mut asking = single_question(script);
@@ -41,10 +43,13 @@ pub(super) fn has_unread_query(script: &Script) -> bool {
 
 /// Whether the script forgets what it asserted before.
 fn resets(script: &Script) -> bool {
-    script.commands.iter().any(|command| matches!(command, Command::Other(text) if text.as_str().starts_with("(reset")))
+    script.commands.iter().any(
+        |command| matches!(command, Command::Other(text) if text.as_str().starts_with("(reset")),
+    )
 }
 
-/// Options that change what a script means: a solver that is right with them is wrong without, and nobody else has them.
+/// Options that change what a script means: a solver that is right with them is wrong without, and
+/// nobody else has them.
 const OPTIONS_OF_MEANING: [&str; 8] = [
     "hi_div0",
     "bv-div-zero-const",
@@ -55,9 +60,18 @@ const OPTIONS_OF_MEANING: [&str; 8] = [
     "ignore_int",
     "fmf-fun",
 ];
-/// Options that make a solver give up: they bound its work, or take away the part of it that decides a theory.
-const OPTIONS_OF_GIVING_UP: [&str; 8] =
-    ["rlimit", "resource-limit", "timeout", "tlimit", "max_conflicts", "string_solver", "arith.solver", "max_restarts"];
+/// Options that make a solver give up: they bound its work, or take away the part of it that
+/// decides a theory.
+const OPTIONS_OF_GIVING_UP: [&str; 8] = [
+    "rlimit",
+    "resource-limit",
+    "timeout",
+    "tlimit",
+    "max_conflicts",
+    "string_solver",
+    "arith.solver",
+    "max_restarts",
+];
 /// Settings under which a solver ignores a theory, or a part of one.
 const THEORIES_OFF: [&str; 6] = [
     "extensional false",
@@ -68,8 +82,13 @@ const THEORIES_OFF: [&str; 6] = [
     "arith.solver 0",
 ];
 /// Options that decide what is printed and where, which whoever reads an output decides.
-const OPTIONS_OF_OUTPUT: [&str; 5] =
-    [":produce-models", ":print-success", ":regular-output-channel", ":diagnostic-output-channel", ":verbosity"];
+const OPTIONS_OF_OUTPUT: [&str; 5] = [
+    ":produce-models",
+    ":print-success",
+    ":regular-output-channel",
+    ":diagnostic-output-channel",
+    ":verbosity",
+];
 
 /// Whether a command asks whether the assertions hold, Z3's form with a tactic included.
 pub fn is_question(command: &Command) -> bool {
@@ -80,15 +99,20 @@ pub fn is_question(command: &Command) -> bool {
 fn only_prints(command: &Command) -> bool {
     match command {
         Command::GetValue(_) => true,
-        _ => ["get-", "exit", "echo", "eval", "labels", "display"].iter().any(|name| command.is_other(name)),
+        _ => ["get-", "exit", "echo", "eval", "labels", "display"]
+            .iter()
+            .any(|name| command.is_other(name)),
     }
 }
 
-/// Whether a command sets an option that changes what the script means, or whether it is answered at all.
+/// Whether a command sets an option that changes what the script means, or whether it is answered
+/// at all.
 fn changes_meaning(command: &Command) -> bool {
     is_option_of_solver(command)
         && matches!(command, Command::Other(text)
-            if OPTIONS_OF_MEANING.iter().chain(&OPTIONS_OF_GIVING_UP).any(|option| text.as_str().contains(option)))
+        if OPTIONS_OF_MEANING.iter().chain(&OPTIONS_OF_GIVING_UP).any(
+            |option| text.as_str().contains(option)
+        ))
 }
 
 /// Whether solvers that know the script's options are asked something else than those that do not.
@@ -97,7 +121,9 @@ pub(crate) fn has_option_of_meaning(script: &Script) -> bool {
 }
 
 fn is_option_of_meaning(command: &Command) -> bool {
-    let (Command::Other(text), true) = (command, is_option_of_solver(command) || command.has_tactic()) else {
+    let (Command::Other(text), true) =
+        (command, is_option_of_solver(command) || command.has_tactic())
+    else {
         return false;
     };
     let text = text.as_str().split_whitespace().collect::<Vec<_>>().join(" ");
@@ -110,21 +136,28 @@ pub(super) fn is_option_of_solver(command: &Command) -> bool {
         && !OPTIONS_OF_OUTPUT.iter().any(|option| text.as_str().contains(option)))
 }
 
-/// Removes what prints something that is no answer to a question: `(get-model)`, `(echo …)`, and what ends the script. A
-/// solver that refuses such a command would seem to refuse the script. Options of the script's own stay, but for those
-/// that decide what is printed.
+/// Removes what prints something that is no answer to a question: `(get-model)`, `(echo …)`, and
+/// what ends the script. A solver that refuses such a command would seem to refuse the script.
+/// Options of the script's own stay, but for those that decide what is printed.
 pub fn remove_printing(script: &mut Script) {
     let needs_models = blocks_models(script);
-    remove_printing_but(script, |command| needs_models && command.is_other("set-option :produce-models"));
+    remove_printing_but(script, |command| {
+        needs_models && command.is_other("set-option :produce-models")
+    });
 }
 
-/// The same, but the commands that may take a solver long stay, and so does the option that they need.
+/// The same, but the commands that may take a solver long stay, and so does the option that they
+/// need.
 pub(crate) fn remove_idle_printing(script: &mut Script) {
-    remove_printing_but(script, |command| computes(command) || command.is_other("set-option :produce-models"));
+    remove_printing_but(script, |command| {
+        computes(command) || command.is_other("set-option :produce-models")
+    });
 }
 
 fn remove_printing_but(script: &mut Script, stays: impl Fn(&Command) -> bool) {
-    script.commands.truncate(script.commands.iter().position(|command| command.is_other("exit")).unwrap_or(usize::MAX));
+    script.commands.truncate(
+        script.commands.iter().position(|command| command.is_other("exit")).unwrap_or(usize::MAX),
+    );
     script.commands.retain(|command| match command {
         _ if stays(command) => true,
         _ if command.is_other("set-option") => is_option_of_solver(command),
@@ -132,12 +165,14 @@ fn remove_printing_but(script: &mut Script, stays: impl Fn(&Command) -> bool) {
     });
 }
 
-/// The script as every solver takes it: without options, which belong to one solver, and with the standard's question in
-/// place of one with a tactic. `None` if it has neither.
+/// The script as every solver takes it: without options, which belong to one solver, and with the
+/// standard's question in place of one with a tactic. `None` if it has neither.
 pub fn without_own_options(script: &Script) -> Option<Script> {
     let mut plain = script.clone();
     // This option decides what `pop` and `reset-assertions` forget.
-    plain.commands.retain(|command| !is_option_of_solver(command) || command.sets_global_declarations().is_some());
+    plain.commands.retain(|command| {
+        !is_option_of_solver(command) || command.sets_global_declarations().is_some()
+    });
     for command in &mut plain.commands {
         if command.has_tactic() {
             *command = Command::CheckSat;
@@ -146,15 +181,20 @@ pub fn without_own_options(script: &Script) -> Option<Script> {
     (plain.commands != script.commands).then_some(plain)
 }
 
-/// The script without what is not a question: remarks, and commands that print or end. Options of the script's own stay, but
-/// for those that change what it means: other solvers have none of them, and would be asked something else. A single question
-/// stands at the end, so that all that is asked of the script is about all its assertions.
+/// The script without what is not a question: remarks, and commands that print or end. Options of
+/// the script's own stay, but for those that change what it means: other solvers have none of them,
+/// and would be asked something else. A single question stands at the end, so that all that is
+/// asked of the script is about all its assertions.
 #[must_use]
 pub fn questions_only(script: &Script) -> Script {
     let mut script = script.clone();
     remove_printing(&mut script);
-    let is_remark =
-        |command: &Command| matches!(command, Command::Other(text) if text.as_str().starts_with("(set-info"));
+    let is_remark = |command: &Command| {
+        matches!(
+            command,
+            Command::Other(text) if text.as_str().starts_with("(set-info")
+        )
+    };
     script.commands.retain(|command| !is_remark(command) && !changes_meaning(command));
     let mut questions = script.commands.iter().filter(|command| is_question(command));
     if let (Some(only), None) = (questions.next().cloned(), questions.next())
@@ -169,8 +209,9 @@ pub fn questions_only(script: &Script) -> Script {
     script
 }
 
-/// A user's script as its answers are judged: up to its last query, with its own options and tactics. Options under which a
-/// solver may rightly answer otherwise are dropped. `None` if it has no query.
+/// A user's script as its answers are judged: up to its last query, with its own options and
+/// tactics. Options under which a solver may rightly answer otherwise are dropped. `None` if it has
+/// no query.
 pub(crate) fn as_judged(script: &Script) -> Option<Script> {
     let mut script = script.clone();
     remove_printing(&mut script);
@@ -184,7 +225,9 @@ pub(crate) fn as_judged(script: &Script) -> Option<Script> {
 /// Makes the script mean the same to all solvers, with a note for each option or tactic that goes.
 pub(crate) fn remove_options_of_meaning(script: &mut Script) {
     script.commands.retain_mut(|command| {
-        let (Command::Other(text), true) = (&*command, is_option_of_meaning(command)) else { return true };
+        let (Command::Other(text), true) = (&*command, is_option_of_meaning(command)) else {
+            return true;
+        };
         crate::support::note::once(&format!(
             "{} changes what a script means, so answers are compared without it",
             text.as_str()
@@ -198,8 +241,9 @@ pub fn asking_for_model(script: &Script) -> Option<Script> {
     asking_as(script, &ModelQuestion::default())
 }
 
-/// The script that asks for a model at its end, as a solver is asked; `None` if it asks more than one question, or forgets
-/// assertions, or the solver prints no model. The script's own options stay.
+/// The script that asks for a model at its end, as a solver is asked; `None` if it asks more than
+/// one question, or forgets assertions, or the solver prints no model. The script's own options
+/// stay.
 pub fn asking_as(script: &Script, how: &ModelQuestion) -> Option<Script> {
     let assumes = |command: &Command| matches!(command, Command::CheckSatAssuming(_));
     let questions = script.commands.iter().filter(|command| is_question(command)).count();
@@ -213,7 +257,12 @@ pub fn asking_as(script: &Script, how: &ModelQuestion) -> Option<Script> {
         return None;
     }
     let mut asking = script.clone();
-    let question = asking.commands.iter().find(|command| is_question(command)).cloned().unwrap_or(Command::CheckSat);
+    let question = asking
+        .commands
+        .iter()
+        .find(|command| is_question(command))
+        .cloned()
+        .unwrap_or(Command::CheckSat);
     asking.commands.retain(|command| !is_question(command));
     remove_printing(&mut asking);
     if !how.option.is_empty() {
@@ -233,8 +282,8 @@ fn single_question(script: &Script) -> Script {
 }
 
 impl Model {
-    /// Reads the answer to `get-value` out of a solver's output, `sat` and then `((name value) …)`. `None` if it is
-    /// not there.
+    /// Reads the answer to `get-value` out of a solver's output, `sat` and then `((name value) …)`.
+    /// `None` if it is not there.
     pub fn read(output: &str) -> Option<Model> {
         let list = output.trim_start().strip_prefix("sat")?.trim_start();
         let values = children(list)?.into_iter().map(|pair| match children(pair)?.as_slice() {
@@ -244,8 +293,9 @@ impl Model {
         values.collect::<Option<Vec<_>>>().map(|values| Model { values })
     }
 
-    /// The script with the model asserted: `sat` if and only if the model satisfies it. The values are read in the
-    /// dialect of the solver that gave them, so that each verifier gets its own spelling of the same strings.
+    /// The script with the model asserted: `sat` if and only if the model satisfies it. The values
+    /// are read in the dialect of the solver that gave them, so that each verifier gets its own
+    /// spelling of the same strings.
     ///
     /// # Errors
     /// A message if the values cannot be read in that dialect.
@@ -257,14 +307,15 @@ impl Model {
             with_values.commands.push(Command::Other(Symbol::new(&text)));
         }
         with_values.commands.extend(question);
-        let text =
-            printer::print(&with_values, dialect, &PrintOptions::default()).map_err(|error| error.to_string())?;
+        let text = printer::print(&with_values, dialect, &PrintOptions::default())
+            .map_err(|error| error.to_string())?;
         let options = ParseOptions { dialect: Some(dialect) };
         parser::parse(&text, "model", &options).map_err(|error| error.to_string())
     }
 }
 
-/// The texts of the children of the list that `text` begins with; `None` if it begins with none, or it does not end.
+/// The texts of the children of the list that `text` begins with; `None` if it begins with none, or
+/// it does not end.
 fn children(text: &str) -> Option<Vec<&str>> {
     let inside = text.strip_prefix('(')?;
     let mut rest = inside.trim_start();
@@ -300,8 +351,9 @@ mod tests {
 
     #[test]
     fn a_model_is_asked_for_as_the_solver_has_it_and_own_options_stay() {
-        let own = "(set-option :produce-models false)(set-option :rewriter.flat false)(declare-const p Bool)\
-            (assert p)(check-sat-using smt)(get-model)(echo \"sat\")(exit)";
+        let own = "(set-option :produce-models false)(set-option :rewriter.flat false)\
+                   (declare-const p Bool)(assert p)(check-sat-using smt)\
+                   (get-model)(echo \"sat\")(exit)";
         insta::assert_snapshot!(printed(&asking_for_model(&script(own)).expect("one question")), @r"
         (set-option :produce-models true)
         (set-option :rewriter.flat false)
@@ -318,53 +370,83 @@ mod tests {
 
     #[test]
     fn what_belongs_to_one_solver_is_left_away_for_those_that_refuse_it() {
-        let own = "(set-option :rewriter.flat false)(set-option :global-declarations true)(declare-const p Bool)\
-            (assert p)(check-sat-using smt)";
+        let own = "(set-option :rewriter.flat false)(set-option :global-declarations true)\
+                   (declare-const p Bool)(assert p)(check-sat-using smt)";
         insta::assert_snapshot!(printed(&without_own_options(&script(own)).expect("it has its own")), @r"
         (set-option :global-declarations true)
         (declare-fun p () Bool)
         (assert p)
         (check-sat)
         ");
-        let means =
-            without_own_options(&script("(set-option :rewriter.hi_div0 false)(declare-const p Bool)(check-sat)"));
-        assert_eq!(means.map(|script| script.commands.len()), Some(2), "what changes the meaning goes too");
-        assert!(without_own_options(&script("(declare-const p Bool)(assert p)(check-sat)")).is_none());
+        let means = without_own_options(&script(
+            "(set-option :rewriter.hi_div0 false)(declare-const p Bool)(check-sat)",
+        ));
+        assert_eq!(
+            means.map(|script| script.commands.len()),
+            Some(2),
+            "what changes the meaning goes too"
+        );
+        assert!(
+            without_own_options(&script("(declare-const p Bool)(assert p)(check-sat)")).is_none()
+        );
     }
 
     #[test]
     fn questions_are_kept_and_everything_else_that_prints_goes() {
-        let noisy =
-            script("(set-option :a true)(set-info :status sat)(declare-fun p () Bool)(assert p)(get-model)(exit)");
-        let kinds: Vec<bool> =
-            questions_only(&noisy).commands.iter().map(|command| *command == Command::CheckSat).collect();
-        assert_eq!(kinds, [false, false, false, true], "its own option, a declaration, an assertion and the question");
+        let noisy = script(
+            "(set-option :a true)(set-info :status sat)(declare-fun p () Bool)(assert p)\
+             (get-model)(exit)",
+        );
+        let kinds: Vec<bool> = questions_only(&noisy)
+            .commands
+            .iter()
+            .map(|command| *command == Command::CheckSat)
+            .collect();
+        assert_eq!(
+            kinds,
+            [false, false, false, true],
+            "its own option, a declaration, an assertion and the question"
+        );
     }
 
     #[test]
     fn an_option_that_changes_what_a_script_means_is_nobodys() {
-        let means = "(set-option :rewriter.hi_div0 false)(declare-const p Bool)(assert p)(check-sat)";
+        let means =
+            "(set-option :rewriter.hi_div0 false)(declare-const p Bool)(assert p)(check-sat)";
         let is_option = |command: &Command| matches!(command, Command::Other(_));
         assert!(!questions_only(&script(means)).commands.iter().any(is_option));
         let mut timed = script(means);
         remove_printing(&mut timed);
-        assert!(timed.commands.iter().any(is_option), "a run of one solver is as the user wrote it");
+        assert!(
+            timed.commands.iter().any(is_option),
+            "a run of one solver is as the user wrote it"
+        );
     }
 
     #[test]
     fn a_script_that_forgets_is_not_asked_for_a_model_and_a_single_question_comes_last() {
-        let forgets = "(set-option :global-declarations true)(declare-const x Int)(assert (> x 0))(reset-assertions)\
-            (assert (< x 0))(check-sat)";
+        let forgets = "(set-option :global-declarations true)(declare-const x Int)\
+                       (assert (> x 0))(reset-assertions)(assert (< x 0))(check-sat)";
         let forgets = questions_only(&script(forgets));
         assert!(asking_for_model(&forgets).is_none());
         assert_eq!(forgets.commands.len(), 6, "the option decides what is forgotten");
-        let early = questions_only(&script("(declare-const x Int)(assert (> x 0))(check-sat)(assert (< x 0))"));
+        let early = questions_only(&script(
+            "(declare-const x Int)(assert (> x 0))(check-sat)(assert (< x 0))",
+        ));
         assert_eq!(early.commands.last(), Some(&Command::CheckSat));
     }
 
     #[test]
     fn what_is_no_model_is_none() {
-        for output in ["", "unsat", "sat", "sat\n(error \"no\")", "sat\n((a 1)", "sat\n((a))", "unknown\n((a 1))"] {
+        for output in [
+            "",
+            "unsat",
+            "sat",
+            "sat\n(error \"no\")",
+            "sat\n((a 1)",
+            "sat\n((a))",
+            "unknown\n((a 1))",
+        ] {
             assert_eq!(Model::read(output), None, "{output}");
         }
     }

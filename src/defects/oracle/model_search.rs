@@ -1,6 +1,8 @@
-//! A reference that needs no solver: our evaluator tries small values until every assertion is true.
+//! A reference that needs no solver: our evaluator tries small values until every assertion is
+//! true.
 //!
-//! It says `sat` or `unknown`. The same script always gets the same assignments, so a model that it found once it finds again.
+//! It says `sat` or `unknown`. The same script always gets the same assignments, so a model that it
+//! found once it finds again.
 
 use std::time::Duration;
 
@@ -33,17 +35,20 @@ const TRIES: u32 = 500;
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ModelSearch;
 
-/// What a solver would print for `script` and a question for the values of its constants: `sat` and these, or `unknown`. The
-/// search ends early when `is_over` says so.
+/// What a solver would print for `script` and a question for the values of its constants: `sat` and
+/// these, or `unknown`. The search ends early when `is_over` says so.
 pub(crate) fn answer(script: &Script, is_over: &dyn Fn() -> bool) -> (Answer, String) {
     let Some(model) = model_of(script, is_over) else {
         return (Answer::Unknown(String::new()), "unknown\n".to_owned());
     };
     let mut terms = Terms::new();
     let pair = |declared: &crate::smt::smtlib::script::Declaration| {
-        let (name, value) =
-            (terms.constant(declared.name, declared.sort), model.value(declared.name)?.term(&mut terms));
-        let [name, value] = [name, value].map(|term| print_term(&terms, term, Dialect::SmtLib26).ok());
+        let (name, value) = (
+            terms.constant(declared.name, declared.sort),
+            model.value(declared.name)?.term(&mut terms),
+        );
+        let [name, value] =
+            [name, value].map(|term| print_term(&terms, term, Dialect::SmtLib26).ok());
         Some(format!("({} {})", name?, value?))
     };
     let pairs: Vec<String> = script.declarations().filter_map(pair).collect();
@@ -52,7 +57,8 @@ pub(crate) fn answer(script: &Script, is_over: &dyn Fn() -> bool) -> (Answer, St
 
 fn model_of(script: &Script, is_over: &dyn Fn() -> bool) -> Option<Interpretation> {
     // With several questions, or with assumptions, a model of all assertions answers nothing.
-    let assumes = |command| matches!(command, &crate::smt::smtlib::script::Command::CheckSatAssuming(_));
+    let assumes =
+        |command| matches!(command, &crate::smt::smtlib::script::Command::CheckSatAssuming(_));
     if asking_for_model(script).is_none() || script.commands.iter().any(assumes) {
         return None;
     }
@@ -63,10 +69,13 @@ fn model_of(script: &Script, is_over: &dyn Fn() -> bool) -> Option<Interpretatio
     // Draws depend on the order of the literals.
     let script = script.compacted();
     let (assignments, mut rng) = (Assignments::of(&script), rng_for(0, 0, 0));
-    (0..TRIES).take_while(|tried| tried % 16 != 15 || !is_over()).map(|_| assignments.draw(&mut rng)).find(|drawn| {
-        let mut evaluator = Evaluator::with_limits(&script, drawn, Limits::SMALL);
-        script.assertions().all(|assertion| evaluator.value(assertion) == Ok(Value::Bool(true)))
-    })
+    (0..TRIES)
+        .take_while(|tried| tried % 16 != 15 || !is_over())
+        .map(|_| assignments.draw(&mut rng))
+        .find(|drawn| {
+            let mut evaluator = Evaluator::with_limits(&script, drawn, Limits::SMALL);
+            script.assertions().all(|assertion| evaluator.value(assertion) == Ok(Value::Bool(true)))
+        })
 }
 
 impl Prover for ModelSearch {
@@ -83,15 +92,19 @@ impl Prover for ModelSearch {
     }
 
     fn ask(&self, question: &Question<'_>, interrupt: &Interrupt) -> Result<Reply, OracleError> {
-        let clock = || clock_gettime(ClockId::CLOCK_THREAD_CPUTIME_ID).map_or(Duration::ZERO, Duration::from);
+        let clock = || {
+            clock_gettime(ClockId::CLOCK_THREAD_CPUTIME_ID).map_or(Duration::ZERO, Duration::from)
+        };
         let begun = clock();
         let used = || clock().saturating_sub(begun);
-        let (answer, output) = answer(question.script, &|| interrupt.is_set() || used() >= question.limit);
+        let (answer, output) =
+            answer(question.script, &|| interrupt.is_set() || used() >= question.limit);
         if interrupt.is_set() {
             return Err(OracleError::Interrupted);
         }
         let seconds = used().as_secs_f64();
-        let timed = Timed { answer, cpu_seconds: seconds, wall_seconds: seconds, peak_memory_bytes: 0 };
+        let timed =
+            Timed { answer, cpu_seconds: seconds, wall_seconds: seconds, peak_memory_bytes: 0 };
         Ok(Reply { timed, command: COMMAND.to_owned(), output })
     }
 

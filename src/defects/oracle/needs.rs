@@ -1,4 +1,5 @@
-//! The commands of a script that change a solver's path. A script *needs* one if the solver is quick without it.
+//! The commands of a script that change a solver's path. A script *needs* one if the solver is
+//! quick without it.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -45,10 +46,12 @@ impl Need {
             Command::CheckSatAssuming(_) => Need::Assumptions,
             Command::DefineRecursive(_) => Need::Recursion,
             Command::GetValue(_) => Need::Command("get-value".to_owned()),
-            Command::Other(text) if computes(command) => {
-                Need::Command(text.as_str().split(['(', ')', ' ', '\n']).find(|it| !it.is_empty())?.to_owned())
+            Command::Other(text) if computes(command) => Need::Command(
+                text.as_str().split(['(', ')', ' ', '\n']).find(|it| !it.is_empty())?.to_owned(),
+            ),
+            Command::Other(text) if is_option_of_solver(command) => {
+                Need::Option(words(text.as_str()))
             }
-            Command::Other(text) if is_option_of_solver(command) => Need::Option(words(text.as_str())),
             Command::Other(text) if command.has_tactic() => Need::Tactic(words(text.as_str())),
             _ if command.is_objective() => Need::Objective,
             _ if command.is_other("assert-soft") => Need::SoftAssertion,
@@ -69,8 +72,10 @@ impl Need {
             Command::DefineRecursive(definitions) => definitions.iter().map(declared).collect(),
             _ => Vec::from_iter(command.has_tactic().then_some(Command::CheckSat)),
         };
-        let mut without =
-            Script { commands: script.commands.iter().flat_map(replaced).collect(), terms: script.terms.clone() };
+        let mut without = Script {
+            commands: script.commands.iter().flat_map(replaced).collect(),
+            terms: script.terms.clone(),
+        };
         tidy(&mut without);
         without.compacted()
     }
@@ -101,7 +106,8 @@ mod tests {
     use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn script(commands: &str) -> Script {
-        parse(&commands.replace("P;", "(declare-const p Bool)"), "", &ParseOptions::default()).expect("a script")
+        parse(&commands.replace("P;", "(declare-const p Bool)"), "", &ParseOptions::default())
+            .expect("a script")
     }
 
     #[test]
@@ -110,16 +116,31 @@ mod tests {
         for (with, named, without) in [
             ("(set-option  :a b)P;(assert p)(check-sat)", "`(set-option :a b)`", plain),
             ("P;(assert p)(check-sat-using qe)", "`(check-sat-using qe)`", plain),
-            ("P;(declare-const n Int)(assert p)(minimize n)(maximize n)(check-sat)", "an objective", plain),
+            (
+                "P;(declare-const n Int)(assert p)(minimize n)(maximize n)(check-sat)",
+                "an objective",
+                plain,
+            ),
             ("P;(assert p)(assert-soft p)(check-sat)", "a soft assertion", plain),
             ("P;(check-sat-assuming (p))", "an assumption", plain),
-            ("P;(push 1)(assert false)(check-sat)(pop 1)(assert p)(check-sat)", "incremental solving", plain),
-            ("(define-fun-rec p () Bool (not p))(assert p)(check-sat)", "a recursive definition", plain),
+            (
+                "P;(push 1)(assert false)(check-sat)(pop 1)(assert p)(check-sat)",
+                "incremental solving",
+                plain,
+            ),
+            (
+                "(define-fun-rec p () Bool (not p))(assert p)(check-sat)",
+                "a recursive definition",
+                plain,
+            ),
         ] {
             let needs = Vec::from_iter(Need::all_of(&script(with)));
             assert_eq!(needs.iter().map(Need::to_string).collect::<Vec<_>>(), [named]);
             assert_eq!(needs[0].removed_from(&script(with)), script(without), "{with}");
         }
-        assert!(Need::all_of(&script("(set-option :produce-models true)P;(check-sat)(get-info :name)")).is_empty());
+        assert!(
+            Need::all_of(&script("(set-option :produce-models true)P;(check-sat)(get-info :name)"))
+                .is_empty()
+        );
     }
 }

@@ -1,5 +1,6 @@
-//! Confirmation of a performance defect: the target is slow in every run at the confirm limit, the reference is quick
-//! in every run, the reference's answer is verified, and the seed profile is taken.
+//! Confirmation of a performance defect: the target is slow in every run at the confirm limit, the
+//! reference is quick in every run, the reference's answer is verified, and the seed profile is
+//! taken.
 
 mod ledger;
 
@@ -38,8 +39,8 @@ pub struct ConfirmSettings {
 }
 
 impl ConfirmSettings {
-    /// Three runs at `confirm_limit`, ten seeds at `search_limit`; verifiers get as much as the reference, and at
-    /// least the search limit.
+    /// Three runs at `confirm_limit`, ten seeds at `search_limit`; verifiers get as much as the
+    /// reference, and at least the search limit.
     pub fn new(confirm_limit: Duration, search_limit: Duration) -> Self {
         let verify_limit = search_limit.max(confirm_limit / REFERENCE_SHARE);
         ConfirmSettings { confirm_limit, search_limit, verify_limit, runs: 3, seeds: PROFILE_SEEDS }
@@ -77,8 +78,10 @@ pub struct Confirmed {
 impl Confirmed {
     /// The CPU seconds of the target's quickest answer, if it is only slower than the reference.
     pub(crate) fn answered_after(&self) -> Option<f64> {
-        let answered =
-            self.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_)) && row.timed.answer.is_solved());
+        let answered = self
+            .runs
+            .iter()
+            .filter(|row| matches!(row.step, Step::Confirm(_)) && row.timed.answer.is_solved());
         answered.map(|row| row.timed.cpu_seconds).reduce(f64::min)
     }
 
@@ -88,14 +91,21 @@ impl Confirmed {
         let target = || self.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_)));
         let least = target().map(|row| row.timed.peak_memory_bytes).min()?;
         // A release took seeds of such a defect, and called it slow.
-        (self.profile.seeds == 0 && target().all(|row| is_of_memory(row, reference))).then_some(least as f64 / 1e9)
+        (self.profile.seeds == 0 && target().all(|row| is_of_memory(row, reference)))
+            .then_some(least as f64 / 1e9)
     }
 
     /// Why the target gives up, in its own words.
     pub(crate) fn reason_unknown(&self) -> Option<&str> {
-        let mut target =
-            self.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_))).map(|row| &row.timed.answer);
-        target.find(|it| matches!(it, Answer::Unknown(_))).map(Answer::detail).filter(|it| !it.is_empty())
+        let mut target = self
+            .runs
+            .iter()
+            .filter(|row| matches!(row.step, Step::Confirm(_)))
+            .map(|row| &row.timed.answer);
+        target
+            .find(|it| matches!(it, Answer::Unknown(_)))
+            .map(Answer::detail)
+            .filter(|it| !it.is_empty())
     }
 
     /// `no-answer`, `slower`, `memory` or `gives-up`.
@@ -119,7 +129,8 @@ impl Confirmed {
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
 pub enum Reason {
-    /// The reference did not solve the script within its limit, which is usually a tenth of the search limit.
+    /// The reference did not solve the script within its limit, which is usually a tenth of the
+    /// search limit.
     #[error("the reference is not quick: {0}")]
     ReferenceNotQuick(Answer),
     /// Nobody could verify the reference's answer.
@@ -161,8 +172,9 @@ pub struct Confirmation<'a> {
     pub target: &'a dyn Prover,
     /// The solver that is quick.
     pub reference: &'a dyn Prover,
-    /// Solvers that may verify the reference's answer, in the order in which they are asked. One of the reference's
-    /// own program counts only for `sat`, and only if its options make it check its models.
+    /// Solvers that may verify the reference's answer, in the order in which they are asked. One of
+    /// the reference's own program counts only for `sat`, and only if its options make it check its
+    /// models.
     pub verifiers: &'a [&'a dyn Prover],
     /// How much is asked.
     pub settings: ConfirmSettings,
@@ -171,8 +183,8 @@ pub struct Confirmation<'a> {
 }
 
 impl Confirmation<'_> {
-    /// Confirms one candidate, the cheap questions first. Each finished run goes to `on_run` at once; what `known`
-    /// holds of an interrupted confirmation of the same script is not run again.
+    /// Confirms one candidate, the cheap questions first. Each finished run goes to `on_run` at
+    /// once; what `known` holds of an interrupted confirmation of the same script is not run again.
     ///
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
@@ -186,7 +198,11 @@ impl Confirmation<'_> {
         let search_limit = self.settings.search_limit;
         self.confirm_with(
             script,
-            PerScript { seeds: search_limit, reference: search_limit / REFERENCE_SHARE, is_users: false },
+            PerScript {
+                seeds: search_limit,
+                reference: search_limit / REFERENCE_SHARE,
+                is_users: false,
+            },
             known,
             on_run,
             interrupt,
@@ -231,13 +247,18 @@ impl Confirmation<'_> {
             Ok(claim) => claim,
             Err(refusal) => return Ok(Err(refusal)),
         };
-        let verifiers =
-            Verifiers { reference: self.reference, others: self.verifiers, limit: self.settings.verify_limit };
+        let verifiers = Verifiers {
+            reference: self.reference,
+            others: self.verifiers,
+            limit: self.settings.verify_limit,
+        };
         let believes_sat = is_users || self.target.family() == self.reference.family();
         let verification = match verifiers.verify(script, &claim, ledger, interrupt)? {
             Verified::Yes(verification) => verification,
             Verified::Contradicted(found) => return Ok(Err((Reason::Contradicted, vec![*found]))),
-            Verified::Undecided if verifiers.is_plausible(script, &claim, believes_sat, interrupt)? => {
+            Verified::Undecided
+                if verifiers.is_plausible(script, &claim, believes_sat, interrupt)? =>
+            {
                 Verification::nobody()
             }
             Verified::Undecided => return Ok(Err((Reason::Unverified, vec![]))),
@@ -247,11 +268,16 @@ impl Confirmation<'_> {
             let reason = Reason::TargetEnds(row.timed.answer.clone());
             return Ok(Err((reason, contradictions(&claim, &slow))));
         }
-        let gives_up =
-            slow.iter().any(|row| failing(&row.timed, self.settings.confirm_limit) == Some(Failing::GivesUp));
+        let gives_up = slow
+            .iter()
+            .any(|row| failing(&row.timed, self.settings.confirm_limit) == Some(Failing::GivesUp));
         // Short runs would end before the memory is taken.
         let is_memory = slow.iter().all(|row| is_of_memory(row, &claim));
-        let seeds = if is_memory { Vec::new() } else { self.profile_runs(script, seed_limit, ledger, interrupt)? };
+        let seeds = if is_memory {
+            Vec::new()
+        } else {
+            self.profile_runs(script, seed_limit, ledger, interrupt)?
+        };
         Ok(Ok(Confirmed {
             target: self.target.name().to_owned(),
             reference: self.reference.name().to_owned(),
@@ -265,9 +291,14 @@ impl Confirmation<'_> {
         }))
     }
 
-    /// Against another version of the target, the right answer after the search limit fails too: the reference took a tenth.
+    /// Against another version of the target, the right answer after the search limit fails too:
+    /// the reference took a tenth.
     fn fails(&self, row: &RunRow, claim: &RunRow) -> bool {
-        let late = self.settings.search_limit.as_secs_f64().max(f64::from(REFERENCE_SHARE) * claim.timed.cpu_seconds);
+        let late = self
+            .settings
+            .search_limit
+            .as_secs_f64()
+            .max(f64::from(REFERENCE_SHARE) * claim.timed.cpu_seconds);
         let is_late = row.timed.answer == claim.timed.answer && row.timed.cpu_seconds >= late;
         failing(&row.timed, self.settings.confirm_limit).is_some()
             || is_of_memory(row, claim)
@@ -276,7 +307,8 @@ impl Confirmation<'_> {
                 && self.target.executable() != self.reference.executable())
     }
 
-    /// The reference's runs, up to the first that is not quick; the first of them if all are and agree.
+    /// The reference's runs, up to the first that is not quick; the first of them if all are and
+    /// agree.
     fn reference_runs(
         &self,
         script: &Script,
@@ -309,7 +341,8 @@ impl Confirmation<'_> {
         ledger: &Ledger<'_>,
         interrupt: &Interrupt,
     ) -> Result<Vec<RunRow>, OracleError> {
-        let question = Question { script, seed: None, limit: self.settings.confirm_limit, check_model: false };
+        let question =
+            Question { script, seed: None, limit: self.settings.confirm_limit, check_model: false };
         let ended = AtomicBool::new(false);
         let run = |number| -> Result<Option<RunRow>, OracleError> {
             if ended.load(Ordering::Relaxed) {
@@ -350,7 +383,8 @@ pub(crate) struct PerScript {
     pub(crate) seeds: Duration,
     /// CPU time within which the reference must answer.
     pub(crate) reference: Duration,
-    /// Whether it comes from a user. A search would collect the reference's wrong answers, so it needs more proof of a `sat`.
+    /// Whether it comes from a user. A search would collect the reference's wrong answers, so it
+    /// needs more proof of a `sat`.
     pub(crate) is_users: bool,
 }
 
@@ -367,8 +401,12 @@ type Evidence = Result<Confirmed, Refusal>;
 
 /// The target's answers that contradict the verified one.
 fn contradictions(claim: &RunRow, target: &[RunRow]) -> Vec<Contradiction> {
-    let contrary = target.iter().filter(|row| row.timed.answer.is_solved() && row.timed.answer != claim.timed.answer);
-    contrary.map(|row| Contradiction { claim: claim.clone(), counterclaim: row.clone(), model: None }).collect()
+    let contrary = target
+        .iter()
+        .filter(|row| row.timed.answer.is_solved() && row.timed.answer != claim.timed.answer);
+    contrary
+        .map(|row| Contradiction { claim: claim.clone(), counterclaim: row.clone(), model: None })
+        .collect()
 }
 
 #[cfg(test)]

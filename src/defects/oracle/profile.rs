@@ -1,4 +1,5 @@
-//! The seed profile: how robust a defect is against the target's random seed, which maintainers ask for first.
+//! The seed profile: how robust a defect is against the target's random seed, which maintainers ask
+//! for first.
 
 use std::time::Duration;
 

@@ -17,7 +17,8 @@ use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::{Interrupt, ProcessError};
 
-/// What keeps an oracle from its verdict: our own fault or the user's wish, never a solver's failure.
+/// What keeps an oracle from its verdict: our own fault or the user's wish, never a solver's
+/// failure.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum OracleError {
@@ -38,8 +39,8 @@ pub struct Question<'a> {
     pub seed: Option<u32>,
     /// CPU seconds.
     pub limit: Duration,
-    /// Whether the solver is to check its own model of a satisfiable script: one that does not hold is
-    /// [`Answer::InvalidModel`].
+    /// Whether the solver is to check its own model of a satisfiable script: one that does not hold
+    /// is [`Answer::InvalidModel`].
     pub check_model: bool,
 }
 
@@ -54,11 +55,13 @@ pub struct Reply {
     pub output: String,
 }
 
-/// What of a script a solver was asked when it was asked for its model: what it refuses is left away.
+/// What of a script a solver was asked when it was asked for its model: what it refuses is left
+/// away.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Form {
-    /// The script's own options were left away, and `(check-sat)` stood in place of a question with a tactic.
+    /// The script's own options were left away, and `(check-sat)` stood in place of a question with
+    /// a tactic.
     pub plain: bool,
     /// The question for a model stood at the end.
     pub model: bool,
@@ -111,14 +114,15 @@ pub trait Prover: fmt::Debug + Sync {
     /// The dialect that the solver reads and writes.
     fn dialect(&self) -> Dialect;
 
-    /// Asks once. A script that cannot be written in the solver's dialect is answered `Unsupported`.
+    /// Asks once. A script that cannot be written in the solver's dialect is answered
+    /// `Unsupported`.
     ///
     /// # Errors
     /// [`OracleError`] if the solver could not be run, or the user interrupted.
     fn ask(&self, question: &Question<'_>, interrupt: &Interrupt) -> Result<Reply, OracleError>;
 
-    /// Asks about several scripts in as few processes as the solver can be asked in, without models. What is not answered
-    /// with `sat`, `unsat` or `unknown` has no answer here.
+    /// Asks about several scripts in as few processes as the solver can be asked in, without
+    /// models. What is not answered with `sat`, `unsat` or `unknown` has no answer here.
     ///
     /// # Errors
     /// [`OracleError`] if the solver could not be run, or the user interrupted.
@@ -131,14 +135,15 @@ pub trait Prover: fmt::Debug + Sync {
         one_by_one(self, scripts, limit, interrupt)
     }
 
-    /// The script with the question for a model as the solver is asked for it; `None` if the script has several questions,
-    /// or the solver prints no model.
+    /// The script with the question for a model as the solver is asked for it; `None` if the script
+    /// has several questions, or the solver prints no model.
     fn asking_for_model(&self, script: &Script) -> Option<Script> {
         asking_for_model(script)
     }
 
-    /// Asks about the script, and for its model, if the script asks one question only. What the solver refuses of that, but
-    /// not of the script, does not count: the answer stands, and the output then holds no model.
+    /// Asks about the script, and for its model, if the script asks one question only. What the
+    /// solver refuses of that, but not of the script, does not count: the answer stands, and the
+    /// output then holds no model.
     ///
     /// # Errors
     /// As [`Prover::ask`].
@@ -151,7 +156,8 @@ pub trait Prover: fmt::Debug + Sync {
         let asking = self.asking_for_model(script);
         let form = Form { plain: false, model: asking.is_some() };
         let script = asking.as_ref().unwrap_or(script);
-        let reply = self.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        let reply =
+            self.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
         Ok(ModelReply { reply, form })
     }
 
@@ -165,7 +171,8 @@ pub trait Prover: fmt::Debug + Sync {
         true
     }
 
-    /// The script without the options and tactics that it does not know, as it is asked; `None` if it knows all.
+    /// The script without the options and tactics that it does not know, as it is asked; `None` if
+    /// it knows all.
     fn adapted(&self, _script: &Script) -> Option<Script> {
         None
     }
@@ -175,7 +182,8 @@ pub trait Prover: fmt::Debug + Sync {
         None
     }
 
-    /// A faster form of it, whose replies are no evidence ([`Solver::for_screening`]); `None` if it has none.
+    /// A faster form of it, whose replies are no evidence ([`Solver::for_screening`]); `None` if it
+    /// has none.
     ///
     /// [`Solver::for_screening`]: crate::solvers::solver::installed::Solver::for_screening
     fn for_screening(&self, _interrupt: &Interrupt) -> Option<&dyn Prover> {
@@ -183,7 +191,8 @@ pub trait Prover: fmt::Debug + Sync {
     }
 }
 
-/// Asks about each script in a process of its own, as [`Prover::ask_together`] does where it cannot do better.
+/// Asks about each script in a process of its own, as [`Prover::ask_together`] does where it cannot
+/// do better.
 fn one_by_one<P: Prover + ?Sized>(
     prover: &P,
     scripts: &[&Script],
@@ -192,7 +201,8 @@ fn one_by_one<P: Prover + ?Sized>(
 ) -> Result<Together, OracleError> {
     let mut together = Together { answers: Vec::with_capacity(scripts.len()), seconds: 0.0 };
     for script in scripts {
-        let Reply { timed, .. } = prover.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        let Reply { timed, .. } =
+            prover.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
         together.seconds += timed.cpu_seconds;
         let is_one = matches!(timed.answer, Answer::Sat | Answer::Unsat | Answer::Unknown(_));
         together.answers.push(is_one.then_some(timed.answer));

@@ -14,8 +14,13 @@ pub(crate) const NO_QUERY: &str = "has no check-sat before its end or (exit), so
 /// Answers of one run that a message lists.
 const MOST_LISTED: usize = 12;
 
-/// The answer to each of `count` queries in a run that printed these `lines`, and whose answer as a whole is `end`.
-pub(crate) fn spread<'a>(count: usize, lines: impl Iterator<Item = &'a str>, end: &Answer) -> Vec<Answer> {
+/// The answer to each of `count` queries in a run that printed these `lines`, and whose answer as a
+/// whole is `end`.
+pub(crate) fn spread<'a>(
+    count: usize,
+    lines: impl Iterator<Item = &'a str>,
+    end: &Answer,
+) -> Vec<Answer> {
     // After these nothing counts that was printed.
     if count <= 1 || end.is_refusal() || matches!(end, Answer::Killed | Answer::Ignored(_)) {
         return vec![end.clone(); count];
@@ -31,7 +36,11 @@ pub(crate) fn spread<'a>(count: usize, lines: impl Iterator<Item = &'a str>, end
     }
     answers.resize(
         count,
-        if end.is_solved() { Answer::Rejected("printed too few answers".to_owned()) } else { end.clone() },
+        if end.is_solved() {
+            Answer::Rejected("printed too few answers".to_owned())
+        } else {
+            end.clone()
+        },
     );
     answers
 }
@@ -46,7 +55,8 @@ impl Reply {
 /// The answers of one run in words.
 pub(crate) fn listed(mut answers: &[Answer]) -> String {
     // The queries after the end of a run were not reached.
-    while let [.., before, last @ (Answer::Timeout | Answer::MemoryOut | Answer::Crash(_))] = answers
+    while let [.., before, last @ (Answer::Timeout | Answer::MemoryOut | Answer::Crash(_))] =
+        answers
         && before == last
     {
         answers = &answers[..answers.len() - 1];
@@ -68,7 +78,8 @@ pub(crate) fn to_query(query: usize, count: usize) -> String {
     if count > 1 { format!(" to query {}", query + 1) } else { String::new() }
 }
 
-/// The positions of the settings, declarations and assertions that are in force at the command at `end`.
+/// The positions of the settings, declarations and assertions that are in force at the command at
+/// `end`.
 pub(crate) fn in_force(script: &Script, end: usize) -> Vec<usize> {
     // Each command with the number of levels that were open; 0 outlasts them all.
     let (mut kept, mut level, mut is_global) = (Vec::<(u64, usize)>::new(), 1_u64, false);
@@ -87,7 +98,10 @@ pub(crate) fn in_force(script: &Script, end: usize) -> Vec<usize> {
             _ if command.is_other("reset") => (kept, level, is_global) = (Vec::new(), 1, false),
             _ if command.is_query() || states_answer(command) => {}
             Command::Assert(_) => kept.push((level, position)),
-            _ if is_global || command.is_other("set-") || matches!(command, Command::SetLogic(_)) => {
+            _ if is_global
+                || command.is_other("set-")
+                || matches!(command, Command::SetLogic(_)) =>
+            {
                 kept.push((0, position));
             }
             _ => kept.push((level, position)),
@@ -96,10 +110,12 @@ pub(crate) fn in_force(script: &Script, end: usize) -> Vec<usize> {
     kept.into_iter().map(|(_, position)| position).collect()
 }
 
-/// The script that asks only this query, with what is in force there and without `push` and `pop`. Assumptions are asserted.
+/// The script that asks only this query, with what is in force there and without `push` and `pop`.
+/// Assumptions are asserted.
 pub(crate) fn alone(script: &Script, query: usize) -> Script {
     let Some(end) = script.queries().nth(query) else { return script.clone() };
-    let mut commands: Vec<Command> = in_force(script, end).into_iter().map(|it| script.commands[it].clone()).collect();
+    let mut commands: Vec<Command> =
+        in_force(script, end).into_iter().map(|it| script.commands[it].clone()).collect();
     match &script.commands[end] {
         Command::CheckSatAssuming(terms) => {
             commands.extend(terms.iter().copied().map(Command::Assert).chain([Command::CheckSat]));
@@ -124,8 +140,9 @@ fn states_answer(command: &Command) -> bool {
     matches!(command, Command::Other(text) if is_status(*text))
 }
 
-/// Of a script with several queries: the one in which the target is stuck, and the script up to it. Earlier queries that the
-/// reference leaves open are dropped, because they say nothing about that one.
+/// Of a script with several queries: the one in which the target is stuck, and the script up to it.
+/// Earlier queries that the reference leaves open are dropped, because they say nothing about that
+/// one.
 pub(crate) fn stuck_query(
     script: &Script,
     target: &dyn Prover,
@@ -141,7 +158,9 @@ pub(crate) fn stuck_query(
             .ask(&Question { script, seed: None, limit, check_model: false }, interrupt)
             .map(|reply| reply.answers(script))
     };
-    let Some(query) = ask(target, script)?.iter().position(|it| matches!(it, Answer::Timeout | Answer::MemoryOut))
+    let Some(query) = ask(target, script)?
+        .iter()
+        .position(|it| matches!(it, Answer::Timeout | Answer::MemoryOut))
     else {
         return Ok(None);
     };
@@ -155,14 +174,15 @@ mod tests {
     use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn script(commands: &str) -> Script {
-        parse(&format!("(declare-const p Bool){commands}"), "", &ParseOptions::default()).expect("a script")
+        parse(&format!("(declare-const p Bool){commands}"), "", &ParseOptions::default())
+            .expect("a script")
     }
 
     #[test]
     fn a_query_alone_has_what_is_in_force() {
         let log = script(
-            "(push 2)(declare-const q Bool)(assert q)(check-sat)(pop 1)(assert p)(check-sat-assuming ((not p)))\
-            (reset)(declare-const p Bool)(check-sat-using qe)",
+            "(push 2)(declare-const q Bool)(assert q)(check-sat)(pop 1)(assert p)\
+             (check-sat-assuming ((not p)))(reset)(declare-const p Bool)(check-sat-using qe)",
         );
         let each = [
             "(declare-const q Bool)(assert q)(check-sat)",

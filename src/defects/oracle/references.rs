@@ -79,15 +79,21 @@ impl References {
     pub(crate) fn screening(&self, interrupt: &Interrupt) -> &References {
         self.screening.get_or_init(|| {
             let screening = |each: &Reference| match each {
-                Reference::Solver(solver) => Reference::Solver(Box::new(solver.screening(interrupt).clone())),
+                Reference::Solver(solver) => {
+                    Reference::Solver(Box::new(solver.screening(interrupt).clone()))
+                }
                 Reference::ModelSearch => Reference::ModelSearch,
             };
-            Arc::new(References { all: self.all.iter().map(screening).collect(), screening: OnceLock::new() })
+            Arc::new(References {
+                all: self.all.iter().map(screening).collect(),
+                screening: OnceLock::new(),
+            })
         })
     }
 
-    /// The first answer and whose it is, or else a crash, or else the first one's reply; and the CPU seconds of all that were asked. The model
-    /// search is asked first, because it costs a tenth of a solver's run.
+    /// The first answer and whose it is, or else a crash, or else the first one's reply; and the
+    /// CPU seconds of all that were asked. The model search is asked first, because it costs a
+    /// tenth of a solver's run.
     pub(crate) fn first_answer(
         &self,
         question: &Question<'_>,
@@ -99,7 +105,9 @@ impl References {
         for index in order {
             let reply = self.all[index].prover().ask(question, interrupt)?;
             seconds += reply.timed.cpu_seconds;
-            if reply.timed.answer.is_solved() || matches!(reply.timed.answer, Answer::InvalidModel(_)) {
+            if reply.timed.answer.is_solved()
+                || matches!(reply.timed.answer, Answer::InvalidModel(_))
+            {
                 return Ok((index, reply, seconds));
             }
             if (index == 0 && first.is_none()) || matches!(reply.timed.answer, Answer::Crash(_)) {
@@ -110,20 +118,27 @@ impl References {
     }
 
     /// The CPU seconds of the solver among them that takes longest for a question.
-    pub(crate) fn slowest(&self, question: &Question<'_>, interrupt: &Interrupt) -> Result<f64, OracleError> {
+    pub(crate) fn slowest(
+        &self,
+        question: &Question<'_>,
+        interrupt: &Interrupt,
+    ) -> Result<f64, OracleError> {
         let mut solvers = self.all.iter().filter(|each| matches!(each, Reference::Solver(_)));
-        solvers.try_fold(0.0, |most: f64, each| Ok(most.max(each.prover().ask(question, interrupt)?.timed.cpu_seconds)))
+        solvers.try_fold(0.0, |most: f64, each| {
+            Ok(most.max(each.prover().ask(question, interrupt)?.timed.cpu_seconds))
+        })
     }
 
-    /// The reference for a confirmation at this search `limit`: the first solver that answers the script quickly, else the
-    /// model search.
+    /// The reference for a confirmation at this search `limit`: the first solver that answers the
+    /// script quickly, else the model search.
     pub(crate) fn answering(
         &self,
         script: &Script,
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<&Reference, OracleError> {
-        let question = Question { script, seed: None, limit: limit / REFERENCE_SHARE, check_model: false };
+        let question =
+            Question { script, seed: None, limit: limit / REFERENCE_SHARE, check_model: false };
         let mut order: Vec<&Reference> = self.all.iter().filter(|_| self.all.len() > 1).collect();
         order.sort_by_key(|each| matches!(each, Reference::ModelSearch));
         for each in order {

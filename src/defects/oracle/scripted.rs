@@ -52,10 +52,12 @@ impl Prover for Scripted {
     }
 
     fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
-        let text = print(question.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+        let text =
+            print(question.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
         let answer = (self.rule)(&text);
         let output = self.prints.map_or_else(|| format!("{}\n", answer.name()), str::to_owned);
-        let cpu_seconds = if answer == Answer::Timeout { question.limit.as_secs_f64() } else { self.seconds };
+        let cpu_seconds =
+            if answer == Answer::Timeout { question.limit.as_secs_f64() } else { self.seconds };
         let timed = Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 0 };
         Ok(Reply { timed, command: self.name.to_owned(), output })
     }

@@ -1,4 +1,5 @@
-//! Suspicion of a wrong answer, from the runs that an evaluation makes anyway: who is wrong is for a hunt to find out.
+//! Suspicion of a wrong answer, from the runs that an evaluation makes anyway: who is wrong is for
+//! a hunt to find out.
 
 use std::fmt;
 

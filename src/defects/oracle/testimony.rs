@@ -1,4 +1,5 @@
-//! What one solver says about one script: its answers, its model, and what it makes of its own model when it checks it.
+//! What one solver says about one script: its answers, its model, and what it makes of its own
+//! model when it checks it.
 
 use std::time::Duration;
 
@@ -30,20 +31,23 @@ pub struct Testimony {
     pub form: Form,
     /// The answer to the script as a whole ([`Answer::of`]), and what it cost.
     pub timed: Timed,
-    /// The answers to all questions that it printed before it ended, in order: `sat`, `unsat` or `unknown`.
+    /// The answers to all questions that it printed before it ended, in order: `sat`, `unsat` or
+    /// `unknown`.
     pub answers: Vec<String>,
     /// The model that it printed; empty if it printed none.
     pub model: String,
     /// What that is worth to our evaluator.
     pub verdict: ModelVerdict,
-    /// What the solver answers when it is to check its own model; asked only where our evaluator did not confirm it.
+    /// What the solver answers when it is to check its own model; asked only where our evaluator
+    /// did not confirm it.
     pub own_check: Option<Answer>,
     /// The command line of that check.
     #[serde(default)]
     pub check_command: Option<String>,
     /// CPU seconds of all runs but the first.
     pub check_seconds: f64,
-    /// What the solver printed when it crashed, if it did so once, and not when it was asked the same again.
+    /// What the solver printed when it crashed, if it did so once, and not when it was asked the
+    /// same again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub crashed_once: Option<String>,
 }
@@ -57,7 +61,8 @@ pub enum CrashOn {
     Model,
     /// The script, while the solver checks its own model.
     OwnCheck,
-    /// One that it was asked once more, and did not crash on then: nobody can tell what the crash is about.
+    /// One that it was asked once more, and did not crash on then: nobody can tell what the crash
+    /// is about.
     Once,
 }
 
@@ -99,14 +104,21 @@ impl Testimony {
     ) -> Result<Testimony, OracleError> {
         let ModelReply { reply, form } = prover.ask_for_model(script, limit, interrupt)?;
         let asked = form.of(script);
-        // A run that somebody killed says nothing, whatever it printed before; nor does one that is to be ignored.
-        let says_nothing =
-            reply.timed.answer.is_refusal() || matches!(reply.timed.answer, Answer::Killed | Answer::Ignored(_));
-        // More answers than queries are the output of other commands, and nobody can tell which is which.
+        // A run that somebody killed says nothing, whatever it printed before; nor does one that is
+        // to be ignored.
+        let says_nothing = reply.timed.answer.is_refusal()
+            || matches!(reply.timed.answer, Answer::Killed | Answer::Ignored(_));
+        // More answers than queries are the output of other commands, and nobody can tell which is
+        // which.
         let answers = Some(answers_in(&reply.output))
             .filter(|it| !says_nothing && it.len() <= script.queries().count().max(1))
             .unwrap_or_default();
-        let mut testimony = Testimony { command: reply.command, form, answers, ..Testimony::new(prover, reply.timed) };
+        let mut testimony = Testimony {
+            command: reply.command,
+            form,
+            answers,
+            ..Testimony::new(prover, reply.timed)
+        };
         if matches!(testimony.timed.answer, Answer::Crash(_)) {
             return testimony.of_crash(prover, script, &reply.output, limit, interrupt);
         }
@@ -130,8 +142,9 @@ impl Testimony {
         Ok(testimony)
     }
 
-    /// What a crash is about: the script itself, which a reader asks first, or the question for a model, or nobody can tell,
-    /// because it does not come again. `output` is what was printed when it came.
+    /// What a crash is about: the script itself, which a reader asks first, or the question for a
+    /// model, or nobody can tell, because it does not come again. `output` is what was printed when
+    /// it came.
     fn of_crash(
         mut self,
         prover: &dyn Prover,
@@ -141,7 +154,8 @@ impl Testimony {
         interrupt: &Interrupt,
     ) -> Result<Testimony, OracleError> {
         let asked = self.form.of(script);
-        let again = prover.ask(&Question { script: &asked, seed: None, limit, check_model: false }, interrupt)?;
+        let again = prover
+            .ask(&Question { script: &asked, seed: None, limit, check_model: false }, interrupt)?;
         self.check_seconds = again.timed.cpu_seconds;
         if matches!(again.timed.answer, Answer::Crash(_)) {
             self.timed.answer = again.timed.answer;
@@ -150,7 +164,8 @@ impl Testimony {
             return Ok(self);
         }
         if self.form.model {
-            // Without the question it was fine: because of the question, or because it seldom crashes?
+            // Without the question it was fine: because of the question, or because it seldom
+            // crashes?
             let ModelReply { reply, form } = prover.ask_for_model(script, limit, interrupt)?;
             self.check_seconds += reply.timed.cpu_seconds;
             if form.model && matches!(reply.timed.answer, Answer::Crash(_)) {
@@ -164,7 +179,9 @@ impl Testimony {
     /// The message of a crash, and what was asked when it came.
     pub fn crash(&self) -> Option<(&str, CrashOn)> {
         match (&self.timed.answer, &self.own_check) {
-            (Answer::Crash(message), _) if self.crashed_once.is_some() => Some((message, CrashOn::Once)),
+            (Answer::Crash(message), _) if self.crashed_once.is_some() => {
+                Some((message, CrashOn::Once))
+            }
             (Answer::Crash(message), _) if self.form.model => Some((message, CrashOn::Model)),
             (Answer::Crash(message), _) => Some((message, CrashOn::Script)),
             (_, Some(Answer::Crash(message))) => Some((message, CrashOn::OwnCheck)),
@@ -177,7 +194,8 @@ impl Testimony {
         self.timed.cpu_seconds + self.check_seconds
     }
 
-    /// Whether the solver says `sat` with a model that does not hold, by our evaluator or by its own check.
+    /// Whether the solver says `sat` with a model that does not hold, by our evaluator or by its
+    /// own check.
     pub fn model_is_wrong(&self) -> bool {
         matches!(self.verdict, ModelVerdict::Refuted(_))
             || [Some(&self.timed.answer), self.own_check.as_ref()]
@@ -194,7 +212,12 @@ fn beginning_of(output: &str) -> String {
 
 /// The answers among the lines of an output.
 fn answers_in(output: &str) -> Vec<String> {
-    output.lines().map(str::trim).filter(|line| ["sat", "unsat", "unknown"].contains(line)).map(str::to_owned).collect()
+    output
+        .lines()
+        .map(str::trim)
+        .filter(|line| ["sat", "unsat", "unknown"].contains(line))
+        .map(str::to_owned)
+        .collect()
 }
 
 #[cfg(test)]
@@ -206,7 +229,8 @@ mod tests {
     use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn script(text: &str) -> Script {
-        parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a sound script")
+        parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
+            .expect("a sound script")
     }
 
     /// Refuses scripts with options, and finds its own models wrong.
@@ -235,12 +259,20 @@ mod tests {
 
         fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
             let refused = without_own_options(question.script).is_some();
-            let answer =
-                if refused { Answer::Rejected("no".to_owned()) } else { Answer::InvalidModel("wrong".to_owned()) };
+            let answer = if refused {
+                Answer::Rejected("no".to_owned())
+            } else {
+                Answer::InvalidModel("wrong".to_owned())
+            };
             Ok(Picky::reply(answer, ""))
         }
 
-        fn ask_for_model(&self, _: &Script, _: Duration, _: &Interrupt) -> Result<ModelReply, OracleError> {
+        fn ask_for_model(
+            &self,
+            _: &Script,
+            _: Duration,
+            _: &Interrupt,
+        ) -> Result<ModelReply, OracleError> {
             let reply = Picky::reply(Answer::Sat, "sat\n");
             Ok(ModelReply { reply, form: Form { plain: true, model: false } })
         }
@@ -249,7 +281,8 @@ mod tests {
     #[test]
     fn a_solver_checks_its_model_of_what_it_was_asked() {
         let own = script("(set-option :mine true)(declare-const x Int)(assert (> x 0))(check-sat)");
-        let testimony = Testimony::of(&Picky, &own, Duration::from_secs(1), &Interrupt::new()).expect("nothing is run");
+        let testimony = Testimony::of(&Picky, &own, Duration::from_secs(1), &Interrupt::new())
+            .expect("nothing is run");
         assert_eq!(testimony.own_check, Some(Answer::InvalidModel("wrong".to_owned())));
     }
 }

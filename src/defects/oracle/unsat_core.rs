@@ -13,7 +13,8 @@ use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 
-/// The positions of the assertions in the core of the last query, and the run. A solver that gives no core gives no positions.
+/// The positions of the assertions in the core of the last query, and the run. A solver that gives
+/// no core gives no positions.
 pub(crate) fn unsat_core(
     solver: &dyn Prover,
     script: &Script,
@@ -33,14 +34,25 @@ pub(crate) fn unsat_core(
             }
             positions.insert(format!("core!{position}"), position);
             let head = Head::Annotation(Symbol::new(&format!(":named core!{position}")));
-            *term = named.terms.intern(Parts { head, sort: Sort::BOOL, arguments: &[*term], words: &[], binders: &[] });
+            *term = named.terms.intern(Parts {
+                head,
+                sort: Sort::BOOL,
+                arguments: &[*term],
+                words: &[],
+                binders: &[],
+            });
         }
     }
     named.commands.retain(|it| !it.is_other("set-option :produce-unsat-cores"));
     named.commands.insert(0, Command::Other(Symbol::new("(set-option :produce-unsat-cores true)")));
     named.commands.push(Command::Other(Symbol::new("(get-unsat-core)")));
-    let reply = solver.ask(&Question { script: &named, seed: None, limit, check_model: false }, interrupt)?;
-    let output = if reply.answers(&named).last() == Some(&Answer::Unsat) { reply.output.as_str() } else { "" };
+    let reply = solver
+        .ask(&Question { script: &named, seed: None, limit, check_model: false }, interrupt)?;
+    let output = if reply.answers(&named).last() == Some(&Answer::Unsat) {
+        reply.output.as_str()
+    } else {
+        ""
+    };
     let words = output.split(|c: char| c.is_whitespace() || "()|".contains(c));
     Ok((words.filter_map(|word| positions.get(word).copied()).collect(), reply.timed))
 }

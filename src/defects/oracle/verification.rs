@@ -1,4 +1,5 @@
-//! Whether a reference's answer can be trusted: its model holds by our evaluator, or another solver checks it or agrees.
+//! Whether a reference's answer can be trusted: its model holds by our evaluator, or another solver
+//! checks it or agrees.
 
 use serde::{Deserialize, Serialize};
 
@@ -20,19 +21,22 @@ use std::time::Duration;
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verification {
-    /// The reference's model satisfies every assertion by our own evaluator: no solver's word is needed.
+    /// The reference's model satisfies every assertion by our own evaluator: no solver's word is
+    /// needed.
     ModelEvaluated {
         /// The model.
         model: Model,
     },
-    /// The reference's model was substituted into the script, and another solver found that it satisfies it.
+    /// The reference's model was substituted into the script, and another solver found that it
+    /// satisfies it.
     ModelChecked {
         /// The solver that checked.
         by: String,
         /// The model.
         model: Model,
     },
-    /// The reference itself checked its model against the script: weaker, and asked only where nobody else decides.
+    /// The reference itself checked its model against the script: weaker, and asked only where
+    /// nobody else decides.
     ModelCheckedItself {
         /// The configuration that checked.
         by: String,
@@ -58,7 +62,8 @@ impl Verification {
     }
 }
 
-/// Two solvers that contradict each other: one of them is wrong. Kept with its evidence, never a performance defect.
+/// Two solvers that contradict each other: one of them is wrong. Kept with its evidence, never a
+/// performance defect.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Contradiction {
     /// The run that claims one thing.
@@ -103,12 +108,15 @@ enum Standing {
 }
 
 fn standing(reference: &dyn Prover, verifier: &dyn Prover) -> Standing {
-    // Solvers of one family are one program in the sense that matters: they share an author's mistakes. One file under two
-    // names is one program whatever the names are.
-    let is_same_file =
-        reference.executable().zip(verifier.executable()).is_some_and(|(one, other)| is_same(one, other));
+    // Solvers of one family are one program in the sense that matters: they share an author's
+    // mistakes. One file under two names is one program whatever the names are.
+    let is_same_file = reference
+        .executable()
+        .zip(verifier.executable())
+        .is_some_and(|(one, other)| is_same(one, other));
     let is_same_program = is_same_file || reference.family() == verifier.family();
-    let checks_models = ["--check-models", "model_validate=true"].iter().any(|it| verifier.name().contains(it));
+    let checks_models =
+        ["--check-models", "model_validate=true"].iter().any(|it| verifier.name().contains(it));
     match (is_same_program, checks_models) {
         (false, _) => Standing::Independent,
         (true, true) => Standing::ChecksItself,
@@ -142,8 +150,9 @@ impl Verifiers<'_> {
         self.verify_by_agreement(script, claim, ledger, interrupt)
     }
 
-    /// Whether an answer that nobody has verified is enough to call the target slow. An `unsat` is, unless small values
-    /// satisfy the script. A `sat` is if the caller `believes_sat`, and nothing refutes its model.
+    /// Whether an answer that nobody has verified is enough to call the target slow. An `unsat` is,
+    /// unless small values satisfy the script. A `sat` is if the caller `believes_sat`, and nothing
+    /// refutes its model.
     pub(super) fn is_plausible(
         &self,
         script: &Script,
@@ -155,7 +164,8 @@ impl Verifiers<'_> {
             let question = Question { script, seed: None, limit: self.limit, check_model: false };
             return Ok(ModelSearch.ask(&question, interrupt)?.timed.answer != Answer::Sat);
         }
-        Ok(believes_sat && !Testimony::of(self.reference, script, self.limit, interrupt)?.model_is_wrong())
+        Ok(believes_sat
+            && !Testimony::of(self.reference, script, self.limit, interrupt)?.model_is_wrong())
     }
 
     fn verify_model(
@@ -168,7 +178,8 @@ impl Verifiers<'_> {
         // The claim is about the last query.
         let script = &queries::alone(script, script.queries().count().saturating_sub(1));
         let Some(asking) = model::asking_for_values(script) else { return Ok(Verified::Undecided) };
-        let question = Question { script: &asking, seed: None, limit: self.limit, check_model: false };
+        let question =
+            Question { script: &asking, seed: None, limit: self.limit, check_model: false };
         let output = ledger.ask(Step::Values, self.reference, &question, interrupt)?;
         let Some(model) = Model::read(&output) else { return Ok(Verified::Undecided) };
         if verdict(model_in(&output), script, self.reference.dialect()) == ModelVerdict::Satisfies {
@@ -181,11 +192,14 @@ impl Verifiers<'_> {
                 return Ok(Verified::Undecided);
             }
         };
-        let question = Question { script: &with_model, seed: None, limit: self.limit, check_model: false };
+        let question =
+            Question { script: &with_model, seed: None, limit: self.limit, check_model: false };
         for (number, verifier) in self.with_standing(Standing::Independent) {
             let row = ledger.run(Step::ModelCheck(number), verifier, &question, interrupt)?;
             match row.timed.answer {
-                Answer::Sat => return Ok(Verified::Yes(Verification::ModelChecked { by: row.solver, model })),
+                Answer::Sat => {
+                    return Ok(Verified::Yes(Verification::ModelChecked { by: row.solver, model }));
+                }
                 Answer::Unsat => return Ok(contradiction(claim, row, Some(model))),
                 _ => {}
             }
@@ -224,9 +238,11 @@ impl Verifiers<'_> {
     /// The verifiers of this standing, each with its number; those of other authors come first.
     fn with_standing(&self, wanted: Standing) -> impl Iterator<Item = (u32, &dyn Prover)> {
         let numbered = (0..).zip(self.others.iter().copied());
-        let mut found: Vec<(u32, &dyn Prover)> =
-            numbered.filter(|(_, verifier)| standing(self.reference, *verifier) == wanted).collect();
-        found.sort_by_key(|(_, verifier)| share_authors(self.reference.family(), verifier.family()));
+        let mut found: Vec<(u32, &dyn Prover)> = numbered
+            .filter(|(_, verifier)| standing(self.reference, *verifier) == wanted)
+            .collect();
+        found
+            .sort_by_key(|(_, verifier)| share_authors(self.reference.family(), verifier.family()));
         found.into_iter()
     }
 }
@@ -280,13 +296,17 @@ mod tests {
             std::fs::write(&path, text).expect("a file");
             path
         };
-        let (one, copy, other) = (file("z3old", "program"), file("copy", "program"), file("z3", "another"));
+        let (one, copy, other) =
+            (file("z3old", "program"), file("copy", "program"), file("z3", "another"));
         let reference = Named("/x/z3old@4.8.10", "mine", one);
         let copied = Named("z3seq@4.8.10", "z3seq", copy);
         let distinct = Named("z3@5.4.1", "z3seq", other.clone());
         assert!(standing(&reference, &copied) == Standing::Dependent);
         assert!(standing(&reference, &distinct) == Standing::Independent);
-        assert!(standing(&copied, &distinct) == Standing::Dependent, "they share an author's mistakes");
+        assert!(
+            standing(&copied, &distinct) == Standing::Dependent,
+            "they share an author's mistakes"
+        );
         let checks = Named("z3@5.4.1 model_validate=true", "z3seq", other);
         assert!(standing(&copied, &checks) == Standing::ChecksItself);
     }
@@ -294,9 +314,15 @@ mod tests {
     #[test]
     fn solvers_of_other_authors_are_asked_first() {
         let named = |name, family| Named(name, family, PathBuf::from("/nowhere").join(name));
-        let (reference, first, second) = (named("cvc4", "cvc4"), named("cvc5", "cvc5"), named("z3", "z3seq"));
-        let verifiers = Verifiers { reference: &reference, others: &[&first, &second], limit: Duration::from_secs(1) };
-        let order: Vec<u32> = verifiers.with_standing(Standing::Independent).map(|(number, _)| number).collect();
+        let (reference, first, second) =
+            (named("cvc4", "cvc4"), named("cvc5", "cvc5"), named("z3", "z3seq"));
+        let verifiers = Verifiers {
+            reference: &reference,
+            others: &[&first, &second],
+            limit: Duration::from_secs(1),
+        };
+        let order: Vec<u32> =
+            verifiers.with_standing(Standing::Independent).map(|(number, _)| number).collect();
         assert_eq!(order, [1, 0]);
     }
 }

@@ -1,4 +1,5 @@
-//! What a solver's model is worth to our evaluator: whether it satisfies the script, and what shows that it does not.
+//! What a solver's model is worth to our evaluator: whether it satisfies the script, and what shows
+//! that it does not.
 
 use serde::{Deserialize, Serialize};
 
@@ -35,7 +36,8 @@ pub enum ModelVerdict {
     Unreadable(String),
 }
 
-/// The model in an output that begins with `sat`; what a profile makes a solver print after it is none of it.
+/// The model in an output that begins with `sat`; what a profile makes a solver print after it is
+/// none of it.
 pub(crate) fn model_in(output: &str) -> &str {
     let printed = output.split_once("sat").map_or("", |(_, rest)| rest).trim();
     expression_length(printed).map_or(printed, |length| &printed[..length])
@@ -47,14 +49,20 @@ pub(crate) fn verdict(printed: &str, script: &Script, dialect: Dialect) -> Model
 }
 
 /// The same with these limits on the work for each assertion.
-pub(crate) fn verdict_within(printed: &str, script: &Script, dialect: Dialect, limits: Limits) -> ModelVerdict {
+pub(crate) fn verdict_within(
+    printed: &str,
+    script: &Script,
+    dialect: Dialect,
+    limits: Limits,
+) -> ModelVerdict {
     let text = if printed.is_empty() { "()" } else { printed };
     let given = match model::read(text, "model", script, dialect) {
         Ok(given) => given,
         Err(error) => return ModelVerdict::Unreadable(error.to_string()),
     };
     match worth(script, &given, limits) {
-        // What a model leaves out may be anything: if one choice satisfies the script, the model does.
+        // What a model leaves out may be anything: if one choice satisfies the script, the model
+        // does.
         ModelVerdict::Open(reason) => {
             let mut whole = given.clone();
             whole.complete(script);
@@ -70,14 +78,18 @@ pub(crate) fn verdict_within(printed: &str, script: &Script, dialect: Dialect, l
 /// What an interpretation makes of a script's assertions, each within these limits.
 pub fn worth(script: &Script, interpretation: &Interpretation, limits: Limits) -> ModelVerdict {
     if super::model::has_unread_query(script) {
-        return ModelVerdict::Open("the script's query is not about its assertions alone".to_owned());
+        return ModelVerdict::Open(
+            "the script's query is not about its assertions alone".to_owned(),
+        );
     }
     let mut evaluator = Evaluator::with_limits(script, interpretation, limits);
     let mut open: Option<Open> = None;
     for assertion in script.assertions() {
         match evaluator.value(assertion) {
             Ok(Value::Bool(true)) => {}
-            Ok(_) => return ModelVerdict::Refuted(shown_evidence(script, &mut evaluator, assertion)),
+            Ok(_) => {
+                return ModelVerdict::Refuted(shown_evidence(script, &mut evaluator, assertion));
+            }
             Err(why) => {
                 open.get_or_insert(why);
             }
@@ -87,13 +99,18 @@ pub fn worth(script: &Script, interpretation: &Interpretation, limits: Limits) -
 }
 
 /// The assertion and the atoms that decide it, a line each.
-pub fn shown_evidence(script: &Script, evaluator: &mut Evaluator<'_>, assertion: TermId) -> Vec<String> {
+pub fn shown_evidence(
+    script: &Script,
+    evaluator: &mut Evaluator<'_>,
+    assertion: TermId,
+) -> Vec<String> {
     let shown_outcome = |outcome: &Result<Value, Open>| match outcome {
         Ok(value) => shortened(&value.to_string(), SHOWN),
         Err(why) => why.to_string(),
     };
     let outcome = evaluator.value(assertion);
-    let mut lines = vec![format!("{} is {}", shown(&script.terms, assertion), shown_outcome(&outcome))];
+    let mut lines =
+        vec![format!("{} is {}", shown(&script.terms, assertion), shown_outcome(&outcome))];
     for atom in evidence(evaluator, assertion, MOST_ATOMS) {
         let told: Vec<String> = atom
             .arguments
@@ -102,8 +119,13 @@ pub fn shown_evidence(script: &Script, evaluator: &mut Evaluator<'_>, assertion:
             .filter(|(term, value)| term != value)
             .map(|(term, value)| format!("{term} is {value}"))
             .collect();
-        let told = if told.is_empty() { String::new() } else { format!(", where {}", told.join(", ")) };
-        lines.push(format!("{} is {}{told}", shown(&script.terms, atom.term), shown_outcome(&atom.outcome)));
+        let told =
+            if told.is_empty() { String::new() } else { format!(", where {}", told.join(", ")) };
+        lines.push(format!(
+            "{} is {}{told}",
+            shown(&script.terms, atom.term),
+            shown_outcome(&atom.outcome)
+        ));
     }
     lines
 }
@@ -120,17 +142,20 @@ mod tests {
 
     #[test]
     fn what_stands_after_a_model_is_none_of_it() {
-        let output =
-            "sat\n(\n  ;; universe (of A:\n  (define-fun |a)b| () String\n    \"x)\")\n)\n(:reason-unknown \"\")\n";
-        assert!(model_in(output).starts_with("(\n  ;;") && model_in(output).ends_with("\"x)\")\n)"));
+        let output = "sat\n(\n  ;; universe (of A:\n  (define-fun |a)b| () String\n    \"x)\")\n)\n\
+                      (:reason-unknown \"\")\n";
+        assert!(
+            model_in(output).starts_with("(\n  ;;") && model_in(output).ends_with("\"x)\")\n)")
+        );
         assert_eq!(model_in("sat\n"), "");
     }
 
     const SCRIPT: &str = "(declare-fun s () String)(declare-fun n () Int)(assert (= (str.len s) 2))\
-        (assert (or (= s \"ab\") (> (div n 0) 3)))(check-sat)";
+                          (assert (or (= s \"ab\") (> (div n 0) 3)))(check-sat)";
 
     fn script() -> Script {
-        parse(SCRIPT, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a sound script")
+        parse(SCRIPT, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
+            .expect("a sound script")
     }
 
     #[test]
@@ -139,7 +164,10 @@ mod tests {
         let of = |model: &str| verdict(model, &script, Dialect::SmtLib26);
         assert_eq!(of("((define-fun s () String \"ab\"))"), ModelVerdict::Satisfies);
         assert!(matches!(of("((define-fun s () String \"abc\"))"), ModelVerdict::Refuted(_)));
-        assert!(matches!(of("((define-fun s () String \"cd\") (define-fun n () Int 1))"), ModelVerdict::Open(_)));
+        assert!(matches!(
+            of("((define-fun s () String \"cd\") (define-fun n () Int 1))"),
+            ModelVerdict::Open(_)
+        ));
         assert!(matches!(of("((define-fun s () Int 1"), ModelVerdict::Unreadable(_)));
         // The default of what is left out happens to be none that satisfies: that refutes nothing.
         assert!(matches!(of("()"), ModelVerdict::Open(_)));
@@ -147,10 +175,14 @@ mod tests {
 
     #[test]
     fn evidence_names_the_assertion_and_what_decides_it() {
-        let ModelVerdict::Refuted(lines) = verdict("((define-fun s () String \"abc\"))", &script(), Dialect::SmtLib26)
+        let ModelVerdict::Refuted(lines) =
+            verdict("((define-fun s () String \"abc\"))", &script(), Dialect::SmtLib26)
         else {
             panic!("the length is wrong")
         };
-        assert_eq!(lines, ["(= (str.len s) 2) is false", "(= (str.len s) 2) is false, where (str.len s) is 3"]);
+        assert_eq!(
+            lines,
+            ["(= (str.len s) 2) is false", "(= (str.len s) 2) is false, where (str.len s) is 3"]
+        );
     }
 }

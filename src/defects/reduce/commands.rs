@@ -9,16 +9,17 @@ use crate::smt::operator::declarations;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
 
-/// Up to so many groups each is tried alone: that costs one accepted step and many refused ones. More are halved first:
-/// that costs more accepted steps, but few in all.
+/// Up to so many groups each is tried alone: that costs one accepted step and many refused ones.
+/// More are halved first: that costs more accepted steps, but few in all.
 const TRY_EACH: usize = 32;
 
 /// A set of commands that go together, by their indices.
 type Group = Vec<usize>;
 
 impl Search<'_> {
-    /// Keeps as few assertions as the property needs: first of the groups that share no variable with each other, then
-    /// one by one. Parts are kept before complements are: a defect is mostly in one place.
+    /// Keeps as few assertions as the property needs: first of the groups that share no variable
+    /// with each other, then one by one. Parts are kept before complements are: a defect is mostly
+    /// in one place.
     ///
     /// # Errors
     /// [`Stop`]
@@ -27,12 +28,15 @@ impl Search<'_> {
         if groups.len() > 1 {
             self.narrow(groups)?;
         }
-        let each = declarations::assertion_indices(self.best()).into_iter().map(|index| vec![index]).collect();
+        let each = declarations::assertion_indices(self.best())
+            .into_iter()
+            .map(|index| vec![index])
+            .collect();
         self.narrow(each)
     }
 
-    /// Drops what other commands than assertions and declarations the property does not need; the logic too, unless
-    /// `keep_logic`.
+    /// Drops what other commands than assertions and declarations the property does not need; the
+    /// logic too, unless `keep_logic`.
     ///
     /// # Errors
     /// [`Stop`]
@@ -45,8 +49,11 @@ impl Search<'_> {
         };
         let commands = draft.script.commands.iter().enumerate();
         // From the end: what closes or asks goes before what opens or says.
-        let edits: Vec<Edit> =
-            commands.filter(|(_, command)| droppable(command)).map(|(index, _)| Edit::Drop(index)).rev().collect();
+        let edits: Vec<Edit> = commands
+            .filter(|(_, command)| droppable(command))
+            .map(|(index, _)| Edit::Drop(index))
+            .rev()
+            .collect();
         self.make(&draft, &edits).map(|_| ())
     }
 
@@ -72,7 +79,9 @@ impl Search<'_> {
         let mut parts = 2;
         while groups.len() > 1 {
             if parts == 2 && groups.len() <= TRY_EACH {
-                if let Some(found) = self.first(groups.iter().map(|group| keeping(std::slice::from_ref(group))))? {
+                if let Some(found) =
+                    self.first(groups.iter().map(|group| keeping(std::slice::from_ref(group))))?
+                {
                     groups = vec![groups.swap_remove(found)];
                     continue;
                 }
@@ -80,7 +89,8 @@ impl Search<'_> {
                     return Ok(());
                 }
             }
-            let chunks: Vec<Vec<Group>> = groups.chunks(groups.len().div_ceil(parts)).map(<[Group]>::to_vec).collect();
+            let chunks: Vec<Vec<Group>> =
+                groups.chunks(groups.len().div_ceil(parts)).map(<[Group]>::to_vec).collect();
             if groups.len() > TRY_EACH
                 && let Some(found) = self.first(chunks.iter().map(|chunk| keeping(chunk)))?
             {
@@ -113,7 +123,10 @@ fn connected(script: &Script) -> Vec<Group> {
     let mut parents: Vec<usize> = (0..indices.len()).collect();
     for (number, &index) in indices.iter().enumerate() {
         let Command::Assert(root) = script.commands[index] else { continue };
-        #[expect(clippy::iter_over_hash_type, reason = "groups do not depend on the order in which they are joined")]
+        #[expect(
+            clippy::iter_over_hash_type,
+            reason = "groups do not depend on the order in which they are joined"
+        )]
         for symbol in declarations::symbols_under(script, std::iter::once(root)) {
             let other = *owner.entry(symbol).or_insert(number);
             let (one, other) = (root_of(&mut parents, number), root_of(&mut parents, other));

@@ -1,5 +1,5 @@
-//! Concatenations without brackets: `(str.++ (str.++ a "b") "c")` becomes `(str.++ a "bc")`. Otherwise one defect has as
-//! many reduced forms as there are ways to bracket it.
+//! Concatenations without brackets: `(str.++ (str.++ a "b") "c")` becomes `(str.++ a "bc")`.
+//! Otherwise one defect has as many reduced forms as there are ways to bracket it.
 
 use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
@@ -9,7 +9,8 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{Head, TermId, Terms};
 
 impl Search<'_> {
-    /// Takes one level of brackets out of each concatenation, and joins literals that stand side by side.
+    /// Takes one level of brackets out of each concatenation, and joins literals that stand side by
+    /// side.
     ///
     /// # Errors
     /// [`Stop`]
@@ -27,7 +28,8 @@ fn flattening(script: &Script) -> (Draft, Vec<Edit>) {
     (draft, edits)
 }
 
-/// The script with up to two levels of brackets taken out. More could blow up concatenations that share their parts.
+/// The script with up to two levels of brackets taken out. More could blow up concatenations that
+/// share their parts.
 pub(crate) fn flattened(script: &Script) -> Script {
     (0..2).fold(script.clone(), |script, _| {
         let (draft, edits) = flattening(&script);
@@ -35,19 +37,25 @@ pub(crate) fn flattened(script: &Script) -> Script {
     })
 }
 
-/// The same string with fewer brackets or literals; `None` if `term` is no concatenation, or has none to spare.
+/// The same string with fewer brackets or literals; `None` if `term` is no concatenation, or has
+/// none to spare.
 fn flatter(terms: &mut Terms, term: TermId) -> Option<TermId> {
     let head @ Head::Operator(op) = terms.head(term) else { return None };
     if op.name() != "str.++" || terms.sort(term) != Sort::STRING {
         return None;
     }
-    let opened =
-        |&inner: &TermId| if terms.head(inner) == head { terms.arguments(inner).to_vec() } else { vec![inner] };
+    let opened = |&inner: &TermId| {
+        if terms.head(inner) == head { terms.arguments(inner).to_vec() } else { vec![inner] }
+    };
     let pieces: Vec<TermId> = terms.arguments(term).iter().flat_map(opened).collect();
     let mut joined: Vec<TermId> = Vec::new();
     for piece in pieces {
         match joined.last_mut() {
-            Some(last) if [*last, piece].iter().all(|&each| matches!(terms.head(each), Head::Literal(_))) => {
+            Some(last)
+                if [*last, piece]
+                    .iter()
+                    .all(|&each| matches!(terms.head(each), Head::Literal(_))) =>
+            {
                 let text = [terms.text(*last), terms.text(piece)].concat();
                 *last = terms.string(&text);
             }
@@ -71,7 +79,8 @@ mod tests {
         ] {
             let text = format!("(declare-const a String)(assert (= {nested} {flat}))");
             let mut script = parse(&text, "test", &ParseOptions::default()).expect("a script");
-            let sides = script.terms.arguments(script.assertions().next().expect("an assertion")).to_vec();
+            let sides =
+                script.terms.arguments(script.assertions().next().expect("an assertion")).to_vec();
             assert_eq!(flatter(&mut script.terms, sides[0]), Some(sides[1]));
             assert_eq!(flatter(&mut script.terms, sides[1]), None);
         }

@@ -1,4 +1,5 @@
-//! The last step: short names, and no logic if it is not needed; checked once, together, with the result.
+//! The last step: short names, and no logic if it is not needed; checked once, together, with the
+//! result.
 
 use std::hash::Hash;
 
@@ -16,15 +17,18 @@ use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
 const RESERVED: [&str; 6] = ["as", "bv", "fp", "is", "or", "pi"];
 
 impl Search<'_> {
-    /// Polishes the best script, and makes sure that the result has the property wholly. If the polished form has not,
-    /// less is polished, and at last nothing. Returns whether all that was accepted before stands.
+    /// Polishes the best script, and makes sure that the result has the property wholly. If the
+    /// polished form has not, less is polished, and at last nothing. Returns whether all that was
+    /// accepted before stands.
     ///
     /// # Errors
     /// [`Stop`]
     pub fn polish(&mut self, keep_logic: bool, keep_names: bool) -> Result<bool, Stop> {
         let plain = self.best().clone();
         let mut tried: Vec<Script> = vec![];
-        for (logic, names) in [(keep_logic, keep_names), (true, keep_names), (keep_logic, true), (true, true)] {
+        for (logic, names) in
+            [(keep_logic, keep_names), (true, keep_names), (keep_logic, true), (true, true)]
+        {
             let mut candidate = plain.clone();
             if !logic {
                 candidate.remove_logic();
@@ -58,7 +62,13 @@ pub fn renamed(script: &Script) -> Script {
         _ => None,
     });
     let map = shortened(declared, |name| taken.contains(&name));
-    let verbatim = script.commands.iter().any(|command| matches!(command, Command::Other(text) if !text.as_str().starts_with("(set-") && !text.as_str().starts_with("(get-")));
+    let verbatim = script.commands.iter().any(|command| {
+        matches!(
+            command,
+            Command::Other(text)
+                if !text.as_str().starts_with("(set-") && !text.as_str().starts_with("(get-")
+        )
+    });
     if verbatim {
         // A command that is kept as text may name anything.
         return script.clone();
@@ -97,9 +107,16 @@ fn renamed_terms(terms: &mut Terms, map: &FxHashMap<Symbol, Symbol>) -> Vec<Term
             Head::Function(name) => Head::Function(map.get(&name).copied().unwrap_or(name)),
             other => other,
         };
-        let arguments: Vec<TermId> = parts.arguments.iter().map(|argument| results[argument.0 as usize]).collect();
+        let arguments: Vec<TermId> =
+            parts.arguments.iter().map(|argument| results[argument.0 as usize]).collect();
         let (words, binders, sort) = (parts.words.to_vec(), parts.binders.to_vec(), parts.sort);
-        results.push(terms.intern(Parts { head, sort, arguments: &arguments, words: &words, binders: &binders }));
+        results.push(terms.intern(Parts {
+            head,
+            sort,
+            arguments: &arguments,
+            words: &words,
+            binders: &binders,
+        }));
     }
     results
 }
@@ -121,7 +138,10 @@ fn kept_names(script: &Script) -> Vec<Symbol> {
 }
 
 /// Maps the old names, in order, to the shortest names that are not taken.
-fn shortened<N: Eq + Hash>(old: impl Iterator<Item = N>, is_taken: impl Fn(Symbol) -> bool) -> FxHashMap<N, Symbol> {
+fn shortened<N: Eq + Hash>(
+    old: impl Iterator<Item = N>,
+    is_taken: impl Fn(Symbol) -> bool,
+) -> FxHashMap<N, Symbol> {
     old.zip(short_names().filter(|&name| !is_taken(name))).collect()
 }
 
@@ -142,27 +162,43 @@ fn short_names() -> impl Iterator<Item = Symbol> {
     })
 }
 
-/// Short names for sorts, constructors and bound variables too, also in the text of patterns and datatypes.
+/// Short names for sorts, constructors and bound variables too, also in the text of patterns and
+/// datatypes.
 fn all_renamed(script: &Script) -> Option<Script> {
     let tokens = Tokens::of(Some(script).filter(|it| has_signatures(it))?)?;
-    let mut places: Vec<usize> =
-        tokens.lists(&["declare-fun", "declare-sort", "define-fun"]).map(|(at, _)| at + 2).collect();
+    let mut places: Vec<usize> = tokens
+        .lists(&["declare-fun", "declare-sort", "define-fun"])
+        .map(|(at, _)| at + 2)
+        .collect();
     places.extend(
-        tokens.lists(&["let", "forall", "exists"]).flat_map(|(at, _)| tokens.items(at + 2)).map(|binding| binding + 1),
+        tokens
+            .lists(&["let", "forall", "exists"])
+            .flat_map(|(at, _)| tokens.items(at + 2))
+            .map(|binding| binding + 1),
     );
     for datatype in declared_datatypes(&tokens) {
         places.push(datatype.name);
-        places.extend(datatype.constructors.into_iter().flat_map(|it| constructor_names(&tokens, it)));
+        places.extend(
+            datatype.constructors.into_iter().flat_map(|it| constructor_names(&tokens, it)),
+        );
     }
     places.sort_unstable();
     let mut old = FxHashSet::default();
-    let in_order: Vec<&str> = places.iter().map(|&at| tokens.word(at)).filter(|&word| old.insert(word)).collect();
-    let kept: FxHashSet<&str> =
-        tokens.all().map(|at| tokens.word(at)).filter(|it| !old.contains(it)).chain(RESERVED).collect();
+    let in_order: Vec<&str> =
+        places.iter().map(|&at| tokens.word(at)).filter(|&word| old.insert(word)).collect();
+    let kept: FxHashSet<&str> = tokens
+        .all()
+        .map(|at| tokens.word(at))
+        .filter(|it| !old.contains(it))
+        .chain(RESERVED)
+        .collect();
     let names = shortened(in_order.into_iter(), |name| kept.contains(name.as_str()));
     let new = |word: &str| match names.get(word) {
         Some(name) => Some(name.as_str().to_owned()),
         None => Some(format!("is-{}", names.get(word.strip_prefix("is-")?)?.as_str())),
     };
-    tokens.patched([&tokens.all().filter_map(|at| Some((at..at + 1, new(tokens.word(at))?))).collect()])
+    tokens.patched([&tokens
+        .all()
+        .filter_map(|at| Some((at..at + 1, new(tokens.word(at))?)))
+        .collect()])
 }

@@ -29,7 +29,9 @@ impl Edit {
         match self {
             Edit::Drop(command) => (command, Some(usize::MAX)),
             Edit::Replace(term, _) => (term.0 as usize, None),
-            Edit::ReplaceArgument(term, place, _) | Edit::DropArgument(term, place) => (term.0 as usize, Some(place)),
+            Edit::ReplaceArgument(term, place, _) | Edit::DropArgument(term, place) => {
+                (term.0 as usize, Some(place))
+            }
         }
     }
 }
@@ -40,7 +42,8 @@ pub struct Draft {
     /// The script.
     pub script: Script,
     fresh: FxHashMap<TermId, (Symbol, Sort)>,
-    /// The names that are taken, once a new one was needed, and the number from which names are tried.
+    /// The names that are taken, once a new one was needed, and the number from which names are
+    /// tried.
     taken: Option<FxHashSet<Symbol>>,
     number: u32,
 }
@@ -66,8 +69,8 @@ impl Draft {
         term
     }
 
-    /// The script with these edits made, without what then nobody needs: assertions of `true`, unused declarations. An
-    /// edit inside what another one replaces has no effect.
+    /// The script with these edits made, without what then nobody needs: assertions of `true`,
+    /// unused declarations. An edit inside what another one replaces has no effect.
     pub fn with(&self, edits: &[Edit]) -> Script {
         let mut script = self.script.clone();
         let changes = Changes::of(edits);
@@ -81,9 +84,12 @@ impl Draft {
             *term = results.get(term.0 as usize).copied().unwrap_or(*term);
         }
         let terms = &script.terms;
-        script
-            .commands
-            .retain(|command| !matches!(command, Command::Assert(term) if is_named(terms.parts(*term), "true")));
+        script.commands.retain(|command| {
+            !matches!(
+                command,
+                Command::Assert(term) if is_named(terms.parts(*term), "true")
+            )
+        });
         for edit in edits {
             if let Edit::Replace(_, by) | Edit::ReplaceArgument(_, _, by) = edit
                 && let Some(&(name, sort)) = self.fresh.get(by)
@@ -100,13 +106,15 @@ impl Draft {
 
 /// An edit may give a definition a variable that is declared after it.
 fn declare_before_definitions(script: &mut Script) {
-    let is_definition = |command: &Command| matches!(command, Command::Define(_) | Command::DefineRecursive(_));
+    let is_definition =
+        |command: &Command| matches!(command, Command::Define(_) | Command::DefineRecursive(_));
     let Some(start) = script.commands.iter().position(is_definition) else { return };
     for place in start..script.commands.len() {
         let Command::Declare(declaration) = &script.commands[place] else { continue };
         let uses_it = |command: &Command| {
             is_definition(command)
-                && declarations::symbols_under(script, command.terms().into_iter()).contains(&declaration.name)
+                && declarations::symbols_under(script, command.terms().into_iter())
+                    .contains(&declaration.name)
         };
         if let Some(first) = script.commands[..place].iter().position(uses_it) {
             script.commands[first..=place].rotate_right(1);
@@ -150,7 +158,8 @@ impl Changes {
         changes
     }
 
-    /// What becomes of each term of the arena as it was. Arguments precede their terms, so one pass in order does.
+    /// What becomes of each term of the arena as it was. Arguments precede their terms, so one pass
+    /// in order does.
     fn rebuilt(&self, script: &mut Script) -> Vec<TermId> {
         let before = script.terms.len() as u32;
         let mut results: Vec<TermId> = Vec::with_capacity(before as usize);
@@ -159,8 +168,10 @@ impl Changes {
         }
         let mut arguments = Vec::new();
         for term in (0..before).map(TermId) {
-            // A replacement from inside the term was edited itself; a new one comes after all and is as it is.
-            let resolve = |by: TermId, results: &[TermId]| results.get(by.0 as usize).copied().unwrap_or(by);
+            // A replacement from inside the term was edited itself; a new one comes after all and
+            // is as it is.
+            let resolve =
+                |by: TermId, results: &[TermId]| results.get(by.0 as usize).copied().unwrap_or(by);
             if let Some(&by) = self.terms.get(&term) {
                 results.push(resolve(by, &results));
                 continue;
@@ -179,8 +190,8 @@ impl Changes {
     }
 }
 
-/// `term` with these arguments; one that is left alone of an associative operator stands for the whole. If the operator
-/// cannot have so few, the term stays as it is.
+/// `term` with these arguments; one that is left alone of an associative operator stands for the
+/// whole. If the operator cannot have so few, the term stays as it is.
 fn rebuilt_with(script: &mut Script, term: TermId, arguments: &[TermId]) -> TermId {
     let terms = &mut script.terms;
     let parts = terms.parts(term);
@@ -212,15 +223,20 @@ pub fn takes_any_number(parts: Parts<'_>) -> bool {
     let signature = op.signature();
     let any = matches!(
         signature.associativity,
-        Some(Associativity::LeftAssoc | Associativity::RightAssoc | Associativity::Chainable | Associativity::Pairwise)
+        Some(
+            Associativity::LeftAssoc
+                | Associativity::RightAssoc
+                | Associativity::Chainable
+                | Associativity::Pairwise
+        )
     );
     any && parts.arguments.len() > 2
 }
 
 impl Search<'_> {
-    /// Makes as many of these edits as keep the property: all at once if that does, else of the first half what can be
-    /// made, then of the second, on top. A step that is accepted may cost a whole time limit, and one that is not costs
-    /// next to nothing: so few, large steps.
+    /// Makes as many of these edits as keep the property: all at once if that does, else of the
+    /// first half what can be made, then of the second, on top. A step that is accepted may cost a
+    /// whole time limit, and one that is not costs next to nothing: so few, large steps.
     ///
     /// # Errors
     /// [`Stop`]
@@ -234,11 +250,17 @@ impl Search<'_> {
     ///
     /// # Errors
     /// [`Stop`]
-    pub fn make_on_top(&mut self, draft: &Draft, made: &mut Vec<Edit>, edits: &[Edit]) -> Result<(), Stop> {
+    pub fn make_on_top(
+        &mut self,
+        draft: &Draft,
+        made: &mut Vec<Edit>,
+        edits: &[Edit],
+    ) -> Result<(), Stop> {
         self.make_by(&|edits| Some(draft.with(edits)), made, edits)
     }
 
-    /// The same for any kind of edit. `with` makes the script, or nothing if the edits do not go together.
+    /// The same for any kind of edit. `with` makes the script, or nothing if the edits do not go
+    /// together.
     pub(super) fn make_by<E: Copy>(
         &mut self,
         with: &dyn Fn(&[E]) -> Option<Script>,

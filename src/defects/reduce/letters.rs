@@ -1,4 +1,5 @@
-//! Fewer letters, in all string literals at once: literals that must match one another can only be shrunk together.
+//! Fewer letters, in all string literals at once: literals that must match one another can only be
+//! shrunk together.
 
 use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
@@ -10,7 +11,8 @@ use crate::smt::smtlib::term::{Head, LiteralKind, TermId};
 const MOST_LETTERS: usize = 64;
 
 impl Search<'_> {
-    /// Drops letters from all literals, as many letters at once as keep the property. Returns whether any was dropped.
+    /// Drops letters from all literals, as many letters at once as keep the property. Returns
+    /// whether any was dropped.
     ///
     /// # Errors
     /// [`Stop`]
@@ -30,7 +32,8 @@ impl Search<'_> {
         let draft = Draft::new(self.best());
         let terms = &draft.script.terms;
         let is_text = |&term: &TermId| terms.head(term) == Head::Literal(LiteralKind::String);
-        let literals: Vec<TermId> = levels(&draft.script).concat().into_iter().filter(is_text).collect();
+        let literals: Vec<TermId> =
+            levels(&draft.script).concat().into_iter().filter(is_text).collect();
         let mut counted: Vec<(usize, u32)> = Vec::new();
         for &letter in literals.iter().flat_map(|&literal| terms.text(literal)) {
             match counted.iter_mut().find(|(_, known)| *known == letter) {
@@ -44,7 +47,8 @@ impl Search<'_> {
         (draft, literals, letters)
     }
 
-    /// Drops as many of `letters` as can go, on top of those that are `gone`: all, or what can go of either half.
+    /// Drops as many of `letters` as can go, on top of those that are `gone`: all, or what can go
+    /// of either half.
     fn without(
         &mut self,
         draft: &Draft,

@@ -32,7 +32,8 @@ const SHRINKINGS: [Shrinking; 8] = [
 ];
 
 impl Search<'_> {
-    /// Shrinks literals, all together where that keeps the property, until none can be shrunk. Returns whether any was.
+    /// Shrinks literals, all together where that keeps the property, until none can be shrunk.
+    /// Returns whether any was.
     ///
     /// # Errors
     /// [`Stop`]
@@ -42,8 +43,10 @@ impl Search<'_> {
             loop {
                 let mut draft = Draft::new(self.best());
                 let literals = levels(&draft.script).concat();
-                let edits: Vec<Edit> =
-                    literals.into_iter().filter_map(|term| shrinking.edit(&mut draft, term)).collect();
+                let edits: Vec<Edit> = literals
+                    .into_iter()
+                    .filter_map(|term| shrinking.edit(&mut draft, term))
+                    .collect();
                 if !self.make(&draft, &edits)? {
                     break;
                 }
@@ -52,8 +55,8 @@ impl Search<'_> {
         Ok(self.size() < before)
     }
 
-    /// Puts `=` in the place of other predicates of two terms of one sort, and operators of shorter names in the place
-    /// of others of their group.
+    /// Puts `=` in the place of other predicates of two terms of one sort, and operators of shorter
+    /// names in the place of others of their group.
     ///
     /// # Errors
     /// [`Stop`]
@@ -86,7 +89,8 @@ impl Shrinking {
                     (Shrinking::Tenth, _) => {
                         // Digits are dropped, so that numbers beyond 64 bits shrink too.
                         let digits = terms.text(term).to_vec();
-                        let (_, shorter) = digits.split_last().filter(|(_, rest)| !rest.is_empty())?;
+                        let (_, shorter) =
+                            digits.split_last().filter(|(_, rest)| !rest.is_empty())?;
                         terms.literal(LiteralKind::Numeral, Sort::INT, shorter)
                     }
                     _ => return None,
@@ -105,9 +109,10 @@ impl Shrinking {
             Shrinking::WithoutFirst => text.get(1..)?.to_vec(),
             Shrinking::WithoutLast => text.split_last()?.1.to_vec(),
             // A digit stays a digit: what reads a number must still find one.
-            Shrinking::OneLetter => {
-                text.iter().map(|&letter| if is_digit(letter) { u32::from('0') } else { u32::from('a') }).collect()
-            }
+            Shrinking::OneLetter => text
+                .iter()
+                .map(|&letter| if is_digit(letter) { u32::from('0') } else { u32::from('a') })
+                .collect(),
             _ => return None,
         };
         Some(shorter)
@@ -118,18 +123,26 @@ fn is_digit(letter: u32) -> bool {
     (u32::from('0')..=u32::from('9')).contains(&letter)
 }
 
-/// A negation in fewer words: `distinct` for the negation of an equation, `not` for an exclusive or with `true`. So scripts
-/// that differ in nothing else become equal.
+/// A negation in fewer words: `distinct` for the negation of an equation, `not` for an exclusive or
+/// with `true`. So scripts that differ in nothing else become equal.
 fn plainer(terms: &mut Terms, term: TermId, operator: &str) -> Option<TermId> {
-    let is =
-        |terms: &Terms, term: TermId, name: &str| matches!(terms.head(term), Head::Operator(op) if op.name() == name);
+    let is = |terms: &Terms, term: TermId, name: &str| {
+        matches!(
+            terms.head(term),
+            Head::Operator(op) if op.name() == name
+        )
+    };
     match (operator, terms.arguments(term)) {
         ("not", &[inner]) if is(terms, inner, "=") => {
             let arguments = terms.arguments(inner).to_vec();
             (arguments.len() == 2).then(|| terms.applied("distinct", &arguments))?
         }
         ("xor", &[one, other]) => {
-            let inner = if is(terms, other, "true") { one } else { Some(other).filter(|_| is(terms, one, "true"))? };
+            let inner = if is(terms, other, "true") {
+                one
+            } else {
+                Some(other).filter(|_| is(terms, one, "true"))?
+            };
             terms.applied("not", &[inner])
         }
         _ => None,
@@ -143,7 +156,8 @@ fn simpler(draft: &mut Draft, term: TermId) -> Vec<TermId> {
     if let Some(by) = plainer(terms, term, op.name()) {
         return vec![by];
     }
-    let (arguments, indices, sort) = (terms.arguments(term).to_vec(), terms.indices(term).to_vec(), terms.sort(term));
+    let (arguments, indices, sort) =
+        (terms.arguments(term).to_vec(), terms.indices(term).to_vec(), terms.sort(term));
     let sorts: Vec<Sort> = arguments.iter().map(|&argument| terms.sort(argument)).collect();
     let mut by = Vec::new();
     if let (Sort::BOOL, [one, other], true) = (sort, &sorts[..], op.name() != "=")

@@ -1,8 +1,9 @@
 //! From a large script to a small one that keeps a property: reduction, or delta debugging.
 //!
-//! A property ([`property`]) is judged by runs of solvers, and those that take a whole time limit cost nearly all of
-//! the time: they are the steps that are accepted. So a reduction takes few, large steps ([`edit`]), looks at candidates
-//! under a small part of the limit, and makes sure of many steps at once ([`search`]).
+//! A property ([`property`]) is judged by runs of solvers, and those that take a whole time limit
+//! cost nearly all of the time: they are the steps that are accepted. So a reduction takes few,
+//! large steps ([`edit`]), looks at candidates under a small part of the limit, and makes sure of
+//! many steps at once ([`search`]).
 
 pub mod commands;
 pub(crate) mod concatenations;
@@ -50,8 +51,8 @@ pub struct Plan<'a> {
     pub enough: &'a (dyn Fn() -> bool + Sync),
     /// Threads that look at candidates.
     pub pool: &'a rayon::ThreadPool,
-    /// Looks are trusted to the end, and only the result is made sure of. That saves most runs that take the whole limit; if
-    /// the reduction is stopped, nothing of what it reached is certain.
+    /// Looks are trusted to the end, and only the result is made sure of. That saves most runs that
+    /// take the whole limit; if the reduction is stopped, nothing of what it reached is certain.
     pub trusting: bool,
 }
 
@@ -80,14 +81,15 @@ pub struct Reduction {
     pub tally: Tally,
     /// Why it ended.
     pub ended: Ended,
-    /// Of a reduction that was stopped: a smaller script that looks as if it had the property, which nobody made sure of.
+    /// Of a reduction that was stopped: a smaller script that looks as if it had the property,
+    /// which nobody made sure of.
     pub unsure: Option<(Script, Size)>,
     /// The last candidate that the target answered: the nearest relative that lacks the property.
     pub nearest: Option<Script>,
 }
 
-/// Reduces `script` as far as the plan goes while `property` holds. Each smaller script goes to `on_best` at once.
-/// `None` if the script lacks the property.
+/// Reduces `script` as far as the plan goes while `property` holds. Each smaller script goes to
+/// `on_best` at once. `None` if the script lacks the property.
 ///
 /// # Errors
 /// [`OracleError`] if a solver could not be run. An interrupt is none: what was reached stands.
@@ -124,14 +126,16 @@ pub fn reduce(
         let mut search = Search::new(script.clone(), property, plan, on_best, interrupt);
         on_best(search.best(), &search.size(), &search.tally());
         let sliced = if is_large { search.slice() } else { Ok(()) };
-        let result =
-            sliced.and_then(|()| search.open()).and_then(|()| search.reduce(plan.strategy, plan.freedom, plan.seed));
+        let result = sliced
+            .and_then(|()| search.open())
+            .and_then(|()| search.reduce(plan.strategy, plan.freedom, plan.seed));
         searched = ended(&mut search, result)?.map(|ended| (search, ended));
     }
     let Some((mut search, ended)) = searched else { return Ok(None) };
     let unsure = if search.is_settled() { None } else { search.retreat() };
     let (mut result, mut after) = (search.best().clone(), search.size());
-    // The normal form writes out what the input shared: where nothing could be taken from it, the input is simpler.
+    // The normal form writes out what the input shared: where nothing could be taken from it, the
+    // input is simpler.
     if after.complexity > before.complexity
         && after.bytes >= before.bytes
         && ended != Ended::Interrupted
@@ -150,8 +154,8 @@ pub fn reduce(
     }))
 }
 
-/// Why a search ended, with what it reached made sure of if there is time; `None` if it turned out that what it began with
-/// lacks the property.
+/// Why a search ended, with what it reached made sure of if there is time; `None` if it turned out
+/// that what it began with lacks the property.
 fn ended(search: &mut Search<'_>, result: Result<(), Stop>) -> Result<Option<Ended>, OracleError> {
     let (result, ended) = match result {
         Err(Stop::Limits) => (search.settle_beyond_limits().map(|_| ()), Ended::Limits),
@@ -166,7 +170,12 @@ fn ended(search: &mut Search<'_>, result: Result<(), Stop>) -> Result<Option<End
     }
 }
 
-fn holds(script: &Script, rigour: Rigour, property: &dyn Property, interrupt: &Interrupt) -> Result<bool, OracleError> {
+fn holds(
+    script: &Script,
+    rigour: Rigour,
+    property: &dyn Property,
+    interrupt: &Interrupt,
+) -> Result<bool, OracleError> {
     Ok(property.judge(script, rigour, interrupt)? == Judgement::Holds)
 }
 

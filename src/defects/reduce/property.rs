@@ -37,7 +37,11 @@ pub enum Rigour {
 
 impl Rigour {
     /// Who is asked in place of `prover`: a look is no evidence, so a fork server may make it.
-    pub(crate) fn prover<'a>(self, prover: &'a dyn Prover, interrupt: &Interrupt) -> &'a dyn Prover {
+    pub(crate) fn prover<'a>(
+        self,
+        prover: &'a dyn Prover,
+        interrupt: &Interrupt,
+    ) -> &'a dyn Prover {
         if self == Rigour::Look { screening(prover, interrupt) } else { prover }
     }
 }
@@ -58,14 +62,25 @@ pub trait Property: Sync {
     /// Whether `script` has the property.
     ///
     /// # Errors
-    /// [`OracleError`] if a solver could not be run, or the user interrupted; never what a solver does.
-    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError>;
+    /// [`OracleError`] if a solver could not be run, or the user interrupted; never what a solver
+    /// does.
+    fn judge(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Judgement, OracleError>;
 
-    /// The positions of the assertions that a solver needs for an `unsat` that must stay. A reduction drops the others first.
+    /// The positions of the assertions that a solver needs for an `unsat` that must stay. A
+    /// reduction drops the others first.
     ///
     /// # Errors
     /// As [`Property::judge`].
-    fn unsat_core(&self, _script: &Script, _interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+    fn unsat_core(
+        &self,
+        _script: &Script,
+        _interrupt: &Interrupt,
+    ) -> Result<Vec<usize>, OracleError> {
         Ok(Vec::new())
     }
 
@@ -74,7 +89,8 @@ pub trait Property: Sync {
         false
     }
 
-    /// Whether looks have cost so much since the last milestone that a search which trusts them should make one.
+    /// Whether looks have cost so much since the last milestone that a search which trusts them
+    /// should make one.
     fn is_milestone_due(&self) -> bool {
         false
     }

@@ -65,10 +65,11 @@ pub struct Search<'a> {
     verdicts: HashMap<u128, Judgement>,
     tally: Tally,
     nearest: Option<Script>,
-    /// Whether looks are trusted, so that the first milestone is the last: until one of them was wrong.
+    /// Whether looks are trusted, so that the first milestone is the last: until one of them was
+    /// wrong.
     trusting: bool,
-    /// Whether what is settled has the property for certain; else it is what the search began with, and stands first in the
-    /// trail.
+    /// Whether what is settled has the property for certain; else it is what the search began with,
+    /// and stands first in the trail.
     is_founded: bool,
 }
 
@@ -103,13 +104,15 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Trusts looks from now on, as that at the script that it begins with, until one turns out to be wrong.
+    /// Trusts looks from now on, as that at the script that it begins with, until one turns out to
+    /// be wrong.
     pub fn trust(&mut self) {
         (self.trusting, self.is_founded) = (true, false);
         self.trail.push(self.best.clone());
     }
 
-    /// Whether milestones are left out: no look was wrong so far, and the result will be made sure of.
+    /// Whether milestones are left out: no look was wrong so far, and the result will be made sure
+    /// of.
     pub fn is_trusting(&self) -> bool {
         self.trusting
     }
@@ -146,7 +149,8 @@ impl<'a> Search<'a> {
         self.tally
     }
 
-    /// The last candidate that the target answered: the nearest relative of the result that is no instance of it.
+    /// The last candidate that the target answered: the nearest relative of the result that is no
+    /// instance of it.
     pub fn nearest(&self) -> Option<&Script> {
         self.nearest.as_ref()
     }
@@ -175,7 +179,10 @@ impl<'a> Search<'a> {
     ///
     /// # Errors
     /// [`Stop`]
-    pub fn first(&mut self, candidates: impl IntoIterator<Item = Script>) -> Result<Option<usize>, Stop> {
+    pub fn first(
+        &mut self,
+        candidates: impl IntoIterator<Item = Script>,
+    ) -> Result<Option<usize>, Stop> {
         let threads = self.pool.current_num_threads();
         let mut rest = candidates.into_iter().enumerate();
         loop {
@@ -192,8 +199,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Looks at these candidates at once, if there is more than one thread, so that their verdicts are known when their
-    /// turn comes. What is decided never depends on it.
+    /// Looks at these candidates at once, if there is more than one thread, so that their verdicts
+    /// are known when their turn comes. What is decided never depends on it.
     ///
     /// # Errors
     /// [`Stop`]
@@ -209,11 +216,17 @@ impl<'a> Search<'a> {
             .collect();
         self.count(unknown.len() as u64)?;
         let failure = Mutex::new(None);
-        let judge = |&(hash, script): &(u128, &Script)| match self.property.judge(script, Rigour::Look, self.interrupt)
-        {
+        let judge = |&(hash, script): &(u128, &Script)| match self.property.judge(
+            script,
+            Rigour::Look,
+            self.interrupt,
+        ) {
             Ok(verdict) => Some((hash, verdict)),
             Err(error) => {
-                failure.lock().unwrap_or_else(std::sync::PoisonError::into_inner).get_or_insert(error);
+                failure
+                    .lock()
+                    .unwrap_or_else(std::sync::PoisonError::into_inner)
+                    .get_or_insert(error);
                 None
             }
         };
@@ -225,8 +238,9 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Accepts `candidate`, which is another form of the best script and need not be smaller, if it has the property
-    /// wholly. The look's verdict on it, if there is one, does not count: it may be of the same script by other names.
+    /// Accepts `candidate`, which is another form of the best script and need not be smaller, if it
+    /// has the property wholly. The look's verdict on it, if there is one, does not count: it may
+    /// be of the same script by other names.
     ///
     /// # Errors
     /// [`Stop`]
@@ -241,8 +255,8 @@ impl<'a> Search<'a> {
         Ok(true)
     }
 
-    /// A milestone: makes sure that the best script has the property wholly; if it has not, goes back to the last that
-    /// has. Returns whether all that was accepted stands.
+    /// A milestone: makes sure that the best script has the property wholly; if it has not, goes
+    /// back to the last that has. Returns whether all that was accepted stands.
     ///
     /// # Errors
     /// [`Stop`]
@@ -292,8 +306,8 @@ impl<'a> Search<'a> {
         self.settle()
     }
 
-    /// Goes back to what is settled: for a search that is stopped, whose result must have the property for certain. What
-    /// it goes back from is given, if that is smaller.
+    /// Goes back to what is settled: for a search that is stopped, whose result must have the
+    /// property for certain. What it goes back from is given, if that is smaller.
     pub fn retreat(&mut self) -> Option<(Script, Size)> {
         let best = std::mem::replace(&mut self.best, self.settled.clone());
         let size = std::mem::replace(&mut self.size, Size::of(&self.settled, self.dialect));

@@ -1,4 +1,5 @@
-//! Simpler signatures and binders: fewer datatypes, sorts, parameters, bound variables and patterns.
+//! Simpler signatures and binders: fewer datatypes, sorts, parameters, bound variables and
+//! patterns.
 
 use super::search::{Search, Stop};
 use super::tokens::{Patch, Tokens};
@@ -6,7 +7,8 @@ use crate::smt::operator::declarations::drop_unused;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{Head, TermId};
 
-/// Beyond this many tokens only what is unused is dropped: the other patches take quadratic time, and terms go first.
+/// Beyond this many tokens only what is unused is dropped: the other patches take quadratic time,
+/// and terms go first.
 const SMALL: u64 = 2000;
 
 type Pass = fn(&Tokens) -> Vec<Patch>;
@@ -16,9 +18,12 @@ const USED: [Pass; 5] = [lets, patterns, parameters, sorts, pattern_terms];
 
 /// Whether a script has more than variables and operators.
 pub(super) fn has_signatures(script: &Script) -> bool {
-    let is_plain = |term| matches!(script.terms.head(term), Head::Literal(_) | Head::Constant(_) | Head::Operator(_));
+    let is_plain = |term| {
+        matches!(script.terms.head(term), Head::Literal(_) | Head::Constant(_) | Head::Operator(_))
+    };
     let mut terms = script.terms.subterms(script.commands.iter().flat_map(Command::terms));
-    script.commands.iter().any(|it| it.is_other("declare-")) || !terms.all(|term: TermId| is_plain(term))
+    script.commands.iter().any(|it| it.is_other("declare-"))
+        || !terms.all(|term: TermId| is_plain(term))
 }
 
 impl Search<'_> {
@@ -52,8 +57,14 @@ fn attributes(tokens: &Tokens, items: &[usize]) -> Vec<(usize, usize)> {
     each.map(|attribute| (attribute[0], attribute[attribute.len() - 1])).collect()
 }
 
-fn without_attributes(tokens: &Tokens, list: usize, items: &[usize], goes: impl Fn(usize) -> bool) -> Patch {
-    let (gone, kept): (Vec<_>, Vec<_>) = attributes(tokens, items).into_iter().partition(|&(keyword, _)| goes(keyword));
+fn without_attributes(
+    tokens: &Tokens,
+    list: usize,
+    items: &[usize],
+    goes: impl Fn(usize) -> bool,
+) -> Patch {
+    let (gone, kept): (Vec<_>, Vec<_>) =
+        attributes(tokens, items).into_iter().partition(|&(keyword, _)| goes(keyword));
     let ranges = if kept.is_empty() {
         vec![list..items[0], tokens.span(items[0]).end..tokens.span(list).end]
     } else {
@@ -64,9 +75,9 @@ fn without_attributes(tokens: &Tokens, list: usize, items: &[usize], goes: impl 
 
 /// Attributes other than patterns.
 fn remarks(tokens: &Tokens) -> Vec<Patch> {
-    let each = tokens
-        .lists(&["!"])
-        .map(|(list, items)| without_attributes(tokens, list, &items, |it| tokens.word(it) != ":pattern"));
+    let each = tokens.lists(&["!"]).map(|(list, items)| {
+        without_attributes(tokens, list, &items, |it| tokens.word(it) != ":pattern")
+    });
     each.filter(|patch| !patch.is_empty()).collect()
 }
 
@@ -87,11 +98,18 @@ fn patterns(tokens: &Tokens) -> Vec<Patch> {
 fn pattern_terms(tokens: &Tokens) -> Vec<Patch> {
     let patterns = tokens.all().filter(|&at| tokens.word(at) == ":pattern");
     let terms = patterns.flat_map(|at| tokens.span(at + 1).skip(1));
-    let pairs = terms.flat_map(|term| tokens.items(term).into_iter().skip(1).map(move |argument| (term, argument)));
-    pairs.map(|(term, argument)| tokens.replacing(term, tokens.all(), &tokens.words(argument).join(" "))).collect()
+    let pairs = terms.flat_map(|term| {
+        tokens.items(term).into_iter().skip(1).map(move |argument| (term, argument))
+    });
+    pairs
+        .map(|(term, argument)| {
+            tokens.replacing(term, tokens.all(), &tokens.words(argument).join(" "))
+        })
+        .collect()
 }
 
-/// A list that introduces names, such as a `let` or a declaration, by the positions of itself and its first two items.
+/// A list that introduces names, such as a `let` or a declaration, by the positions of itself and
+/// its first two items.
 #[derive(Clone, Copy)]
 struct Binder {
     list: usize,
@@ -109,7 +127,9 @@ fn unbound(tokens: &Tokens, binder: Binder, gone: &[usize]) -> Patch {
 }
 
 fn binders<'a>(tokens: &'a Tokens, heads: &'a [&str]) -> impl Iterator<Item = Binder> + 'a {
-    tokens.lists(heads).filter_map(|(list, items)| Some(Binder { list, bound: *items.first()?, body: *items.get(1)? }))
+    tokens.lists(heads).filter_map(|(list, items)| {
+        Some(Binder { list, bound: *items.first()?, body: *items.get(1)? })
+    })
 }
 
 fn bindings(tokens: &Tokens) -> Vec<Patch> {
@@ -118,28 +138,39 @@ fn bindings(tokens: &Tokens) -> Vec<Patch> {
     tokens.all().for_each(|at| places.entry(tokens.word(at)).or_default().push(at));
     let occurs = |name: usize, body: usize| {
         let places = &places[tokens.word(name)];
-        places.get(places.partition_point(|&at| at < body)).is_some_and(|at| tokens.span(body).contains(at))
+        places
+            .get(places.partition_point(|&at| at < body))
+            .is_some_and(|at| tokens.span(body).contains(at))
     };
-    let each = binders(tokens, &["let", "forall", "exists"]).map(|binder @ Binder { bound, body, .. }| {
-        let mut unused = tokens.items(bound);
-        unused.retain(|&binding| !occurs(binding + 1, body));
-        unbound(tokens, binder, &unused)
-    });
+    let each = binders(tokens, &["let", "forall", "exists"]).map(
+        |binder @ Binder { bound, body, .. }| {
+            let mut unused = tokens.items(bound);
+            unused.retain(|&binding| !occurs(binding + 1, body));
+            unbound(tokens, binder, &unused)
+        },
+    );
     each.filter(|patch| !patch.is_empty()).collect()
 }
 
 /// Writes the value of a `let` in the place of its name.
 fn lets(tokens: &Tokens) -> Vec<Patch> {
     let each = binders(tokens, &["let"]).flat_map(|binder @ Binder { bound, body, .. }| {
-        tokens.items(bound).into_iter().filter(|&it| tokens.items(it).len() == 2).map(move |binding| {
-            let uses = tokens.replacing(binding + 1, tokens.span(body), &tokens.words(binding + 2).join(" "));
-            [uses, unbound(tokens, binder, &[binding])].concat()
-        })
+        tokens.items(bound).into_iter().filter(|&it| tokens.items(it).len() == 2).map(
+            move |binding| {
+                let uses = tokens.replacing(
+                    binding + 1,
+                    tokens.span(body),
+                    &tokens.words(binding + 2).join(" "),
+                );
+                [uses, unbound(tokens, binder, &[binding])].concat()
+            },
+        )
     });
     each.collect()
 }
 
-/// A declared datatype, by the positions of its name and constructors, and what takes its declaration away.
+/// A declared datatype, by the positions of its name and constructors, and what takes its
+/// declaration away.
 pub(super) struct Datatype {
     pub(super) name: usize,
     pub(super) constructors: Vec<usize>,
@@ -151,7 +182,8 @@ pub(super) fn declared_datatypes(tokens: &Tokens) -> Vec<Datatype> {
     for Binder { list: command, bound: names, body: bodies } in
         binders(tokens, &["declare-datatypes", "declare-datatype"])
     {
-        let (whole, heads, each) = (vec![tokens.without(command)], tokens.items(names), tokens.items(bodies));
+        let (whole, heads, each) =
+            (vec![tokens.without(command)], tokens.items(names), tokens.items(bodies));
         if tokens.word(names) != "(" {
             found.push(Datatype { name: names, constructors: each, removal: whole });
             continue;
@@ -159,7 +191,8 @@ pub(super) fn declared_datatypes(tokens: &Tokens) -> Vec<Datatype> {
         for (place, &body) in each.iter().enumerate() {
             // Z3's older form has the name before the constructors.
             let head = heads.get(place).copied().filter(|&head| tokens.word(head) == "(");
-            let constructors = tokens.items(body).into_iter().skip(usize::from(head.is_none())).collect();
+            let constructors =
+                tokens.items(body).into_iter().skip(usize::from(head.is_none())).collect();
             let removal = if each.len() == 1 {
                 whole.clone()
             } else {
@@ -174,13 +207,17 @@ pub(super) fn declared_datatypes(tokens: &Tokens) -> Vec<Datatype> {
 /// The positions of the names of a constructor and its selectors.
 pub(super) fn constructor_names(tokens: &Tokens, constructor: usize) -> Vec<usize> {
     let mut items = tokens.items(constructor).into_iter();
-    std::iter::once(items.next().unwrap_or(constructor)).chain(items.map(|field| field + 1)).collect()
+    std::iter::once(items.next().unwrap_or(constructor))
+        .chain(items.map(|field| field + 1))
+        .collect()
 }
 
 /// Tells whether a name stands only at one position.
 fn is_unused(tokens: &Tokens) -> impl Fn(usize) -> bool {
     let mut counts = rustc_hash::FxHashMap::<&str, u32>::default();
-    tokens.all().for_each(|at| *counts.entry(tokens.word(at).trim_start_matches("is-")).or_default() += 1);
+    tokens
+        .all()
+        .for_each(|at| *counts.entry(tokens.word(at).trim_start_matches("is-")).or_default() += 1);
     move |at| counts.get(tokens.word(at)) == Some(&1)
 }
 
@@ -216,23 +253,32 @@ fn datatypes(tokens: &Tokens) -> Vec<Patch> {
 
 /// A declared sort becomes `Int`.
 fn sorts(tokens: &Tokens) -> Vec<Patch> {
-    declared_sorts(tokens).map(|it| [tokens.replacing(it.name, tokens.all(), "Int"), it.removal].concat()).collect()
+    declared_sorts(tokens)
+        .map(|it| [tokens.replacing(it.name, tokens.all(), "Int"), it.removal].concat())
+        .collect()
 }
 
 /// A function or constructor loses a parameter, and each of its applications the argument.
 fn parameters(tokens: &Tokens) -> Vec<Patch> {
-    let functions = binders(tokens, &["declare-fun", "define-fun"]).map(|it| (it.bound, tokens.items(it.body)));
+    let functions =
+        binders(tokens, &["declare-fun", "define-fun"]).map(|it| (it.bound, tokens.items(it.body)));
     let constructors = declared_datatypes(tokens).into_iter().flat_map(|it| it.constructors);
     let mut patches = Vec::new();
-    for (name, parameters) in
-        functions.chain(constructors.map(|it| (it + 1, tokens.items(it).into_iter().skip(1).collect())))
+    for (name, parameters) in functions
+        .chain(constructors.map(|it| (it + 1, tokens.items(it).into_iter().skip(1).collect())))
     {
         let head = [tokens.word(name)];
-        let uses: Vec<_> =
-            tokens.lists(&head).filter(|(at, items)| at + 1 != name && items.len() == parameters.len()).collect();
+        let uses: Vec<_> = tokens
+            .lists(&head)
+            .filter(|(at, items)| at + 1 != name && items.len() == parameters.len())
+            .collect();
         for (place, &parameter) in parameters.iter().enumerate() {
             let shorter = |(at, items): &(usize, Vec<usize>)| {
-                if items.len() == 1 { (tokens.span(*at), head[0].to_owned()) } else { tokens.without(items[place]) }
+                if items.len() == 1 {
+                    (tokens.span(*at), head[0].to_owned())
+                } else {
+                    tokens.without(items[place])
+                }
             };
             patches.push(uses.iter().map(shorter).chain([tokens.without(parameter)]).collect());
         }

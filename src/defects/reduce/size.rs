@@ -6,13 +6,17 @@ use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::TermId;
 use crate::solvers::evaluate::complexity::complexity_of_all_terms;
 
-/// The size of a script. Sizes compare field by field: what makes an instance hard to read comes first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, serde::Serialize, serde::Deserialize)]
+/// The size of a script. Sizes compare field by field: what makes an instance hard to read comes
+/// first.
+#[derive(
+    Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, serde::Serialize, serde::Deserialize,
+)]
 pub struct Size {
-    /// The complexity measure of the search (Eq. 2): the sum over all nodes of the applications that enclose them.
-    /// Definitions count too.
+    /// The complexity measure of the search (Eq. 2): the sum over all nodes of the applications
+    /// that enclose them. Definitions count too.
     pub complexity: u64,
-    /// Symbols and literals of all terms, an expanded subterm counted each time that it occurs; saturates.
+    /// Symbols and literals of all terms, an expanded subterm counted each time that it occurs;
+    /// saturates.
     pub tokens: u64,
     /// Commands, declarations among them.
     pub commands: usize,
@@ -21,7 +25,8 @@ pub struct Size {
 }
 
 impl Size {
-    /// The size of `script`; its bytes are those of `dialect`, and `usize::MAX` if that cannot spell it.
+    /// The size of `script`; its bytes are those of `dialect`, and `usize::MAX` if that cannot
+    /// spell it.
     pub fn of(script: &Script, dialect: Dialect) -> Size {
         let text = printer::print(script, dialect, &PrintOptions::default());
         Size {

@@ -21,7 +21,8 @@ pub(super) fn has_many_assertions(script: &Script) -> bool {
 }
 
 impl Search<'_> {
-    /// Reduces a large query while that goes quickly. Its options and `let`s stay, because solvers are slow without them.
+    /// Reduces a large query while that goes quickly. Its options and `let`s stay, because solvers
+    /// are slow without them.
     pub(super) fn slice(&mut self) -> Result<(), Stop> {
         // A solver fails on a `:status` that the first dropped assertion has made wrong.
         self.first(opened(self.best(), &[Opening::Remarks]))?;
@@ -37,7 +38,8 @@ impl Search<'_> {
         }
     }
 
-    /// Simplifies Boolean terms from the roots down. A simpler goal needs fewer axioms, so the core is taken again.
+    /// Simplifies Boolean terms from the roots down. A simpler goal needs fewer axioms, so the core
+    /// is taken again.
     fn simplify_formulas(&mut self) -> Result<(), Stop> {
         let (mut level, mut sliced_at) = (0, self.size().tokens);
         while let Some(mut terms) = levels(self.best()).into_iter().nth(level) {

@@ -18,7 +18,8 @@ pub enum Strategy {
     Levels,
     /// Assertions and other commands only.
     Ddmin,
-    /// `DeltaSMT`'s three phases: a search through the boolean layer, breadth-first substitution, and a new root.
+    /// `DeltaSMT`'s three phases: a search through the boolean layer, breadth-first substitution,
+    /// and a new root.
     DeltaSmt,
     /// STORM's binary search for the fewest assertions, then for the least depth.
     Storm,
@@ -72,7 +73,8 @@ impl Search<'_> {
         Ok(())
     }
 
-    /// A milestone on the way, unless looks are trusted and none is due. Returns whether all that was accepted stands.
+    /// A milestone on the way, unless looks are trusted and none is due. Returns whether all that
+    /// was accepted stands.
     fn milestone(&mut self) -> Result<bool, Stop> {
         if self.is_trusting() && !self.is_milestone_due() { Ok(true) } else { self.settle() }
     }
@@ -82,7 +84,8 @@ impl Search<'_> {
         self.drop_commands(freedom.keep_logic)?;
         self.simplify_commands()?;
         self.milestone()?;
-        // What a milestone refuted is known not to hold, and other ways are found in the next round.
+        // What a milestone refuted is known not to hold, and other ways are found in the next
+        // round.
         loop {
             let before = self.size();
             let has_signatures = has_signatures(self.best());

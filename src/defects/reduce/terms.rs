@@ -1,4 +1,5 @@
-//! Smaller terms, from the outside in: constants, variables and subterms in the place of terms of their sort.
+//! Smaller terms, from the outside in: constants, variables and subterms in the place of terms of
+//! their sort.
 
 use std::collections::VecDeque;
 
@@ -16,8 +17,9 @@ use crate::smt::smtlib::term::{Head, LiteralKind, Parts, TermId};
 const MOST_DESCENDANTS: usize = 6;
 
 impl Search<'_> {
-    /// One pass over the levels of the terms: at each, drops arguments, then puts simpler terms in the place of all
-    /// terms of the level at once, kind by kind. Returns whether anything became smaller.
+    /// One pass over the levels of the terms: at each, drops arguments, then puts simpler terms in
+    /// the place of all terms of the level at once, kind by kind. Returns whether anything became
+    /// smaller.
     ///
     /// # Errors
     /// [`Stop`]
@@ -33,15 +35,18 @@ impl Search<'_> {
         Ok(self.size() < before)
     }
 
-    /// Simplifies terms of one level together: of several ways for each, all first ways, then all second ways…
+    /// Simplifies terms of one level together: of several ways for each, all first ways, then all
+    /// second ways…
     pub(super) fn simplify_level(&mut self, terms: &[TermId], kinds: &[Kind]) -> Result<(), Stop> {
         let mut draft = Draft::new(self.best());
         let mut made: Vec<Edit> = Vec::new();
         for kind in kinds {
-            let ways: Vec<Vec<Edit>> = terms.iter().map(|&term| kind.edits(&mut draft, term)).collect();
+            let ways: Vec<Vec<Edit>> =
+                terms.iter().map(|&term| kind.edits(&mut draft, term)).collect();
             for round in 0..ways.iter().map(Vec::len).max().unwrap_or(0) {
                 let open = |edit: &Edit| !made.iter().any(|done| done.subject() == edit.subject());
-                let batch: Vec<Edit> = ways.iter().filter_map(|ways| ways.get(round)).copied().filter(open).collect();
+                let batch: Vec<Edit> =
+                    ways.iter().filter_map(|ways| ways.get(round)).copied().filter(open).collect();
                 self.make_on_top(&draft, &mut made, &batch)?;
             }
         }
@@ -60,25 +65,34 @@ impl Search<'_> {
                 .filter(|&term| takes_any_number(terms.parts(term)))
                 .collect();
             let Some(&term) = wide.get(seen) else { return Ok(()) };
-            let edits: Vec<Edit> =
-                (0..terms.arguments(term).len()).map(|place| Edit::DropArgument(term, place)).collect();
+            let edits: Vec<Edit> = (0..terms.arguments(term).len())
+                .map(|place| Edit::DropArgument(term, place))
+                .collect();
             self.make(&draft, &edits)?;
             seen += 1;
         }
     }
 
-    /// Terms that stand in several places: each place by itself, since all together could not be simplified.
+    /// Terms that stand in several places: each place by itself, since all together could not be
+    /// simplified.
     fn simplify_occurrences(&mut self) -> Result<(), Stop> {
         for kind in Kind::ALL {
             let draft = &mut Draft::new(self.best());
             let mut uses = vec![0_u32; draft.script.terms.len()];
             let reached = levels(&draft.script).concat();
             for &term in &reached {
-                draft.script.terms.arguments(term).iter().for_each(|argument| uses[argument.0 as usize] += 1);
+                draft
+                    .script
+                    .terms
+                    .arguments(term)
+                    .iter()
+                    .for_each(|argument| uses[argument.0 as usize] += 1);
             }
             let mut edits = Vec::new();
             for &parent in &reached {
-                for (place, argument) in draft.script.terms.arguments(parent).to_vec().into_iter().enumerate() {
+                for (place, argument) in
+                    draft.script.terms.arguments(parent).to_vec().into_iter().enumerate()
+                {
                     if uses[argument.0 as usize] > 1 {
                         let ways = kind.edits(draft, argument);
                         edits.extend(ways.into_iter().filter_map(|way| match way {
@@ -94,7 +108,8 @@ impl Search<'_> {
     }
 }
 
-/// The subterms of all assertions and of the definitions that cannot be expanded, by their distance from the root that is nearest.
+/// The subterms of all assertions and of the definitions that cannot be expanded, by their distance
+/// from the root that is nearest.
 pub fn levels(script: &Script) -> Vec<Vec<TermId>> {
     let mut seen = vec![false; script.terms.len()];
     let recursive = script.commands.iter().filter(|it| matches!(it, Command::DefineRecursive(_)));
@@ -132,7 +147,8 @@ pub enum Kind {
 
 impl Kind {
     /// All kinds, in the order in which they are tried.
-    pub const ALL: [Kind; 5] = [Kind::Constant, Kind::Variable, Kind::Argument, Kind::Descendant, Kind::Fresh];
+    pub const ALL: [Kind; 5] =
+        [Kind::Constant, Kind::Variable, Kind::Argument, Kind::Descendant, Kind::Fresh];
 
     /// The ways to simplify `term` so.
     pub fn edits(self, draft: &mut Draft, term: TermId) -> Vec<Edit> {
@@ -151,7 +167,10 @@ impl Kind {
             }
             Kind::Descendant => descendants(&draft.script, term),
             Kind::Fresh => {
-                if draft.script.terms.arguments(term).is_empty() || sort == Sort::UNKNOWN || sort == Sort::REGLAN {
+                if draft.script.terms.arguments(term).is_empty()
+                    || sort == Sort::UNKNOWN
+                    || sort == Sort::REGLAN
+                {
                     Vec::new()
                 } else {
                     vec![draft.fresh(sort)]
@@ -159,9 +178,10 @@ impl Kind {
             }
         };
         let is_leaf = |term: &TermId| draft.script.terms.arguments(*term).is_empty();
-        // Constants and variables for variables make no cycle: a variable never stands for a constant.
-        let is_constant =
-            is_leaf(&term) && !matches!(draft.script.terms.head(term), Head::Constant(_) | Head::Bound(_));
+        // Constants and variables for variables make no cycle: a variable never stands for a
+        // constant.
+        let is_constant = is_leaf(&term)
+            && !matches!(draft.script.terms.head(term), Head::Constant(_) | Head::Bound(_));
         if is_constant && matches!(self, Kind::Variable | Kind::Fresh) {
             return Vec::new();
         }
@@ -169,10 +189,12 @@ impl Kind {
     }
 }
 
-/// Whether `inner` may stand where `outer` stands: its sort is the same, and it needs no variable that is bound between.
+/// Whether `inner` may stand where `outer` stands: its sort is the same, and it needs no variable
+/// that is bound between.
 pub(super) fn can_stand_for(script: &Script, inner: TermId, outer: TermId) -> bool {
     let terms = &script.terms;
-    // What could not be typed, such as the name of a named term, is boolean where a boolean stands around it.
+    // What could not be typed, such as the name of a named term, is boolean where a boolean stands
+    // around it.
     let fits = terms.sort(inner) == terms.sort(outer)
         || (terms.sort(inner) == Sort::UNKNOWN && terms.sort(outer) == Sort::BOOL);
     fits && (terms.is_closed(inner) || {
@@ -181,7 +203,8 @@ pub(super) fn can_stand_for(script: &Script, inner: TermId, outer: TermId) -> bo
     })
 }
 
-/// Subterms of the term's sort below its arguments: the nearest, and the end of a chain of operators with one.
+/// Subterms of the term's sort below its arguments: the nearest, and the end of a chain of
+/// operators with one.
 fn descendants(script: &Script, term: TermId) -> Vec<TermId> {
     let terms = &script.terms;
     let mut queue: VecDeque<TermId> = terms.arguments(term).iter().copied().collect();
@@ -212,7 +235,9 @@ pub fn constants(draft: &mut Draft, sort: Sort) -> Vec<TermId> {
         table().canonical(name).map(|op| terms.apply(op, &[], sort))
     };
     match sort {
-        Sort::BOOL => ["true", "false"].into_iter().filter_map(|name| nullary(terms, name)).collect(),
+        Sort::BOOL => {
+            ["true", "false"].into_iter().filter_map(|name| nullary(terms, name)).collect()
+        }
         Sort::INT => vec![terms.numeral(0), terms.numeral(1)],
         Sort::REAL => {
             let digits = |text: &str| text.chars().map(u32::from).collect::<Vec<u32>>();
@@ -221,7 +246,8 @@ pub fn constants(draft: &mut Draft, sort: Sort) -> Vec<TermId> {
                 terms.literal(LiteralKind::Decimal, sort, &digits("1.0")),
             ]
         }
-        // The empty string makes most operators trivial, so that it seldom keeps what is wrong with a script.
+        // The empty string makes most operators trivial, so that it seldom keeps what is wrong with
+        // a script.
         Sort::STRING => vec![terms.string(&[u32::from('a')]), terms.string(&[])],
         Sort::REGLAN => {
             let empty = terms.string(&[]);
@@ -229,7 +255,8 @@ pub fn constants(draft: &mut Draft, sort: Sort) -> Vec<TermId> {
             word.into_iter().chain(nullary(terms, "re.allchar")).collect()
         }
         other => match other.width() {
-            // The parser keeps such a literal as text too: its digits would take more room than what it stands for.
+            // The parser keeps such a literal as text too: its digits would take more room than
+            // what it stands for.
             Some(width) if width > WIDEST => {
                 let literal = |value| {
                     let head = Head::Verbatim(Symbol::new(&format!("(_ bv{value} {width})")));

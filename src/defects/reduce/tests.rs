@@ -38,7 +38,12 @@ impl Words {
 }
 
 impl Property for Words {
-    fn judge(&self, script: &Script, rigour: Rigour, _: &Interrupt) -> Result<Judgement, OracleError> {
+    fn judge(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        _: &Interrupt,
+    ) -> Result<Judgement, OracleError> {
         if self.judged.fetch_add(1, Ordering::Relaxed) >= self.interrupt_after {
             return Err(OracleError::Interrupted);
         }
@@ -55,7 +60,8 @@ impl Property for Words {
 }
 
 fn text_of(script: &Script) -> String {
-    print(script, Dialect::SmtLib25, &PrintOptions::default()).expect("the dialect spells the script")
+    print(script, Dialect::SmtLib25, &PrintOptions::default())
+        .expect("the dialect spells the script")
 }
 
 fn script_of(text: &str) -> Script {
@@ -63,7 +69,12 @@ fn script_of(text: &str) -> Script {
         .unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-fn reduced(script: &Script, property: &dyn Property, strategy: Strategy, jobs: usize) -> Option<Reduction> {
+fn reduced(
+    script: &Script,
+    property: &dyn Property,
+    strategy: Strategy,
+    jobs: usize,
+) -> Option<Reduction> {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs).build().expect("threads");
     let plan = Plan {
         strategy,
@@ -79,21 +90,26 @@ fn reduced(script: &Script, property: &dyn Property, strategy: Strategy, jobs: u
 }
 
 const MIXED: &str = "(set-info :status sat)\n(set-logic QF_S)\n(declare-fun first () String)\n\
-    (declare-fun second () String)\n(declare-fun third () Int)\n(declare-fun other () String)\n\
-    (define-fun twice ((x String)) String (str.++ x x))\n\
-    (assert (= (str.len (twice other)) 4))\n\
-    (assert (and (= other \"abcd\") (let ((l (str.len first))) (> (str.indexof (str.++ first \"needle\" second) \
-    second third) (+ l (* 2 l))))))\n(assert (str.in.re other (re.* (str.to.re \"ab\"))))\n(check-sat)\n(exit)\n";
+                     (declare-fun second () String)\n(declare-fun third () Int)\n\
+                     (declare-fun other () String)\n\
+                     (define-fun twice ((x String)) String (str.++ x x))\n\
+                     (assert (= (str.len (twice other)) 4))\n\
+                     (assert (and (= other \"abcd\") (let ((l (str.len first))) (> (str.indexof \
+                     (str.++ first \"needle\" second) second third) (+ l (* 2 l))))))\n\
+                     (assert (str.in.re other (re.* (str.to.re \"ab\"))))\n(check-sat)\n(exit)\n";
 
 #[test]
 fn what_the_property_does_not_need_goes() {
-    let reduction =
-        reduced(&script_of(MIXED), &Words::new(&["str.indexof"]), Strategy::Levels, 1).expect("the input has it");
+    let reduction = reduced(&script_of(MIXED), &Words::new(&["str.indexof"]), Strategy::Levels, 1)
+        .expect("the input has it");
     assert_eq!(reduction.ended, Ended::Fixpoint);
     let text = text_of(&reduction.script);
     assert_eq!(reduction.script.assertions().count(), 1, "{text}");
     assert_eq!(reduction.script.declarations().count(), 0, "{text}");
-    assert!(!text.contains("set-logic") && !text.contains("exit") && !text.contains("needle"), "{text}");
+    assert!(
+        !text.contains("set-logic") && !text.contains("exit") && !text.contains("needle"),
+        "{text}"
+    );
     assert!(reduction.after < reduction.before);
 }
 
@@ -121,7 +137,8 @@ fn what_is_to_be_kept_is_kept() {
 fn every_strategy_keeps_the_property_and_never_grows() {
     for strategy in [Strategy::Levels, Strategy::Ddmin, Strategy::DeltaSmt, Strategy::Storm] {
         let property = Words::new(&["str.indexof", "needle"]);
-        let reduction = reduced(&script_of(MIXED), &property, strategy, 1).expect("the input has it");
+        let reduction =
+            reduced(&script_of(MIXED), &property, strategy, 1).expect("the input has it");
         let text = text_of(&reduction.script);
         assert!(text.contains("str.indexof") && text.contains("needle"), "{strategy:?}: {text}");
         assert!(reduction.after < reduction.before, "{strategy:?}: {text}");
@@ -147,13 +164,16 @@ fn a_reduction_stops_when_it_is_enough_with_what_it_has() {
     let reduction = reduce(&script_of(MIXED), &property, &plan, &|_, _, _| {}, &Interrupt::new());
     let reduction = reduction.expect("no solver").expect("the input has it");
     assert_eq!(reduction.ended, Ended::Limits);
-    assert!(reduction.after < reduction.before && text_of(&reduction.script).contains("str.indexof"));
+    assert!(
+        reduction.after < reduction.before && text_of(&reduction.script).contains("str.indexof")
+    );
 }
 
 #[test]
 fn what_could_not_be_made_smaller_than_its_normal_form_stays_as_it_is() {
-    let text = "(declare-fun x () String)\n(define-fun twice ((y String)) String (str.++ y \"ab\" y))\n\
-        (assert (= (str.indexof (twice (twice x)) (twice (twice x)) 0) 1))\n(check-sat)\n";
+    let text = "(declare-fun x () String)\n\
+                (define-fun twice ((y String)) String (str.++ y \"ab\" y))\n\
+                (assert (= (str.indexof (twice (twice x)) (twice (twice x)) 0) 1))\n(check-sat)\n";
     let script = script_of(text);
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("threads");
     let plan = Plan {
@@ -169,11 +189,16 @@ fn what_could_not_be_made_smaller_than_its_normal_form_stays_as_it_is() {
     let property = Words::new(&["str.indexof"]);
     let reduction = reduce(&script, &property, &plan, &|_, _, _| {}, &Interrupt::new());
     let reduction = reduction.expect("no solver").expect("the input has it");
-    assert!(reduction.after.complexity <= reduction.before.complexity, "{}", text_of(&reduction.script));
+    assert!(
+        reduction.after.complexity <= reduction.before.complexity,
+        "{}",
+        text_of(&reduction.script)
+    );
     assert_eq!(reduction.script, script);
 }
 
-/// Holds while the first literal is the second with the third, one letter or more, replaced by the fourth.
+/// Holds while the first literal is the second with the third, one letter or more, replaced by the
+/// fourth.
 struct TrueReplacement;
 
 impl Property for TrueReplacement {
@@ -188,8 +213,10 @@ impl Property for TrueReplacement {
 
 #[test]
 fn literals_that_must_match_are_shrunk_together() {
-    let text = "(assert (= \"LAbZALAbZA\" (str.replace_all \"LL\" \"L\" \"LAbZA\")))\n(check-sat)\n";
-    let script = parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a script");
+    let text =
+        "(assert (= \"LAbZALAbZA\" (str.replace_all \"LL\" \"L\" \"LAbZA\")))\n(check-sat)\n";
+    let script =
+        parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a script");
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("threads");
     let dialect = Dialect::SmtLib26;
     let plan = Plan {
@@ -204,28 +231,39 @@ fn literals_that_must_match_are_shrunk_together() {
     };
     let reduction = reduce(&script, &TrueReplacement, &plan, &|_, _, _| {}, &Interrupt::new());
     let script = reduction.expect("no solver").expect("the input has it").script;
-    let text = print(&script, dialect, &PrintOptions::default()).expect("the dialect spells the script");
+    let text =
+        print(&script, dialect, &PrintOptions::default()).expect("the dialect spells the script");
     assert_eq!(text, "(assert (= \"a\" (str.replace \"a\" \"a\" \"a\")))\n");
 }
 
 #[test]
 fn a_script_without_the_property_is_told() {
-    assert!(reduced(&script_of(MIXED), &Words::new(&["str.replace"]), Strategy::Levels, 1).is_none());
+    assert!(
+        reduced(&script_of(MIXED), &Words::new(&["str.replace"]), Strategy::Levels, 1).is_none()
+    );
 }
 
 #[test]
 fn the_number_of_jobs_changes_nothing() {
     let run = |jobs| {
         let property = Words::new(&["str.indexof", "str.len", "needle"]);
-        text_of(&reduced(&script_of(MIXED), &property, Strategy::Levels, jobs).expect("the input has it").script)
+        text_of(
+            &reduced(&script_of(MIXED), &property, Strategy::Levels, jobs)
+                .expect("the input has it")
+                .script,
+        )
     };
     assert_eq!(run(1), run(4));
 }
 
 #[test]
 fn a_milestone_takes_back_what_looks_let_through() {
-    let property = Words { looked_for: vec!["str.indexof"], ..Words::new(&["str.indexof", "str.len", "needle"]) };
-    let reduction = reduced(&script_of(MIXED), &property, Strategy::Levels, 1).expect("the input has it");
+    let property = Words {
+        looked_for: vec!["str.indexof"],
+        ..Words::new(&["str.indexof", "str.len", "needle"])
+    };
+    let reduction =
+        reduced(&script_of(MIXED), &property, Strategy::Levels, 1).expect("the input has it");
     let text = text_of(&reduction.script);
     assert!(text.contains("str.len") && text.contains("needle"), "{text}");
     assert!(reduction.tally.refuted > 0);
@@ -246,7 +284,8 @@ fn trusted_looks_are_made_sure_of_once_and_what_was_wrong_is_taken_back() {
             enough: &|| false,
             pool: &pool,
         };
-        let reduction = reduce(&script_of(MIXED), &property, &plan, &|_, _, _| {}, &Interrupt::new());
+        let reduction =
+            reduce(&script_of(MIXED), &property, &plan, &|_, _, _| {}, &Interrupt::new());
         (reduction.expect("no solver"), property.wholly.load(Ordering::Relaxed))
     };
     // Here looks ask for less, and are right all the same.
@@ -256,7 +295,10 @@ fn trusted_looks_are_made_sure_of_once_and_what_was_wrong_is_taken_back() {
     let (wrong, _) = trusting(&["str.indexof", "needle"], &["str.indexof"]);
     let wrong = wrong.expect("the input has it");
     let text = text_of(&wrong.script);
-    assert!(text.contains("needle") && text.contains("str.indexof") && wrong.tally.refuted > 0, "{text}");
+    assert!(
+        text.contains("needle") && text.contains("str.indexof") && wrong.tally.refuted > 0,
+        "{text}"
+    );
     assert!(wrong.after < wrong.before && wrong.script.assertions().count() == 1, "{text}");
     let (none, _) = trusting(&["nosuch"], &["str.indexof"]);
     assert!(none.is_none(), "only looks say that the input has it");
@@ -271,12 +313,20 @@ fn an_interrupted_reduction_still_has_the_property() {
             interrupt_after,
             ..Words::new(&["str.indexof", "str.len", "needle"])
         };
-        let reduction = reduced(&script_of(MIXED), &property, Strategy::Levels, 1).expect("the input has it");
+        let reduction =
+            reduced(&script_of(MIXED), &property, Strategy::Levels, 1).expect("the input has it");
         assert_eq!(reduction.ended, Ended::Interrupted, "after {interrupt_after}");
         let text = text_of(&reduction.script);
-        assert!(["str.indexof", "str.len", "needle"].iter().all(|word| text.contains(word)), "{text}");
+        assert!(
+            ["str.indexof", "str.len", "needle"].iter().all(|word| text.contains(word)),
+            "{text}"
+        );
         if let Some((unsure, size)) = &reduction.unsure {
-            assert!(text_of(unsure).contains("str.indexof") && *size < reduction.after, "{}", text_of(unsure));
+            assert!(
+                text_of(unsure).contains("str.indexof") && *size < reduction.after,
+                "{}",
+                text_of(unsure)
+            );
         }
         unsure_ones += usize::from(reduction.unsure.is_some());
     }
@@ -296,18 +346,23 @@ fn large() -> Script {
             411 => "second",
             _ => "other",
         };
-        writeln!(text, "(assert (= (str.++ v{number} \"{word}\") (str.replace v{number} \"a\" \"b\")))")
-            .expect("to a string");
+        writeln!(
+            text,
+            "(assert (= (str.++ v{number} \"{word}\") (str.replace v{number} \"a\" \"b\")))"
+        )
+        .expect("to a string");
     }
     script_of(&(text + "(check-sat)\n"))
 }
 
 #[test]
 fn five_hundred_assertions_take_few_candidates() {
-    let one = reduced(&large(), &Words::new(&["\"first\""]), Strategy::Levels, 1).expect("the input has it");
+    let one = reduced(&large(), &Words::new(&["\"first\""]), Strategy::Levels, 1)
+        .expect("the input has it");
     assert!(one.tally.judged < 200, "{:?}", one.tally);
     assert!(one.tally.accepted < 20, "{:?}", one.tally);
-    let two = reduced(&large(), &Words::new(&["\"first\"", "\"second\""]), Strategy::Levels, 1).expect("it has it");
+    let two = reduced(&large(), &Words::new(&["\"first\"", "\"second\""]), Strategy::Levels, 1)
+        .expect("it has it");
     assert!(two.tally.judged < 1000, "{:?}", two.tally);
     assert_eq!(two.script.assertions().count(), 2);
 }
@@ -316,11 +371,14 @@ fn five_hundred_assertions_take_few_candidates() {
 fn lets_and_definitions_are_expanded_unless_that_explodes() {
     let open = opened(&script_of(MIXED), &OPENINGS).expect("it is small");
     let text = text_of(&open);
-    assert!(!text.contains("let") && !text.contains("define-fun") && !text.contains("twice"), "{text}");
+    assert!(
+        !text.contains("let") && !text.contains("define-fun") && !text.contains("twice"),
+        "{text}"
+    );
     assert!(text.contains("(str.++ other other)"), "{text}");
     assert_eq!(open.assertions().count(), 4);
-    let shadowed =
-        "(declare-fun x () Int)\n(assert (let ((x (+ x 1))) (let ((x (+ x 2)) (y x)) (= x y))))\n(check-sat)\n";
+    let shadowed = "(declare-fun x () Int)\n\
+                    (assert (let ((x (+ x 1))) (let ((x (+ x 2)) (y x)) (= x y))))\n(check-sat)\n";
     let text = text_of(&opened(&script_of(shadowed), &OPENINGS).expect("it is small"));
     assert!(text.contains("(assert (= (+ (+ x 1) 2) (+ x 1)))"), "{text}");
 }
@@ -329,13 +387,16 @@ fn lets_and_definitions_are_expanded_unless_that_explodes() {
 fn what_a_let_shares_is_not_written_out_for_ever() {
     let mut text = String::from("(declare-fun x () String)\n(assert (let ((a0 (str.++ x x)))");
     for level in 1..60 {
-        text += &[" (let ((a", &level.to_string(), " (str.++ a", &(level - 1).to_string(), " \"y\" a"].concat();
+        text +=
+            &[" (let ((a", &level.to_string(), " (str.++ a", &(level - 1).to_string(), " \"y\" a"]
+                .concat();
         text += &[&(level - 1).to_string(), ")))"].concat();
     }
     text += &[" (= a59 \"needle\"", &")".repeat(61), ")\n(check-sat)\n"].concat();
     let script = script_of(&text);
     assert!(opened(&script, &OPENINGS).is_none());
-    let reduction = reduced(&script, &Words::new(&["needle"]), Strategy::Levels, 1).expect("the input has it");
+    let reduction =
+        reduced(&script, &Words::new(&["needle"]), Strategy::Levels, 1).expect("the input has it");
     assert!(reduction.after < reduction.before && text_of(&reduction.script).contains("needle"));
 }
 
@@ -344,22 +405,32 @@ fn an_interrupt_keeps_every_step_that_is_certain() {
     let property = Words { interrupt_after: 8, ..Words::new(&["\"first\""]) };
     let reduction = reduced(&large(), &property, Strategy::Ddmin, 1).expect("the input has it");
     assert_eq!(reduction.ended, Ended::Interrupted);
-    assert!(reduction.script.assertions().count() < 200, "{}", reduction.script.assertions().count());
+    assert!(
+        reduction.script.assertions().count() < 200,
+        "{}",
+        reduction.script.assertions().count()
+    );
 }
 
 #[test]
 fn a_definition_stays_while_a_term_that_it_names_is_used() {
-    let named = "(declare-fun a () Bool)\n(declare-fun b () Bool)\n(define-fun f () Bool (! a :named foo))\n\
-        (define-fun g () Bool (! b :named bar))\n(assert (and foo bar))\n(set-info :status sat)\n(check-sat)\n";
+    let named = "(declare-fun a () Bool)\n(declare-fun b () Bool)\n\
+                 (define-fun f () Bool (! a :named foo))\n(define-fun g () Bool (! b :named bar))\n\
+                 (assert (and foo bar))\n(set-info :status sat)\n(check-sat)\n";
     // The annotations are needed, so that the definitions cannot be expanded.
     let property = Words::new(&[":named foo", "(assert", "foo"]);
-    let text = text_of(&reduced(&script_of(named), &property, Strategy::Levels, 1).expect("the input has it").script);
+    let text = text_of(
+        &reduced(&script_of(named), &property, Strategy::Levels, 1)
+            .expect("the input has it")
+            .script,
+    );
     assert!(text.contains("(define-fun b () Bool (! a :named foo))\n(assert foo)"), "{text}");
     assert!(!text.contains("bar") && !text.contains("status"), "{text}");
 }
 
 proptest! {
-    /// Every edit of a sound script gives one: its text is read back, sort-checked, to the same script.
+    /// Every edit of a sound script gives one: its text is read back, sort-checked, to the same
+    /// script.
     #[test]
     fn every_candidate_sort_checks(seed in 0_u64..400) {
         let fragment = Fragment::paper();

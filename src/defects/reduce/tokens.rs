@@ -1,4 +1,5 @@
-//! A printed script as tokens, to edit what terms do not reach: patterns, binders, parameters, sorts and datatypes.
+//! A printed script as tokens, to edit what terms do not reach: patterns, binders, parameters,
+//! sorts and datatypes.
 
 use std::ops::Range;
 
@@ -23,7 +24,8 @@ pub(super) struct Tokens {
 impl Tokens {
     pub(super) fn of(script: &Script) -> Option<Self> {
         let text = print(script, DIALECT, &PrintOptions::default()).ok()?;
-        let (mut lexer, mut words, mut ends, mut open) = (Lexer::new(&text, false), Vec::new(), Vec::new(), Vec::new());
+        let (mut lexer, mut words, mut ends, mut open) =
+            (Lexer::new(&text, false), Vec::new(), Vec::new(), Vec::new());
         loop {
             let token = lexer.next_token().ok()?;
             let mut word = text[token.start as usize..token.end as usize].to_owned();
@@ -34,7 +36,11 @@ impl Tokens {
                 // Text that is kept as written may have bars that the printer leaves out.
                 TokenKind::QuotedSymbol => {
                     let quoted = std::mem::take(&mut word);
-                    crate::smt::smtlib::printer::write_symbol(&mut word, &quoted[1..quoted.len() - 1]).ok()?;
+                    crate::smt::smtlib::printer::write_symbol(
+                        &mut word,
+                        &quoted[1..quoted.len() - 1],
+                    )
+                    .ok()?;
                 }
                 _ => {}
             }
@@ -65,9 +71,14 @@ impl Tokens {
         std::iter::successors(inside(list + 1), |&at| inside(self.ends[at])).collect()
     }
 
-    /// The lists that begin with one of these words, each with its further items, of which it has some.
-    pub(super) fn lists<'a>(&'a self, heads: &'a [&str]) -> impl Iterator<Item = (usize, Vec<usize>)> + 'a {
-        let found = self.all().filter(|&at| self.word(at) == "(" && heads.contains(&self.word(at + 1)));
+    /// The lists that begin with one of these words, each with its further items, of which it has
+    /// some.
+    pub(super) fn lists<'a>(
+        &'a self,
+        heads: &'a [&str],
+    ) -> impl Iterator<Item = (usize, Vec<usize>)> + 'a {
+        let found =
+            self.all().filter(|&at| self.word(at) == "(" && heads.contains(&self.word(at + 1)));
         found.map(|at| (at, self.items(at).split_off(1))).filter(|(_, items)| !items.is_empty())
     }
 
@@ -77,11 +88,18 @@ impl Tokens {
 
     /// Replaces each expression in a range that equals the one at `like`.
     pub(super) fn replacing(&self, like: usize, range: Range<usize>, by: &str) -> Patch {
-        range.filter(|&at| self.words(at) == self.words(like)).map(|at| (self.span(at), by.to_owned())).collect()
+        range
+            .filter(|&at| self.words(at) == self.words(like))
+            .map(|at| (self.span(at), by.to_owned()))
+            .collect()
     }
 
-    /// The script with these patches, if it is well-formed. Of two changes that overlap, the outer one holds.
-    pub(super) fn patched<'a>(&self, patches: impl IntoIterator<Item = &'a Patch>) -> Option<Script> {
+    /// The script with these patches, if it is well-formed. Of two changes that overlap, the outer
+    /// one holds.
+    pub(super) fn patched<'a>(
+        &self,
+        patches: impl IntoIterator<Item = &'a Patch>,
+    ) -> Option<Script> {
         parse(&self.patched_text(patches), "", &ParseOptions { dialect: Some(DIALECT) }).ok()
     }
 

@@ -1,6 +1,8 @@
-//! A triage as BenchExec reads it: each confirmed defect is a task, and the target has the limit at which it was confirmed.
+//! A triage as BenchExec reads it: each confirmed defect is a task, and the target has the limit at
+//! which it was confirmed.
 //!
-//! The property is that a script is satisfiable: BenchExec's tools for SMT solvers say `true` for `sat` and `false` for `unsat`.
+//! The property is that a script is satisfiable: BenchExec's tools for SMT solvers say `true` for
+//! `sat` and `false` for `unsat`.
 
 use std::time::Duration;
 
@@ -19,19 +21,22 @@ pub const TASK: &str = "task.yml";
 /// What [`PROPERTY`] holds. BenchExec looks only at the file's name.
 pub const PROPERTY_TEXT: &str = "The script is satisfiable: `true` is `sat`, `false` is `unsat`.\n";
 
-/// The task definition of a defect whose script is in the file `input` beside it: what the reference answers is expected.
+/// The task definition of a defect whose script is in the file `input` beside it: what the
+/// reference answers is expected.
 pub fn task(input: &str, confirmed: &Confirmed) -> String {
     let verdict = confirmed
         .verification
         .is_verified()
         .then(|| format!("    expected_verdict: {}\n", confirmed.answer == Answer::Sat));
     format!(
-        "format_version: \"2.0\"\ninput_files: \"{input}\"\nproperties:\n  - property_file: ../../{PROPERTY}\n{}",
+        "format_version: \"2.0\"\ninput_files: \"{input}\"\n\
+         properties:\n  - property_file: ../../{PROPERTY}\n{}",
         verdict.unwrap_or_default()
     )
 }
 
-/// The benchmark definition of all tasks for a target of this family, with this limit of CPU time and this one of memory, bytes.
+/// The benchmark definition of all tasks for a target of this family, with this limit of CPU time
+/// and this one of memory, bytes.
 ///
 /// BenchExec itself knows `z3`; of other families it needs a module of that name.
 pub fn benchmark(family: &str, limit: Duration, memory_bytes: u64) -> String {
@@ -43,8 +48,11 @@ pub(crate) fn arguments<'a>(confirmations: impl Iterator<Item = &'a Confirmed>) 
     let mut all = Vec::new();
     for run in confirmations.flat_map(|it| &it.runs).filter(|run| run.step == Step::Confirm(0)) {
         if let Some([_program, arguments @ .., _script]) = words(&run.command).as_deref() {
-            let new: Vec<String> =
-                arguments.iter().filter(|it| *it != SAFE_MODE && !all.contains(*it)).cloned().collect();
+            let new: Vec<String> = arguments
+                .iter()
+                .filter(|it| *it != SAFE_MODE && !all.contains(*it))
+                .cloned()
+                .collect();
             all.extend(new);
         }
     }
@@ -52,14 +60,26 @@ pub(crate) fn arguments<'a>(confirmations: impl Iterator<Item = &'a Confirmed>) 
 }
 
 /// As [`benchmark`], for a target that has these arguments.
-pub(crate) fn benchmark_with(family: &str, arguments: &[String], limit: Duration, memory_bytes: u64) -> String {
+pub(crate) fn benchmark_with(
+    family: &str,
+    arguments: &[String],
+    limit: Duration,
+    memory_bytes: u64,
+) -> String {
     let option = |word: &String| {
-        format!("  <option>{}</option>\n", word.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;"))
+        format!(
+            "  <option>{}</option>\n",
+            word.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+        )
     };
     let options: String = arguments.iter().map(option).collect();
     // A user's profile may have any name; that of a module is a word.
     let word = |c: char| c.is_ascii_alphanumeric() || c == '_';
-    let tool = if family.starts_with("z3") { "z3".to_owned() } else { family.chars().filter(|c| word(*c)).collect() };
+    let tool = if family.starts_with("z3") {
+        "z3".to_owned()
+    } else {
+        family.chars().filter(|c| word(*c)).collect()
+    };
     let (seconds, megabytes) = (limit.as_secs_f64().ceil(), memory_bytes.div_ceil(1_000_000));
     format!(
         r#"<?xml version="1.0"?>
@@ -95,7 +115,8 @@ mod tests {
         let hostile = benchmark("my\"/><x", Duration::from_secs(1), 1);
         assert!(hostile.contains("<benchmark tool=\"myx\" "), "{hostile}");
         assert!(
-            benchmark("cvc5", Duration::from_secs(20), 1).contains(r#"tool="cvc5" timelimit="20 s" memlimit="1 MB""#)
+            benchmark("cvc5", Duration::from_secs(20), 1)
+                .contains(r#"tool="cvc5" timelimit="20 s" memlimit="1 MB""#)
         );
     }
 }

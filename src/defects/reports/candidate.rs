@@ -1,4 +1,5 @@
-//! What a run's folder says of its script: `defect.json`, `runs.csv`, and the report of a candidate.
+//! What a run's folder says of its script: `defect.json`, `runs.csv`, and the report of a
+//! candidate.
 
 use serde::{Deserialize, Serialize};
 
@@ -32,7 +33,8 @@ pub struct DefectRecord {
     pub state: DefectState,
     /// In words: why it stands there.
     pub reason: String,
-    /// The operators of the script with how often each occurs: candidates of one class are likely one defect.
+    /// The operators of the script with how often each occurs: candidates of one class are likely
+    /// one defect.
     pub class: String,
     /// The target at the search limit.
     pub target_seconds: f64,
@@ -82,12 +84,17 @@ pub(crate) struct Imported {
 }
 
 /// `report.md` of a candidate.
-pub(crate) fn candidate_report(record: &DefectRecord, search: &SearchResult, instance: &str) -> String {
+pub(crate) fn candidate_report(
+    record: &DefectRecord,
+    search: &SearchResult,
+    instance: &str,
+) -> String {
     let DefectRecord { target, reference, id, generation, reason, .. } = record;
     format!(
-        "# Candidate: {target} gives no answer in {limit} s of CPU time; {reference} says {answer} in {seconds:.3} \
-         s\n\nFound by the search (individual {id}, generation {generation}), whose times are only indicative. \
-         Not confirmed{why}.\n\n{instance}",
+        "# Candidate: {target} gives no answer in {limit} s of CPU time; {reference} says {answer} \
+         in {seconds:.3} s\n\n\
+         Found by the search (individual {id}, generation {generation}), whose times are only \
+         indicative. Not confirmed{why}.\n\n{instance}",
         limit = search.limit_seconds,
         answer = search.reference.answer,
         seconds = search.reference.cpu_seconds,
@@ -97,7 +104,10 @@ pub(crate) fn candidate_report(record: &DefectRecord, search: &SearchResult, ins
 }
 
 /// `runs.csv`: the two runs of the search, then those of a confirmation.
-pub(crate) fn runs_table(search: &SearchResult, confirmation: impl Iterator<Item = [String; 10]>) -> String {
+pub(crate) fn runs_table(
+    search: &SearchResult,
+    confirmation: impl Iterator<Item = [String; 10]>,
+) -> String {
     let row = |run: &SearchRun| {
         [
             "search".to_owned(),
@@ -122,10 +132,13 @@ pub(crate) fn csv_lines(rows: impl Iterator<Item = [String; 10]>) -> String {
         // Writing into memory cannot fail, and all rows have the same length.
         drop(writer.write_record(&row));
     }
-    String::from_utf8_lossy(&without_formulas(&writer.into_inner().unwrap_or_default())).into_owned()
+    String::from_utf8_lossy(&without_formulas(&writer.into_inner().unwrap_or_default()))
+        .into_owned()
 }
 
 /// `confirmation.jsonl`.
 pub(crate) fn confirmation_lines(runs: &[RunRow]) -> String {
-    runs.iter().filter_map(|run| serde_json::to_string(run).ok()).fold(String::new(), |text, line| text + &line + "\n")
+    runs.iter()
+        .filter_map(|run| serde_json::to_string(run).ok())
+        .fold(String::new(), |text, line| text + &line + "\n")
 }

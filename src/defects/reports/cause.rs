@@ -59,8 +59,13 @@ impl CauseReport {
 
     /// The function in which the target loops, for a table.
     pub(crate) fn function_cell(&self) -> String {
-        let own = self.own_function.as_ref().map(|name| format!(", unlike the others in {}", code(&cell(name))));
-        self.function.as_ref().map_or_else(|| "-".to_owned(), |name| code(&cell(name)) + &own.unwrap_or_default())
+        let own = self
+            .own_function
+            .as_ref()
+            .map(|name| format!(", unlike the others in {}", code(&cell(name))));
+        self.function
+            .as_ref()
+            .map_or_else(|| "-".to_owned(), |name| code(&cell(name)) + &own.unwrap_or_default())
     }
 
     /// The cause in a paragraph, and the terms that show it.
@@ -71,8 +76,8 @@ impl CauseReport {
                 format!("The witnesses need a {summary}. Maintainers usually close such reports.")
             }
             () if self.missing_rewrite => format!(
-                "The cause is {summary}: the reference simplifies a term differently, and the target is quick with \
-                 that result in place of the term. {}.",
+                "The cause is {summary}: the reference simplifies a term differently, and the \
+                 target is quick with that result in place of the term. {}.",
                 if self.sufficient {
                     "The reference is slow too if the term's arguments are hidden from its rewriter"
                 } else {
@@ -82,9 +87,16 @@ impl CauseReport {
             () => format!("The failure needs {summary}."),
         };
         if let Some(function) = &self.changed_function {
-            let run = if self.missing_rewrite { "simplifying that term runs" } else { "a short run reaches" };
-            let _ =
-                write!(cause, "\n\nOf the functions in which the two builds differ, {run} only {}.", code(function));
+            let run = if self.missing_rewrite {
+                "simplifying that term runs"
+            } else {
+                "a short run reaches"
+            };
+            let _ = write!(
+                cause,
+                "\n\nOf the functions in which the two builds differ, {run} only {}.",
+                code(function)
+            );
         }
         if !self.caveats.is_empty() {
             let _ = write!(cause, "\n\n{}", self.caveats.join(" "));
@@ -93,11 +105,16 @@ impl CauseReport {
             let _ = write!(cause, "\n\nBisection: {}.", plain(&culprit.to_string()));
         } else if let Some(Onset { good, bad, also_good, also_bad }) = &self.onset {
             let [good, bad] = [good, bad].map(|version| plain(version.as_str()));
-            let _ = write!(cause, "\n\nIn short runs, version {good} answers the script and {bad} does not.");
+            let _ = write!(
+                cause,
+                "\n\nIn short runs, version {good} answers the script and {bad} does not."
+            );
             for (versions, outcome) in [(also_bad, "fail too"), (also_good, "answer")] {
                 if !versions.is_empty() {
-                    let names: Vec<String> = versions.iter().map(|version| plain(version.as_str())).collect();
-                    let _ = write!(cause, " Earlier versions that {outcome}: {}.", names.join(", "));
+                    let names: Vec<String> =
+                        versions.iter().map(|version| plain(version.as_str())).collect();
+                    let _ =
+                        write!(cause, " Earlier versions that {outcome}: {}.", names.join(", "));
                 }
             }
         }
@@ -108,12 +125,17 @@ impl CauseReport {
                 self.cures.iter().map(|it| code(it)).collect::<Vec<_>>().join(" or ")
             );
         }
-        let shown = self.location.iter().flat_map(|location| &location.rewrites).map(|[term, ours, theirs]| {
-            fenced(
-                "smt2",
-                &format!("{term}\n; the target simplifies it to\n{ours}\n; the reference simplifies it to\n{theirs}\n"),
-            )
-        });
+        let shown = self.location.iter().flat_map(|location| &location.rewrites).map(
+            |[term, ours, theirs]| {
+                fenced(
+                    "smt2",
+                    &format!(
+                        "{term}\n; the target simplifies it to\n{ours}\n\
+                         ; the reference simplifies it to\n{theirs}\n"
+                    ),
+                )
+            },
+        );
         shown.fold(cause + "\n", |all, block| format!("{all}\n{}\n", block.trim_end()))
     }
 }
@@ -139,12 +161,14 @@ impl fmt::Display for Certainty {
     }
 }
 
-/// The last two versions between which a script begins to fail. Unlike a [`Culprit`], it leaves out the releases that are not set up.
+/// The last two versions between which a script begins to fail. Unlike a [`Culprit`], it leaves out
+/// the releases that are not set up.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Onset {
     pub(crate) good: Version,
     pub(crate) bad: Version,
-    /// The versions before `good` that answer it, and those in which it fails. One that refuses it is in neither.
+    /// The versions before `good` that answer it, and those in which it fails. One that refuses it
+    /// is in neither.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) also_good: Vec<Version>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -154,8 +178,12 @@ pub(crate) struct Onset {
 impl Onset {
     /// Whether the same releases may cure both scripts.
     pub(crate) fn agrees_with(&self, other: &Onset) -> bool {
-        let is_cured_alone = |one: &Onset, other: &Onset| one.also_good.iter().any(|it| other.also_bad.contains(it));
-        self.good < other.bad && other.good < self.bad && !is_cured_alone(self, other) && !is_cured_alone(other, self)
+        let is_cured_alone =
+            |one: &Onset, other: &Onset| one.also_good.iter().any(|it| other.also_bad.contains(it));
+        self.good < other.bad
+            && other.good < self.bad
+            && !is_cured_alone(self, other)
+            && !is_cured_alone(other, self)
     }
 }
 
@@ -173,12 +201,15 @@ pub(crate) struct Culprit {
 }
 
 impl Culprit {
-    /// `None` if the two do not tell: a release, a merge or a range of commits may hold several causes.
+    /// `None` if the two do not tell: a release, a merge or a range of commits may hold several
+    /// causes.
     pub(crate) fn is_same_cause(&self, other: &Culprit) -> Option<bool> {
-        let is_comparable =
-            self.subject.is_some() == other.subject.is_some() && self.skipped.is_empty() && other.skipped.is_empty();
+        let is_comparable = self.subject.is_some() == other.subject.is_some()
+            && self.skipped.is_empty()
+            && other.skipped.is_empty();
         let is_one_change = self.subject.is_some() && !self.is_merge;
-        Some(self.first_bad == other.first_bad).filter(|&is_same| is_comparable && (!is_same || is_one_change))
+        Some(self.first_bad == other.first_bad)
+            .filter(|&is_same| is_comparable && (!is_same || is_one_change))
     }
 }
 
@@ -187,7 +218,10 @@ impl fmt::Display for Culprit {
         let Culprit { last_good, skipped, first_bad, subject, is_merge } = self;
         match subject {
             Some(subject) => write!(f, "the first bad commit is {first_bad} ({subject})")?,
-            None => write!(f, "the first bad version is {first_bad}, and the last good one {last_good}")?,
+            None => write!(
+                f,
+                "the first bad version is {first_bad}, and the last good one {last_good}"
+            )?,
         }
         if *is_merge {
             write!(f, "; it is a merge, so bisect its branch next, up to {first_bad}^2")?;

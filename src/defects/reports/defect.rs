@@ -85,7 +85,8 @@ pub struct Member {
     pub path: String,
     /// Its size as it was found.
     pub found: Size,
-    /// Its size after reduction; none if it was not reduced, because the defect's pattern explains it.
+    /// Its size after reduction; none if it was not reduced, because the defect's pattern explains
+    /// it.
     pub reduced: Option<Size>,
     /// Whether the reduction was stopped before its end.
     pub unfinished: bool,
@@ -123,7 +124,8 @@ impl DefectReport {
         self.comparison.as_ref().is_some_and(Comparison::is_unstable_in_both)
     }
 
-    /// The word for what is known of it: its class, or that only a run has confirmed it, or that nobody tried.
+    /// The word for what is known of it: its class, or that only a run has confirmed it, or that
+    /// nobody tried.
     pub(super) fn label(&self) -> &'static str {
         match (&self.confirmed, &self.not_confirmed) {
             _ if self.is_unstable_in_both() => "unstable in both",

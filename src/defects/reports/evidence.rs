@@ -14,7 +14,8 @@ use crate::smt::smtlib::script::Command;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::support::markdown::{cell, code, fenced, plain};
 
-/// Whether the target is stuck in the last command of `instance`, and that is no query. It may well answer the queries.
+/// Whether the target is stuck in the last command of `instance`, and that is no query. It may well
+/// answer the queries.
 pub(super) fn is_stuck_after_queries(confirmed: &Confirmed, instance: &str) -> bool {
     let mut last = instance.trim();
     while let Some(length) = expression_length(last).filter(|&it| 0 < it && it < last.len()) {
@@ -27,18 +28,24 @@ pub(super) fn is_stuck_after_queries(confirmed: &Confirmed, instance: &str) -> b
 pub(crate) fn title(confirmed: &Confirmed, instance: &str) -> String {
     let Confirmed { target, reference, answer, settings, runs, .. } = confirmed;
     let what = match confirmed.failing {
-        _ if let Some(gigabytes) = confirmed.gigabytes() => format!("{target} takes {gigabytes:.1} GB of memory"),
+        _ if let Some(gigabytes) = confirmed.gigabytes() => {
+            format!("{target} takes {gigabytes:.1} GB of memory")
+        }
         Failing::Slow if let Some(time) = confirmed.answered_after() => {
             format!("{target} needs {} of CPU time", seconds(time))
         }
         Failing::Slow => {
             let is_late = is_stuck_after_queries(confirmed, instance);
-            let fails = if is_late { "does not finish the last command" } else { "gives no answer" };
+            let fails =
+                if is_late { "does not finish the last command" } else { "gives no answer" };
             format!("{target} {fails} in {} s of CPU time", settings.confirm_limit.as_secs_f64())
         }
         Failing::GivesUp => format!("{target} gives up"),
     };
-    let times = runs.iter().filter(|row| matches!(row.step, Step::Reference(_))).map(|row| row.timed.cpu_seconds);
+    let times = runs
+        .iter()
+        .filter(|row| matches!(row.step, Step::Reference(_)))
+        .map(|row| row.timed.cpu_seconds);
     format!("{what}; {reference} says {} in {}", answer.name(), seconds(times.fold(0.0, f64::max)))
 }
 
@@ -69,10 +76,13 @@ impl Sections<'_> {
         let Confirmed { target, reference, .. } = self.confirmed;
         let Inputs { for_target, for_reference, .. } = self.inputs;
         writeln!(out, "## Instance\n")?;
-        if let queries @ 2.. = for_target.text.lines().filter(|line| line.starts_with("(check-sat")).count() {
+        if let queries @ 2.. =
+            for_target.text.lines().filter(|line| line.starts_with("(check-sat")).count()
+        {
             writeln!(
                 out,
-                "The reference decides all {queries} queries. The answers below are those to query {queries}.\n"
+                "The reference decides all {queries} queries. The answers below are those to \
+                 query {queries}.\n"
             )?;
         }
         if for_target.text == for_reference.text {
@@ -88,14 +98,26 @@ impl Sections<'_> {
         let mut seen = BTreeSet::new();
         for row in self.confirmed.runs.iter().filter(|row| row.seed.is_none()) {
             if seen.insert((&row.solver, &row.command)) {
-                writeln!(out, "| {} | {} | `{}` |", cell(&row.solver), cell(&row.version), cell(&row.command))?;
+                writeln!(
+                    out,
+                    "| {} | {} | `{}` |",
+                    cell(&row.solver),
+                    cell(&row.version),
+                    cell(&row.command)
+                )?;
             }
         }
         writeln!(
             out,
-            "\nSave the instance in an empty folder, under the file name in the command. Times and limits are CPU time;"
+            "\n\
+             Save the instance in an empty folder, under the file name in the command. Times and \
+             limits are CPU time;"
         )?;
-        writeln!(out, "`ulimit -t SECONDS` sets such a limit. Measured on {}.\n", self.inputs.machine)
+        writeln!(
+            out,
+            "`ulimit -t SECONDS` sets such a limit. Measured on {}.\n",
+            self.inputs.machine
+        )
     }
 
     fn write_runs(&self, out: &mut String) -> std::fmt::Result {
@@ -110,11 +132,18 @@ impl Sections<'_> {
                 bytes => format!("{} MB", bytes.div_ceil(1_000_000)),
             };
             let (step, solver, limit) = (row.step, cell(&row.solver), row.limit_seconds);
-            writeln!(out, "| {step} | {solver} | {seed} | {limit} s | {answer} | {time} | {memory} |")?;
+            writeln!(
+                out,
+                "| {step} | {solver} | {seed} | {limit} s | {answer} | {time} | {memory} |"
+            )?;
         }
         match self.confirmed.reason_unknown() {
-            Some(reason) => writeln!(out, "\nThe target's reason for `unknown` is {}.\n", code(reason)),
-            None => writeln!(out, "\nNeither solver reports an error or an unsupported operator.\n"),
+            Some(reason) => {
+                writeln!(out, "\nThe target's reason for `unknown` is {}.\n", code(reason))
+            }
+            None => {
+                writeln!(out, "\nNeither solver reports an error or an unsupported operator.\n")
+            }
         }
     }
 
@@ -123,7 +152,11 @@ impl Sections<'_> {
         writeln!(out, "## Is `{answer}` right?\n")?;
         match &self.confirmed.verification {
             Verification::ModelEvaluated { model } => {
-                writeln!(out, "Yes: with these values every assertion is true, by the definitions of SMT-LIB.\n")?;
+                writeln!(
+                    out,
+                    "Yes: with these values every assertion is true, by the definitions of \
+                     SMT-LIB.\n"
+                )?;
                 write_model(out, model)
             }
             Verification::ModelChecked { by, model } => {
@@ -131,12 +164,16 @@ impl Sections<'_> {
                 write_model(out, model)
             }
             Verification::ModelCheckedItself { by } => {
-                writeln!(out, "Its model passes the solver's own check ({by}); no other solver decided it.\n")
+                writeln!(
+                    out,
+                    "Its model passes the solver's own check ({by}); no other solver decided it.\n"
+                )
             }
             unverified if !unverified.is_verified() => writeln!(
                 out,
-                "The answer is **unverified**: only the reference gave it. The runs above show which other solvers \
-                 were tried, and `mulstringfuzz setup z3 cvc5` installs more solvers.\n"
+                "The answer is **unverified**: only the reference gave it. The runs above show \
+                 which other solvers were tried, and `mulstringfuzz setup z3 cvc5` installs more \
+                 solvers.\n"
             ),
             Verification::Agreed { by } => writeln!(out, "{by} says `{answer}` too.\n"),
         }
@@ -149,11 +186,15 @@ impl Sections<'_> {
             return writeln!(out, "None were tried.");
         }
         if profile.seeds == 0 {
-            return writeln!(out, "None were tried, because this solver's search hardly depends on one.");
+            return writeln!(
+                out,
+                "None were tried, because this solver's search hardly depends on one."
+            );
         }
         writeln!(
             out,
-            "**{}**: of {} seeds, {} ran out of time or memory, {} gave up (`unknown`), {} answered ({} s each).",
+            "**{}**: of {} seeds, {} ran out of time or memory, {} gave up (`unknown`), {} \
+             answered ({} s each).",
             profile.stability.label(),
             profile.seeds,
             profile.slow,
@@ -164,7 +205,11 @@ impl Sections<'_> {
         for each in &self.confirmed.contradictions {
             let row = &each.counterclaim;
             let (solver, answer, step) = (&row.solver, row.timed.answer.name(), row.step);
-            let what = if self.confirmed.verification.is_verified() { "Wrong answer" } else { "Contradiction" };
+            let what = if self.confirmed.verification.is_verified() {
+                "Wrong answer"
+            } else {
+                "Contradiction"
+            };
             writeln!(out, "\n**{what}:** {solver} says `{answer}` ({step}).")?;
         }
         Ok(())
@@ -175,12 +220,14 @@ impl Sections<'_> {
 pub fn as_found(found: &Instance) -> String {
     let mut out = String::new();
     // A string cannot fail to be written to.
-    let _ = write_instance(&mut out, "\n## As it was found\n\nThe script before its reduction", found);
+    let _ =
+        write_instance(&mut out, "\n## As it was found\n\nThe script before its reduction", found);
     out
 }
 
 fn write_model(out: &mut String, model: &Model) -> std::fmt::Result {
-    let lines: Vec<String> = model.values.iter().map(|(name, value)| format!("{name} = {value}")).collect();
+    let lines: Vec<String> =
+        model.values.iter().map(|(name, value)| format!("{name} = {value}")).collect();
     writeln!(out, "{}", fenced("", &lines.join("\n")))
 }
 

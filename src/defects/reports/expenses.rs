@@ -1,4 +1,5 @@
-//! What a triage spends on solvers, by what for: where it could be cheaper, and where a budget went.
+//! What a triage spends on solvers, by what for: where it could be cheaper, and where a budget
+//! went.
 
 use std::fmt;
 
@@ -56,7 +57,13 @@ pub fn told(expenses: &[Expense]) -> Option<String> {
         return None;
     }
     let seconds = |expense: &Expense| expense.spent.solver_seconds;
-    let each: Vec<String> =
-        expenses.iter().map(|expense| format!("{} {:.0} s", expense.purpose, seconds(expense))).collect();
-    Some(format!("Solvers took {:.0} s of CPU time: {}.", expenses.iter().map(seconds).sum::<f64>(), each.join(", ")))
+    let each: Vec<String> = expenses
+        .iter()
+        .map(|expense| format!("{} {:.0} s", expense.purpose, seconds(expense)))
+        .collect();
+    Some(format!(
+        "Solvers took {:.0} s of CPU time: {}.",
+        expenses.iter().map(seconds).sum::<f64>(),
+        each.join(", ")
+    ))
 }

@@ -1,4 +1,5 @@
-//! A confirmed defect as the text of an issue, with what the solver's tracker asks for, in its order.
+//! A confirmed defect as the text of an issue, with what the solver's tracker asks for, in its
+//! order.
 //!
 //! Only what was measured is said: a field that was not measured says that.
 
@@ -47,11 +48,15 @@ impl Issue<'_> {
 
     /// What happens, and how sure it is.
     fn description(&self) -> String {
-        let Confirmed { target, reference, answer, failing, profile, settings, .. } = self.confirmed;
+        let Confirmed { target, reference, answer, failing, profile, settings, .. } =
+            self.confirmed;
         let (all, limit) = (profile.seeds, self.confirmed.seed_limit_seconds());
         let is_late = is_stuck_after_queries(self.confirmed, self.instance);
-        let [gives, give] =
-            if is_late { ["does not finish", "do not finish"] } else { ["gives no answer", "give no answer"] };
+        let [gives, give] = if is_late {
+            ["does not finish", "do not finish"]
+        } else {
+            ["gives no answer", "give no answer"]
+        };
         let seeds = match (profile.slow, profile.gave_up) {
             _ if all == 0 => String::new(),
             (slow, 0) => format!("; with {slow} of {all} random seeds it {gives} in {limit} s"),
@@ -71,8 +76,10 @@ impl Issue<'_> {
                 ),
                 Failing::Slow if let Some(time) = self.confirmed.answered_after() =>
                     format!("needs {time:.1} s of CPU time or more"),
-                Failing::Slow =>
-                    format!("gives no answer within {} s of CPU time", settings.confirm_limit.as_secs_f64()),
+                Failing::Slow => format!(
+                    "gives no answer within {} s of CPU time",
+                    settings.confirm_limit.as_secs_f64()
+                ),
                 Failing::GivesUp if let Some(reason) = self.confirmed.reason_unknown() =>
                     format!("gives up (`unknown`, with the reason {})", code(reason)),
                 Failing::GivesUp => "gives up (`unknown`)".to_owned(),
@@ -81,11 +88,13 @@ impl Issue<'_> {
             settings.runs,
         );
         let why = match &self.confirmed.verification {
-            Verification::ModelEvaluated { .. } => {
-                ", with a model under which every assertion is true by the definitions of SMT-LIB".to_owned()
-            }
+            Verification::ModelEvaluated { .. } => ", with a model under which every assertion is \
+                                                    true by the definitions of SMT-LIB"
+                .to_owned(),
             Verification::ModelChecked { by, .. } => format!(", and {by} agrees on its model"),
-            Verification::ModelCheckedItself { by } => format!(", and checks its model itself ({by})"),
+            Verification::ModelCheckedItself { by } => {
+                format!(", and checks its model itself ({by})")
+            }
             unverified if !unverified.is_verified() => {
                 "; this answer is unverified, because no other solver decided the script".to_owned()
             }
@@ -106,7 +115,8 @@ impl Issue<'_> {
     fn measurements(&self) -> String {
         let runs: Vec<&RunRow> =
             self.confirmed.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_))).collect();
-        let seconds: Vec<_> = runs.iter().map(|row| format!("{:.1} s", row.timed.cpu_seconds)).collect();
+        let seconds: Vec<_> =
+            runs.iter().map(|row| format!("{:.1} s", row.timed.cpu_seconds)).collect();
         let memory = runs.iter().map(|row| row.timed.peak_memory_bytes).max().unwrap_or_default();
         let memory = match memory {
             0 => "not measured".to_owned(),
@@ -114,17 +124,26 @@ impl Issue<'_> {
         };
         let times = seconds.join(", ");
         format!(
-            "- Time: {times} of CPU time until it ended or was stopped\n- Memory: {memory}\n- Command: {}, with this script in that file",
+            "- Time: {times} of CPU time until it ended or was stopped\n- Memory: {memory}\n\
+             - Command: {}, with this script in that file",
             self.command()
         )
     }
 
     fn expected(&self) -> String {
         let Confirmed { reference, answer, runs, .. } = self.confirmed;
-        let took = runs.iter().filter(|row| matches!(row.step, Step::Reference(_))).map(|row| row.timed.cpu_seconds);
+        let took = runs
+            .iter()
+            .filter(|row| matches!(row.step, Step::Reference(_)))
+            .map(|row| row.timed.cpu_seconds);
         let reference = plain(reference);
-        let memory = self.confirmed.gigabytes().and(runs.first()).filter(|row| row.timed.peak_memory_bytes > 0);
-        let memory = memory.map(|row| format!(" and {} MB", row.timed.peak_memory_bytes.div_ceil(1_000_000)));
+        let memory = self
+            .confirmed
+            .gigabytes()
+            .and(runs.first())
+            .filter(|row| row.timed.peak_memory_bytes > 0);
+        let memory = memory
+            .map(|row| format!(" and {} MB", row.timed.peak_memory_bytes.div_ceil(1_000_000)));
         let (seconds, memory) = (took.fold(0.0, f64::max), memory.unwrap_or_default());
         format!("`{}`, for which {reference} takes {seconds:.3} s{memory}", answer.name())
     }
@@ -133,13 +152,18 @@ impl Issue<'_> {
     fn context(&self) -> String {
         let mut text = match self.found_bytes {
             Some(bytes) if bytes > self.instance.len() => format!("Reduced from {bytes} bytes."),
-            _ if !self.is_reduced => "The reduction did not finish, so a smaller script may show this too.".to_owned(),
+            _ if !self.is_reduced => {
+                "The reduction did not finish, so a smaller script may show this too.".to_owned()
+            }
             _ => "No smaller script was found that shows this.".to_owned(),
         };
-        let others: Vec<_> =
-            self.asked().map(|(name, cell)| format!("{name} {} ({:.2} s)", cell.result, cell.seconds)).collect();
+        let others: Vec<_> = self
+            .asked()
+            .map(|(name, cell)| format!("{name} {} ({:.2} s)", cell.result, cell.seconds))
+            .collect();
         if !others.is_empty() {
-            let _ = write!(text, " Other solvers and versions, one run each: {}.", others.join(", "));
+            let _ =
+                write!(text, " Other solvers and versions, one run each: {}.", others.join(", "));
         }
         plain(&text)
     }
@@ -177,8 +201,9 @@ mod tests {
         let run = |step: serde_json::Value, solver: &str, result: &str, seconds: f64| {
             let version = solver.split('@').nth(1);
             json!({
-                "step": step, "solver": solver, "version": version, "command": format!("{} instance.smt2", &solver[..2]),
-                "seed": null, "limit_seconds": 5.0,
+                "step": step, "solver": solver, "version": version,
+                "command": format!("{} instance.smt2", &solver[..2]), "seed": null,
+                "limit_seconds": 5.0,
                 "timed": {
                     "answer": { "result": result }, "cpu_seconds": seconds, "wall_seconds": seconds,
                     "peak_memory_bytes": 80_500_000
@@ -186,11 +211,15 @@ mod tests {
             })
         };
         serde_json::from_value(json!({
-            "target": target, "reference": "bitwuzla@0.10.0", "failing": "slow", "answer": { "result": "unsat" },
+            "target": target, "reference": "bitwuzla@0.10.0", "failing": "slow",
+            "answer": { "result": "unsat" },
             "verification": { "agreed": { "by": "cvc5@1.4.2" } },
-            "profile": { "seeds": 10, "slow": 9, "gave_up": 0, "answered": 1, "stability": "stable" },
+            "profile": {
+                "seeds": 10, "slow": 9, "gave_up": 0, "answered": 1, "stability": "stable"
+            },
             "settings": {
-                "confirm_limit": { "secs": 5, "nanos": 0 }, "search_limit": { "secs": 3, "nanos": 0 },
+                "confirm_limit": { "secs": 5, "nanos": 0 },
+                "search_limit": { "secs": 3, "nanos": 0 },
                 "verify_limit": { "secs": 3, "nanos": 0 }, "runs": 3, "seeds": 10
             },
             "runs": [
@@ -207,8 +236,11 @@ mod tests {
 
     /// The text of an issue on a defect of `target`.
     pub(super) fn issue(target: &str, family: &str, versions: Option<&Matrix>) -> String {
-        let title = format!("{target} gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s");
-        let machine = Machine { processor: "A".to_owned(), cores: 2, system: "Debian 12".to_owned() };
+        let title = format!(
+            "{target} gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s"
+        );
+        let machine =
+            Machine { processor: "A".to_owned(), cores: 2, system: "Debian 12".to_owned() };
         let confirmed = confirmed(target);
         let issue = Issue {
             title: &title,
@@ -257,7 +289,10 @@ mod tests {
     #[test]
     fn a_target_that_is_stuck_after_its_query_is_not_said_to_give_no_answer() {
         let title = |instance| super::super::evidence::title(&confirmed("z3@5.4.1"), instance);
-        assert!(title("(check-sat)\n(apply\n smt)\n").starts_with("z3@5.4.1 does not finish the last command in 5 s"));
+        assert!(
+            title("(check-sat)\n(apply\n smt)\n")
+                .starts_with("z3@5.4.1 does not finish the last command in 5 s")
+        );
         assert!(title("(check-sat)\n").starts_with("z3@5.4.1 gives no answer in 5 s"));
     }
 
@@ -267,10 +302,14 @@ mod tests {
         assert!(silent.contains("Is this a regression? I don't know"), "{silent}");
         assert!(silent.contains("no older version of z3 was tried with these options"), "{silent}");
         // Of other solvers, of newer versions and of the same with options nothing follows.
-        let others =
-            matrix(&[("cvc5@1.0.3", Some(0.1)), ("z3@6.0", Some(0.1)), ("z3@4.8.5 smt.arith.solver=2", Some(0.1))]);
+        let others = matrix(&[
+            ("cvc5@1.0.3", Some(0.1)),
+            ("z3@6.0", Some(0.1)),
+            ("z3@4.8.5 smt.arith.solver=2", Some(0.1)),
+        ]);
         assert!(issue("z3@5.4.1", "z3", Some(&others)).contains("regression? I don't know"));
-        let always = issue("z3@5.4.1", "z3", Some(&matrix(&[("z3@4.12.2", None), ("z3@4.8.5", None)])));
+        let always =
+            issue("z3@5.4.1", "z3", Some(&matrix(&[("z3@4.12.2", None), ("z3@4.8.5", None)])));
         assert!(always.contains("I don't know"), "{always}");
         assert!(always.contains("none of 4.8.5, 4.12.2"), "{always}");
         assert!(!always.contains("Last working"), "{always}");
@@ -281,7 +320,9 @@ mod tests {
         let versions = matrix(&[("cvc5@1.0.3", None), ("cvc5@1.3.4", Some(0.1))]);
         let text = issue("cvc5@1.4.2", "cvc5", Some(&versions));
         assert!(
-            text.contains("Perhaps, by single runs. Last working version: 1.3.4 (0.10 s); 1.4.2 is the next"),
+            text.contains(
+                "Perhaps, by single runs. Last working version: 1.3.4 (0.10 s); 1.4.2 is the next"
+            ),
             "{text}"
         );
     }

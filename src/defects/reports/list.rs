@@ -109,12 +109,12 @@ impl Stopped {
     fn advice(self) -> &'static str {
         match self {
             Stopped::Interrupted => {
-                "Interrupted: run `mulstringfuzz triage` with the same inputs, options and `--out` to continue. Partial \
-                 reductions are saved."
+                "Interrupted: run `mulstringfuzz triage` with the same inputs, options and `--out` \
+                 to continue. Partial reductions are saved."
             }
             Stopped::Budget => {
-                "The budget is used up: `mulstringfuzz triage INPUT --out TRIAGE_FOLDER --budget 5m` continues. \
-                 Partial reductions are saved."
+                "The budget is used up: `mulstringfuzz triage INPUT --out TRIAGE_FOLDER --budget \
+                 5m` continues. Partial reductions are saved."
             }
         }
     }
@@ -168,12 +168,15 @@ impl List {
         let unfinished = if self.stopped.is_some() { " (not finished)" } else { "" };
         let mut out = format!("# {}{unfinished}\n\n", self.heading());
         if !self.defects.is_empty() {
-            out += "| defect | class | times slower | instances | cause | stuck in | assertions |\n";
+            out +=
+                "| defect | class | times slower | instances | cause | stuck in | assertions |\n";
             out += "| ---: | --- | ---: | ---: | --- | --- | --- |\n";
         }
         out.extend(self.defects.iter().map(row));
         out.extend(
-            self.withdrawn.iter().map(|(number, why)| format!("\nDefect {number:03} is withdrawn: {}.\n", plain(why))),
+            self.withdrawn.iter().map(|(number, why)| {
+                format!("\nDefect {number:03} is withdrawn: {}.\n", plain(why))
+            }),
         );
         // A string cannot fail to be written to.
         let _ = write_ending(&mut out, self.taken_over, &self.dropped, &self.spent, self.stopped);
@@ -182,12 +185,13 @@ impl List {
 
     /// Only a confirmed cause counts as a defect.
     fn heading(&self) -> String {
-        let (confirmed, all, instances) = (self.confirmed(), self.defects.len(), counted(self.instances, "instance"));
+        let (confirmed, all, instances) =
+            (self.confirmed(), self.defects.len(), counted(self.instances, "instance"));
         if all == 0 {
             return format!("No distinct defect in {instances}");
         }
-        let others =
-            (all > confirmed).then(|| format!(", {} not confirmed", counted(all - confirmed, "possible cause")));
+        let others = (all > confirmed)
+            .then(|| format!(", {} not confirmed", counted(all - confirmed, "possible cause")));
         format!(
             "{} in {instances}: {confirmed} confirmed{}",
             counted(confirmed, "distinct defect"),
@@ -199,7 +203,8 @@ impl List {
 fn row(defect: &DefectReport) -> String {
     let (Severity { ratio, members, .. }, cause) = (&defect.severity, &defect.cause);
     let times = if *ratio > 0.0 { format!("> {ratio:.0}") } else { "-".to_owned() };
-    let (number, class, summary, function) = (defect.number, defect.label(), &cause.summary, cause.function_cell());
+    let (number, class, summary, function) =
+        (defect.number, defect.label(), &cause.summary, cause.function_cell());
     let line = code(&cell(&assertions_in_brief(&defect.instance)));
     format!("| {number:03} | {class} | {times} | {members} | {summary} | {function} | {line} |\n")
 }
@@ -229,31 +234,40 @@ pub(crate) fn write_ending(
 /// With more dismissed instances than this, the list only counts them.
 const MOST_DROPPED: usize = 10;
 
-/// One line for each that a run has confirmed. The others are counted if they are many, or were not tried.
+/// One line for each that a run has confirmed. The others are counted if they are many, or were not
+/// tried.
 fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Result {
-    let (untried, others): (Vec<&Dropped>, Vec<&Dropped>) =
-        dropped.iter().partition(|dropped| matches!(dropped.reason, Reason::NotTried(_)) && !dropped.confirmed_by_run);
+    let (untried, others): (Vec<&Dropped>, Vec<&Dropped>) = dropped.iter().partition(|dropped| {
+        matches!(dropped.reason, Reason::NotTried(_)) && !dropped.confirmed_by_run
+    });
     if !dropped.is_empty() {
         writeln!(out, "\nNot listed above:\n")?;
     }
     let are_many = others.len() > MOST_DROPPED;
-    let (many, others): (Vec<&Dropped>, Vec<&Dropped>) = others
-        .into_iter()
-        .partition(|it| are_many && !it.confirmed_by_run && !matches!(it.reason, Reason::Internal(_)));
+    let (many, others): (Vec<&Dropped>, Vec<&Dropped>) = others.into_iter().partition(|it| {
+        are_many && !it.confirmed_by_run && !matches!(it.reason, Reason::Internal(_))
+    });
     let mut counts = BTreeMap::<String, usize>::new();
     for dropped in &many {
         *counts.entry(dropped.reason.kind()).or_default() += 1;
     }
     if !many.is_empty() {
-        let counts: Vec<String> = counts.iter().map(|(kind, count)| format!("{} ({count})", plain(kind))).collect();
-        writeln!(out, "- {} were dismissed, and `triage.json` names each: {}", many.len(), counts.join(", "))?;
+        let counts: Vec<String> =
+            counts.iter().map(|(kind, count)| format!("{} ({count})", plain(kind))).collect();
+        writeln!(
+            out,
+            "- {} were dismissed, and `triage.json` names each: {}",
+            many.len(),
+            counts.join(", ")
+        )?;
     }
     for Dropped { instance, reason, confirmed_by_run } in others {
         let confirmed = if *confirmed_by_run { "confirmed by the run, but here " } else { "" };
         writeln!(out, "- {}: {confirmed}{}", plain(instance), plain(&reason.to_string()))?;
     }
     for stopped in [Stopped::Interrupted, Stopped::Budget] {
-        let count = untried.iter().filter(|dropped| dropped.reason == Reason::NotTried(stopped)).count();
+        let count =
+            untried.iter().filter(|dropped| dropped.reason == Reason::NotTried(stopped)).count();
         let verb = if count == 1 { "was" } else { "were" };
         if count > 0 {
             writeln!(out, "- {count} more {verb} not tried: {}", stopped.told())?;

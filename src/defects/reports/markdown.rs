@@ -19,17 +19,30 @@ impl DefectReport {
     pub(crate) fn markdown(&self) -> String {
         let cause = self.cause.markdown();
         let mut out = match (&self.evidence, &self.confirmed) {
-            (Some(Evidence::Inputs(inputs)), Some(confirmed)) => evidence::markdown(confirmed, inputs, Some(&cause)),
+            (Some(Evidence::Inputs(inputs)), Some(confirmed)) => {
+                evidence::markdown(confirmed, inputs, Some(&cause))
+            }
             (Some(Evidence::Markdown(text)), _) => format!("{}\n\n{cause}", text.trim_end()),
             _ => {
-                let head = unconfirmed(&self.title, self.confirmed_by_run, self.not_confirmed.as_ref(), &self.instance);
+                let head = unconfirmed(
+                    &self.title,
+                    self.confirmed_by_run,
+                    self.not_confirmed.as_ref(),
+                    &self.instance,
+                );
                 format!("{head}\n{cause}")
             }
         };
         out.extend(self.comparison.as_ref().map(compared));
         out.extend(self.pattern.as_ref().map(pattern));
-        out.extend((!self.variants.is_empty()).then(|| variants(self.variants.iter(), self.limit_seconds)));
-        out += &explanations(self.versions.as_ref(), self.where_time_goes.as_ref(), self.growth.as_ref());
+        out.extend(
+            (!self.variants.is_empty()).then(|| variants(self.variants.iter(), self.limit_seconds)),
+        );
+        out += &explanations(
+            self.versions.as_ref(),
+            self.where_time_goes.as_ref(),
+            self.growth.as_ref(),
+        );
         // A string cannot fail to be written to.
         let _ = self.write_members(&mut out);
         if self.as_found.text != self.instance && self.as_found.text.len() <= MOST_SHOWN {
@@ -43,12 +56,15 @@ impl DefectReport {
         if self.members.len() > 1 {
             writeln!(
                 out,
-                "The first is the one above. The others are in `witnesses/`, and were not confirmed one by one.\n"
+                "The first is the one above. The others are in `witnesses/`, and were not \
+                 confirmed one by one.\n"
             )?;
         }
         writeln!(out, "| instance | bytes | reduced | certainty | why it belongs here |")?;
         writeln!(out, "| --- | ---: | ---: | --- | --- |")?;
-        for (Member { name, found, reduced, unfinished, .. }, joined) in self.members.iter().zip(&self.cause.joined) {
+        for (Member { name, found, reduced, unfinished, .. }, joined) in
+            self.members.iter().zip(&self.cause.joined)
+        {
             let reduced = reduced.map_or_else(|| "-".to_owned(), |size| size.bytes.to_string());
             let (name, so_far) = (plain_cell(name), if *unfinished { " so far" } else { "" });
             let (bytes, certainty, because) = (found.bytes, joined.certainty, &joined.because);
@@ -81,7 +97,9 @@ pub(crate) fn unconfirmed(
     };
     let state = match refusal {
         Some(refusal) => format!("**Not confirmed**: {}.", refusal.reason),
-        None => "**Not tried**: the triage was stopped before its confirmation finished.".to_owned(),
+        None => {
+            "**Not tried**: the triage was stopped before its confirmation finished.".to_owned()
+        }
     };
     format!("# {}\n\n{by_run}{state}\n\n{}", plain(title), fenced("smt2", script.trim_end()))
 }
@@ -95,17 +113,32 @@ pub(crate) fn pattern(pattern: &PatternReport) -> String {
     format!("{}.{further}\n", known::section(&pattern.text, pattern.slow, pattern.tried))
 }
 
-pub(crate) fn variants<'a>(variants: impl Iterator<Item = &'a Variant>, limit_seconds: f64) -> String {
-    let mut out = String::from("\n## Equivalent forms\n\n| form | answer | CPU |\n| --- | --- | ---: |\n");
+pub(crate) fn variants<'a>(
+    variants: impl Iterator<Item = &'a Variant>,
+    limit_seconds: f64,
+) -> String {
+    let mut out =
+        String::from("\n## Equivalent forms\n\n| form | answer | CPU |\n| --- | --- | ---: |\n");
     for Variant { name, timed } in variants {
-        let _ = writeln!(out, "| {} | {} | {:.2} s |", plain_cell(name), timed.answer.name(), timed.cpu_seconds);
+        let _ = writeln!(
+            out,
+            "| {} | {} | {:.2} s |",
+            plain_cell(name),
+            timed.answer.name(),
+            timed.cpu_seconds
+        );
     }
     format!("{out}\nOne run each, {limit_seconds} s at most.\n")
 }
 
 /// A section for each of these that was measured.
-pub(crate) fn explanations(versions: Option<&Matrix>, place: Option<&WhereTime>, growth: Option<&Growth>) -> String {
+pub(crate) fn explanations(
+    versions: Option<&Matrix>,
+    place: Option<&WhereTime>,
+    growth: Option<&Growth>,
+) -> String {
     let versions = versions.map(|versions| format!("## Other versions\n\n{}", versions.markdown()));
-    let sections = [versions, place.map(where_time_goes), growth.map(how_it_grows)].into_iter().flatten();
+    let sections =
+        [versions, place.map(where_time_goes), growth.map(how_it_grows)].into_iter().flatten();
     sections.fold(String::new(), |all, section| format!("{all}\n{}\n", section.trim_end()))
 }

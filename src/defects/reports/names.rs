@@ -5,7 +5,8 @@ use std::path::{Path, PathBuf};
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::markdown::plain;
 
-/// The text with `build/z3@5.5.0` for `/home/me/z3/build/z3@5.5.0`, and with further folders where two builds need them.
+/// The text with `build/z3@5.5.0` for `/home/me/z3/build/z3@5.5.0`, and with further folders where
+/// two builds need them.
 pub(crate) fn with_short_names(text: &str, solvers: &[&str]) -> String {
     let paths = paths_of(solvers);
     paths.iter().fold(text.to_owned(), |text, path| {
@@ -17,11 +18,14 @@ pub(crate) fn with_short_names(text: &str, solvers: &[&str]) -> String {
 /// The end of `solver` that [`with_short_names`] leaves, for text that is not Markdown.
 pub(crate) fn short_name<'a>(solver: &'a str, solvers: &[&str]) -> &'a str {
     let paths = paths_of(solvers);
-    let short = |path: &String| solver.strip_prefix(path.strip_suffix(shortest(Path::new(path), &paths).to_str()?)?);
+    let short = |path: &String| {
+        solver.strip_prefix(path.strip_suffix(shortest(Path::new(path), &paths).to_str()?)?)
+    };
     paths.iter().find(|path| solver.starts_with(*path)).and_then(short).unwrap_or(solver)
 }
 
-/// Those of the solvers that are builds, the longest first, because one path may be the end of another.
+/// Those of the solvers that are builds, the longest first, because one path may be the end of
+/// another.
 fn paths_of(solvers: &[&str]) -> Vec<String> {
     let specs = solvers.iter().filter_map(|it| SolverSpec::parse(it).ok());
     let mut paths: Vec<String> = specs.filter(SolverSpec::is_path).map(|it| it.name).collect();
@@ -29,11 +33,15 @@ fn paths_of(solvers: &[&str]) -> Vec<String> {
     paths
 }
 
-/// The end of a path in which no other one ends. It keeps one folder, so that it differs from a release's name.
+/// The end of a path in which no other one ends. It keeps one folder, so that it differs from a
+/// release's name.
 fn shortest(path: &Path, all: &[String]) -> PathBuf {
     let parts: Vec<_> = path.components().collect();
-    let mut ends = (2..parts.len()).map(|count| parts[parts.len() - count..].iter().collect::<PathBuf>());
-    let is_own = |end: &PathBuf| all.iter().map(Path::new).all(|other| other == path || !other.ends_with(end));
+    let mut ends =
+        (2..parts.len()).map(|count| parts[parts.len() - count..].iter().collect::<PathBuf>());
+    let is_own = |end: &PathBuf| {
+        all.iter().map(Path::new).all(|other| other == path || !other.ends_with(end))
+    };
     ends.find(is_own).unwrap_or_else(|| path.to_owned())
 }
 
@@ -47,9 +55,18 @@ mod tests {
 
     #[test]
     fn a_build_is_named_by_as_little_of_its_path_as_tells_it_from_the_others() {
-        assert_eq!(short(&["/home/me/z3/build/z3@5.4.2", "z3@5.4.2"]), "build/z3@5.4.2 against z3@5.4.2");
-        assert_eq!(short(&["/a/new/build/z3@1.0", "/a/old/build/z3@1.0"]), "new/build/z3@1.0 against old/build/z3@1.0");
-        assert_eq!(short(&["/a/b/z3@1.0", "/a/b/z3@1.0 flat=false"]), "b/z3@1.0 against b/z3@1.0 flat=false");
+        assert_eq!(
+            short(&["/home/me/z3/build/z3@5.4.2", "z3@5.4.2"]),
+            "build/z3@5.4.2 against z3@5.4.2"
+        );
+        assert_eq!(
+            short(&["/a/new/build/z3@1.0", "/a/old/build/z3@1.0"]),
+            "new/build/z3@1.0 against old/build/z3@1.0"
+        );
+        assert_eq!(
+            short(&["/a/b/z3@1.0", "/a/b/z3@1.0 flat=false"]),
+            "b/z3@1.0 against b/z3@1.0 flat=false"
+        );
         assert_eq!(short(&["/b/z3@1.0", "/c/a/b/z3@1.0"]), "/b/z3@1.0 against a/b/z3@1.0");
     }
 

@@ -10,13 +10,13 @@ use crate::solvers::solver::answer::Answer;
 /// What decides a defect's place. Fields stand in the order of their weight.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Severity {
-    /// 3: confirmed, slow on nearly every seed that was tried. 2: confirmed, but some seeds answer. 1: confirmed, and the target
-    /// gives up (`unknown`). 0: not confirmed.
+    /// 3: confirmed, slow on nearly every seed that was tried. 2: confirmed, but some seeds answer.
+    /// 1: confirmed, and the target gives up (`unknown`). 0: not confirmed.
     pub class: u8,
     /// Of the other versions of the target that were asked, how many are slow too.
     pub other_versions: usize,
-    /// The target's time over the reference's slowest run: how many times slower the target is, at least. 0 if not
-    /// confirmed.
+    /// The target's time over the reference's slowest run: how many times slower the target is, at
+    /// least. 0 if not confirmed.
     pub ratio: f64,
     /// The complexity of the reduced form: a small one is worth more.
     pub complexity: u64,
@@ -26,8 +26,14 @@ pub struct Severity {
 
 impl Severity {
     /// The severity of a defect with this evidence, if there is any.
-    pub fn of(confirmed: Option<&Confirmed>, other_versions: usize, complexity: u64, members: usize) -> Severity {
-        let (class, ratio) = confirmed.map_or((0, 0.0), |confirmed| (class_of(confirmed), ratio_of(confirmed)));
+    pub fn of(
+        confirmed: Option<&Confirmed>,
+        other_versions: usize,
+        complexity: u64,
+        members: usize,
+    ) -> Severity {
+        let (class, ratio) =
+            confirmed.map_or((0, 0.0), |confirmed| (class_of(confirmed), ratio_of(confirmed)));
         Severity { class, other_versions, ratio, complexity, members }
     }
 
@@ -51,7 +57,8 @@ impl Severity {
         }
     }
 
-    /// What is sorted by: smaller keys are worse defects. Ratios count by their power of ten: they are bounds.
+    /// What is sorted by: smaller keys are worse defects. Ratios count by their power of ten: they
+    /// are bounds.
     pub fn key(&self) -> impl Ord + use<> {
         let tens = if self.ratio > 0.0 { self.ratio.log10().floor() as i64 } else { i64::MIN };
         let down = std::cmp::Reverse::<usize>;
@@ -74,15 +81,20 @@ fn class_of(confirmed: &Confirmed) -> u8 {
     }
 }
 
-/// How many times slower the target is than the reference's slowest run, at least. Runs that take less than a
-/// millisecond count as one: the clock does not tell them apart.
+/// How many times slower the target is than the reference's slowest run, at least. Runs that take
+/// less than a millisecond count as one: the clock does not tell them apart.
 fn ratio_of(confirmed: &Confirmed) -> f64 {
     use crate::defects::oracle::performance::Step;
     let reference = confirmed.runs.iter().filter(|row| matches!(row.step, Step::Reference(_)));
     let slowest = reference.map(|row| row.timed.cpu_seconds).fold(0.001, f64::max);
-    let ended =
-        confirmed.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_)) && row.timed.answer != Answer::Timeout);
-    ended.map(|row| row.timed.cpu_seconds).fold(confirmed.settings.confirm_limit.as_secs_f64(), f64::min) / slowest
+    let ended = confirmed
+        .runs
+        .iter()
+        .filter(|row| matches!(row.step, Step::Confirm(_)) && row.timed.answer != Answer::Timeout);
+    ended
+        .map(|row| row.timed.cpu_seconds)
+        .fold(confirmed.settings.confirm_limit.as_secs_f64(), f64::min)
+        / slowest
 }
 
 #[cfg(test)]

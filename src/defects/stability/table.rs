@@ -17,17 +17,27 @@ impl Stabilities {
     }
 
     fn write(&self, out: &mut String) -> fmt::Result {
-        writeln!(out, "| instance | solver | as it is | seeds | renamings | orders | quickest | slowest | verdict |")?;
+        writeln!(
+            out,
+            "| instance | solver | as it is | seeds | renamings | orders | quickest | slowest | \
+             verdict |"
+        )?;
         writeln!(out, "| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | --- |")?;
         for row in &self.rows {
             let count = |change| match row.count(change) {
                 (_, 0) => "-".to_owned(),
                 (answered, all) => format!("{answered} of {all}"),
             };
-            let extremes = row.extremes().map_or_else(|| "- | -".to_owned(), |runs| runs.map(Run::cell).join(" | "));
-            let (instance, solver, original) = (plain_cell(&row.instance), plain_cell(&row.solver), row.runs[0].cell());
+            let extremes = row
+                .extremes()
+                .map_or_else(|| "- | -".to_owned(), |runs| runs.map(Run::cell).join(" | "));
+            let (instance, solver, original) =
+                (plain_cell(&row.instance), plain_cell(&row.solver), row.runs[0].cell());
             let (counts, verdict) = (Change::ALL.map(count).join(" | "), row.verdict.words());
-            writeln!(out, "| {instance} | {solver} | {original} | {counts} | {extremes} | {verdict} |")?;
+            writeln!(
+                out,
+                "| {instance} | {solver} | {original} | {counts} | {extremes} | {verdict} |"
+            )?;
         }
         writeln!(
             out,
@@ -35,10 +45,14 @@ impl Stabilities {
             self.limit_seconds
         )?;
         let remarks = self.rows.iter().flat_map(|row| {
-            row.remarks().into_iter().map(|remark| format!("{}, {}: {remark}", row.instance, row.solver))
+            row.remarks()
+                .into_iter()
+                .map(|remark| format!("{}, {}: {remark}", row.instance, row.solver))
         });
-        let left_out =
-            self.left_out.iter().map(|LeftOut { instance, reason }| format!("{instance} is left out: {reason}"));
+        let left_out = self
+            .left_out
+            .iter()
+            .map(|LeftOut { instance, reason }| format!("{instance} is left out: {reason}"));
         for (number, line) in remarks.chain(left_out).enumerate() {
             writeln!(out, "{}- {}", if number == 0 { "\n" } else { "" }, plain(&line))?;
         }
@@ -57,7 +71,8 @@ impl Stability {
         if self.verdict == Verdict::NearTheLimit {
             remarks.push("no answer comes within half of the limit, so raise --limit".to_owned());
         }
-        if let Some((sat, unsat)) = first(|run| run.answer == Answer::Sat).zip(first(|run| run.answer == Answer::Unsat))
+        if let Some((sat, unsat)) =
+            first(|run| run.answer == Answer::Sat).zip(first(|run| run.answer == Answer::Unsat))
         {
             remarks.push(format!("{} is sat, but {} is unsat", sat.form, unsat.form));
         }
@@ -69,7 +84,8 @@ impl Stability {
         }
         let most = self.runs.iter().map(|run| run.decided_queries).max().unwrap_or(0);
         if (1..self.queries).contains(&most) {
-            remarks.push(format!("no form decides more than {most} of the {} queries", self.queries));
+            remarks
+                .push(format!("no form decides more than {most} of the {} queries", self.queries));
         }
         remarks
     }

@@ -26,22 +26,28 @@ impl From<&CauseReport> for Signature {
     }
 }
 
-/// The rule that a run has between releases, in either direction. Keys without operators say too little for it.
+/// The rule that a run has between releases, in either direction. Keys without operators say too
+/// little for it.
 fn is_same_cause(one: &Signature, other: &Signature) -> bool {
-    let is_cured_alike = !one.operators.is_empty() && (one.is_cured_like(other) || other.is_cured_like(one));
+    let is_cured_alike =
+        !one.operators.is_empty() && (one.is_cured_like(other) || other.is_cured_like(one));
     (is_cured_alike && !one.begins_elsewhere(other)) || (one.known_limit && other.known_limit)
 }
 
-/// The positions of each cause's defects, in the order given. Defects of one run are never joined: the run has more evidence.
+/// The positions of each cause's defects, in the order given. Defects of one run are never joined:
+/// the run has more evidence.
 pub(crate) fn across_runs(defects: &[OfRun<'_>]) -> Vec<Vec<usize>> {
-    // The most exact keys start the causes, so that the count does not depend on the caller's order.
+    // The most exact keys start the causes, so that the count does not depend on the caller's
+    // order.
     let mut ordered: Vec<(usize, &OfRun<'_>)> = defects.iter().enumerate().collect();
     ordered.sort_by_key(|(_, it)| (it.key.as_ref().map(|key| (key.operators.len(), key)), it.run));
     let mut causes: Vec<Vec<usize>> = Vec::new();
     for (position, defect) in ordered {
         let is_same = |cause: &&mut Vec<usize>| {
             let keys = defects[cause[0]].key.as_ref().zip(defect.key.as_ref());
-            cause.iter().all(|&it| defects[it].run != defect.run && defects[it].target == defect.target)
+            cause
+                .iter()
+                .all(|&it| defects[it].run != defect.run && defects[it].target == defect.target)
                 && keys.is_some_and(|(one, other)| is_same_cause(one, other))
         };
         match causes.iter_mut().find(is_same) {

@@ -1,5 +1,5 @@
-//! The candidates of a run, and the numbers of their folders. Candidates and defects share one range of numbers, and the
-//! defects have the lowest.
+//! The candidates of a run, and the numbers of their folders. Candidates and defects share one
+//! range of numbers, and the defects have the lowest.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -16,7 +16,8 @@ use crate::support::storage::names;
 /// A slow script, as the search hands it over.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Candidate {
-    /// The individual and its structural class. After damage to a run's log, the number alone may be another script's.
+    /// The individual and its structural class. After damage to a run's log, the number alone may
+    /// be another script's.
     pub(crate) individual: (u32, String),
     pub(crate) script: Stored,
     /// The script as the target reads it.
@@ -43,11 +44,17 @@ impl Folder {
     }
 
     pub(crate) fn path(self, root: &Path) -> PathBuf {
-        root.join(if matches!(self, Folder::Defect(_)) { names::DEFECTS } else { names::CANDIDATES }).join(self.name())
+        root.join(if matches!(self, Folder::Defect(_)) {
+            names::DEFECTS
+        } else {
+            names::CANDIDATES
+        })
+        .join(self.name())
     }
 
     fn give_name(self, found: &mut Found, root: &Path) {
-        (found.name, found.path) = (self.name(), self.path(root).join(INSTANCE).display().to_string());
+        (found.name, found.path) =
+            (self.name(), self.path(root).join(INSTANCE).display().to_string());
     }
 }
 
@@ -62,8 +69,8 @@ impl Store {
         self.entries.iter().rposition(|entry| entry.folder == Some(folder))
     }
 
-    /// Evaluations end in any order, so the candidates that arrive between two steps are sorted by individual. The order of
-    /// the entries breaks ties, and must not depend on the number of jobs.
+    /// Evaluations end in any order, so the candidates that arrive between two steps are sorted by
+    /// individual. The order of the entries breaks ties, and must not depend on the number of jobs.
     pub(super) fn insert_candidate(&mut self, number: u32, candidate: Candidate) {
         let Candidate { individual, script, text, search } = candidate;
         self.individuals.insert(individual.clone());
@@ -72,8 +79,12 @@ impl Store {
         folder.give_name(&mut found, &self.root);
         self.last_folder = self.last_folder.max(number);
         let arrived = &self.entries[self.fixed_entries..];
-        let id = self.fixed_entries + arrived.partition_point(|it| it.found.individual < found.individual);
-        self.entries.insert(id, Entry { search: Some(Box::new(search)), folder: Some(folder), ..Entry::of(found) });
+        let id = self.fixed_entries
+            + arrived.partition_point(|it| it.found.individual < found.individual);
+        self.entries.insert(
+            id,
+            Entry { search: Some(Box::new(search)), folder: Some(folder), ..Entry::of(found) },
+        );
     }
 
     /// Whether it has a candidate of a search.
@@ -88,14 +99,21 @@ impl Store {
 
     /// The folders of the run, each with the entry that it shows.
     pub(crate) fn folders(&self) -> BTreeMap<Folder, usize> {
-        self.entries.iter().enumerate().filter_map(|(id, entry)| Some((entry.folder?, id))).collect()
+        self.entries
+            .iter()
+            .enumerate()
+            .filter_map(|(id, entry)| Some((entry.folder?, id)))
+            .collect()
     }
 
-    /// Gives the best witness of each defect the folder with the defect's number. A candidate that had this number gets a new one.
+    /// Gives the best witness of each defect the folder with the defect's number. A candidate that
+    /// had this number gets a new one.
     pub(super) fn assign_defect_folders(&mut self) {
         self.group();
-        let of_run = self.defects().filter(|cause| self.entries[self.whole(cause.best)].search.is_some());
-        let defects: BTreeMap<usize, u32> = of_run.filter_map(|cause| Some((cause.best, cause.number?))).collect();
+        let of_run =
+            self.defects().filter(|cause| self.entries[self.whole(cause.best)].search.is_some());
+        let defects: BTreeMap<usize, u32> =
+            of_run.filter_map(|cause| Some((cause.best, cause.number?))).collect();
         let shown: BTreeSet<usize> = defects.keys().map(|&id| self.whole(id)).collect();
         let taken: BTreeSet<u32> = defects.values().copied().collect();
         let mut last = self.last_folder.max(self.last_number());
@@ -117,12 +135,17 @@ impl Store {
         self.name_by_folders();
     }
 
-    /// Lets each entry be called as its folder. One without a folder is called as another part of its script.
+    /// Lets each entry be called as its folder. One without a folder is called as another part of
+    /// its script.
     pub(crate) fn name_by_folders(&mut self) {
-        let of_script: BTreeMap<usize, Folder> =
-            (0..self.entries.len()).rev().filter_map(|id| Some((self.whole(id), self.entries[id].folder?))).collect();
+        let of_script: BTreeMap<usize, Folder> = (0..self.entries.len())
+            .rev()
+            .filter_map(|id| Some((self.whole(id), self.entries[id].folder?)))
+            .collect();
         for (id, entry) in self.entries.iter_mut().enumerate() {
-            if let Some(folder) = entry.folder.or_else(|| of_script.get(&entry.found.part_of.unwrap_or(id)).copied()) {
+            if let Some(folder) =
+                entry.folder.or_else(|| of_script.get(&entry.found.part_of.unwrap_or(id)).copied())
+            {
                 folder.give_name(&mut entry.found, &self.root);
             }
         }

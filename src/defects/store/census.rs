@@ -1,5 +1,6 @@
-//! Finds the causes of all candidates of a search. Most are copies of few causes, and a triage would spend seconds on each. Here
-//! the store gets only those that stay slow when the operators of its defects are masked.
+//! Finds the causes of all candidates of a search. Most are copies of few causes, and a triage
+//! would spend seconds on each. Here the store gets only those that stay slow when the operators of
+//! its defects are masked.
 
 use std::collections::BTreeSet;
 use std::collections::hash_map::Entry;
@@ -27,7 +28,8 @@ pub(crate) struct CountedCause {
     pub(crate) individuals: BTreeSet<u32>,
 }
 
-/// The causes of the candidates in `run`. `store` keeps what is found out, so a census that was stopped goes on.
+/// The causes of the candidates in `run`. `store` keeps what is found out, so a census that was
+/// stopped goes on.
 pub(crate) fn census(
     run: &Store,
     store: &mut Store,
@@ -41,8 +43,10 @@ pub(crate) fn census(
         Entry::Occupied(entry) => Ok(*entry.get()),
         Entry::Vacant(entry) => Ok(*entry.insert(!examiner.answers_soon(script, &work)?)),
     };
-    let mut candidates: Vec<&Found> = run.entries.iter().filter(|it| it.search.is_some()).map(|it| &it.found).collect();
-    candidates.retain(|it| it.individual.as_ref().is_some_and(|it| !store.individuals.contains(it)));
+    let mut candidates: Vec<&Found> =
+        run.entries.iter().filter(|it| it.search.is_some()).map(|it| &it.found).collect();
+    candidates
+        .retain(|it| it.individual.as_ref().is_some_and(|it| !store.individuals.contains(it)));
     candidates.sort_by_cached_key(|it| it.script.0.tokens());
 
     settle(store, examiner, interrupt)?;
@@ -61,7 +65,9 @@ pub(crate) fn census(
         let causes = counted(store, &copies, &mut is_slow)?;
         // Masking also removes an operator's arguments, so it cannot tell the cause of every copy.
         let has_cause = |id: &u32| causes.iter().any(|cause| cause.individuals.contains(id));
-        let unclear: Vec<_> = copies.extract_if(.., |it| !it.individual.iter().any(|(id, _)| has_cause(id))).collect();
+        let unclear: Vec<_> = copies
+            .extract_if(.., |it| !it.individual.iter().any(|(id, _)| has_cause(id)))
+            .collect();
         if unclear.is_empty() {
             return Ok(causes);
         }
@@ -72,7 +78,8 @@ pub(crate) fn census(
     }
 }
 
-/// Each defect with its candidates, and with the copies that have its operators and are slow without the other defects.
+/// Each defect with its candidates, and with the copies that have its operators and are slow
+/// without the other defects.
 fn counted(
     store: &Store,
     copies: &[&Found],
@@ -80,9 +87,11 @@ fn counted(
 ) -> Result<Vec<CountedCause>, Error> {
     let all = operators_of(store.defects());
     let count = |cause: &Cause| {
-        let mut scripts: Vec<&Found> = cause.members().map(|(id, _)| &store.entries[id].found).collect();
+        let mut scripts: Vec<&Found> =
+            cause.members().map(|(id, _)| &store.entries[id].found).collect();
         // A defect that needs only some of these operators cannot be masked beside them.
-        let is_separable = |own: &Operators| all.iter().filter(|other| other.is_subset(own)).count() == 1;
+        let is_separable =
+            |own: &Operators| all.iter().filter(|other| other.is_subset(own)).count() == 1;
         for own in operators_of([cause].into_iter()).into_iter().filter(is_separable) {
             for found in copies.iter().filter(|it| has_all(&it.script.0, &own)) {
                 let has_it = match without(&found.script.0, &all, &own) {
@@ -112,11 +121,18 @@ fn settle(store: &mut Store, examiner: &dyn Examine, interrupt: &Interrupt) -> R
 
 /// The operators of each cause that masking can remove.
 fn operators_of<'a>(causes: impl Iterator<Item = &'a Cause>) -> Vec<Operators> {
-    causes.flat_map(|cause| &cause.key).flat_map(Signature::avoided).filter(|it| !it.is_empty()).collect()
+    causes
+        .flat_map(|cause| &cause.key)
+        .flat_map(Signature::avoided)
+        .filter(|it| !it.is_empty())
+        .collect()
 }
 
-/// The script with one operator of each cause masked, but none that is `spared`; `None` if that changes nothing.
+/// The script with one operator of each cause masked, but none that is `spared`; `None` if that
+/// changes nothing.
 fn without(script: &Script, causes: &[Operators], spared: &Operators) -> Option<Script> {
     // A masked predicate takes its whole assertion away, with any other cause in it.
-    without_causes(script, causes, |cause| cause.difference(spared).min_by_key(|it| is_predicate(it)).cloned())
+    without_causes(script, causes, |cause| {
+        cause.difference(spared).min_by_key(|it| is_predicate(it)).cloned()
+    })
 }

@@ -1,7 +1,9 @@
 //! All that the store knows of one candidate.
 
 use super::candidates::Folder;
-use super::event::{Dismissal, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Stored};
+use super::event::{
+    Dismissal, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Stored,
+};
 use super::signature::Signature;
 use crate::defects::explain::Location;
 use crate::defects::known::{self, Pattern};
@@ -69,7 +71,8 @@ impl Entry {
         self.form()?.signature.as_ref()
     }
 
-    /// Whether it can start a cause. A script from `--known` is not reported, so it needs no reduction.
+    /// Whether it can start a cause. A script from `--known` is not reported, so it needs no
+    /// reduction.
     pub(super) fn is_witness(&self) -> bool {
         self.reduced.is_some() || (self.found.is_known && self.narrowed.is_some())
     }
@@ -107,12 +110,14 @@ impl Entry {
             Fact::Narrowed(form) => self.narrowed = Some(form),
             Fact::Reduced(reduced) => {
                 let size = |script| Size::of(script, Dialect::SmtLib26);
-                self.is_judgement_old |= self.judged.is_some() && size(&reduced.form.script.0) < size(self.script());
+                self.is_judgement_old |=
+                    self.judged.is_some() && size(&reduced.form.script.0) < size(self.script());
                 self.reduced = Some(reduced);
             }
             Fact::Generalised(learned) => {
-                let read =
-                    |learned: LearnedPattern| Some((learned.clone(), known::read(&learned.text, "").ok()?.pop()?));
+                let read = |learned: LearnedPattern| {
+                    Some((learned.clone(), known::read(&learned.text, "").ok()?.pop()?))
+                };
                 (self.is_generalised, self.pattern) = (true, learned.and_then(read));
             }
             Fact::Ran(runs) => self.ran = Some(runs),
@@ -129,7 +134,9 @@ impl Entry {
             Fact::Located(location) => self.location = Some(location),
             Fact::Explained(explained) => self.explained = Some(explained),
         }
-        if let Some(signature) = self.reduced.as_mut().and_then(|reduced| reduced.form.signature.as_mut()) {
+        if let Some(signature) =
+            self.reduced.as_mut().and_then(|reduced| reduced.form.signature.as_mut())
+        {
             if let Some((learned, _)) = &self.pattern {
                 signature.restrict_to(&learned.text);
             }

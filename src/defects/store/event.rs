@@ -1,4 +1,5 @@
-//! The lines of `defects.jsonl`. A candidate's id is its position in [`Store::entries`](super::Store::entries).
+//! The lines of `defects.jsonl`. A candidate's id is its position in
+//! [`Store::entries`](super::Store::entries).
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -83,15 +84,20 @@ pub(crate) struct Stored(pub(crate) Script);
 
 impl Serialize for Stored {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        print(&self.0, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default().serialize(serializer)
+        print(&self.0, Dialect::SmtLib26, &PrintOptions::default())
+            .unwrap_or_default()
+            .serialize(serializer)
     }
 }
 
 impl<'de> Deserialize<'de> for Stored {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let (text, options) = (String::deserialize(deserializer)?, ParseOptions { dialect: Some(Dialect::SmtLib26) });
-        let script = parse(&text, "its script", &options).or_else(|_| parse_lenient(&text, "its script", &options));
-        let script = script.or_else(|_| parse_keeping(&text, "its script", options).map(|(script, _)| script));
+        let (text, options) =
+            (String::deserialize(deserializer)?, ParseOptions { dialect: Some(Dialect::SmtLib26) });
+        let script = parse(&text, "its script", &options)
+            .or_else(|_| parse_lenient(&text, "its script", &options));
+        let script = script
+            .or_else(|_| parse_keeping(&text, "its script", options).map(|(script, _)| script));
         script.map(Stored).map_err(serde::de::Error::custom)
     }
 }
@@ -116,7 +122,9 @@ pub(crate) struct Found {
 
 impl Found {
     pub(crate) fn pattern_name(&self) -> String {
-        self.individual.as_ref().map_or_else(|| self.name.clone(), |(id, _)| format!("individual-{id}"))
+        self.individual
+            .as_ref()
+            .map_or_else(|| self.name.clone(), |(id, _)| format!("individual-{id}"))
     }
 }
 
@@ -185,7 +193,10 @@ pub(crate) struct Reduced {
 impl Reduced {
     /// A script that was reduced elsewhere. It is taken to need all its operators.
     pub(crate) fn imported(script: Script) -> Self {
-        Reduced { form: Form { signature: Some(Signature::of(&script)), script: Stored(script) }, ..Reduced::default() }
+        Reduced {
+            form: Form { signature: Some(Signature::of(&script)), script: Stored(script) },
+            ..Reduced::default()
+        }
     }
 }
 
@@ -230,7 +241,8 @@ impl Judgement {
         self.comparison.as_ref().is_some_and(|it| !it.significant)
     }
 
-    /// Whether it is no defect. An unverified answer leaves that open, and so does a run that was starved or killed.
+    /// Whether it is no defect. An unverified answer leaves that open, and so does a run that was
+    /// starved or killed.
     pub(crate) fn refutes(&self) -> bool {
         self.refusal().is_some_and(|refusal| {
             !matches!(
@@ -253,7 +265,8 @@ pub(crate) struct Explained {
     /// Whether the target fails in its safe mode too, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) fails_in_safe_mode: Option<bool>,
-    /// With the last version of `--also` that answers, if the reference is no version of the target.
+    /// With the last version of `--also` that answers, if the reference is no version of the
+    /// target.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) comparison: Option<Comparison>,
     /// The limit of the variants' runs.
@@ -267,6 +280,8 @@ pub(crate) struct Explained {
 }
 
 /// JSON has no infinite numbers, so a fit with one cannot be read again. It is then measured again.
-fn if_readable<'de, D: Deserializer<'de>, T: DeserializeOwned>(deserializer: D) -> Result<Option<T>, D::Error> {
+fn if_readable<'de, D: Deserializer<'de>, T: DeserializeOwned>(
+    deserializer: D,
+) -> Result<Option<T>, D::Error> {
     serde_json::Value::deserialize(deserializer).map(|json| serde_json::from_value(json).ok())
 }

@@ -33,7 +33,10 @@ pub(crate) enum Error {
 
 impl Error {
     pub(super) fn is_interrupt(&self) -> bool {
-        matches!(self, Error::Oracle(OracleError::Interrupted) | Error::Evaluate(EvaluateError::Interrupted))
+        matches!(
+            self,
+            Error::Oracle(OracleError::Interrupted) | Error::Evaluate(EvaluateError::Interrupted)
+        )
     }
 }
 
@@ -55,7 +58,8 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         1
     }
 
-    /// Notes the narrowed form of a candidate or dismisses it, and adds the parts of it that are slow for another cause.
+    /// Notes the narrowed form of a candidate or dismisses it, and adds the parts of it that are
+    /// slow for another cause.
     fn narrow(&self, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error>;
 
     /// Notes the reduced form of a candidate, or dismisses it.
@@ -76,7 +80,8 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
     /// What the report of a confirmation needs beside its runs.
     fn evidence(&self, script: &Script, confirmed: &Confirmed) -> Evidence;
 
-    /// The same forms of a confirmed script on the target and the reference, if that is another version.
+    /// The same forms of a confirmed script on the target and the reference, if that is another
+    /// version.
     fn compare(
         &self,
         _script: &Script,
@@ -120,7 +125,12 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
     }
 
     /// The result of [`Step::Generalise`], [`Step::Locate`] or [`Step::Explain`].
-    fn describe(&self, _step: Step, _entry: &Entry, _work: &Work<'_>) -> Result<Option<Fact>, Error> {
+    fn describe(
+        &self,
+        _step: Step,
+        _entry: &Entry,
+        _work: &Work<'_>,
+    ) -> Result<Option<Fact>, Error> {
         Ok(None)
     }
 }
@@ -161,19 +171,28 @@ impl<'a> Work<'a> {
         self.interrupt.is_set() || self.meter.spent().solver_seconds > self.most_seconds
     }
 
-    pub(super) fn run(&mut self, step: Step, entry: &Entry, examiner: &dyn Examine) -> Result<(), Error> {
+    pub(super) fn run(
+        &mut self,
+        step: Step,
+        entry: &Entry,
+        examiner: &dyn Examine,
+    ) -> Result<(), Error> {
         self.symptom = entry.symptom();
         let fact = match step.purpose() {
             Purpose::Attribution => return examiner.narrow(entry, self),
             Purpose::Reductions => return examiner.reduce(entry, self),
             Purpose::Confirmation if step == Step::Confirm => {
                 let judged = self.confirm(entry, examiner)?;
-                let earlier = entry.judged.clone().filter(|it| entry.is_confirmed() && stands(it, entry, &judged));
+                let earlier = entry
+                    .judged
+                    .clone()
+                    .filter(|it| entry.is_confirmed() && stands(it, entry, &judged));
                 Some(Fact::Judged(earlier.unwrap_or_else(|| Box::new(judged))))
             }
             Purpose::Confirmation => {
                 let judged = self.judge(entry.reported(), true, entry, examiner)?;
-                (judged.evidence().is_some() || is_disproved(&judged)).then(|| Fact::Judged(Box::new(judged)))
+                (judged.evidence().is_some() || is_disproved(&judged))
+                    .then(|| Fact::Judged(Box::new(judged)))
             }
             _ => examiner.describe(step, entry, self)?,
         };
@@ -181,15 +200,19 @@ impl<'a> Work<'a> {
         Ok(())
     }
 
-    /// A reduction can end just above its limit, at an answer that nobody verifies, or where the reference is quick only by luck.
-    /// Then a wider copy is tried, and then the script before the reduction. The whole candidate may be slow for another cause.
+    /// A reduction can end just above its limit, at an answer that nobody verifies, or where the
+    /// reference is quick only by luck. Then a wider copy is tried, and then the script before the
+    /// reduction. The whole candidate may be slow for another cause.
     fn confirm(&mut self, entry: &Entry, examiner: &dyn Examine) -> Result<Judgement, OracleError> {
         let widened = entry.reduced.as_ref().and_then(|reduced| reduced.widened.as_ref());
         let script = widened.map_or(entry.script(), |widened| &widened.0);
         let first = self.judge(script, false, entry, examiner)?;
-        // A missing rewrite does not depend on the seed, so the script before the reduction is worth its runs.
-        let is_weakened = first.is_luck() && entry.signature().is_some_and(|it| !it.missing_rewrites.is_empty());
-        if !is_weakened && first.refusal().is_none_or(|refusal| !refusal.contradictions.is_empty()) {
+        // A missing rewrite does not depend on the seed, so the script before the reduction is
+        // worth its runs.
+        let is_weakened =
+            first.is_luck() && entry.signature().is_some_and(|it| !it.missing_rewrites.is_empty());
+        if !is_weakened && first.refusal().is_none_or(|refusal| !refusal.contradictions.is_empty())
+        {
             return Ok(first);
         }
         let before = entry.narrowed.as_ref().map_or(&entry.found.script.0, |form| &form.script.0);
@@ -213,8 +236,14 @@ impl<'a> Work<'a> {
     ) -> Result<Judgement, OracleError> {
         let setting = examiner.setting();
         let stopped = entry.ran.as_ref().map(|ran| (&ran.0, &ran.1));
-        let ended = entry.judged.as_ref().and_then(|judged| Some((&judged.script, &judged.evidence()?.runs)));
-        let earlier = stopped.into_iter().chain(ended).find(|(of, _)| setting.text(&of.0) == setting.text(script));
+        let ended = entry
+            .judged
+            .as_ref()
+            .and_then(|judged| Some((&judged.script, &judged.evidence()?.runs)));
+        let earlier = stopped
+            .into_iter()
+            .chain(ended)
+            .find(|(of, _)| setting.text(&of.0) == setting.text(script));
         let known = earlier.map_or(&[][..], |(_, runs)| runs);
         let runs = Mutex::new(known.to_vec());
         let on_run = |run: &RunRow| {
@@ -224,8 +253,9 @@ impl<'a> Work<'a> {
             (self.on_runs)(runs.len() as u32);
         };
         let mut comparison = None;
-        let verdict =
-            examiner.verdict(script, is_full, Runs { known, on_run: &on_run }, self.interrupt).and_then(|verdict| {
+        let verdict = examiner
+            .verdict(script, is_full, Runs { known, on_run: &on_run }, self.interrupt)
+            .and_then(|verdict| {
                 if let Verdict::Confirmed(confirmed) = &verdict {
                     comparison = examiner.compare(script, confirmed, self)?;
                 }
@@ -245,7 +275,8 @@ impl<'a> Work<'a> {
     }
 }
 
-/// Whether an earlier confirmation outlasts a later judgement. A smaller form takes back neither a confirmation nor a regression.
+/// Whether an earlier confirmation outlasts a later judgement. A smaller form takes back neither a
+/// confirmation nor a regression.
 pub(super) fn stands(earlier: &Judgement, entry: &Entry, later: &Judgement) -> bool {
     let is_regression = |it: &Judgement| it.comparison.as_ref().is_some_and(|it| it.significant);
     match later.refusal() {
@@ -254,11 +285,17 @@ pub(super) fn stands(earlier: &Judgement, entry: &Entry, later: &Judgement) -> b
     }
 }
 
-/// Whether it takes back an earlier confirmation of the same script. A reference that is late once on a busy machine does not.
+/// Whether it takes back an earlier confirmation of the same script. A reference that is late once
+/// on a busy machine does not.
 fn is_disproved(judged: &Judgement) -> bool {
-    judged.refutes() && !judged.refusal().is_some_and(|refusal| matches!(refusal.reason, Reason::ReferenceNotQuick(_)))
+    judged.refutes()
+        && !judged
+            .refusal()
+            .is_some_and(|refusal| matches!(refusal.reason, Reason::ReferenceNotQuick(_)))
 }
 
 fn is_answered(judged: &Judgement) -> bool {
-    judged.refusal().is_some_and(|refusal| matches!(&refusal.reason, Reason::TargetEnds(answer) if answer.is_solved()))
+    judged.refusal().is_some_and(
+        |refusal| matches!(&refusal.reason, Reason::TargetEnds(answer) if answer.is_solved()),
+    )
 }

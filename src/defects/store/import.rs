@@ -24,18 +24,23 @@ pub(crate) fn of_run(root: &Path, setting: &Setting) -> Result<Store, RecordErro
 }
 
 /// The same from what the run has `stored`. Before format 5, only the folders had all candidates.
-pub(crate) fn completed(root: &Path, stored: Option<Store>, setting: &Setting) -> Result<Store, RecordError> {
+pub(crate) fn completed(
+    root: &Path,
+    stored: Option<Store>,
+    setting: &Setting,
+) -> Result<Store, RecordError> {
     match stored {
         Some(store) if store.has_candidates() => Ok(store),
         stored => from_folders(root, stored, setting),
     }
 }
 
-/// Copies what `other` found out about the same scripts, as far as it holds under our limits. The caller has checked that the
-/// solvers have the same names. `known` are our known patterns.
+/// Copies what `other` found out about the same scripts, as far as it holds under our limits. The
+/// caller has checked that the solvers have the same names. `known` are our known patterns.
 pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
     let (ours, theirs) = (store.setting().conditions.clone(), &other.setting().conditions);
-    if !store.setting().has_builds_of(other.setting()) || theirs.limit_seconds < ours.limit_seconds {
+    if !store.setting().has_builds_of(other.setting()) || theirs.limit_seconds < ours.limit_seconds
+    {
         return;
     }
     let has_limit = theirs.limit_seconds == ours.limit_seconds;
@@ -47,18 +52,27 @@ pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
         .iter()
         .enumerate()
         .filter(|(_, it)| it.is_new() && !it.found.is_known && it.found.part_of.is_none());
-    let mut by_text: HashMap<String, usize> = new.map(|(id, entry)| (entry.found.text.clone(), id)).collect();
+    let mut by_text: HashMap<String, usize> =
+        new.map(|(id, entry)| (entry.found.text.clone(), id)).collect();
     let mut wholes: BTreeMap<usize, usize> = BTreeMap::new();
-    for (their_id, entry) in other.entries.iter().enumerate().filter(|(_, entry)| !entry.found.is_known) {
+    for (their_id, entry) in
+        other.entries.iter().enumerate().filter(|(_, entry)| !entry.found.is_known)
+    {
         let id = match entry.found.part_of {
             None => by_text.remove(&entry.found.text),
             Some(whole) => wholes.get(&whole).map(|&whole| {
                 let found = store.entries[whole].found.clone();
-                store.add(Found { script: entry.found.script.clone(), part_of: Some(whole), ..found })
+                store.add(Found {
+                    script: entry.found.script.clone(),
+                    part_of: Some(whole),
+                    ..found
+                })
             }),
         };
         // Known patterns decide what is left of a script.
-        let Some(id) = id.filter(|_| has_known || !known.iter().any(|it| it.occurs(&entry.found.script.0))) else {
+        let Some(id) =
+            id.filter(|_| has_known || !known.iter().any(|it| it.occurs(&entry.found.script.0)))
+        else {
             continue;
         };
         wholes.insert(their_id, id);
@@ -66,7 +80,11 @@ pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
             Fact::Dismissed(Dismissal::Answered | Dismissal::Unfit(_)) => has_limit,
             Fact::Dismissed(Dismissal::Known(_)) => has_known,
             Fact::Dismissed(_) | Fact::Searched(_) | Fact::Folder(_) => false,
-            Fact::Narrowed(_) | Fact::Reduced(_) | Fact::Generalised(_) | Fact::Ran(_) | Fact::Bisected(_) => true,
+            Fact::Narrowed(_)
+            | Fact::Reduced(_)
+            | Fact::Generalised(_)
+            | Fact::Ran(_)
+            | Fact::Bisected(_) => true,
             Fact::Numbered(_) => keeps_numbers,
             Fact::Judged(_) | Fact::Located(_) | Fact::Explained(_) => has_limits,
         };
@@ -88,18 +106,29 @@ pub(crate) enum Scope {
 /// Makes the causes of `other` known.
 pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path, scope: Scope) {
     // A run has what its own known runs had, so each night would double the list.
-    let mut seen: HashSet<u128> =
-        store.entries.iter().filter(|it| it.found.is_known).map(|it| canonical_hash(it.script())).collect();
-    for (id, entry) in met(other).filter(|&(id, _)| scope == Scope::Unrefuted || is_reported(other, id)) {
+    let mut seen: HashSet<u128> = store
+        .entries
+        .iter()
+        .filter(|it| it.found.is_known)
+        .map(|it| canonical_hash(it.script()))
+        .collect();
+    for (id, entry) in
+        met(other).filter(|&(id, _)| scope == Scope::Unrefuted || is_reported(other, id))
+    {
         if seen.insert(canonical_hash(entry.script())) || entry.is_confirmed() {
             let name = match other.grouping.cause_of(id).and_then(|cause| cause.number) {
                 _ if entry.found.is_known => entry.found.name.clone(),
                 Some(number) => format!("defect {number:03} of {}", source.display()),
                 None => format!("{UNCONFIRMED}{} of {}", entry.found.name, source.display()),
             };
-            let id =
-                store.add(Found { name, script: Stored(entry.script().clone()), is_known: true, ..Found::default() });
-            let forms = facts(entry).filter(|fact| matches!(fact, Fact::Narrowed(_) | Fact::Reduced(_)));
+            let id = store.add(Found {
+                name,
+                script: Stored(entry.script().clone()),
+                is_known: true,
+                ..Found::default()
+            });
+            let forms =
+                facts(entry).filter(|fact| matches!(fact, Fact::Narrowed(_) | Fact::Reduced(_)));
             forms.for_each(|fact| store.note(id, fact));
         }
     }
@@ -107,21 +136,25 @@ pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path, scope: S
 
 /// The scripts that [`Scope::Confirmed`] leaves out, the reduced ones first.
 pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
-    let mut open: Vec<&Entry> = met(store).filter(|&(id, _)| !is_reported(store, id)).map(|(_, it)| it).collect();
+    let mut open: Vec<&Entry> =
+        met(store).filter(|&(id, _)| !is_reported(store, id)).map(|(_, it)| it).collect();
     open.sort_by_key(|entry| !entry.is_witness());
     open.into_iter().map(|entry| entry.script().clone()).collect()
 }
 
-/// The witnesses, and the candidates that none of those covers. What is refuted is not slow, and must not hide a later defect.
+/// The witnesses, and the candidates that none of those covers. What is refuted is not slow, and
+/// must not hide a later defect.
 fn met(store: &Store) -> impl Iterator<Item = (usize, &Entry)> {
     store.entries.iter().enumerate().filter(|&(id, entry)| {
         let cause = store.grouping.cause_of(id);
-        let is_covered = cause.is_some_and(|cause| !entry.is_witness() && !store.entries[cause.best].is_refuted());
+        let is_covered = cause
+            .is_some_and(|cause| !entry.is_witness() && !store.entries[cause.best].is_refuted());
         !is_covered && (entry.is_confirmed() || !entry.is_refuted())
     })
 }
 
-/// Whether this run has confirmed a candidate's cause, an earlier one had, or the user has named it.
+/// Whether this run has confirmed a candidate's cause, an earlier one had, or the user has named
+/// it.
 fn is_reported(store: &Store, id: usize) -> bool {
     let was_told = |id: usize| {
         let found = &store.entries[id].found;
@@ -137,7 +170,12 @@ fn is_reported(store: &Store, id: usize) -> bool {
 /// Makes the cause of a script in a file known.
 pub(crate) fn known_script(store: &mut Store, file: &Path, script: Script, is_reduced: bool) {
     let name = file.display().to_string();
-    let id = store.add(Found { name, script: Stored(script.clone()), is_known: true, ..Found::default() });
+    let id = store.add(Found {
+        name,
+        script: Stored(script.clone()),
+        is_known: true,
+        ..Found::default()
+    });
     if is_reduced {
         store.note(id, Fact::Reduced(Box::new(Reduced::imported(script))));
     }
@@ -153,7 +191,17 @@ pub(crate) fn known_to(store: &mut Store, other: &Store) {
 
 fn facts(entry: &Entry) -> impl Iterator<Item = Fact> + use<> {
     let Entry {
-        dismissed, narrowed, reduced, is_generalised, pattern, ran, judged, number, location, explained, ..
+        dismissed,
+        narrowed,
+        reduced,
+        is_generalised,
+        pattern,
+        ran,
+        judged,
+        number,
+        location,
+        explained,
+        ..
     } = entry.clone();
     [
         narrowed.map(Fact::Narrowed),

@@ -1,15 +1,19 @@
-//! Changes of a script that test what it needs: an operator is masked by variables, or hidden from rewriters.
+//! Changes of a script that test what it needs: an operator is masked by variables, or hidden from
+//! rewriters.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::operators::{MEMBERSHIP, applications, has_all, is_named};
 use super::signature::Operators;
-use crate::smt::operator::declarations::{assertion_indices, assertion_point, fresh_variable, taken_names, tidy};
+use crate::smt::operator::declarations::{
+    assertion_indices, assertion_point, fresh_variable, taken_names, tidy,
+};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{Head, TermId};
 
-/// A script is split into so many pieces at most, and by its variables only if it has at most so many assertions.
+/// A script is split into so many pieces at most, and by its variables only if it has at most so
+/// many assertions.
 const MOST_PIECES: usize = 6;
 const MOST_GROUPED: usize = 100;
 
@@ -20,9 +24,11 @@ pub(super) fn replaced(mut script: Script, by: &FxHashMap<TermId, TermId>) -> Sc
     script.compacted()
 }
 
-/// The script with a fresh variable for each application of `operator` that it asserts; `None` if there is none.
+/// The script with a fresh variable for each application of `operator` that it asserts; `None` if
+/// there is none.
 pub(super) fn masked(script: &Script, operator: &str) -> Option<Script> {
-    let (mut masked, mut taken, mut variables) = (script.clone(), taken_names(script), FxHashMap::default());
+    let (mut masked, mut taken, mut variables) =
+        (script.clone(), taken_names(script), FxHashMap::default());
     for term in script.terms.subterms(script.assertions()) {
         if is_named(&script.terms, term, operator) && script.terms.is_closed(term) {
             let by = match script.terms.sort(term) {
@@ -39,22 +45,27 @@ pub(super) fn masked(script: &Script, operator: &str) -> Option<Script> {
     (!variables.is_empty()).then(|| replaced(masked, &variables))
 }
 
-/// An equivalent script in which no rewriter sees the arguments of `operator`. Each is a fresh variable, and only the search
-/// finds out that this equals the argument: the equation is asserted once for each value of a fresh Boolean.
+/// An equivalent script in which no rewriter sees the arguments of `operator`. Each is a fresh
+/// variable, and only the search finds out that this equals the argument: the equation is asserted
+/// once for each value of a fresh Boolean.
 pub(super) fn hidden(script: &Script, operator: &str) -> Option<Script> {
     let (mut out, mut taken) = (script.clone(), taken_names(script));
     let mut fresh = |out: &mut Script, sort| fresh_variable(out, &mut taken, sort);
     let (mut by, switch) = (FxHashMap::default(), fresh(&mut out, Sort::BOOL));
     let cases = [switch, out.terms.applied("not", &[switch])?];
-    for (term, _) in applications(script)
-        .filter(|&(term, _)| is_named(&script.terms, term, operator) && script.terms.is_closed(term))
-    {
+    for (term, _) in applications(script).filter(|&(term, _)| {
+        is_named(&script.terms, term, operator) && script.terms.is_closed(term)
+    }) {
         let mut arguments = script.terms.arguments(term).to_vec();
-        for argument in arguments.iter_mut().filter(|argument| script.terms.sort(**argument) != Sort::REGLAN) {
+        for argument in
+            arguments.iter_mut().filter(|argument| script.terms.sort(**argument) != Sort::REGLAN)
+        {
             let variable = fresh(&mut out, script.terms.sort(*argument));
-            let equation = out.terms.applied("=", &[variable, std::mem::replace(argument, variable)])?;
+            let equation =
+                out.terms.applied("=", &[variable, std::mem::replace(argument, variable)])?;
             for case in cases {
-                let (clause, place) = (out.terms.applied("or", &[case, equation])?, assertion_point(&out));
+                let (clause, place) =
+                    (out.terms.applied("or", &[case, equation])?, assertion_point(&out));
                 out.commands.insert(place, Command::Assert(clause));
             }
         }
@@ -66,12 +77,15 @@ pub(super) fn hidden(script: &Script, operator: &str) -> Option<Script> {
 /// The script with only some of its assertions, by their positions among the commands.
 pub(super) fn with_assertions(script: &Script, is_kept: &dyn Fn(&usize) -> bool) -> Script {
     let (mut part, mut indices) = (script.clone(), 0..);
-    part.commands.retain(|it| indices.next().is_some_and(|index| is_kept(&index)) || !matches!(it, Command::Assert(_)));
+    part.commands.retain(|it| {
+        indices.next().is_some_and(|index| is_kept(&index)) || !matches!(it, Command::Assert(_))
+    });
     tidy(&mut part);
     part.compacted()
 }
 
-/// The groups of assertions that share no variable; else the two halves. A single assertion has no pieces.
+/// The groups of assertions that share no variable; else the two halves. A single assertion has no
+/// pieces.
 pub(super) fn pieces(script: &Script) -> Vec<Script> {
     let (all, terms) = (assertion_indices(script), &script.terms);
     let mut groups: Vec<(Vec<usize>, FxHashSet<TermId>)> = Vec::new();
@@ -81,7 +95,9 @@ pub(super) fn pieces(script: &Script) -> Vec<Script> {
             .filter(|&it| matches!(terms.head(it), Head::Constant(_)))
             .collect();
         let mut joined = (vec![index], own.clone());
-        for (indices, variables) in groups.extract_if(.., |(_, variables)| !variables.is_disjoint(&own)) {
+        for (indices, variables) in
+            groups.extract_if(.., |(_, variables)| !variables.is_disjoint(&own))
+        {
             joined.0.extend(indices);
             joined.1.extend(variables);
         }
@@ -92,14 +108,20 @@ pub(super) fn pieces(script: &Script) -> Vec<Script> {
         (count, ..2) => all.chunks(count.div_ceil(2)).collect(),
         _ => groups.iter().map(|(indices, _)| &indices[..]).take(MOST_PIECES).collect(),
     };
-    chosen.into_iter().map(|indices| with_assertions(script, &|index| indices.contains(index))).collect()
+    chosen
+        .into_iter()
+        .map(|indices| with_assertions(script, &|index| indices.contains(index)))
+        .collect()
 }
 
 /// The script with nothing asserted or asked. It keeps all terms.
 pub(super) fn declarations(script: &Script) -> Script {
     let mut declarations = script.clone();
     declarations.commands.retain(|it| match it {
-        Command::SetLogic(_) | Command::Declare(_) | Command::Define(_) | Command::DefineRecursive(_) => true,
+        Command::SetLogic(_)
+        | Command::Declare(_)
+        | Command::Define(_)
+        | Command::DefineRecursive(_) => true,
         _ => it.is_other("declare-") || it.is_other("define-"),
     });
     declarations

@@ -1,11 +1,13 @@
-//! The names by which causes refer to operators. Operators that solvers handle in one place have one name.
+//! The names by which causes refer to operators. Operators that solvers handle in one place have
+//! one name.
 
 use std::collections::BTreeSet;
 
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{Head, TermId, Terms};
 
-/// The name of a range with an argument that is not a literal. Solvers handle that apart from all other regular expressions.
+/// The name of a range with an argument that is not a literal. Solvers handle that apart from all
+/// other regular expressions.
 pub(super) const OPEN_RANGE: &str = "re.range";
 /// The name of all other operators of regular expressions.
 pub(super) const MEMBERSHIP: &str = "str.in_re";
@@ -21,14 +23,19 @@ pub(super) fn rewrite_of(terms: &Terms, term: TermId) -> Option<&'static str> {
     let is_literal = |term: TermId| matches!(terms.head(term), Head::Literal(_));
     let is_number = |term| {
         is_literal(term)
-            || matches!((terms.head(term), terms.arguments(term)), (Head::Operator(op), &[it]) if op.name() == "-" && is_literal(it))
+            || matches!(
+                (terms.head(term), terms.arguments(term)),
+                (Head::Operator(op), &[it]) if op.name() == "-" && is_literal(it)
+            )
     };
     Some(match operator.name() {
         "str.<=" => "str.<",
         "<=" | ">" | ">=" => "<",
         "distinct" => "=",
         "bvule" | "bvugt" | "bvuge" | "bvslt" | "bvsle" | "bvsgt" | "bvsge" => "bvult",
-        "*" if terms.arguments(term).iter().filter(|&&factor| !is_number(factor)).count() < 2 => "+",
+        "*" if terms.arguments(term).iter().filter(|&&factor| !is_number(factor)).count() < 2 => {
+            "+"
+        }
         OPEN_RANGE if terms.arguments(term).iter().all(|&it| is_literal(it)) => MEMBERSHIP,
         name => name,
     })
@@ -36,7 +43,11 @@ pub(super) fn rewrite_of(terms: &Terms, term: TermId) -> Option<&'static str> {
 
 /// Each operator of regular expressions has its own rewrites, but one procedure decides them all.
 pub(super) fn operator_of_rewrite(name: &str) -> &str {
-    if (name.starts_with("re.") && name != OPEN_RANGE) || name == "str.to_re" { MEMBERSHIP } else { name }
+    if (name.starts_with("re.") && name != OPEN_RANGE) || name == "str.to_re" {
+        MEMBERSHIP
+    } else {
+        name
+    }
 }
 
 /// Whether this is the name of a term's operator or of its rewrite.

@@ -6,14 +6,17 @@ use crate::defects::reports::expenses::Purpose;
 
 /// While a search runs, candidates of new causes may take this share of the solver time.
 const NEW_CAUSES: f64 = 0.75;
-/// A candidate that resembles k causes is reduced while reductions take less than this share, divided by the root of 1 + k.
-/// Between two releases, one change shows in many forms, which would otherwise take all the time.
+/// A candidate that resembles k causes is reduced while reductions take less than this share,
+/// divided by the root of 1 + k. Between two releases, one change shows in many forms, which would
+/// otherwise take all the time.
 const ALIKE: f64 = 0.5;
-/// Doubtful attributions are checked while learning takes less than this share, and all others below the second.
+/// Doubtful attributions are checked while learning takes less than this share, and all others
+/// below the second.
 const DOUBTFUL: f64 = 0.6;
 const SPARE: f64 = 0.1;
 /// A reduction pauses after so many limits, or this share of what is left of the budget.
-/// It continues once the other causes are confirmed, so that one hard script does not keep them waiting.
+/// It continues once the other causes are confirmed, so that one hard script does not keep them
+/// waiting.
 const REDUCTION_LIMITS: f64 = 15.0;
 const REDUCTION_SHARE: f64 = 0.6;
 
@@ -27,7 +30,8 @@ pub(crate) struct Plan {
     pub(super) left: f64,
     /// CPU seconds of narrowing after which a reduction comes first.
     pub(super) narrowing: f64,
-    /// Candidates of this generation and later ones wait. A store has such after a power cut has shortened the run's log.
+    /// Candidates of this generation and later ones wait. A store has such after a power cut has
+    /// shortened the run's log.
     pub(super) generation: u32,
     /// Candidates that resemble more causes than this wait.
     pub(super) most_alike: usize,
@@ -51,47 +55,64 @@ impl Plan {
     pub(crate) fn of_search(store: &Store, searched: Searched) -> Self {
         let Searched { seconds, learns, confirms, generation } = searched;
         let all = (store.learning_seconds() + seconds).max(f64::MIN_POSITIVE);
-        let (share, of_reductions) = (store.learning_seconds() / all, store.seconds_for(Purpose::Reductions) / all);
+        let (share, of_reductions) =
+            (store.learning_seconds() / all, store.seconds_for(Purpose::Reductions) / all);
         let is_first = store.causes().next().is_none();
         let reduces = if learns { is_first || share < NEW_CAUSES } else { confirms };
-        let has_spare =
-            if learns { share < DOUBTFUL && seconds > longest_reduction(store) } else { is_first && confirms };
+        let has_spare = if learns {
+            share < DOUBTFUL && seconds > longest_reduction(store)
+        } else {
+            is_first && confirms
+        };
         let allowed = [
             (Step::Confirm, confirms),
             (Step::Locate, true),
             (Step::Generalise, learns),
             (Step::Narrow, reduces),
             (Step::Reduce, reduces),
-            (Step::ReduceVague, has_spare || (is_first && reduces && seconds > longest_reduction(store) / 3.0)),
+            (
+                Step::ReduceVague,
+                has_spare || (is_first && reduces && seconds > longest_reduction(store) / 3.0),
+            ),
             (Step::Check, learns && has_spare),
             (Step::CheckAny, learns && share < SPARE),
         ];
-        let steps = allowed.into_iter().filter_map(|(step, is_allowed)| is_allowed.then_some(step)).collect();
+        let steps = allowed
+            .into_iter()
+            .filter_map(|(step, is_allowed)| is_allowed.then_some(step))
+            .collect();
         Plan {
             steps,
             most_seconds: longest_reduction(store),
             left: f64::INFINITY,
             narrowing: longest_reduction(store) / 5.0,
             generation: generation.unwrap_or(u32::MAX),
-            most_alike: if learns { ((ALIKE / of_reductions).powi(2) - 1.0) as usize } else { usize::MAX },
+            most_alike: if learns {
+                ((ALIKE / of_reductions).powi(2) - 1.0) as usize
+            } else {
+                usize::MAX
+            },
         }
     }
 
     /// The steps beyond counting the defects without which their reports are unfinished.
-    pub(crate) const REPORTING: [Step; 4] = [Step::Locate, Step::Finish, Step::Generalise, Step::Explain];
+    pub(crate) const REPORTING: [Step; 4] =
+        [Step::Locate, Step::Finish, Step::Generalise, Step::Explain];
 
-    /// All steps that make reports better. A first triage answers quickly, but a run, or a triage that `goes_on`, has time for
-    /// more evidence.
+    /// All steps that make reports better. A first triage answers quickly, but a run, or a triage
+    /// that `goes_on`, has time for more evidence.
     pub(crate) fn improving(goes_on: bool) -> Vec<Step> {
         let repeated = [Step::FinishSmall, Step::Repeat].into_iter().filter(|_| goes_on);
         Plan::REPORTING.into_iter().chain([Step::Retry]).chain(repeated).collect()
     }
 
-    /// In a triage that has `left` CPU seconds, if it has a budget. `further` are the steps beyond counting the defects.
+    /// In a triage that has `left` CPU seconds, if it has a budget. `further` are the steps beyond
+    /// counting the defects.
     pub(crate) fn of_triage(store: &Store, left: Option<f64>, further: &[Step]) -> Self {
         let confirmation = store.setting().conditions.confirm_limit_seconds;
         // A report without any confirmation is of no use, so the first one may exceed the budget.
-        let is_first = !further.is_empty() && store.entries().iter().all(|entry| entry.judged.is_none());
+        let is_first =
+            !further.is_empty() && store.entries().iter().all(|entry| entry.judged.is_none());
         let is_affordable = |step: &Step| match (step, left) {
             (_, None) => true,
             (Step::Confirm, Some(left)) => is_first || left >= confirmation,
@@ -107,7 +128,8 @@ impl Plan {
         Plan { steps, most_seconds, left, narrowing, generation: u32::MAX, most_alike: usize::MAX }
     }
 
-    /// For how many candidates the budget pays a step at once, and the CPU seconds after which the reduction of each ends.
+    /// For how many candidates the budget pays a step at once, and the CPU seconds after which the
+    /// reduction of each ends.
     pub(super) fn batch(&self, store: &Store, step: Step, wanted: usize) -> (usize, f64) {
         let confirmation = store.setting().conditions.confirm_limit_seconds;
         let cost = if step == Step::Repeat { 5.0 * confirmation } else { confirmation };

@@ -1,5 +1,6 @@
-//! Scripts that aim at lost rewrites. Where another version of the target simplifies a term differently, a probe asserts that
-//! the term and the reference's result differ in some context. The reference refutes that by rewriting; the target has to search.
+//! Scripts that aim at lost rewrites. Where another version of the target simplifies a term
+//! differently, a probe asserts that the term and the reference's result differ in some context.
+//! The reference refutes that by rewriting; the target has to search.
 
 mod contexts;
 
@@ -81,7 +82,10 @@ impl Prober {
         let compared = self.compare(store, examiner, &mut probing, &work);
         let probes = compared.and_then(|()| self.take(examiner, probing.rng, &work));
         if work.meter.spent().solver_seconds > 0.0 {
-            store.append(Event::Spent(Expense { purpose: Purpose::FirstLooks, spent: work.meter.spent() }));
+            store.append(Event::Spent(Expense {
+                purpose: Purpose::FirstLooks,
+                spent: work.meter.spent(),
+            }));
         }
         probes
     }
@@ -96,7 +100,8 @@ impl Prober {
     ) -> Result<(), OracleError> {
         let Probing { searched, first_share, listed, .. } = *probing;
         let spent = store.seconds_for(Purpose::FirstLooks);
-        let allowed = (AT_ONCE_SECONDS + first_share * searched).min(FIRST_SECONDS + SHARE * searched);
+        let allowed =
+            (AT_ONCE_SECONDS + first_share * searched).min(FIRST_SECONDS + SHARE * searched);
         if spent > allowed && self.compared >= listed {
             return Ok(());
         }
@@ -106,9 +111,12 @@ impl Prober {
         avoided.retain(|operators| !operators.contains(MEMBERSHIP));
         for asked in 0..MOST_QUESTIONS {
             let enough = match () {
-                () if self.compared < listed => (LISTED_SHARE * searched - spent).max(MOST_SECONDS_AT_A_TIME),
+                () if self.compared < listed => {
+                    (LISTED_SHARE * searched - spent).max(MOST_SECONDS_AT_A_TIME)
+                }
                 () if self.waiting.is_empty() => available,
-                // The first difference may be harmless, so it ends only the second half of the time.
+                // The first difference may be harmless, so it ends only the second half of the
+                // time.
                 () => available / 2.0,
             };
             if asked >= LEAST_QUESTIONS && work.meter.spent().solver_seconds > enough {
@@ -116,7 +124,9 @@ impl Prober {
             }
             let script = self.next_question(probing);
             let script = without_cause(&script, &avoided).unwrap_or(script);
-            for rewrite in examiner.rewrites(&script, &|operator| !is_settled(store, operator), work)? {
+            for rewrite in
+                examiner.rewrites(&script, &|operator| !is_settled(store, operator), work)?
+            {
                 self.waiting.entry(rewrite.operator).or_default().extend(rewrite.probes());
             }
         }
@@ -141,10 +151,16 @@ impl Prober {
         all
     }
 
-    /// Takes random probes that the target does not answer soon, from each operator in turn. A solver makes up for most
-    /// of the rewrites that it lacks.
-    fn take(&mut self, examiner: &dyn Examine, rng: &mut FuzzRng, work: &Work<'_>) -> Result<Vec<Script>, OracleError> {
-        let mut queues: Vec<(&mut Vec<Script>, usize)> = self.waiting.values_mut().map(|it| (it, 0)).collect();
+    /// Takes random probes that the target does not answer soon, from each operator in turn. A
+    /// solver makes up for most of the rewrites that it lacks.
+    fn take(
+        &mut self,
+        examiner: &dyn Examine,
+        rng: &mut FuzzRng,
+        work: &Work<'_>,
+    ) -> Result<Vec<Script>, OracleError> {
+        let mut queues: Vec<(&mut Vec<Script>, usize)> =
+            self.waiting.values_mut().map(|it| (it, 0)).collect();
         for (queue, _) in &mut queues {
             choose_front(rng, queue, MOST_WAITING);
             queue.truncate(MOST_WAITING);
@@ -170,10 +186,12 @@ impl Prober {
     }
 }
 
-/// Whether further probes of an operator would only show a cause again. Many functions rewrite an operator such as `=`, so it
-/// stays open where they can be told apart.
+/// Whether further probes of an operator would only show a cause again. Many functions rewrite an
+/// operator such as `=`, so it stays open where they can be told apart.
 fn is_settled(store: &Store, operator: &str) -> bool {
-    let mut causes = store.settled().filter(|key| key.missing_rewrites.len() == 1 && key.lacks_rewrite(operator));
+    let mut causes = store
+        .settled()
+        .filter(|key| key.missing_rewrites.len() == 1 && key.lacks_rewrite(operator));
     causes.any(|key| is_specific(operator) || key.only_change().is_none())
 }
 
@@ -193,9 +211,13 @@ impl Rewrite {
         let mut pairs = contexts::around(&mut base, term, result);
         // Where no context is costly for sure, the terms around it in the script serve too.
         if !contexts::are_costly(script, term) {
-            let can_compare = |&it: &TermId| script.terms.is_closed(it) && script.terms.sort(it) != Sort::REGLAN;
+            let can_compare =
+                |&it: &TermId| script.terms.is_closed(it) && script.terms.sort(it) != Sort::REGLAN;
             for outer in script.terms.subterms(script.assertions()).filter(can_compare) {
-                pairs.push((outer, base.terms.substitute(outer, |_, it| (it == term).then_some(result))));
+                pairs.push((
+                    outer,
+                    base.terms.substitute(outer, |_, it| (it == term).then_some(result)),
+                ));
             }
         }
         let probe = |(one, other)| {

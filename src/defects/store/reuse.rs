@@ -1,4 +1,5 @@
-//! What a triage begins with: its scripts, and all that runs and an earlier triage have found out about them.
+//! What a triage begins with: its scripts, and all that runs and an earlier triage have found out
+//! about them.
 
 use std::collections::HashMap;
 use std::path::Path;
@@ -33,7 +34,8 @@ impl Inputs {
     /// Takes in a run before its scripts.
     pub(crate) fn add_run(&mut self, run: Store) {
         for id in run.folders().into_values() {
-            self.of_runs.insert(run.entries[id].found.path.clone(), (self.runs.len(), run.whole(id)));
+            self.of_runs
+                .insert(run.entries[id].found.path.clone(), (self.runs.len(), run.whole(id)));
         }
         self.runs.push(run);
     }
@@ -67,15 +69,16 @@ impl Inputs {
         })
     }
 
-    /// Lets `store` know what was known to the run among the inputs. With further inputs, that may be just what they show.
+    /// Lets `store` know what was known to the run among the inputs. With further inputs, that may
+    /// be just what they show.
     pub(crate) fn inherit_known(&self, store: &mut Store) {
         if let [run] = &self.runs[..] {
             import::known_to(store, run);
         }
     }
 
-    /// The earlier store in the folder of `store` if it is of the same request. Otherwise `store` gets the inputs, and takes over
-    /// what still holds.
+    /// The earlier store in the folder of `store` if it is of the same request. Otherwise `store`
+    /// gets the inputs, and takes over what still holds.
     pub(crate) fn begin(
         mut self,
         mut store: Store,
@@ -84,7 +87,8 @@ impl Inputs {
     ) -> Result<Begun, RecordError> {
         self.runs.retain(|run| session.has_made(run, interrupt));
         for (mut found, dismissal) in self.scripts {
-            let has_confirmed = |run: &Store| Path::new(&found.path).starts_with(run.root.join(names::DEFECTS));
+            let has_confirmed =
+                |run: &Store| Path::new(&found.path).starts_with(run.root.join(names::DEFECTS));
             found.confirmed_by_run = self.runs.iter().any(has_confirmed);
             let id = store.add(found);
             if let Some(why) = dismissal {

@@ -1,4 +1,5 @@
-//! The installed solvers in their roles: they examine the candidates of a run and of a triage alike.
+//! The installed solvers in their roles: they examine the candidates of a run and of a triage
+//! alike.
 
 mod changes;
 mod confirmation;
@@ -45,16 +46,20 @@ use crate::solvers::solver::profile::Source;
 use cores::Cores;
 use widening::Widening;
 
-/// Quick checks on a fork server get the limit divided by this, and at least so many times a trivial script.
+/// Quick checks on a fork server get the limit divided by this, and at least so many times a
+/// trivial script.
 const QUICK_SHARE: u32 = 16;
 const TRIVIAL_FACTOR: f64 = 5.0;
 const SHORTEST_QUICK: Duration = Duration::from_millis(60);
-/// Short runs get the limit divided by this: samples, variants, and the seeds of a first confirmation.
+/// Short runs get the limit divided by this: samples, variants, and the seeds of a first
+/// confirmation.
 const SHORT_SHARE: u32 = 4;
 const SHORTEST_SHORT: Duration = Duration::from_millis(125);
-/// CPU time for which a witness is sampled. It does not depend on the limit, so that stacks of different runs compare.
+/// CPU time for which a witness is sampled. It does not depend on the limit, so that stacks of
+/// different runs compare.
 const SAMPLED: Duration = Duration::from_millis(250);
-/// Random seeds of a first confirmation, which should be quick. Spare time extends it to the whole profile.
+/// Random seeds of a first confirmation, which should be quick. Spare time extends it to the whole
+/// profile.
 const FIRST_SEEDS: u32 = 4;
 /// Limits that a pattern, or the reduction of a small script, may take against another version.
 const ENOUGH_LIMITS: f64 = 4.0;
@@ -155,21 +160,30 @@ impl Session {
         ConfirmSettings { runs: 1, seeds: FIRST_SEEDS, ..self.limits }
     }
 
-    /// Whether a store is of these builds. A library, or the program behind a wrapper, can change while the executable stays the
-    /// same, so a user's build must also still be slow on each defect.
+    /// Whether a store is of these builds. A library, or the program behind a wrapper, can change
+    /// while the executable stays the same, so a user's build must also still be slow on each
+    /// defect.
     pub(crate) fn has_made(&self, store: &Store, interrupt: &Interrupt) -> bool {
-        let limit = self
-            .short_limit()
-            .min(Duration::try_from_secs_f64(store.setting().conditions.limit_seconds).unwrap_or_default());
+        let limit = self.short_limit().min(
+            Duration::try_from_secs_f64(store.setting().conditions.limit_seconds)
+                .unwrap_or_default(),
+        );
         let is_answered = |best: usize| {
-            let question = Question { script: store.entries[best].reported(), seed: None, limit, check_model: false };
+            let question = Question {
+                script: store.entries[best].reported(),
+                seed: None,
+                limit,
+                check_model: false,
+            };
             self.target.ask(&question, interrupt).is_ok_and(|reply| reply.timed.answer.is_solved())
         };
         store.setting().has_builds_of(&self.setting)
-            && !(is_own_build(self.target.solver()) && store.defects().any(|cause| is_answered(cause.best)))
+            && !(is_own_build(self.target.solver())
+                && store.defects().any(|cause| is_answered(cause.best)))
     }
 
-    /// Whether a step may end early. That is only so against another version, where rewrites and stacks tell causes apart.
+    /// Whether a step may end early. That is only so against another version, where rewrites and
+    /// stacks tell causes apart.
     fn has_spent_enough(&self, work: &Work<'_>) -> bool {
         let seconds = ENOUGH_LIMITS * self.limits.search_limit.as_secs_f64().max(0.5);
         self.compares_rewrites() && work.meter.spent().solver_seconds > seconds
@@ -185,7 +199,11 @@ impl Session {
         self.has_versions() && self.target.version() != self.references.version()
     }
 
-    fn cores<'a>(&'a self, work: &'a Work<'_>, is_over: &'a (dyn Fn() -> bool + Sync)) -> Cores<'a> {
+    fn cores<'a>(
+        &'a self,
+        work: &'a Work<'_>,
+        is_over: &'a (dyn Fn() -> bool + Sync),
+    ) -> Cores<'a> {
         Cores {
             target: &self.target,
             reference: &self.references,
@@ -208,14 +226,20 @@ impl Session {
         }
         if self.quick.get().is_none() {
             let text = self.target.solver().profile.self_test.script();
-            let trivial =
-                crate::smt::smtlib::parser::parse(text, "", &crate::smt::smtlib::parser::ParseOptions::default());
+            let trivial = crate::smt::smtlib::parser::parse(
+                text,
+                "",
+                &crate::smt::smtlib::parser::ParseOptions::default(),
+            );
             let (trivial, mut least) = (trivial.unwrap_or_default(), f64::INFINITY);
             // The first runs of a fork server are new processes.
             for _ in 0..6 {
-                least = least.min(slow.screen_target(&trivial, None, cores.limit, cores.interrupt)?.cpu_seconds);
+                least = least.min(
+                    slow.screen_target(&trivial, None, cores.limit, cores.interrupt)?.cpu_seconds,
+                );
             }
-            let quick = Duration::from_secs_f64(TRIVIAL_FACTOR * least).max(cores.limit / QUICK_SHARE);
+            let quick =
+                Duration::from_secs_f64(TRIVIAL_FACTOR * least).max(cores.limit / QUICK_SHARE);
             self.quick.get_or_init(|| quick.max(SHORTEST_QUICK));
         }
         Ok(slow.with_looks_of(self.quick.get().copied().unwrap_or(SHORTEST_SHORT)))
@@ -232,7 +256,8 @@ fn careful<'a>(cores: &'a Cores<'_>, work: &Work<'_>) -> Slow<'a> {
 /// The label of a released solver; of a user's build also a checksum of its file.
 fn build(solver: &Solver) -> String {
     let bytes = is_own_build(solver).then(|| std::fs::read(&solver.executable).ok()).flatten();
-    solver.label() + &bytes.map(|bytes| format!(" {:x}", FxBuildHasher.hash_one(bytes))).unwrap_or_default()
+    solver.label()
+        + &bytes.map(|bytes| format!(" {:x}", FxBuildHasher.hash_one(bytes))).unwrap_or_default()
 }
 
 fn is_own_build(solver: &Solver) -> bool {
@@ -300,7 +325,12 @@ impl Examine for Session {
         if !self.has_versions() || confirmed.reference != self.references.name() {
             return Ok(None);
         }
-        self.compared(script, confirmed, (self.references.named(&confirmed.reference).prover(), 0.0), work)
+        self.compared(
+            script,
+            confirmed,
+            (self.references.named(&confirmed.reference).prover(), 0.0),
+            work,
+        )
     }
 
     fn widened(&self, script: &Script, work: &Work<'_>) -> Result<Option<Script>, OracleError> {
@@ -310,7 +340,8 @@ impl Examine for Session {
     }
 
     fn compares_rewrites(&self) -> bool {
-        self.has_versions() && ["z3", "cvc5"].iter().any(|family| self.setting.family.starts_with(family))
+        self.has_versions()
+            && ["z3", "cvc5"].iter().any(|family| self.setting.family.starts_with(family))
     }
 
     fn rewrites(
@@ -324,7 +355,11 @@ impl Examine for Session {
 
     fn answers_soon(&self, script: &Script, work: &Work<'_>) -> Result<bool, OracleError> {
         let cores = self.cores(work, &|| false);
-        Ok(cores.slow().screen_target(script, None, self.short_limit(), work.interrupt)?.answer.is_solved())
+        Ok(cores
+            .slow()
+            .screen_target(script, None, self.short_limit(), work.interrupt)?
+            .answer
+            .is_solved())
     }
 
     fn locates(&self) -> bool {
@@ -332,11 +367,18 @@ impl Examine for Session {
     }
 
     fn can_explain_more(&self, entry: &Entry) -> bool {
-        let Some(Explained { versions, growth, where_time_goes, .. }) = entry.explained.as_deref() else { return true };
-        let was_asked = |name: &str| versions.iter().any(|matrix| matrix.solvers.iter().any(|it| it == name));
+        let Some(Explained { versions, growth, where_time_goes, .. }) = entry.explained.as_deref()
+        else {
+            return true;
+        };
+        let was_asked =
+            |name: &str| versions.iter().any(|matrix| matrix.solvers.iter().any(|it| it == name));
         let is_counted = matches!(where_time_goes, Some(WhereTime::Counted(_)));
         !self.also.iter().all(|prover| was_asked(prover.name()))
-            || self.explainer.as_ref().is_some_and(|explainer| growth.is_none() || explainer.counts() && !is_counted)
+            || self
+                .explainer
+                .as_ref()
+                .is_some_and(|explainer| growth.is_none() || explainer.counts() && !is_counted)
     }
 
     fn describe(&self, step: Step, entry: &Entry, work: &Work<'_>) -> Result<Option<Fact>, Error> {
@@ -344,16 +386,21 @@ impl Examine for Session {
             // Patterns are tested by the time of fresh scripts without quantifiers and commands.
             Step::Generalise
                 if work.symptom != Symptom::Time
-                    || entry
-                        .signature()
-                        .is_some_and(|it| !it.needs.is_empty() || it.regression && it.has_few_operators()) =>
+                    || entry.signature().is_some_and(|it| {
+                        !it.needs.is_empty() || it.regression && it.has_few_operators()
+                    }) =>
             {
                 Fact::Generalised(None)
             }
             Step::Generalise => {
                 let is_over = || work.is_over() || self.has_spent_enough(work);
                 let cores = self.cores(work, &is_over);
-                match cores.learned_by(&self.slow(&cores, work)?, entry.script(), &entry.found.pattern_name(), None) {
+                match cores.learned_by(
+                    &self.slow(&cores, work)?,
+                    entry.script(),
+                    &entry.found.pattern_name(),
+                    None,
+                ) {
                     Err(OracleError::Interrupted) if !work.interrupt.is_set() => return Ok(None),
                     trial => Fact::Generalised(trial?.map(Into::into)),
                 }
@@ -371,8 +418,11 @@ impl Examine for Session {
                     &work.meter,
                     work.interrupt,
                 )?;
-                if let Some(signature) = entry.signature().filter(|it| !it.missing_rewrites.is_empty()) {
-                    location.rewrites = self.examples(entry.reported(), &signature.missing_rewrites, work)?;
+                if let Some(signature) =
+                    entry.signature().filter(|it| !it.missing_rewrites.is_empty())
+                {
+                    location.rewrites =
+                        self.examples(entry.reported(), &signature.missing_rewrites, work)?;
                 }
                 if work.symptom == Symptom::GivesUp {
                     location.forget_stacks();

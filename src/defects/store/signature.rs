@@ -1,4 +1,5 @@
-//! What a script needs to be slow, whatever its literals and names are: operators, and rewrites that the target lacks.
+//! What a script needs to be slow, whatever its literals and names are: operators, and rewrites
+//! that the target lacks.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -17,7 +18,8 @@ use crate::support::markdown::code;
 
 pub(crate) type Operators = BTreeSet<String>;
 
-/// Operators that nearly every script of a theory has. They name a cause only where it needs no other.
+/// Operators that nearly every script of a theory has. They name a cause only where it needs no
+/// other.
 const BASIC: [&str; 19] = [
     "str.++",
     "str.len",
@@ -39,9 +41,12 @@ const BASIC: [&str; 19] = [
     "-",
     "<",
 ];
-const CONNECTIVES: [&str; 11] = ["not", "and", "or", "=>", "xor", "ite", "=", "distinct", "true", "false", "bvcomp"];
-/// A script needs some predicate, so one of these may be in it only to hold the function that is the cause.
-const PREDICATES: [&str; 5] = ["str.contains", "str.prefixof", "str.suffixof", "str.<", "str.in_re"];
+const CONNECTIVES: [&str; 11] =
+    ["not", "and", "or", "=>", "xor", "ite", "=", "distinct", "true", "false", "bvcomp"];
+/// A script needs some predicate, so one of these may be in it only to hold the function that is
+/// the cause.
+const PREDICATES: [&str; 5] =
+    ["str.contains", "str.prefixof", "str.suffixof", "str.<", "str.in_re"];
 const NONLINEAR_BITS: [&str; 6] = ["bvmul", "bvudiv", "bvurem", "bvsdiv", "bvsrem", "bvsmod"];
 /// Operators, and those that solvers define by them.
 const DEFINING: [(&str, &[&str]); 4] = [
@@ -61,22 +66,27 @@ pub(crate) struct Signature {
     /// The commands without which the target is quick.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) needs: BTreeSet<Need>,
-    /// The operators of terms that only the reference simplifies, where the target is quick on the simplified script.
+    /// The operators of terms that only the reference simplifies, where the target is quick on the
+    /// simplified script.
     pub(crate) missing_rewrites: Operators,
-    /// Whether [`MEMBERSHIP`] among those means only that operator. In the stores of releases it means any regular expression.
+    /// Whether [`MEMBERSHIP`] among those means only that operator. In the stores of releases it
+    /// means any regular expression.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) membership_only: bool,
-    /// Whether the one missing rewrite is all that it needs: the reference is slow too where it cannot apply that.
+    /// Whether the one missing rewrite is all that it needs: the reference is slow too where it
+    /// cannot apply that.
     pub(crate) sufficient: bool,
     /// Whether the reference is another version of the target.
     pub(crate) regression: bool,
     /// Whether that has another version number too. The two then differ in many places.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) across_releases: bool,
-    /// The changed functions that the target runs on it, or on the terms of its missing rewrites. Empty unless the builds differ in few.
+    /// The changed functions that the target runs on it, or on the terms of its missing rewrites.
+    /// Empty unless the builds differ in few.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) changes: BTreeSet<Change>,
-    /// Whether those are not at fault, because the reference does no better on other seeds. It must then hide no regression in them.
+    /// Whether those are not at fault, because the reference does no better on other seeds. It must
+    /// then hide no regression in them.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_luck: bool,
     /// If releases between the two are set up.
@@ -115,7 +125,8 @@ impl Signature {
     /// That of a script which needs all its operators.
     pub(crate) fn of(script: &Script) -> Self {
         let all: BTreeSet<&str> = applications(script).map(|(_, name)| name).collect();
-        let mut operators: Operators = all.iter().filter(|name| is_specific(name)).map(|&name| name.into()).collect();
+        let mut operators: Operators =
+            all.iter().filter(|name| is_specific(name)).map(|&name| name.into()).collect();
         if operators.contains(OPEN_RANGE) {
             operators.remove(MEMBERSHIP);
         }
@@ -123,14 +134,16 @@ impl Signature {
             operators.extend(BASIC.into_iter().find(|name| all.contains(name)).map(str::to_owned));
         }
         let is_wide = |term| script.terms.sort(term).width().is_some_and(|width| width >= WIDE);
-        let known_limit = applications(script).any(|(term, name)| NONLINEAR_BITS.contains(&name) && is_wide(term));
+        let known_limit = applications(script)
+            .any(|(term, name)| NONLINEAR_BITS.contains(&name) && is_wide(term));
         let (needs, theory) = (Need::all_of(script), theory_of(script).to_owned());
         Signature { operators, needs, known_limit, theory, ..Signature::default() }
     }
 
     /// What all witnesses of a cause with this first witness must share.
     pub(crate) fn key(&self) -> Self {
-        let operators = self.named().iter().map(|name| operator_of_rewrite(name).to_owned()).collect();
+        let operators =
+            self.named().iter().map(|name| operator_of_rewrite(name).to_owned()).collect();
         Signature { operators, ..self.clone() }
     }
 
@@ -149,14 +162,17 @@ impl Signature {
             || other.missing_rewrites.iter().any(|it| self.lacks_rewrite(it))
     }
 
-    /// This key in words, with each operator as the witness's `script` spells it. A missing rewrite is named by the outer term,
-    /// so they add an open range that the witness needs.
+    /// This key in words, with each operator as the witness's `script` spells it. A missing rewrite
+    /// is named by the outer term, so they add an open range that the witness needs.
     pub(super) fn summary(&self, witness: Option<&Signature>, script: &Script) -> String {
         let mut words = self.to_string();
         for name in &self.operators {
             let own = spellings(name, script);
             if !own.is_empty() && !own.contains(name.as_str()) {
-                words = words.replace(&code(name), &own.into_iter().map(code).collect::<Vec<_>>().join(" or "));
+                words = words.replace(
+                    &code(name),
+                    &own.into_iter().map(code).collect::<Vec<_>>().join(" or "),
+                );
             }
         }
         let is_open = |it: &Signature| it.operators.contains(OPEN_RANGE);
@@ -166,10 +182,14 @@ impl Signature {
         words
     }
 
-    /// Whether a solver meets this operator in a script of this signature, or in the definitions of its operators.
+    /// Whether a solver meets this operator in a script of this signature, or in the definitions of
+    /// its operators.
     pub(super) fn leads_to(&self, operator: &str) -> bool {
-        let mut defined = DEFINING.iter().filter(|(by, _)| *by == operator).flat_map(|(_, defined)| *defined);
-        !is_specific(operator) || self.operators.contains(operator) || defined.any(|it| self.operators.contains(*it))
+        let mut defined =
+            DEFINING.iter().filter(|(by, _)| *by == operator).flat_map(|(_, defined)| *defined);
+        !is_specific(operator)
+            || self.operators.contains(operator)
+            || defined.any(|it| self.operators.contains(*it))
     }
 
     /// The change that is its cause, because it runs no other.
@@ -185,15 +205,21 @@ impl Signature {
 
     /// Whether different releases cure the two.
     pub(super) fn begins_elsewhere(&self, other: &Signature) -> bool {
-        self.onset.as_ref().zip(other.onset.as_ref()).is_some_and(|(one, other)| !one.agrees_with(other))
+        self.onset
+            .as_ref()
+            .zip(other.onset.as_ref())
+            .is_some_and(|(one, other)| !one.agrees_with(other))
     }
 
-    /// Whether the two need different commands, or are about different theories. A missing rewrite shows in all.
+    /// Whether the two need different commands, or are about different theories. A missing rewrite
+    /// shows in all.
     pub(super) fn is_apart_from(&self, other: &Signature) -> bool {
         (self.theory != other.theory
             || self.takes_memory != other.takes_memory
             || !self.needs.symmetric_difference(&other.needs).all(|it| self.implies(it)))
-            && [self, other].iter().all(|it| !it.theory.is_empty() && it.missing_rewrites.is_empty())
+            && [self, other]
+                .iter()
+                .all(|it| !it.theory.is_empty() && it.missing_rewrites.is_empty())
     }
 
     /// Whether its theory already says that. The stores of releases have the theory, but no needs.
@@ -201,8 +227,8 @@ impl Signature {
         *need == Need::Incremental && self.theory == "incremental"
     }
 
-    /// Whether all that cures this key also cures a script without a missing rewrite: the removal of a command or of an
-    /// operator. Both must fail in the same way.
+    /// Whether all that cures this key also cures a script without a missing rewrite: the removal
+    /// of a command or of an operator. Both must fail in the same way.
     pub(super) fn is_cured_like(&self, script: &Signature) -> bool {
         self.missing_rewrites.is_empty()
             && !self.is_apart_from(script)
@@ -218,7 +244,8 @@ impl Signature {
             && (self.theory == script.theory || !self.missing_rewrites.is_empty())
     }
 
-    /// Whether two regressions between releases have anything in common that one change may have caused.
+    /// Whether two regressions between releases have anything in common that one change may have
+    /// caused.
     pub(super) fn resembles(&self, other: &Signature) -> bool {
         self.across_releases
             && !self.begins_elsewhere(other)
@@ -237,7 +264,8 @@ impl Signature {
         self.operators.iter().any(|name| !is_predicate(name))
     }
 
-    /// Whether a search will likely find a better witness: it has many operators, or needs more than its missing rewrite.
+    /// Whether a search will likely find a better witness: it has many operators, or needs more
+    /// than its missing rewrite.
     pub(super) fn is_vague(&self) -> bool {
         let is_exact = self.known_limit || self.sufficient || self.only_change().is_some();
         !is_exact && (self.operators.len() > 2 || !self.missing_rewrites.is_empty())
@@ -254,7 +282,12 @@ impl Signature {
 
     /// Orders signatures by how exactly they point at one cause, the most exact first.
     pub(crate) fn vagueness(&self) -> (bool, bool, usize, usize) {
-        (!self.sufficient, self.missing_rewrites.is_empty(), self.missing_rewrites.len(), self.operators.len())
+        (
+            !self.sufficient,
+            self.missing_rewrites.is_empty(),
+            self.missing_rewrites.len(),
+            self.operators.len(),
+        )
     }
 
     /// The sets of operators that a script without this cause does not have.
@@ -269,15 +302,19 @@ impl Signature {
 
 /// Operators as Markdown.
 pub(super) fn listed(operators: &Operators) -> String {
-    let words =
-        |name: &String| code(name) + if name == OPEN_RANGE { " with an argument that is not a literal" } else { "" };
+    let words = |name: &String| {
+        code(name) + if name == OPEN_RANGE { " with an argument that is not a literal" } else { "" }
+    };
     operators.iter().map(words).collect::<Vec<_>>().join(" and ")
 }
 
 impl fmt::Display for Signature {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let is_said = |need: &Need| self.implies(need) && !self.known_limit && self.missing_rewrites.is_empty();
-        let needs: Vec<String> = self.needs.iter().filter(|it| !is_said(it)).map(Need::to_string).collect();
+        let is_said = |need: &Need| {
+            self.implies(need) && !self.known_limit && self.missing_rewrites.is_empty()
+        };
+        let needs: Vec<String> =
+            self.needs.iter().filter(|it| !is_said(it)).map(Need::to_string).collect();
         if needs.is_empty() {
             return self.write_terms(f);
         }
@@ -301,7 +338,9 @@ fn theory_in_words(theory: &str) -> String {
 impl Signature {
     fn write_terms(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match () {
-            () if self.known_limit => f.write_str("wide multiplication or division (a known limit)"),
+            () if self.known_limit => {
+                f.write_str("wide multiplication or division (a known limit)")
+            }
             () if !self.missing_rewrites.is_empty() => {
                 write!(f, "a missing rewrite of {}", listed(&self.missing_rewrites))
             }

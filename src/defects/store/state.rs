@@ -12,7 +12,8 @@ use crate::defects::known::Pattern;
 use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::support::storage::{RecordError, json_lines, names};
 
-/// The search avoids the operators of a defect that it has met so often, and of a cause without a good witness after three times that.
+/// The search avoids the operators of a defect that it has met so often, and of a cause without a
+/// good witness after three times that.
 const OFTEN: usize = 4;
 
 /// The candidates of one run or triage, and their causes.
@@ -66,7 +67,9 @@ impl Store {
         let path = folder.join(names::STORE);
         let advice = "restore the file, or remove it to have the candidates examined again";
         let (events, saved) = json_lines::read::<Event>(&path, advice)?;
-        let damaged = |line: usize, why: &str| RecordError::damaged(&path, format!("line {line}: {why}; {advice}"));
+        let damaged = |line: usize, why: &str| {
+            RecordError::damaged(&path, format!("line {line}: {why}; {advice}"))
+        };
         let mut store = match events.first() {
             None => return Ok(None),
             Some(Event::Setting(setting)) => {
@@ -112,14 +115,16 @@ impl Store {
                 }
                 self.entries[id].take(fact);
             }
-            Event::Spent(expense) => match self.spent.iter_mut().find(|each| each.purpose == expense.purpose) {
-                Some(Expense { spent, .. }) => {
-                    spent.solver_calls += expense.spent.solver_calls;
-                    spent.slow_runs += expense.spent.slow_runs;
-                    spent.solver_seconds += expense.spent.solver_seconds;
+            Event::Spent(expense) => {
+                match self.spent.iter_mut().find(|each| each.purpose == expense.purpose) {
+                    Some(Expense { spent, .. }) => {
+                        spent.solver_calls += expense.spent.solver_calls;
+                        spent.slow_runs += expense.spent.slow_runs;
+                        spent.solver_seconds += expense.spent.solver_seconds;
+                    }
+                    None => self.spent.push(expense),
                 }
-                None => self.spent.push(expense),
-            },
+            }
         }
         if fixes_ids {
             self.fixed_entries = self.entries.len();
@@ -151,7 +156,8 @@ impl Store {
     /// Brings the causes up to date, and gives each newly confirmed one the next number.
     pub(crate) fn group(&mut self) {
         self.grouping.update(&self.entries, &std::mem::take(&mut self.changed));
-        let unnumbered: Vec<usize> = self.defects().filter(|it| it.number.is_none()).map(|it| it.best).collect();
+        let unnumbered: Vec<usize> =
+            self.defects().filter(|it| it.number.is_none()).map(|it| it.best).collect();
         if !unnumbered.is_empty() {
             for (id, number) in unnumbered.into_iter().zip(self.last_number() + 1..) {
                 self.note(id, Fact::Numbered(number));
@@ -168,7 +174,8 @@ impl Store {
     pub(crate) fn save(&mut self) -> Result<(), RecordError> {
         self.group();
         if !self.unsaved.is_empty() {
-            self.saved = json_lines::append(&self.root.join(names::STORE), self.saved, &self.unsaved)?;
+            self.saved =
+                json_lines::append(&self.root.join(names::STORE), self.saved, &self.unsaved)?;
             self.unsaved.clear();
         }
         Ok(())
@@ -177,8 +184,21 @@ impl Store {
     /// Whether both have the same solvers, limits, inputs and known scripts.
     pub(crate) fn has_request_of(&self, other: &Store) -> bool {
         let inputs = |store: &Store| -> Vec<_> {
-            let wholes = store.entries.iter().map(|entry| &entry.found).filter(|found| found.part_of.is_none());
-            wholes.map(|it| (it.name.clone(), it.path.clone(), it.is_known, store.setting.text(&it.script.0))).collect()
+            let wholes = store
+                .entries
+                .iter()
+                .map(|entry| &entry.found)
+                .filter(|found| found.part_of.is_none());
+            wholes
+                .map(|it| {
+                    (
+                        it.name.clone(),
+                        it.path.clone(),
+                        it.is_known,
+                        store.setting.text(&it.script.0),
+                    )
+                })
+                .collect()
         };
         self.setting == other.setting && inputs(self) == inputs(other)
     }
@@ -216,17 +236,30 @@ impl Store {
 
     /// For each new cause that is not refuted, the individual that showed it first.
     pub(crate) fn first_individuals(&self) -> impl Iterator<Item = u32> {
-        let standing =
-            self.grouping.causes.iter().filter(|it| it.known.is_none() && !self.entries[it.best].is_refuted());
+        let standing = self
+            .grouping
+            .causes
+            .iter()
+            .filter(|it| it.known.is_none() && !self.entries[it.best].is_refuted());
         standing.filter_map(|cause| {
-            cause.members().filter_map(|(id, _)| Some(self.entries[id].found.individual.as_ref()?.0)).min()
+            cause
+                .members()
+                .filter_map(|(id, _)| Some(self.entries[id].found.individual.as_ref()?.0))
+                .min()
         })
     }
 
     /// For each defect, the individuals of its confirmed witnesses.
     pub(crate) fn confirmed_individuals(&self) -> Vec<Vec<u32>> {
         let individual = |entry: &Entry| {
-            entry.found.part_of.map_or(entry, |whole| &self.entries[whole]).found.individual.as_ref().map(|it| it.0)
+            entry
+                .found
+                .part_of
+                .map_or(entry, |whole| &self.entries[whole])
+                .found
+                .individual
+                .as_ref()
+                .map(|it| it.0)
         };
         let of = |cause: &Cause| {
             cause
@@ -246,15 +279,24 @@ impl Store {
                 || cause.members().any(|(id, _)| self.entries[id].is_sufficient());
             if is_exact && self.entries[cause.best].is_confirmed() { OFTEN } else { 3 * OFTEN }
         };
-        let causes =
-            self.grouping.causes.iter().filter(move |it| it.known.is_some() || it.members().count() >= often(it));
+        let causes = self
+            .grouping
+            .causes
+            .iter()
+            .filter(move |it| it.known.is_some() || it.members().count() >= often(it));
         causes.filter_map(|cause| cause.key.as_ref())
     }
 
     /// Each cause, and how often it was met. A known one counts as met often.
     pub(crate) fn met(&self) -> Vec<(Signature, usize)> {
-        let count = |cause: &Cause| cause.members().count() + if cause.known.is_some() { 3 * OFTEN } else { 0 };
-        self.grouping.causes.iter().filter_map(|cause| Some((cause.key.clone()?, count(cause)))).collect()
+        let count = |cause: &Cause| {
+            cause.members().count() + if cause.known.is_some() { 3 * OFTEN } else { 0 }
+        };
+        self.grouping
+            .causes
+            .iter()
+            .filter_map(|cause| Some((cause.key.clone()?, count(cause))))
+            .collect()
     }
 
     /// The operators of each settled cause.
@@ -282,8 +324,10 @@ impl Store {
 
     /// Those of the steps that a search learns from.
     pub(crate) fn learning_seconds(&self) -> f64 {
-        let learning =
-            self.spent.iter().filter(|it| !matches!(it.purpose, Purpose::Confirmation | Purpose::Explanation));
+        let learning = self
+            .spent
+            .iter()
+            .filter(|it| !matches!(it.purpose, Purpose::Confirmation | Purpose::Explanation));
         learning.fold(0.0, |sum, expense| sum + expense.spent.solver_seconds)
     }
 }

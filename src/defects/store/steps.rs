@@ -77,8 +77,8 @@ pub(crate) enum Stage {
     Ended(String),
 }
 
-/// Does the most useful step that the plan allows, for as many candidates as there are jobs, and saves the store. Returns the
-/// step; `None` if none is pending, or it was interrupted.
+/// Does the most useful step that the plan allows, for as many candidates as there are jobs, and
+/// saves the store. Returns the step; `None` if none is pending, or it was interrupted.
 pub(crate) fn advance(
     store: &mut Store,
     examiner: &dyn Examine,
@@ -86,7 +86,9 @@ pub(crate) fn advance(
     tell: &(dyn Fn(Told<'_>) + Sync),
     interrupt: &Interrupt,
 ) -> Result<Option<Step>, Error> {
-    let Some((step, mut ids)) = next(store, examiner, plan).filter(|_| !interrupt.is_set()) else { return Ok(None) };
+    let Some((step, mut ids)) = next(store, examiner, plan).filter(|_| !interrupt.is_set()) else {
+        return Ok(None);
+    };
     let (count, most_seconds) = plan.batch(store, step, ids.len().min(examiner.jobs()));
     ids.truncate(count);
     for &id in &ids {
@@ -103,7 +105,9 @@ pub(crate) fn advance(
     // Threads of their own, because each waits for runs in the examiner's pool.
     let worked: Vec<_> = std::thread::scope(|scope| {
         let others: Vec<_> = ids[1..].iter().map(|&id| scope.spawn(move || examine(id))).collect();
-        let joined = others.into_iter().map(|it| it.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+        let joined = others
+            .into_iter()
+            .map(|it| it.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
         std::iter::once(examine(ids[0])).chain(joined).collect()
     });
     let mut failure = None;
@@ -116,7 +120,11 @@ pub(crate) fn advance(
         }
         for script in parts {
             let whole = &store.entries[id].found;
-            store.add(Found { script: Stored(script), part_of: whole.part_of.or(Some(id)), ..whole.clone() });
+            store.add(Found {
+                script: Stored(script),
+                part_of: whole.part_of.or(Some(id)),
+                ..whole.clone()
+            });
         }
         for fact in facts {
             store.note(id, fact);
@@ -136,7 +144,11 @@ pub(crate) fn advance(
     }
     store.save()?;
     for id in ids {
-        let result = if store.done.contains(&(step, id)) { result_of(store, step, id) } else { String::new() };
+        let result = if store.done.contains(&(step, id)) {
+            result_of(store, step, id)
+        } else {
+            String::new()
+        };
         tell(Told { step, entry: &store.entries[id], stage: Stage::Ended(result) });
     }
     match failure {
@@ -151,11 +163,14 @@ pub(crate) fn is_pending(store: &Store, examiner: &dyn Examine, plan: &Plan) -> 
 }
 
 fn next(store: &Store, examiner: &dyn Examine, plan: &Plan) -> Option<(Step, Vec<usize>)> {
-    let pending = Pending { store, examiner, generation: plan.generation, most_alike: plan.most_alike };
+    let pending =
+        Pending { store, examiner, generation: plan.generation, most_alike: plan.most_alike };
     let mut steps = plan.steps.clone();
     // A long queue of scripts with one cause must not keep a new cause waiting.
     let is_overdue = store.narrowing > plan.narrowing;
-    steps.sort_by_key(|&step| if step == Step::Narrow && is_overdue { (Step::ReduceVague, 1) } else { (step, 0) });
+    steps.sort_by_key(|&step| {
+        if step == Step::Narrow && is_overdue { (Step::ReduceVague, 1) } else { (step, 0) }
+    });
     steps.into_iter().find_map(|step| {
         let ids = Some(pending.of(step)).filter(|ids| !ids.is_empty())?;
         let known = if step == Step::Confirm { pending.known_like(&ids) } else { Vec::new() };
@@ -165,16 +180,23 @@ fn next(store: &Store, examiner: &dyn Examine, plan: &Plan) -> Option<(Step, Vec
 
 fn result_of(store: &Store, step: Step, id: usize) -> String {
     let entry = &store.entries[id];
-    let Some(cause) = store.grouping.cause_of(id).filter(|cause| cause.known.is_none()) else { return String::new() };
+    let Some(cause) = store.grouping.cause_of(id).filter(|cause| cause.known.is_none()) else {
+        return String::new();
+    };
     let key = cause.key.as_ref().map(|key| format!(": {key}")).unwrap_or_default();
     match (step, entry.judged.as_ref().and_then(|judged| judged.refusal()), &entry.pattern) {
-        (Step::Confirm | Step::Repeat, Some(refusal), _) => format!("not confirmed: {}", refusal.reason),
-        (Step::Confirm, ..) => cause.number.map(|it| format!("confirmed as defect {it:03}{key}")).unwrap_or_default(),
+        (Step::Confirm | Step::Repeat, Some(refusal), _) => {
+            format!("not confirmed: {}", refusal.reason)
+        }
+        (Step::Confirm, ..) => {
+            cause.number.map(|it| format!("confirmed as defect {it:03}{key}")).unwrap_or_default()
+        }
         (Step::Generalise, _, Some((trial, pattern))) => {
             format!("slow on {} of {} fresh scripts: {pattern}", trial.slow, trial.tried)
         }
         _ if step.purpose() == Purpose::Reductions => {
-            let (before, after) = (entry.found.text.len(), store.setting().text(entry.script()).len());
+            let (before, after) =
+                (entry.found.text.len(), store.setting().text(entry.script()).len());
             let which = if cause.witnesses.len() == 1 { "a new cause" } else { "an earlier cause" };
             format!("{before} -> {after} bytes, {which}{key}")
         }

@@ -23,11 +23,13 @@ const AT: &str = r#"(= (str.at a n) "x")"#;
 const NUMBER: &str = "(= (str.from_int n) a)";
 const BOTH: &str = "(= (str.at a n) (str.from_int n))";
 const PRODUCT: &str = "(= (bvmul v v) v)";
-const ATOMS: [&str; 7] = [AT, NUMBER, BOTH, PRODUCT, "(bvult (bvurem v v) v)", "(str.< a a)", r#"(str.<= "b" a)"#];
+const ATOMS: [&str; 7] =
+    [AT, NUMBER, BOTH, PRODUCT, "(bvult (bvurem v v) v)", "(str.< a a)", r#"(str.<= "b" a)"#];
 
 fn script(atom: &str) -> Script {
     let text = format!(
-        "(declare-const a String)(declare-const n Int)(declare-const v (_ BitVec 64))(assert {atom})(check-sat)"
+        "(declare-const a String)(declare-const n Int)(declare-const v (_ BitVec 64))\
+         (assert {atom})(check-sat)"
     );
     parse(&text, "test", &ParseOptions::default()).expect("a script")
 }
@@ -43,13 +45,24 @@ fn empty(folder: &Path) -> Store {
     let (dialect, machine) = (Dialect::SmtLib26, Machine::this());
     Store::new(
         folder,
-        Setting { conditions, builds: None, dialect, family: String::new(), has_versions: false, machine },
+        Setting {
+            conditions,
+            builds: None,
+            dialect,
+            family: String::new(),
+            has_versions: false,
+            machine,
+        },
     )
 }
 
 fn witness(store: &mut Store, atom: &str, change: impl FnOnce(&mut Reduced)) -> usize {
-    let id =
-        store.add(Found { name: atom.into(), text: atom.into(), script: Stored(script(atom)), ..Found::default() });
+    let id = store.add(Found {
+        name: atom.into(),
+        text: atom.into(),
+        script: Stored(script(atom)),
+        ..Found::default()
+    });
     let mut reduced = Reduced::imported(script(atom));
     change(&mut reduced);
     store.note(id, Fact::Reduced(Box::new(reduced)));
@@ -81,7 +94,8 @@ fn of(atoms: &[&str]) -> Store {
 }
 
 fn groups(store: &Store) -> Vec<Vec<usize>> {
-    let mut groups: Vec<Vec<usize>> = store.causes().map(|cause| cause.members().map(|(id, _)| id).collect()).collect();
+    let mut groups: Vec<Vec<usize>> =
+        store.causes().map(|cause| cause.members().map(|(id, _)| id).collect()).collect();
     for group in &mut groups {
         group.sort_unstable();
     }
@@ -91,10 +105,13 @@ fn groups(store: &Store) -> Vec<Vec<usize>> {
 
 proptest! {
     #[test]
-    fn in_any_order_each_witness_has_one_cause_and_a_vague_one_joins_no_two(atoms in Just(ATOMS).prop_shuffle()) {
+    fn in_any_order_each_witness_has_one_cause_and_a_vague_one_joins_no_two(
+        atoms in Just(ATOMS).prop_shuffle(),
+    ) {
         let store = of(&atoms);
         prop_assert_eq!((store.defects().count(), groups(&store).concat().len()), (4, ATOMS.len()));
-        let numbers: std::collections::BTreeSet<_> = store.defects().filter_map(|cause| cause.number).collect();
+        let numbers: std::collections::BTreeSet<_> =
+            store.defects().filter_map(|cause| cause.number).collect();
         prop_assert_eq!(numbers.len(), 4);
     }
 }
@@ -109,7 +126,10 @@ fn a_confirmed_defect_that_is_joined_later_leaves_a_line_that_says_why() {
     }
     store.group();
     let (list, out) = (List::of(&store, None), tempfile::tempdir().expect("a folder"));
-    assert!(list.markdown().contains("Defect 002 is withdrawn: it has the cause of defect 001."), "{list:?}");
+    assert!(
+        list.markdown().contains("Defect 002 is withdrawn: it has the cause of defect 001."),
+        "{list:?}"
+    );
     views::write_triage(&store, &list, out.path()).expect("a triage");
     assert_eq!(views::withdrawn_in(out.path()), list.withdrawn);
 }
@@ -140,11 +160,17 @@ fn a_witness_whose_literal_shrinks_is_confirmed_again() {
 fn a_missing_rewrite_decides_before_the_operators() {
     let mut store = empty(Path::new(""));
     let lacking = |name: &'static str| {
-        move |it: &mut Reduced| it.form.signature.as_mut().expect("one").missing_rewrites.extend([name.into()])
+        move |it: &mut Reduced| {
+            it.form.signature.as_mut().expect("one").missing_rewrites.extend([name.into()])
+        }
     };
     witness(&mut store, NUMBER, lacking("str.from_int"));
     witness(&mut store, "(str.< a (str.from_int n))", |_| {});
-    assert_eq!(groups(&store), [[0, 1]], "the only missing rewrite explains all that needs its operator");
+    assert_eq!(
+        groups(&store),
+        [[0, 1]],
+        "the only missing rewrite explains all that needs its operator"
+    );
     witness(&mut store, BOTH, lacking("str.at"));
     witness(&mut store, AT, lacking("str.at"));
     assert_eq!(groups(&store), [vec![0], vec![1], vec![2, 3]]);
@@ -166,7 +192,9 @@ fn between_releases_only_the_same_cure_joins_scripts() {
     add(BOTH, &|_| {});
     add(ATOMS[5], &|_| {});
     add("(= (str.at a 1) a)", &|it| it.gives_up = true);
-    add("(= (str.at a n) a)", &|it| it.needs.extend([crate::defects::oracle::needs::Need::Objective]));
+    add("(= (str.at a n) a)", &|it| {
+        it.needs.extend([crate::defects::oracle::needs::Need::Objective])
+    });
     assert_eq!(groups(&store), [vec![0], vec![1, 2], vec![3], vec![4], vec![5]]);
     // Three causes need `str.at`, and one `str.<`.
     assert_eq!([1, 2, 3].map(|id| store.causes_like(id)), [3, 3, 1]);
@@ -183,9 +211,11 @@ fn scripts_that_turn_slow_at_different_releases_have_different_causes() {
     ] {
         witness(&mut store, atom, |it| {
             let [good, bad] = [good, bad].map(|version| version.parse().expect("a version"));
-            let [also_good, also_bad] = earlier.map(|it| it.iter().map(|it| it.parse().expect("a version")).collect());
+            let [also_good, also_bad] =
+                earlier.map(|it| it.iter().map(|it| it.parse().expect("a version")).collect());
             let signature = it.form.signature.as_mut().expect("one");
-            (signature.across_releases, signature.onset) = (true, Some(Onset { good, bad, also_good, also_bad }));
+            (signature.across_releases, signature.onset) =
+                (true, Some(Onset { good, bad, also_good, also_bad }));
         });
     }
     assert_eq!(groups(&store), [vec![0], vec![1, 2], vec![3]]);
@@ -208,7 +238,9 @@ fn witnesses_with_one_shared_operator_are_joined_only_by_their_stacks() {
     for (function, causes) in [("split", 1), ("pivot", 2)] {
         let mut store = empty(Path::new(""));
         witness(&mut store, BOTH, |it| it.stacks = [("split".into(), 60)].into());
-        witness(&mut store, "(str.< a (str.from_int n))", |it| it.stacks = [(function.into(), 50)].into());
+        witness(&mut store, "(str.< a (str.from_int n))", |it| {
+            it.stacks = [(function.into(), 50)].into()
+        });
         assert_eq!(groups(&store).len(), causes);
     }
 }
@@ -268,7 +300,10 @@ fn a_smaller_script_that_is_no_regression_does_not_replace_one_that_is() {
     assert!(examine::stands(&clear, &reduced_further, &doubtful));
     assert!(!examine::stands(&clear, &reduced_further, &clear));
     assert!(!examine::stands(&doubtful, &reduced_further, &doubtful));
-    assert!(!examine::stands(&clear, &Entry::default(), &doubtful), "more runs of the same script count");
+    assert!(
+        !examine::stands(&clear, &Entry::default(), &doubtful),
+        "more runs of the same script count"
+    );
 }
 
 #[test]
@@ -281,7 +316,10 @@ fn a_store_that_is_cut_anywhere_opens_and_goes_on_and_damage_names_its_line() {
     store.save().expect("writable");
     let whole = fs::read_to_string(&file).expect("the store");
     let read = || Store::read(folder.path());
-    assert_eq!(List::of(&read().expect("sound").expect("there"), None).json(), List::of(&store, None).json());
+    assert_eq!(
+        List::of(&read().expect("sound").expect("there"), None).json(),
+        List::of(&store, None).json()
+    );
     for length in (0..whole.len()).step_by(37) {
         fs::write(&file, &whole.as_bytes()[..length]).expect("writable");
         let mut cut = read().expect("sound").unwrap_or_else(|| empty(folder.path()));
@@ -298,7 +336,10 @@ fn a_store_that_is_cut_anywhere_opens_and_goes_on_and_damage_names_its_line() {
 #[test]
 fn a_script_falls_into_the_assertions_that_share_variables_or_else_into_halves() {
     let sizes = |atoms: &[&str]| -> Vec<usize> {
-        masking::pieces(&script(&atoms.join(")(assert "))).iter().map(|it| it.assertions().count()).collect()
+        masking::pieces(&script(&atoms.join(")(assert ")))
+            .iter()
+            .map(|it| it.assertions().count())
+            .collect()
     };
     assert_eq!(sizes(&["(< n 0)", PRODUCT, ATOMS[5], AT]), [1, 3]);
     assert_eq!(sizes(&[AT, NUMBER, BOTH]), [2, 1]);
@@ -310,7 +351,8 @@ fn a_hidden_operator_has_only_fresh_arguments() {
     let text = empty(Path::new(""))
         .setting()
         .text(&hidden(&script("(= a (str.from_int 7))"), "str.from_int").expect("a script"));
-    for part in ["(= a (str.from_int var1))", "(or var0 (= var1 7))", "(or (not var0) (= var1 7))"] {
+    for part in ["(= a (str.from_int var1))", "(or var0 (= var1 7))", "(or (not var0) (= var1 7))"]
+    {
         assert!(text.contains(part), "{text}");
     }
 }

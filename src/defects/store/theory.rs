@@ -6,7 +6,8 @@ use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{Head, TermId, Terms};
 
-/// The names are those of `--generator`, and `unchecked` if an assertion is only text to us. The first that applies counts.
+/// The names are those of `--generator`, and `unchecked` if an assertion is only text to us. The
+/// first that applies counts.
 pub(super) fn theory_of(script: &Script) -> &'static str {
     let script = script.compacted();
     let (terms, mut found) = (&script.terms, BTreeSet::new());
@@ -27,7 +28,8 @@ pub(super) fn theory_of(script: &Script) -> &'static str {
             _ => (11, "functions"),
         });
     }
-    let is_unchecked = |term| matches!(terms.head(term), Head::Verbatim(_)) && terms.sort(term) == Sort::UNKNOWN;
+    let is_unchecked =
+        |term| matches!(terms.head(term), Head::Verbatim(_)) && terms.sort(term) == Sort::UNKNOWN;
     if script.assertions().any(is_unchecked) {
         return "unchecked";
     }
@@ -43,14 +45,17 @@ pub(crate) fn is_nonlinear(script: &Script) -> bool {
 fn nonlinear_terms(terms: &Terms) -> Vec<bool> {
     let (mut has_variable, mut are_nonlinear) = (Vec::<bool>::new(), Vec::new());
     for parts in (0..terms.len() as u32).map(|id| terms.parts(TermId(id))) {
-        let variables = |terms: &[TermId]| terms.iter().filter(|it| has_variable[it.0 as usize]).count();
+        let variables =
+            |terms: &[TermId]| terms.iter().filter(|it| has_variable[it.0 as usize]).count();
         are_nonlinear.push(matches!(parts.head, Head::Operator(op) if match op.name() {
             "*" => variables(parts.arguments) > 1,
             "div" | "mod" | "/" => variables(parts.arguments.get(1..).unwrap_or_default()) > 0,
             _ => false,
         }));
-        has_variable
-            .push(variables(parts.arguments) > 0 || !matches!(parts.head, Head::Literal(_) | Head::Operator(_)));
+        has_variable.push(
+            variables(parts.arguments) > 0
+                || !matches!(parts.head, Head::Literal(_) | Head::Operator(_)),
+        );
     }
     are_nonlinear
 }
@@ -64,11 +69,19 @@ mod tests {
     fn a_constant_factor_is_linear_and_a_quantifier_comes_first() {
         let of = |term| {
             theory_of(
-                &parse(&format!("(declare-const n Int)(assert {term})"), "", &ParseOptions::default())
-                    .expect("a script"),
+                &parse(
+                    &format!("(declare-const n Int)(assert {term})"),
+                    "",
+                    &ParseOptions::default(),
+                )
+                .expect("a script"),
             )
         };
-        let terms = ["(= (* (- 2) n) (mod n 3))", "(= 1 (mod 3 n))", "(forall ((s String)) (= n (str.len s)))"];
+        let terms = [
+            "(= (* (- 2) n) (mod n 3))",
+            "(= 1 (mod 3 n))",
+            "(forall ((s String)) (= n (str.len s)))",
+        ];
         assert_eq!(terms.map(of), ["linear-arithmetic", "nonlinear-integers", "quantifiers"]);
     }
 }

@@ -1,4 +1,5 @@
-//! What users read of a store. Every view has the same defects under the same numbers, and can be written again at any time.
+//! What users read of a store. Every view has the same defects under the same numbers, and can be
+//! written again at any time.
 
 mod candidate;
 mod files;

@@ -1,4 +1,5 @@
-//! The phases of a campaign's run: the search, the measurement of its result set, and the triage and the census of its candidates.
+//! The phases of a campaign's run: the search, the measurement of its result set, and the triage
+//! and the census of its candidates.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -30,7 +31,8 @@ pub(super) fn run(campaigns: &Campaigns, run: &TaskRun<'_>) -> anyhow::Result<()
         let settings = campaigns.options(task.arm, run.seed());
         ensure!(
             run.threads.get() == 1 || settings.budget.is_none(),
-            "it has a `budget` of wall time, so more cores would favour it over the others: leave out --jobs"
+            "it has a `budget` of wall time, so more cores would favour it over the others: leave \
+             out --jobs"
         );
         run.jobs.fuzz(&run.root(), settings, run.threads)?;
     }
@@ -54,7 +56,8 @@ pub(super) fn run(campaigns: &Campaigns, run: &TaskRun<'_>) -> anyhow::Result<()
         && !settings.is_done(&run.root())?
     {
         progress!("counting the causes of {task}");
-        census(run, settings, campaigns.config(task.arm, run.seed())?.limit).context("the census")?;
+        census(run, settings, campaigns.config(task.arm, run.seed())?.limit)
+            .context("the census")?;
     }
     Ok(())
 }
@@ -79,11 +82,13 @@ fn measure(run: &TaskRun<'_>, limit: Duration) -> anyhow::Result<()> {
         Ok(results.lock().unwrap_or_else(PoisonError::into_inner).add(row)?)
     };
     // Free threads take the next member, because the times range from milliseconds to the limit.
-    thread_pool(run.threads.get())?.install(|| members.into_iter().par_bridge().try_for_each(measure_member))
+    thread_pool(run.threads.get())?
+        .install(|| members.into_iter().par_bridge().try_for_each(measure_member))
 }
 
 fn read_member(path: &Path, target: &Solver) -> anyhow::Result<Script> {
-    let text = std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
+    let text =
+        std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
     let options = ParseOptions { dialect: Some(target.profile.dialect) };
     Ok(parser::parse(&text, &path.display().to_string(), &options)?)
 }
@@ -94,7 +99,8 @@ fn triage(run: &TaskRun<'_>, settings: &TriageSettings) -> anyhow::Result<()> {
     // A solver that was replaced since would find something else.
     run.jobs.solvers_of(root)?;
     let directory = RunDirectory::open(root)?;
-    let summary = read_summary(root)?.ok_or(RecordError::NotARun { path: root.clone(), missing: names::SUMMARY })?;
+    let summary = read_summary(root)?
+        .ok_or(RecordError::NotARun { path: root.clone(), missing: names::SUMMARY })?;
     let allowance = settings.allowance(summary.charged_seconds);
     let triage = if read_defects(root)?.is_empty() {
         None
@@ -102,7 +108,10 @@ fn triage(run: &TaskRun<'_>, settings: &TriageSettings) -> anyhow::Result<()> {
         Some(run.jobs.triage(root, allowance, settings.confirm_limit)?)
     };
     if !run.interrupt.is_set() {
-        directory.write(names::TRIAGED, &serde_json::to_vec_pretty(&Triaged::of_list(triage.as_ref(), allowance))?)?;
+        directory.write(
+            names::TRIAGED,
+            &serde_json::to_vec_pretty(&Triaged::of_list(triage.as_ref(), allowance))?,
+        )?;
     }
     Ok(())
 }

@@ -11,7 +11,9 @@ use crate::experiments::kind::{Estimate, Kind};
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::tables::Tables;
 use crate::experiments::task::TaskRun;
-use crate::experiments::{Adjustments, CoverageRun, ExperimentError, ExperimentFolder, Plan, Spec, Task, TaskState};
+use crate::experiments::{
+    Adjustments, CoverageRun, ExperimentError, ExperimentFolder, Plan, Spec, Task, TaskState,
+};
 use crate::fuzzing::config::absolute;
 
 /// Seeds of TypeFuzz's coverage experiment.
@@ -37,8 +39,16 @@ impl Kind for Coverages {
     fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>> {
         adjustments.only(&["--instrumented", "--seeds", "--limit"], COVERAGE)?;
         let solver = adjustments.instrumented.as_deref().map(str::parse).transpose()?;
-        let seeds = adjustments.seeds.as_ref().map(|seeds| seeds.iter().map(|seed| absolute(seed)).collect());
-        let given = CoverageSettings { solver, limit: adjustments.limit, seeds, ..CoverageSettings::default() };
+        let seeds = adjustments
+            .seeds
+            .as_ref()
+            .map(|seeds| seeds.iter().map(|seed| absolute(seed)).collect());
+        let given = CoverageSettings {
+            solver,
+            limit: adjustments.limit,
+            seeds,
+            ..CoverageSettings::default()
+        };
         Ok(Arc::new(Coverages { settings: given.or(self.settings.clone()) }))
     }
 
@@ -59,12 +69,23 @@ impl Kind for Coverages {
         Ok(CoverageRun::new(root).state()?)
     }
 
-    fn estimate(&self, _: &Plan, task: &Task<'_>, state: &TaskState) -> Result<Estimate, ExperimentError> {
+    fn estimate(
+        &self,
+        _: &Plan,
+        task: &Task<'_>,
+        state: &TaskState,
+    ) -> Result<Estimate, ExperimentError> {
         let config = self.config()?;
-        // Only a run that has begun knows how many seeds there are. The paper's sample is the guess until then.
-        let seeds = if state.measured.1 > 0 { state.measured.1 } else { config.sample.unwrap_or(PAPER_SAMPLE) };
+        // Only a run that has begun knows how many seeds there are. The paper's sample is the guess
+        // until then.
+        let seeds = if state.measured.1 > 0 {
+            state.measured.1
+        } else {
+            config.sample.unwrap_or(PAPER_SAMPLE)
+        };
         let mutants = task.arm.strategy.and_then(StrategyName::way).map_or(1, |_| config.mutants);
-        // A guess: most scripts are decided early, so the mean solver run takes a tenth of the limit.
+        // A guess: most scripts are decided early, so the mean solver run takes a tenth of the
+        // limit.
         let measurement = seeds as f64 * f64::from(mutants) * config.limit.as_secs_f64() / 10.0;
         Ok(Estimate { search: Some(0.0), measurement, triage: 0.0 })
     }

@@ -1,4 +1,5 @@
-//! A measurement of coverage as a task of an experiment: the instrumented solver on seeds, or on mutants of them.
+//! A measurement of coverage as a task of an experiment: the instrumented solver on seeds, or on
+//! mutants of them.
 
 use std::ops::Range;
 use std::path::Path;
@@ -38,7 +39,8 @@ pub(super) struct Covering<'a> {
 }
 
 impl Covering<'_> {
-    /// Measures, in a folder that no other process works in, or goes on after the last seed that was done.
+    /// Measures, in a folder that no other process works in, or goes on after the last seed that
+    /// was done.
     pub(super) fn run(&self, root: &Path, interrupt: &Interrupt) -> anyhow::Result<()> {
         let config = self.coverages.config()?;
         let _alone = RunDirectory::claim(root)?;
@@ -49,7 +51,8 @@ impl Covering<'_> {
         let seeds = self.jobs.seeds(&config.seeds)?;
         anyhow::ensure!(!seeds.is_empty(), "no seed script can be read");
         let observe = self.observe(&config, interrupt)?;
-        let instrumented = observe.instrumented.as_ref().context("there is an instrumented solver")?;
+        let instrumented =
+            observe.instrumented.as_ref().context("there is an instrumented solver")?;
         let flow = instrumented.flow(&maps(&Cache::locate()?))?;
         let mut coverage = CumulativeCoverage::new(&instrumented.map, &flow);
 
@@ -58,14 +61,20 @@ impl Covering<'_> {
         let mut progress = Progress { seeds: which, of: drawn.len(), ..Progress::default() };
         if let Some((earlier, covered)) = run.checkpoint()? {
             // After a change of the seeds or the build, nothing of it holds any more.
-            if earlier.seeds == progress.seeds && earlier.of == progress.of && coverage.add_covered(&covered).is_ok() {
+            if earlier.seeds == progress.seeds
+                && earlier.of == progress.of
+                && coverage.add_covered(&covered).is_ok()
+            {
                 progress = earlier;
             } else {
-                tracing::warn!("the seeds or the solver have changed since this run started, so it restarts");
+                tracing::warn!(
+                    "the seeds or the solver have changed since this run started, so it restarts"
+                );
             }
         }
         let fragment = readable_fragment(&[&instrumented.solver.profile])?;
-        // Holds the root of all scratch folders, which would otherwise be made and removed for each run.
+        // Holds the root of all scratch folders, which would otherwise be made and removed for each
+        // run.
         let _scratch = Scratch::new()?;
         for place in drawn.into_iter().skip(progress.done) {
             let scripts = self.scripts(&seeds[place], place, &config, &fragment)?;
@@ -74,7 +83,9 @@ impl Covering<'_> {
                 if interrupt.is_set() {
                     return Ok(());
                 }
-                let answered = observe.answered(script, interrupt)?.context("there is an instrumented solver")?;
+                let answered = observe
+                    .answered(script, interrupt)?
+                    .context("there is an instrumented solver")?;
                 progress.scripts += 1;
                 progress.solver_seconds += answered.cpu_seconds;
                 *progress.answers.entry(answered.answer.name().to_owned()).or_default() += 1;
@@ -105,7 +116,8 @@ impl Covering<'_> {
         })
     }
 
-    /// What is run of a seed: itself, as it is written, or what is made of it. None if nothing can be made; that is said.
+    /// What is run of a seed: itself, as it is written, or what is made of it. None if nothing can
+    /// be made; that is said.
     fn scripts(
         &self,
         seed: &(String, Script),
@@ -114,13 +126,16 @@ impl Covering<'_> {
         fragment: &Fragment,
     ) -> anyhow::Result<Vec<Script>> {
         let strategy = self.arm.strategy.context("an arm that is run has a strategy")?;
-        // Each seed by itself, with a stream of its own: what is made of it does not depend on the others.
+        // Each seed by itself, with a stream of its own: what is made of it does not depend on the
+        // others.
         let stream = self.seed.wrapping_add((place as u64) << 32);
         let alone = vec![seed.clone()];
         let made = match (strategy.way(), self.arm.part) {
             (Some(way), _) => {
-                let arguments = MutantParameters { chain: config.mutants, ..MutantParameters::default() };
-                let chains = Chains::new(&alone, fragment.clone(), arguments.settings(way, stream)?);
+                let arguments =
+                    MutantParameters { chain: config.mutants, ..MutantParameters::default() };
+                let chains =
+                    Chains::new(&alone, fragment.clone(), arguments.settings(way, stream)?);
                 isolated(|| cases(&chains, 0..1))
             }
             (None, Some(part)) => {
@@ -158,8 +173,8 @@ fn cases(source: &dyn Source, rounds: Range<u32>) -> Result<Vec<Script>, Unusabl
     Ok(scripts)
 }
 
-/// The rounds of STORM that make the part of a seed's instances with this number, from 1, of so many each. Parts share no
-/// round.
+/// The rounds of STORM that make the part of a seed's instances with this number, from 1, of so
+/// many each. Parts share no round.
 fn rounds(part: u32, instances: u32) -> Range<u32> {
     let each = instances.div_ceil(INSTANCES_A_ROUND);
     (part.saturating_sub(1)).saturating_mul(each)..part.saturating_mul(each)

@@ -32,8 +32,12 @@ impl<'a> Reducer<'a> {
         if name.contains('/') {
             let program = PathBuf::from(name);
             ensure!(program.is_file(), "there is no file {name}, which `minimise-with` needs");
-            let executable = program.metadata().is_ok_and(|data| data.permissions().mode() & 0o111 != 0);
-            ensure!(executable, "{name}, which `minimise-with` needs, is not executable: run `chmod +x` on it");
+            let executable =
+                program.metadata().is_ok_and(|data| data.permissions().mode() & 0o111 != 0);
+            ensure!(
+                executable,
+                "{name}, which `minimise-with` needs, is not executable: run `chmod +x` on it"
+            );
             return Ok(Reducer { program, arguments });
         }
         let Ok(program) = find_program(name) else {
@@ -43,8 +47,8 @@ impl<'a> Reducer<'a> {
         Ok(Reducer { program, arguments })
     }
 
-    /// Has it reduce the file `instance`, and records in `run` what came of it. `false` after an interrupt, which leaves
-    /// no record.
+    /// Has it reduce the file `instance`, and records in `run` what came of it. `false` after an
+    /// interrupt, which leaves no record.
     pub(super) fn reduce(
         &self,
         instance: &Path,
@@ -76,23 +80,31 @@ struct Reduction<'a> {
 }
 
 impl Reduction<'_> {
-    /// Whatever the reducer does is data; an interrupt or a failure of ours says nothing about it, and is not recorded.
+    /// Whatever the reducer does is data; an interrupt or a failure of ours says nothing about it,
+    /// and is not recorded.
     fn by(&self, reducer: &Reducer<'_>, interrupt: &Interrupt) -> anyhow::Result<bool> {
         let folder = self.run.external();
-        fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
+        fs::create_dir_all(&folder)
+            .map_err(|source| NotWritten { path: folder.clone(), source })?;
         let (output, test) = (folder.join(names::REDUCED), folder.join("test.sh"));
         write_atomically(&test, self.test.as_bytes())?;
         let mode = Permissions::from_mode(0o755);
-        fs::set_permissions(&test, mode).map_err(|source| NotWritten { path: test.clone(), source })?;
-        let text =
-            fs::read_to_string(self.instance).with_context(|| format!("cannot read {}", self.instance.display()))?;
+        fs::set_permissions(&test, mode)
+            .map_err(|source| NotWritten { path: test.clone(), source })?;
+        let text = fs::read_to_string(self.instance)
+            .with_context(|| format!("cannot read {}", self.instance.display()))?;
         // A copy, which it may change, and a place for what it leaves when it is killed.
         let scratch = Scratch::on_disk()?;
         let (input, temporary) = (scratch.path().join(names::INSTANCE), scratch.path().join("tmp"));
         fs::write(&input, &text).map_err(|source| NotWritten { path: input.clone(), source })?;
-        fs::create_dir(&temporary).map_err(|source| NotWritten { path: temporary.clone(), source })?;
+        fs::create_dir(&temporary)
+            .map_err(|source| NotWritten { path: temporary.clone(), source })?;
         let limits = Limits::cpu(self.allowance.as_secs_f64());
-        let command = Command::new(&reducer.program).args(reducer.arguments).args([input, output.clone(), test]);
+        let command = Command::new(&reducer.program).args(reducer.arguments).args([
+            input,
+            output.clone(),
+            test,
+        ]);
         let ended = run_process(command.env("TMPDIR", temporary), &limits, interrupt)?;
         if interrupt.is_set() {
             return Ok(false);
@@ -112,17 +124,29 @@ impl Reduction<'_> {
             candidates: None,
             said: ended.stderr_text().lines().last().unwrap_or_default().to_owned(),
         };
-        write_atomically(&self.run.external_record(), serde_json::to_string_pretty(&external)?.as_bytes())?;
+        write_atomically(
+            &self.run.external_record(),
+            serde_json::to_string_pretty(&external)?.as_bytes(),
+        )?;
         Ok(true)
     }
 
     /// Whether the file holds a script of fewer bytes that shows the same.
-    fn is_reduced(&self, output: &Path, bytes: usize, interrupt: &Interrupt) -> anyhow::Result<bool> {
+    fn is_reduced(
+        &self,
+        output: &Path,
+        bytes: usize,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<bool> {
         let text = match fs::read_to_string(output) {
             Ok(text) => text,
             // The reducer wrote none, or no text.
-            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::InvalidData) => return Ok(false),
-            Err(error) => return Err(error).with_context(|| format!("cannot read {}", output.display())),
+            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::InvalidData) => {
+                return Ok(false);
+            }
+            Err(error) => {
+                return Err(error).with_context(|| format!("cannot read {}", output.display()));
+            }
         };
         Ok(text.len() < bytes && self.asked.objection(&text, interrupt)?.is_none())
     }
@@ -181,7 +205,10 @@ mod tests {
                 Fake::Says(answer) | Fake::IsLate(answer) => answer.clone(),
                 Fake::IsKilled => return Err(OracleError::Interrupted),
                 Fake::IsMissing => {
-                    return Err(crate::solvers::solver::process::ProcessError::NotFound("fake".into()).into());
+                    return Err(crate::solvers::solver::process::ProcessError::NotFound(
+                        "fake".into(),
+                    )
+                    .into());
                 }
             };
             let timed = Timed { answer, cpu_seconds: 0.5, wall_seconds: 0.5, peak_memory_bytes: 0 };
@@ -193,8 +220,13 @@ mod tests {
     /// A reducer that knows what comes out.
     const KNOWS: &str = "echo '(check-sat)' >\"$2\"; echo hm >&2; exit 3";
 
-    /// What comes of a reducer that is a shell script, of an instance in `root`, and what is recorded.
-    fn reduced(root: &Path, reducer: &str, right: &Fake) -> (anyhow::Result<bool>, Option<External>) {
+    /// What comes of a reducer that is a shell script, of an instance in `root`, and what is
+    /// recorded.
+    fn reduced(
+        root: &Path,
+        reducer: &str,
+        right: &Fake,
+    ) -> (anyhow::Result<bool>, Option<External>) {
         let (run, instance) = (HuntRun::new(root), root.join("instance.smt2"));
         fs::write(&instance, INSTANCE).unwrap();
         let (meter, limit) = (Meter::default(), Duration::from_secs(1));
@@ -202,9 +234,19 @@ mod tests {
         let test = "#!/bin/sh\nexit 0\n".to_owned();
         let arguments = ["-c", reducer, "reducer"].map(str::to_owned);
         let reducer = Reducer { program: "/bin/sh".into(), arguments: &arguments };
-        let ended = Reduction { run: &run, instance: &instance, test, asked, allowance: limit.mul_f64(300.0) }
-            .by(&reducer, &Interrupt::new());
-        assert_eq!(fs::read_to_string(&instance).unwrap(), INSTANCE, "the record of the hunt is as it was");
+        let ended = Reduction {
+            run: &run,
+            instance: &instance,
+            test,
+            asked,
+            allowance: limit.mul_f64(300.0),
+        }
+        .by(&reducer, &Interrupt::new());
+        assert_eq!(
+            fs::read_to_string(&instance).unwrap(),
+            INSTANCE,
+            "the record of the hunt is as it was"
+        );
         (ended, run.external_outcome().unwrap())
     }
 
@@ -245,7 +287,8 @@ mod tests {
     fn a_reducer_may_change_its_input_and_leave_temporary_files_which_go_away() {
         let root = tempfile::tempdir().unwrap();
         // `reduced` looks at the instance.
-        let reducer = "echo '(check-sat)' >\"$1\"; cp \"$1\" \"$2\"; touch \"$TMPDIR/left\" && echo \"$TMPDIR\" >&2";
+        let reducer = "echo '(check-sat)' >\"$1\"; cp \"$1\" \"$2\"; touch \"$TMPDIR/left\" && \
+                       echo \"$TMPDIR\" >&2";
         let (ended, record) = reduced(root.path(), reducer, &Fake::Says(Answer::Sat));
         let record = record.unwrap();
         assert!(ended.unwrap() && record.succeeded && record.ended == "exit code 0", "{record:?}");
@@ -259,11 +302,17 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let complaint = |name: &str| Reducer::of(&[name.to_owned()]).unwrap_err().to_string();
         let file = folder.path().join("reducer").display().to_string();
-        assert_eq!(complaint(&file), format!("there is no file {file}, which `minimise-with` needs"));
+        assert_eq!(
+            complaint(&file),
+            format!("there is no file {file}, which `minimise-with` needs")
+        );
         fs::write(&file, "").unwrap();
         assert!(complaint(&file).contains("is not executable"));
         fs::set_permissions(&file, Permissions::from_mode(0o755)).unwrap();
         assert_eq!(Reducer::of(std::slice::from_ref(&file)).unwrap().program, Path::new(&file));
-        assert!(complaint("no-such-reducer").starts_with("no program named no-such-reducer on the PATH"));
+        assert!(
+            complaint("no-such-reducer")
+                .starts_with("no program named no-such-reducer on the PATH")
+        );
     }
 }

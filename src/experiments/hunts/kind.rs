@@ -10,7 +10,9 @@ use crate::experiments::kind::{Estimate, Kind};
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::tables::Tables;
 use crate::experiments::task::TaskRun;
-use crate::experiments::{Adjustments, ExperimentError, ExperimentFolder, HuntRun, Plan, Spec, Task, TaskState};
+use crate::experiments::{
+    Adjustments, ExperimentError, ExperimentFolder, HuntRun, Plan, Spec, Task, TaskState,
+};
 
 impl Kind for Hunts {
     fn name(&self) -> &'static str {
@@ -37,7 +39,10 @@ impl Kind for Hunts {
     fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>> {
         adjustments.only(&["--limit"], HUNTS)?;
         let given = HuntSettings { limit: adjustments.limit, ..HuntSettings::default() };
-        Ok(Arc::new(Hunts { settings: given.or(self.settings.clone()), defects: self.defects.clone() }))
+        Ok(Arc::new(Hunts {
+            settings: given.or(self.settings.clone()),
+            defects: self.defects.clone(),
+        }))
     }
 
     /// Further defects may come.
@@ -56,12 +61,22 @@ impl Kind for Hunts {
         Ok(HuntRun::new(root).state(self.config_of(task.arm)?.reducer.is_some(), task.defect)?)
     }
 
-    fn estimate(&self, _: &Plan, task: &Task<'_>, _: &TaskState) -> Result<Estimate, ExperimentError> {
+    fn estimate(
+        &self,
+        _: &Plan,
+        task: &Task<'_>,
+        _: &TaskState,
+    ) -> Result<Estimate, ExperimentError> {
         let config = self.config_of(task.arm)?;
         let limit = config.limit.as_secs_f64();
-        // Guesses: most instances are decided in a tenth of the limit, and a reducer after the hunt takes all that it may.
+        // Guesses: most instances are decided in a tenth of the limit, and a reducer after the hunt
+        // takes all that it may.
         let measurement = config.reducer.map_or(0.0, |_| MOST_LIMITS * limit);
-        Ok(Estimate { search: Some(config.instances as f64 * limit / 10.0), measurement, triage: 0.0 })
+        Ok(Estimate {
+            search: Some(config.instances as f64 * limit / 10.0),
+            measurement,
+            triage: 0.0,
+        })
     }
 
     fn run(&self, run: &TaskRun<'_>) -> anyhow::Result<()> {

@@ -18,7 +18,8 @@ use crate::solvers::solver::process::Interrupt;
 use crate::support::failure::NotWritten;
 use crate::support::storage::write_atomically;
 
-/// Reduces the file `instance`, and records in `run` what came of it. `false` after an interrupt, which leaves no record.
+/// Reduces the file `instance`, and records in `run` what came of it. `false` after an interrupt,
+/// which leaves no record.
 pub(super) fn reduce(
     strategy: Strategy,
     instance: &Path,
@@ -31,7 +32,9 @@ pub(super) fn reduce(
     let asked = shown.asked(provers, &meter);
     let folder = run.external();
     fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
-    let Some(record) = recorded(strategy, instance, &folder, &asked, &meter, shown.allowance, interrupt)? else {
+    let Some(record) =
+        recorded(strategy, instance, &folder, &asked, &meter, shown.allowance, interrupt)?
+    else {
         return Ok(false);
     };
     write_atomically(&run.external_record(), serde_json::to_string_pretty(&record)?.as_bytes())?;
@@ -49,7 +52,9 @@ fn recorded(
     interrupt: &Interrupt,
 ) -> anyhow::Result<Option<External>> {
     let script = read(instance, asked.dialect)?;
-    let bytes = fs::metadata(instance).with_context(|| format!("cannot read {}", instance.display()))?.len();
+    let bytes = fs::metadata(instance)
+        .with_context(|| format!("cannot read {}", instance.display()))?
+        .len();
     let pool = crate::support::threads::thread_pool(1)?;
     let before = own_cpu_seconds();
     let seconds = || meter.spent().solver_seconds + own_cpu_seconds() - before;
@@ -70,7 +75,8 @@ fn recorded(
         let record = External { succeeded: false, ended, cpu_seconds, candidates: None, said };
         return Ok(Some(record).filter(|_| !interrupt.is_set()));
     };
-    let text = print(&reduction.script, asked.dialect, &PrintOptions::default()).unwrap_or_default();
+    let text =
+        print(&reduction.script, asked.dialect, &PrintOptions::default()).unwrap_or_default();
     write_atomically(&folder.join(names::REDUCED), text.as_bytes())?;
     let ended = if reduction.ended == Ended::Fixpoint { "fixpoint" } else { "limits" };
     let succeeded = !text.is_empty() && (text.len() as u64) < bytes;
@@ -84,20 +90,35 @@ mod tests {
     use crate::defects::oracle::scripted::Scripted;
     use crate::solvers::solver::answer::Answer;
 
-    const INSTANCE: &str =
-        "(declare-fun x () (_ BitVec 4))\n(assert (bvult (bvnot x) #x3))\n(assert (= (bvmul x x) #x4))\n(check-sat)\n";
+    const INSTANCE: &str = "(declare-fun x () (_ BitVec 4))\n(assert (bvult (bvnot x) #x3))\n\
+                            (assert (= (bvmul x x) #x4))\n(check-sat)\n";
     /// Is wrong about products.
     const WRONG: Scripted =
-        Scripted::new("wrong", |text| if text.contains("bvmul") { Answer::Unsat } else { Answer::Sat });
+        Scripted::new(
+            "wrong",
+            |text| if text.contains("bvmul") { Answer::Unsat } else { Answer::Sat },
+        );
     const RIGHT: Scripted = Scripted::new("right", |_| Answer::Sat);
 
-    fn record(wrong: &Scripted, allowance: Duration, interrupt: &Interrupt) -> (Option<External>, Option<String>) {
+    fn record(
+        wrong: &Scripted,
+        allowance: Duration,
+        interrupt: &Interrupt,
+    ) -> (Option<External>, Option<String>) {
         let folder = tempfile::tempdir().unwrap();
         let instance = folder.path().join("instance.smt2");
         fs::write(&instance, INSTANCE).unwrap();
         let (meter, limit) = (Meter::default(), Duration::from_secs(1));
         let asked = Asked::wrong_unsat(wrong, &RIGHT, limit, &meter);
-        let record = recorded(Strategy::DeltaSmt, &instance, folder.path(), &asked, &meter, allowance, interrupt);
+        let record = recorded(
+            Strategy::DeltaSmt,
+            &instance,
+            folder.path(),
+            &asked,
+            &meter,
+            allowance,
+            interrupt,
+        );
         (record.unwrap(), fs::read_to_string(folder.path().join(names::REDUCED)).ok())
     }
 
@@ -106,7 +127,10 @@ mod tests {
         let (record, text) = record(&WRONG, Duration::from_hours(10), &Interrupt::new());
         let record = record.unwrap();
         assert_eq!((record.succeeded, record.ended.as_str()), (true, "fixpoint"));
-        assert!(record.candidates.is_some_and(|candidates| candidates > 0) && record.cpu_seconds > 0.0, "{record:?}");
+        assert!(
+            record.candidates.is_some_and(|candidates| candidates > 0) && record.cpu_seconds > 0.0,
+            "{record:?}"
+        );
         assert_eq!(text.unwrap(), "(assert (= (bvmul #x0 #x0) #x4))\n(check-sat)\n");
     }
 

@@ -1,5 +1,5 @@
-//! Whether a hunt found the defect that is known: the version that has it mended says `sat` to one of the instances (STORM's
-//! RQ2).
+//! Whether a hunt found the defect that is known: the version that has it mended says `sat` to one
+//! of the instances (STORM's RQ2).
 
 use std::time::Duration;
 
@@ -14,15 +14,17 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::provision::{Cache, known_profiles};
 
-/// The least CPU time that the fixed version has for an instance. A hunt's limit is too short: a wrong `unsat` often comes
-/// from a shortcut that the fixed version no longer takes, and its timeout would count as another defect.
+/// The least CPU time that the fixed version has for an instance. A hunt's limit is too short: a
+/// wrong `unsat` often comes from a shortcut that the fixed version no longer takes, and its
+/// timeout would count as another defect.
 const LEAST_LIMIT: Duration = Duration::from_secs(30);
 
-/// Asks the version without the defect about each instance of a hunt that shows a defect of its kind, and records what it
-/// says. An interrupt leaves no record.
+/// Asks the version without the defect about each instance of a hunt that shows a defect of its
+/// kind, and records what it says. An interrupt leaves no record.
 ///
 /// # Errors
-/// A solver that cannot be got or run, an instance that cannot be read, a record that cannot be written.
+/// A solver that cannot be got or run, an instance that cannot be read, a record that cannot be
+/// written.
 pub(super) fn ask(
     defect: &Defect,
     outcome: &Outcome,
@@ -38,7 +40,9 @@ pub(super) fn ask(
     let fixed = InstalledProver::new(jobs.solver(spec)?);
     let limit = limit.max(LEAST_LIMIT);
     let mut rediscovery = Rediscovery { fixed: fixed.name().to_owned(), ..Rediscovery::default() };
-    for found in outcome.defects.iter().filter(|found| found.found_as.unwrap_or(found.kind) == defect.kind) {
+    for found in
+        outcome.defects.iter().filter(|found| found.found_as.unwrap_or(found.kind) == defect.kind)
+    {
         let script = read(&found.folder(&run.hunt()).join(names::INSTANCE), dialect)?;
         let question = Question { script: &script, seed: None, limit, check_model: false };
         let timed = fixed.ask(&question, interrupt)?.timed;

@@ -1,4 +1,5 @@
-//! A hunt as a task of an experiment: a hunt in the run's folder, then another reducer if the arm has one.
+//! A hunt as a task of an experiment: a hunt in the run's folder, then another reducer if the arm
+//! has one.
 
 use std::fs;
 use std::io;
@@ -32,20 +33,30 @@ impl<'a> AfterHunt<'a> {
         })
     }
 
-    /// Has the file `instance` reduced, and records in `run` what came of it. `false` after an interrupt, which leaves no
-    /// record.
-    fn reduce(&self, instance: &Path, run: &HuntRun, shown: &Shown, task: &TaskRun<'_>) -> anyhow::Result<bool> {
+    /// Has the file `instance` reduced, and records in `run` what came of it. `false` after an
+    /// interrupt, which leaves no record.
+    fn reduce(
+        &self,
+        instance: &Path,
+        run: &HuntRun,
+        shown: &Shown,
+        task: &TaskRun<'_>,
+    ) -> anyhow::Result<bool> {
         // Before it runs: a solver that is missing is no failure of the reducer.
         let provers = shown.provers(task.jobs)?;
         match self {
-            AfterHunt::Ours(strategy) => ours::reduce(*strategy, instance, run, shown, &provers, task.interrupt),
-            AfterHunt::Theirs(reducer) => reducer.reduce(instance, run, shown, &provers, task.interrupt),
+            AfterHunt::Ours(strategy) => {
+                ours::reduce(*strategy, instance, run, shown, &provers, task.interrupt)
+            }
+            AfterHunt::Theirs(reducer) => {
+                reducer.reduce(instance, run, shown, &provers, task.interrupt)
+            }
         }
     }
 }
 
-/// Hunts until the defect is found, in a folder that no other process works in. One that was stopped before is begun
-/// again; one that compares solvers, which may take hours, goes on.
+/// Hunts until the defect is found, in a folder that no other process works in. One that was
+/// stopped before is begun again; one that compares solvers, which may take hours, goes on.
 pub(super) fn run(hunts: &Hunts, task: &TaskRun<'_>) -> anyhow::Result<()> {
     let (config, defect) = (hunts.config_of(task.task.arm)?, task.task.defect);
     // Before an hour of hunting.
@@ -68,7 +79,8 @@ pub(super) fn run(hunts: &Hunts, task: &TaskRun<'_>) -> anyhow::Result<()> {
             })?,
         }
     }
-    let Some((outcome, defect)) = run.outcome()?.filter(|_| !task.interrupt.is_set()).zip(defect) else {
+    let Some((outcome, defect)) = run.outcome()?.filter(|_| !task.interrupt.is_set()).zip(defect)
+    else {
         return Ok(());
     };
     if let Some(reducer) = reducer
@@ -88,12 +100,18 @@ pub(super) fn run(hunts: &Hunts, task: &TaskRun<'_>) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// A hunt that came to its end in another arm, and would be the same here: only what comes after it differs.
-fn same_hunt(hunts: &Hunts, folder: &ExperimentFolder, task: Task<'_>) -> anyhow::Result<Option<HuntRun>> {
+/// A hunt that came to its end in another arm, and would be the same here: only what comes after it
+/// differs.
+fn same_hunt(
+    hunts: &Hunts,
+    folder: &ExperimentFolder,
+    task: Task<'_>,
+) -> anyhow::Result<Option<HuntRun>> {
     let (arm, repeat) = (task.arm, task.repeat);
     let Some(defect) = task.defect.filter(|_| hunts.has_reducer(arm)) else { return Ok(None) };
     for other in folder.plan.tasks() {
-        let is_same = other.defect.is_some_and(|other| other.name == defect.name) && other.repeat == repeat;
+        let is_same =
+            other.defect.is_some_and(|other| other.name == defect.name) && other.repeat == repeat;
         if is_same && other.arm.name != arm.name && hunts.are_alike(other.arm, arm) {
             let run = HuntRun::new(&folder.run_of(&other));
             if run.outcome()?.is_some() {
@@ -108,7 +126,8 @@ fn same_hunt(hunts: &Hunts, folder: &ExperimentFolder, task: Task<'_>) -> anyhow
 fn take_over(from: &Path, to: &Path) -> anyhow::Result<()> {
     let part = to.with_extension("part");
     remove_folder(&part)?;
-    copy(from, &part).with_context(|| format!("cannot copy {} to {}", from.display(), part.display()))?;
+    copy(from, &part)
+        .with_context(|| format!("cannot copy {} to {}", from.display(), part.display()))?;
     fs::rename(&part, to).map_err(|source| NotWritten { path: to.to_owned(), source })?;
     Ok(())
 }
@@ -140,7 +159,10 @@ mod tests {
         fs::write(from.join("findings/001/instance.smt2"), "(check-sat)").unwrap();
         fs::create_dir_all(root.path().join("run/hunt.part/findings/002")).unwrap();
         take_over(&from, &to).unwrap();
-        assert_eq!(fs::read_to_string(to.join("findings/001/instance.smt2")).unwrap(), "(check-sat)");
+        assert_eq!(
+            fs::read_to_string(to.join("findings/001/instance.smt2")).unwrap(),
+            "(check-sat)"
+        );
         assert!(to.join("hunt.json").is_file() && !to.join("findings/002").exists());
         assert!(!root.path().join("run/hunt.part").exists());
         let missing = take_over(&root.path().join("none"), &to).unwrap_err();

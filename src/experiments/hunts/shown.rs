@@ -1,5 +1,5 @@
-//! What the instances of a defect show, and who is asked whether a script still shows it: a wrong answer, by the word of
-//! solvers that are trusted, or a crash.
+//! What the instances of a defect show, and who is asked whether a script still shows it: a wrong
+//! answer, by the word of solvers that are trusted, or a crash.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,7 +12,9 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::Kind;
 use crate::defects::oracle::model::remove_printing;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use crate::defects::reduce::property::{Judgement, Keeps, KeptAnswer, Meter, Opposed, Property, Rigour, RunLimit};
+use crate::defects::reduce::property::{
+    Judgement, Keeps, KeptAnswer, Meter, Opposed, Property, Rigour, RunLimit,
+};
 use crate::experiments::Defect;
 use crate::experiments::task::Jobs;
 use crate::fuzzing::config::absolute;
@@ -31,7 +33,8 @@ pub struct Shown {
     /// The solver that is wrong, or crashes
     #[arg(long, value_name = "SOLVER")]
     wrong: SolverSpec,
-    /// A solver that is right; may be repeated: all must agree, and the wrong one must say the opposite
+    /// A solver that is right; may be repeated: all must agree, and the wrong one must say the
+    /// opposite
     #[arg(long, value_name = "SOLVER", required_unless_present = "crash")]
     right: Vec<SolverSpec>,
     /// Require the --right solvers to answer sat
@@ -59,8 +62,9 @@ pub(super) struct Provers {
 }
 
 impl Shown {
-    /// What instances of this defect show. Of a crash, the file `instance` says which, and how long a run may take: a few
-    /// seconds more than the crash does. One that does not come again is shown by no script.
+    /// What instances of this defect show. Of a crash, the file `instance` says which, and how long
+    /// a run may take: a few seconds more than the crash does. One that does not come again is
+    /// shown by no script.
     pub(super) fn of(
         defect: &Defect,
         instance: &Path,
@@ -79,10 +83,18 @@ impl Shown {
         };
         if defect.kind == Kind::Crash {
             shown.right = Vec::new();
-            let (prover, meter) = (InstalledProver::new(jobs.solver(&defect.solver)?), Meter::default());
+            let (prover, meter) =
+                (InstalledProver::new(jobs.solver(&defect.solver)?), Meter::default());
             let script = read(instance, prover.dialect())?;
             let solvers = (&prover as &dyn Prover, None);
-            let kept = KeptAnswer::of(&script, Keeps::Crash, solvers, RunLimit::AboveCrash, &meter, interrupt)?;
+            let kept = KeptAnswer::of(
+                &script,
+                Keeps::Crash,
+                solvers,
+                RunLimit::AboveCrash,
+                &meter,
+                interrupt,
+            )?;
             let message = match kept.as_ref().map(KeptAnswer::answer) {
                 Ok(Answer::Crash(message)) => message.clone(),
                 _ => String::new(),
@@ -90,15 +102,22 @@ impl Shown {
             shown.limit = kept.map_or(limit, |kept| kept.limit());
             shown.crash = Some(message);
         } else if shown.right.is_empty() {
-            shown.right = vec![defect.second_solver.clone().context("the defect has no second solver")?];
+            shown.right =
+                vec![defect.second_solver.clone().context("the defect has no second solver")?];
             shown.sat = true;
         }
         Ok(shown)
     }
 
     /// Fails if the file's script does not show it.
-    pub(crate) fn check_with(&self, file: &Path, jobs: &dyn Jobs, interrupt: &Interrupt) -> anyhow::Result<()> {
-        let text = fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
+    pub(crate) fn check_with(
+        &self,
+        file: &Path,
+        jobs: &dyn Jobs,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<()> {
+        let text =
+            fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
         let (provers, meter) = (self.provers(jobs)?, Meter::default());
         match self.asked(&provers, &meter).objection(&text, interrupt)? {
             Some(objection) => bail!(objection),
@@ -137,20 +156,24 @@ impl Shown {
         words.extend(sat.then(|| "--sat".into()));
         words.extend(crash.iter().map(|message| format!("--crash={message}")));
         words.extend(["--limit".into(), format_duration(*limit)]);
-        words.extend(profiles.iter().flat_map(|file| ["--profiles".into(), file.display().to_string()]));
+        words.extend(
+            profiles.iter().flat_map(|file| ["--profiles".into(), file.display().to_string()]),
+        );
         let words: Vec<String> = words.iter().map(|word| quote(word)).collect();
         format!("#!/bin/sh\nexec {} \"$1\"\n", words.join(" "))
     }
 }
 
-/// The script in a file of this dialect, without requests to print: a model, say, that the solvers which are right do not
-/// have.
+/// The script in a file of this dialect, without requests to print: a model, say, that the solvers
+/// which are right do not have.
 ///
 /// # Errors
 /// A file that cannot be read, or is no script.
 pub(super) fn read(path: &Path, dialect: Dialect) -> anyhow::Result<Script> {
-    let text = fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
-    let mut script = parse(&text, &path.display().to_string(), &ParseOptions { dialect: Some(dialect) })?;
+    let text =
+        fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
+    let mut script =
+        parse(&text, &path.display().to_string(), &ParseOptions { dialect: Some(dialect) })?;
     remove_printing(&mut script);
     Ok(script)
 }
@@ -172,7 +195,12 @@ enum Shows<'a> {
 #[cfg(test)]
 impl<'a> Asked<'a> {
     /// Whether one solver says `unsat` where another says `sat`.
-    pub(super) fn wrong_unsat(wrong: &'a dyn Prover, right: &'a dyn Prover, limit: Duration, meter: &'a Meter) -> Self {
+    pub(super) fn wrong_unsat(
+        wrong: &'a dyn Prover,
+        right: &'a dyn Prover,
+        limit: Duration,
+        meter: &'a Meter,
+    ) -> Self {
         let opposed = Opposed::new(wrong, vec![right], limit, meter).with_status(Some(Answer::Sat));
         Asked { dialect: wrong.dialect(), shows: Shows::Wrong(opposed) }
     }
@@ -188,11 +216,16 @@ impl Asked<'_> {
     }
 
     /// Why the script of this text does not show it; `None` if it does. An `Err` says neither.
-    pub(super) fn objection(&self, text: &str, interrupt: &Interrupt) -> Result<Option<String>, OracleError> {
-        let mut script = match parse(text, "candidate", &ParseOptions { dialect: Some(self.dialect) }) {
-            Ok(script) => script,
-            Err(error) => return Ok(Some(error.to_string())),
-        };
+    pub(super) fn objection(
+        &self,
+        text: &str,
+        interrupt: &Interrupt,
+    ) -> Result<Option<String>, OracleError> {
+        let mut script =
+            match parse(text, "candidate", &ParseOptions { dialect: Some(self.dialect) }) {
+                Ok(script) => script,
+                Err(error) => return Ok(Some(error.to_string())),
+            };
         remove_printing(&mut script);
         Ok(match &self.shows {
             Shows::Wrong(opposed) => opposed.truth(&script, interrupt)?.err(),
@@ -243,7 +276,8 @@ mod tests {
             _ => Answer::Sat,
         });
         let meter = Meter::default();
-        let crash = KeptAnswer::crash(&FRAGILE, "signal 11".to_owned(), Duration::from_secs(1), &meter);
+        let crash =
+            KeptAnswer::crash(&FRAGILE, "signal 11".to_owned(), Duration::from_secs(1), &meter);
         let asked = Asked { dialect: FRAGILE.dialect(), shows: Shows::Crash(crash) };
         let objection = |text: &str| asked.objection(text, &Interrupt::new()).unwrap();
         assert_eq!(objection("(assert (= 1 2))(check-sat)"), None);
@@ -257,7 +291,9 @@ mod tests {
     fn requests_to_print_are_not_passed_on() {
         const WRONG: Scripted = Scripted::new("wrong", |_| Answer::Unsat);
         const STRICT: Scripted = Scripted::new("strict", |text| match text {
-            _ if text.contains("get-model") => Answer::Rejected("the context is unsatisfiable".to_owned()),
+            _ if text.contains("get-model") => {
+                Answer::Rejected("the context is unsatisfiable".to_owned())
+            }
             _ => Answer::Sat,
         });
         let meter = Meter::default();

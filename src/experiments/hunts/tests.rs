@@ -4,11 +4,13 @@ use super::*;
 use crate::experiments::spec::plan_beside_a_seed as read;
 use crate::experiments::{Compute, Plan};
 
-const SPEC: &str = "title = 'T'\ncompute = ['iterations', 'sizes']\n[hunt]\ndepth = 7\ninstances = 50\n[grid]\n\
-    depth = [4, 8]\nassertions = [16]\n[scale.small]\nrepeats = 2\nhunt = { instances = 5, limit = '1s' }\n\
-    [[arm]]\nname = 'both'\nhunt = { minimise = 'both', limit = '2s' }\n\
-    [[defect]]\nname = 'd'\nseeds = ['seed.smt2']\nsolver = 'z3seq'\nkind = 'refutation-unsoundness'\n\
-    [[defect]]\nname = 'e'\nseeds = ['seed.smt2']\nsolver = 'cvc4@1.8 --strings-exp'\nkind = 'crash'\n";
+const SPEC: &str = "title = 'T'\ncompute = ['iterations', 'sizes']\n[hunt]\ndepth = 7\n\
+                    instances = 50\n[grid]\ndepth = [4, 8]\nassertions = [16]\n[scale.small]\n\
+                    repeats = 2\nhunt = { instances = 5, limit = '1s' }\n[[arm]]\nname = 'both'\n\
+                    hunt = { minimise = 'both', limit = '2s' }\n[[defect]]\nname = 'd'\n\
+                    seeds = ['seed.smt2']\nsolver = 'z3seq'\nkind = 'refutation-unsoundness'\n\
+                    [[defect]]\nname = 'e'\nseeds = ['seed.smt2']\n\
+                    solver = 'cvc4@1.8 --strings-exp'\nkind = 'crash'\n";
 
 #[test]
 fn a_grid_is_an_arm_for_each_pair_before_the_others() {
@@ -16,7 +18,10 @@ fn a_grid_is_an_arm_for_each_pair_before_the_others() {
     let names: Vec<String> = plan.tasks().map(|task| task.to_string()).collect();
     let first = ["depth-4-assertions-16/d/001", "depth-8-assertions-16/d/001", "both/d/001"];
     assert_eq!(names[..3], first);
-    assert_eq!((names[3].as_str(), names[6].as_str()), ("depth-4-assertions-16/e/001", "depth-4-assertions-16/d/002"));
+    assert_eq!(
+        (names[3].as_str(), names[6].as_str()),
+        ("depth-4-assertions-16/e/001", "depth-4-assertions-16/d/002")
+    );
     assert_eq!(names.len(), 12);
     let named = plan.named("both/e/002").unwrap();
     assert_eq!((named.index, named.defect.unwrap().kind), (11, Kind::Crash));
@@ -28,7 +33,10 @@ fn an_arm_wins_over_the_scale_and_the_scale_over_the_experiment() {
     let hunts: &Hunts = plan.kind_as().unwrap();
     let config = |arm: usize| hunts.config_of(&plan.arms[arm]).unwrap();
     let (grid, both) = (config(0), config(2));
-    assert_eq!((grid.bounds, both.bounds), (Bounds { depth: 4, assertions: 16 }, Bounds { depth: 7, assertions: 64 }));
+    assert_eq!(
+        (grid.bounds, both.bounds),
+        (Bounds { depth: 4, assertions: 16 }, Bounds { depth: 7, assertions: 64 })
+    );
     assert_eq!((grid.limit.as_secs(), both.limit.as_secs(), both.instances), (1, 2, 5));
     assert!(hunts.defects[0].seeds[0].is_absolute());
 }
@@ -58,7 +66,9 @@ fn a_command_is_a_text_or_words_and_a_path_starts_at_the_specification() {
     let external = |command: &str| {
         let spec = SPEC.replacen("kind = 'crash'", "kind = 'refutation-unsoundness'", 1);
         let spec = spec.replace("seeds =", "second-solver = 'z3'\nseeds =");
-        let plan = read(&spec.replacen("minimise = 'both'", &format!("minimise-with = {command}"), 1)).unwrap();
+        let plan =
+            read(&spec.replacen("minimise = 'both'", &format!("minimise-with = {command}"), 1))
+                .unwrap();
         let again: Plan = toml::from_str(&toml::to_string_pretty(&plan).unwrap()).unwrap();
         assert_eq!(again, plan);
         let hunts: &Hunts = plan.kind_as().unwrap();
@@ -74,11 +84,13 @@ fn a_command_is_a_text_or_words_and_a_path_starts_at_the_specification() {
     assert!(!beside[0].contains("/./") && beside[1] == "x/y", "{beside:?}");
 }
 
-const FRESH: &str = "title = 'T'\ncompute = ['deltas']\n[hunt]\nstrategy = 'fuzzsmt'\ngenerator = 'qf-abv'\n\
-    minimise = 'none'\nformulas = { references = 2, max-width = 8 }\n[scale.small]\nrepeats = 1\n\
-    [[arm]]\nname = 'ours'\nhunt = { reduce-by = 'delta-smt' }\n\
-    [[arm]]\nname = 'theirs'\nhunt = { minimise-with = 'ddsmt' }\n\
-    [[defect]]\nname = 'w'\nsolver = 'z3@4.8.7'\nkind = 'solution-unsoundness'\ntrusted = ['yices', 'z3', 'cvc5']\n";
+const FRESH: &str = "title = 'T'\ncompute = ['deltas']\n[hunt]\nstrategy = 'fuzzsmt'\n\
+                     generator = 'qf-abv'\nminimise = 'none'\n\
+                     formulas = { references = 2, max-width = 8 }\n[scale.small]\nrepeats = 1\n\
+                     [[arm]]\nname = 'ours'\nhunt = { reduce-by = 'delta-smt' }\n[[arm]]\n\
+                     name = 'theirs'\nhunt = { minimise-with = 'ddsmt' }\n[[defect]]\nname = 'w'\n\
+                     solver = 'z3@4.8.7'\nkind = 'solution-unsoundness'\n\
+                     trusted = ['yices', 'z3', 'cvc5']\n";
 
 #[test]
 fn fresh_formulas_need_no_seeds_and_are_shaped_by_the_plan() {
@@ -87,10 +99,14 @@ fn fresh_formulas_need_no_seeds_and_are_shaped_by_the_plan() {
     assert_eq!(again, plan);
     let hunts: &Hunts = plan.kind_as().unwrap();
     let config = hunts.config_of(&plan.arms[0]).unwrap();
-    assert_eq!((config.preset.name, config.formulas.references, config.formulas.max_width), ("qf-abv", 2, 8));
+    assert_eq!(
+        (config.preset.name, config.formulas.references, config.formulas.max_width),
+        ("qf-abv", 2, 8)
+    );
     assert_eq!(config.reducer, Some(ReducerChoice::Strategy(Strategy::DeltaSmt)));
     assert_eq!(hunts.defects[0].trusted.len(), 3);
-    let complaint = |from: &str, to: &str| read(&FRESH.replacen(from, to, 1)).unwrap_err().to_string();
+    let complaint =
+        |from: &str, to: &str| read(&FRESH.replacen(from, to, 1)).unwrap_err().to_string();
     assert!(complaint("'fuzzsmt'", "'storm'").contains("the defect `w` has no `seeds`"));
     assert!(complaint("'qf-abv'", "'qf-xyz'").contains("`generator` must be one of the logics"));
     assert!(complaint("references", "reference").contains("`reference`"));
@@ -98,14 +114,19 @@ fn fresh_formulas_need_no_seeds_and_are_shaped_by_the_plan() {
         complaint("minimise-with = 'ddsmt'", "minimise-with = 'ddsmt', reduce-by = 'ddmin'")
             .contains("give only one of them")
     );
-    assert!(complaint("trusted = ['yices', 'z3', 'cvc5']\n", "").contains("`reduce-by` needs `trusted` solvers"));
+    assert!(
+        complaint("trusted = ['yices', 'z3', 'cvc5']\n", "")
+            .contains("`reduce-by` needs `trusted` solvers")
+    );
 }
 
 #[test]
 fn solvers_are_compared_on_fresh_formulas_or_hunt_for_defects() {
-    let spec = "title = 'T'\ncompute = ['answers']\n[hunt]\nstrategy = 'fuzzsmt'\nsolvers = ['z3', 'yices']\n\
-        [scale.small]\nrepeats = 2\nhunt = { instances = 5 }\n\
-        [[arm]]\nname = 'a'\nhunt = { generator = 'qf-abv', formulas = { max-width = 9 } }\n[[arm]]\nname = 'b'\n";
+    let spec = "title = 'T'\ncompute = ['answers']\n[hunt]\nstrategy = 'fuzzsmt'\n\
+                solvers = ['z3', 'yices']\n[scale.small]\nrepeats = 2\nhunt = { instances = 5 }\n\
+                [[arm]]\nname = 'a'\n\
+                hunt = { generator = 'qf-abv', formulas = { max-width = 9 } }\n[[arm]]\n\
+                name = 'b'\n";
     let plan = read(spec).unwrap();
     let names: Vec<String> = plan.tasks().map(|task| task.to_string()).collect();
     assert_eq!(names, ["a/001", "b/001", "a/002", "b/002"]);
@@ -118,15 +139,31 @@ fn solvers_are_compared_on_fresh_formulas_or_hunt_for_defects() {
         assert!(spec.contains(from), "{from}");
         read(&spec.replacen(from, to, 1)).unwrap_err().to_string()
     };
-    assert!(complaint("qf-abv", "qf-what").contains("arm `a`: `generator` must be one of the logics"));
-    assert!(complaint("max-width = 9", "max-width = 9, min-width = 10").contains("--min-width is 10"));
-    assert!(complaint("'fuzzsmt'", "'typefuzz'").contains("`solvers` are compared on fresh formulas"));
     assert!(
-        complaint("'answers'", "'sizes'").contains("the table `sizes` does not apply to these hunts, which compare")
+        complaint("qf-abv", "qf-what").contains("arm `a`: `generator` must be one of the logics")
     );
-    assert!(complaint("instances = 5", "minimise-with = 'ddsmt'").contains("`minimise-with` needs a [[defect]]"));
-    let both = SPEC.replacen("depth = 7", "solvers = ['z3']", 1).replacen("'iterations', 'sizes'", "'answers'", 1);
-    assert!(read(&both).unwrap_err().to_string().contains("`solvers` are compared on fresh formulas"));
+    assert!(
+        complaint("max-width = 9", "max-width = 9, min-width = 10").contains("--min-width is 10")
+    );
+    assert!(
+        complaint("'fuzzsmt'", "'typefuzz'").contains("`solvers` are compared on fresh formulas")
+    );
+    assert!(
+        complaint("'answers'", "'sizes'")
+            .contains("the table `sizes` does not apply to these hunts, which compare")
+    );
+    assert!(
+        complaint("instances = 5", "minimise-with = 'ddsmt'")
+            .contains("`minimise-with` needs a [[defect]]")
+    );
+    let both = SPEC.replacen("depth = 7", "solvers = ['z3']", 1).replacen(
+        "'iterations', 'sizes'",
+        "'answers'",
+        1,
+    );
+    assert!(
+        read(&both).unwrap_err().to_string().contains("`solvers` are compared on fresh formulas")
+    );
 }
 
 #[test]
@@ -139,16 +176,28 @@ fn what_is_wrong_is_named() {
     assert!(unknown.contains("line 14, column 10") && unknown.contains("`minimize`"), "{unknown}");
     assert!(complaint("'refutation-unsoundness'", "'wrong'").contains("line 19, column 8"));
     assert!(complaint("name = 'e'", "name = 'd'").contains("two defects are called `d`"));
-    assert!(complaint("name = 'e'", "name = 'e/f'").contains("`e/f` is not a valid name for a defect"));
+    assert!(
+        complaint("name = 'e'", "name = 'e/f'").contains("`e/f` is not a valid name for a defect")
+    );
     assert!(complaint("'seed.smt2'", "'none.smt2'").contains("the defect `d` has no seed"));
     assert!(
         complaint("'sizes'", "'results'")
             .contains("the table `results` is for campaigns, but this experiment runs hunts")
     );
-    assert!(complaint("repeats = 2", "repeats = 2\nmeasure-limit = '1s'").contains("are for campaigns"));
-    assert!(complaint("name = 'both'", "name = 'depth-4-assertions-16'").contains("two arms are called"));
-    assert!(complaint("[16]", "[0]").contains("arm `depth-4-assertions-0`: `assertions` must be 1 or more"));
-    assert!(complaint("depth = 7", "incremental = 1.5").contains("`incremental` must be from 0 to 1"));
+    assert!(
+        complaint("repeats = 2", "repeats = 2\nmeasure-limit = '1s'").contains("are for campaigns")
+    );
+    assert!(
+        complaint("name = 'both'", "name = 'depth-4-assertions-16'")
+            .contains("two arms are called")
+    );
+    assert!(
+        complaint("[16]", "[0]")
+            .contains("arm `depth-4-assertions-0`: `assertions` must be 1 or more")
+    );
+    assert!(
+        complaint("depth = 7", "incremental = 1.5").contains("`incremental` must be from 0 to 1")
+    );
     for nothing in ["' '", "[]", "['', 'x']"] {
         let nothing = complaint("limit = '2s'", &format!("minimise-with = {nothing}"));
         assert!(nothing.contains("arm `both`: `minimise-with` needs a command"), "{nothing}");
@@ -156,18 +205,29 @@ fn what_is_wrong_is_named() {
     let number = complaint("limit = '2s'", "minimise-with = 7");
     assert!(number.contains("a command is a string or a list of words"), "{number}");
     let alone = complaint("limit = '2s'", "minimise-with = 'ddsmt'");
-    assert!(alone.contains("arm `both`: `minimise-with` needs a `second-solver` of the defect `d`"), "{alone}");
+    assert!(
+        alone.contains("arm `both`: `minimise-with` needs a `second-solver` of the defect `d`"),
+        "{alone}"
+    );
     let first_only = SPEC.replacen("limit = '2s'", "minimise-with = 'ddsmt'", 1);
     let first_only = first_only.replacen("seeds =", "second-solver = 'z3'\nseeds =", 1);
     assert!(read(&first_only).is_ok(), "a crash needs no other solver");
-    let wrong_model =
-        read(&first_only.replacen("kind = 'crash'", "kind = 'invalid-model'", 1)).unwrap_err().to_string();
+    let wrong_model = read(&first_only.replacen("kind = 'crash'", "kind = 'invalid-model'", 1))
+        .unwrap_err()
+        .to_string();
     assert!(
-        wrong_model.contains("`minimise-with` keeps wrong answers and crashes, but `e` is of the kind invalid-model"),
+        wrong_model.contains(
+            "`minimise-with` keeps wrong answers and crashes, but `e` is of the kind invalid-model"
+        ),
         "{wrong_model}"
     );
-    let wrong_sat = read(&first_only.replacen("kind = 'crash'", "kind = 'solution-unsoundness'", 1)).unwrap_err();
-    assert!(wrong_sat.to_string().contains("needs `trusted` solvers of the defect `e`"), "{wrong_sat}");
+    let wrong_sat =
+        read(&first_only.replacen("kind = 'crash'", "kind = 'solution-unsoundness'", 1))
+            .unwrap_err();
+    assert!(
+        wrong_sat.to_string().contains("needs `trusted` solvers of the defect `e`"),
+        "{wrong_sat}"
+    );
     let none = SPEC.split("[[defect]]").next().unwrap();
     assert!(read(none).unwrap_err().to_string().contains("hunts need a [[defect]]"));
     assert_eq!(read(SPEC).unwrap().compute, [Compute::Iterations, Compute::Sizes]);

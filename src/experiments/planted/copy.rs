@@ -19,12 +19,13 @@ use crate::support::failure::NotWritten;
 use crate::support::random::rng_for;
 use crate::support::storage::{read_json, write_atomically};
 
-/// Scripts on which a planted copy must not contradict the original, and the limit of each. A plant may only cost
-/// time: one that changes answers is no cause of slowness.
+/// Scripts on which a planted copy must not contradict the original, and the limit of each. A plant
+/// may only cost time: one that changes answers is no cause of slowness.
 const CHECKS: u32 = 40;
 const CHECK_LIMIT: Duration = Duration::from_millis(100);
 
-/// The copy of `original` in `folder`. The first process that needs it makes and checks it, and the others wait.
+/// The copy of `original` in `folder`. The first process that needs it makes and checks it, and the
+/// others wait.
 pub(super) fn planted(
     original: &Solver,
     set: &PlantSet,
@@ -34,15 +35,19 @@ pub(super) fn planted(
     let not_written = |source| NotWritten { path: folder.to_owned(), source };
     let mut copy = original.clone();
     copy.executable = folder.join(names::COPY);
-    let _lock = File::open(folder).and_then(|lock| lock.lock().map(|()| lock)).map_err(not_written)?;
+    let _lock =
+        File::open(folder).and_then(|lock| lock.lock().map(|()| lock)).map_err(not_written)?;
     let checked = folder.join(names::CHECKED);
-    if copy.executable.is_file() && read_json::<Vec<Plant>>(&checked)?.as_ref() == Some(&set.plants) {
+    if copy.executable.is_file() && read_json::<Vec<Plant>>(&checked)?.as_ref() == Some(&set.plants)
+    {
         return Ok(copy);
     }
     let binary = Binary::read(&original.executable, &set.plants)?;
     for stale in [&checked, &copy.executable] {
         match fs::remove_file(stale) {
-            Err(error) if error.kind() != ErrorKind::NotFound => return Err(not_written(error).into()),
+            Err(error) if error.kind() != ErrorKind::NotFound => {
+                return Err(not_written(error).into());
+            }
             _ => {}
         }
     }
@@ -52,17 +57,32 @@ pub(super) fn planted(
     Ok(copy)
 }
 
-/// Some functions return false for a conflict, so that their plant makes the solver wrong instead of slow.
-fn check(original: &Solver, planted: &Solver, set: &PlantSet, interrupt: &Interrupt) -> anyhow::Result<()> {
-    let logic =
-        PRESETS.iter().find(|preset| preset.name == set.plants[0].generator).map_or(LOGIC, |preset| preset.logic);
+/// Some functions return false for a conflict, so that their plant makes the solver wrong instead
+/// of slow.
+fn check(
+    original: &Solver,
+    planted: &Solver,
+    set: &PlantSet,
+    interrupt: &Interrupt,
+) -> anyhow::Result<()> {
+    let logic = PRESETS
+        .iter()
+        .find(|preset| preset.name == set.plants[0].generator)
+        .map_or(LOGIC, |preset| preset.logic);
     let swarm = Swarm::new(&shared_fragment(original, original, logic)?, 0);
     for slot in 0..CHECKS {
         let script = swarm.generate(&mut rng_for(0, 0, slot));
-        let answer = |solver| time(&script, solver, CHECK_LIMIT, interrupt).map(|timed| timed.answer);
+        let answer =
+            |solver| time(&script, solver, CHECK_LIMIT, interrupt).map(|timed| timed.answer);
         let (right, given) = (answer(original)?, answer(planted)?);
-        let is_wrong = right.is_solved() && given != right && (given.is_solved() || matches!(given, Answer::Crash(_)));
-        ensure!(!is_wrong, "{} makes the solver wrong ({given} for {right}): remove that plant", set.name);
+        let is_wrong = right.is_solved()
+            && given != right
+            && (given.is_solved() || matches!(given, Answer::Crash(_)));
+        ensure!(
+            !is_wrong,
+            "{} makes the solver wrong ({given} for {right}): remove that plant",
+            set.name
+        );
     }
     Ok(())
 }

@@ -10,7 +10,9 @@ use crate::experiments::kind::{Estimate, Kind};
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::tables::Tables;
 use crate::experiments::task::{Jobs, TaskRun};
-use crate::experiments::{Adjustments, Arm, ExperimentError, ExperimentFolder, Phase, Plan, Task, TaskState};
+use crate::experiments::{
+    Adjustments, Arm, ExperimentError, ExperimentFolder, Phase, Plan, Task, TaskState,
+};
 use crate::support::storage::read_json;
 
 impl Kind for Planted {
@@ -40,13 +42,16 @@ impl Kind for Planted {
         Ok(self.arms(named)?)
     }
 
-    /// Scales with other arms, searches and repeats may share a folder. `check_folder` compares the rest.
+    /// Scales with other arms, searches and repeats may share a folder. `check_folder` compares the
+    /// rest.
     fn continues(&self, _: &Plan, earlier: &Plan) -> Result<(), String> {
         earlier.kind_as::<Planted>().map(drop)
     }
 
     fn check_folder(&self, plan: &Plan, root: &Path) -> Result<(), ExperimentError> {
-        if read_json::<Begun>(&root.join(names::BEGUN))?.is_some_and(|begun| begun != self.begun(plan.seed)) {
+        if read_json::<Begun>(&root.join(names::BEGUN))?
+            .is_some_and(|begun| begun != self.begun(plan.seed))
+        {
             let what = "the solver, reference, budget, seed or program".into();
             return Err(ExperimentError::Differs { path: root.to_owned(), what });
         }
@@ -55,12 +60,19 @@ impl Kind for Planted {
 
     fn run_folder(&self, task: &Task<'_>) -> PathBuf {
         let name = &task.arm.name;
-        if self.searches.is_empty() { name.into() } else { format!("{name}-{:03}", task.repeat).into() }
+        if self.searches.is_empty() {
+            name.into()
+        } else {
+            format!("{name}-{:03}", task.repeat).into()
+        }
     }
 
     fn state(&self, root: &Path, _: &Task<'_>) -> Result<TaskState, ExperimentError> {
-        let marks =
-            [(names::FOUND, Phase::Finished), (names::LABELS, Phase::Finished), (names::ENDED, Phase::Measuring)];
+        let marks = [
+            (names::FOUND, Phase::Finished),
+            (names::LABELS, Phase::Finished),
+            (names::ENDED, Phase::Measuring),
+        ];
         fuzz_process::state(root, names::RUN, &marks)
     }
 

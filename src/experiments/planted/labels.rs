@@ -23,7 +23,12 @@ use crate::support::storage::read_json;
 const SLOW: Duration = Duration::from_secs(1);
 
 /// The labels of the defects of the search that has ended in `root`.
-pub(super) fn of(root: &Path, original: &Solver, set: &PlantSet, run: &TaskRun<'_>) -> anyhow::Result<Vec<Labelled>> {
+pub(super) fn of(
+    root: &Path,
+    original: &Solver,
+    set: &PlantSet,
+    run: &TaskRun<'_>,
+) -> anyhow::Result<Vec<Labelled>> {
     let (binary, mut solver) = (Binary::read(&original.executable, &set.plants)?, original.clone());
     solver.executable = root.join("labelling");
     let is_slow = |script: &Script, plants: &[Plant]| {
@@ -33,7 +38,9 @@ pub(super) fn of(root: &Path, original: &Solver, set: &PlantSet, run: &TaskRun<'
     let times: Times = read_json(&root.join(names::TIMES))?.unwrap_or_default();
     let mut labels = Vec::new();
     for defect in entries(&root.join(names::RUN).join(DEFECTS)) {
-        let Some(best) = [REDUCED, INSTANCE].map(|it| defect.join(it)).into_iter().find(|it| it.is_file()) else {
+        let Some(best) =
+            [REDUCED, INSTANCE].map(|it| defect.join(it)).into_iter().find(|it| it.is_file())
+        else {
             continue;
         };
         let script = run.jobs.script(&best)?;
@@ -48,8 +55,8 @@ pub(super) fn of(root: &Path, original: &Solver, set: &PlantSet, run: &TaskRun<'
             }
         }
         let seen = times.iter().find(|(name, _)| defect.ends_with(name));
-        let (_, &seconds) =
-            seen.with_context(|| format!("{} has no {}: choose a new --out", set.name, names::TIMES))?;
+        let (_, &seconds) = seen
+            .with_context(|| format!("{} has no {}: choose a new --out", set.name, names::TIMES))?;
         labels.push(Labelled { label, witnesses, seconds });
     }
     // It is not there if nothing was labelled.
@@ -59,7 +66,8 @@ pub(super) fn of(root: &Path, original: &Solver, set: &PlantSet, run: &TaskRun<'
 
 /// Sorted; none if there is no such folder.
 fn entries(folder: &Path) -> Vec<PathBuf> {
-    let mut paths: Vec<PathBuf> = fs::read_dir(folder).into_iter().flatten().flatten().map(|it| it.path()).collect();
+    let mut paths: Vec<PathBuf> =
+        fs::read_dir(folder).into_iter().flatten().flatten().map(|it| it.path()).collect();
     paths.sort();
     paths
 }
@@ -71,14 +79,20 @@ fn alone(script: &Script, plants: &[Plant], is_slow: IsSlow<'_>) -> anyhow::Resu
     let mut label = Label::new();
     if !is_slow(script, &[])? {
         for plant in plants {
-            label.extend(is_slow(script, std::slice::from_ref(plant))?.then(|| plant.name().to_owned()));
+            label.extend(
+                is_slow(script, std::slice::from_ref(plant))?.then(|| plant.name().to_owned()),
+            );
         }
     }
     Ok(label)
 }
 
 /// A set of several plants that keeps the script slow, and from which none can be dropped.
-fn together(script: &Script, plants: &[Plant], is_slow: IsSlow<'_>) -> anyhow::Result<Option<String>> {
+fn together(
+    script: &Script,
+    plants: &[Plant],
+    is_slow: IsSlow<'_>,
+) -> anyhow::Result<Option<String>> {
     let mut kept = plants.to_vec();
     for plant in plants {
         let fewer: Vec<Plant> = kept.iter().filter(|it| *it != plant).cloned().collect();

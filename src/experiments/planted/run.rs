@@ -1,4 +1,5 @@
-//! One run on a planted solver: `fuzz` as a process of its own, and then the record of what it found.
+//! One run on a planted solver: `fuzz` as a process of its own, and then the record of what it
+//! found.
 
 use std::path::Path;
 
@@ -11,8 +12,10 @@ use crate::support::duration::format_duration;
 use crate::support::shell::quote;
 use crate::support::storage::{RunDirectory, write_atomically};
 
-/// Where searches are compared, a defect is what is slow at the search's limit, and nothing else takes solver time.
-const SEARCH_OPTIONS: &str = "--limit 1s --confirm-limit 1s --instrumented none --no-triage --no-hunt";
+/// Where searches are compared, a defect is what is slow at the search's limit, and nothing else
+/// takes solver time.
+const SEARCH_OPTIONS: &str =
+    "--limit 1s --confirm-limit 1s --instrumented none --no-triage --no-hunt";
 
 /// A search that was stopped begins again.
 pub(super) fn run(planted: &Planted, run: &TaskRun<'_>) -> anyhow::Result<()> {
@@ -22,28 +25,51 @@ pub(super) fn run(planted: &Planted, run: &TaskRun<'_>) -> anyhow::Result<()> {
     if phase == Phase::Finished {
         return Ok(());
     }
-    let (set, original) = (planted.set_of(run.task.arm)?, run.jobs.solver(&planted.solver.parse()?)?);
+    let (set, original) =
+        (planted.set_of(run.task.arm)?, run.jobs.solver(&planted.solver.parse()?)?);
     // Only now, so that a mistyped solver can be corrected in the same folder.
-    run.folder.write(Path::new(names::BEGUN), &serde_json::to_vec_pretty(&planted.begun(run.folder.plan.seed))?)?;
+    run.folder.write(
+        Path::new(names::BEGUN),
+        &serde_json::to_vec_pretty(&planted.begun(run.folder.plan.seed))?,
+    )?;
     let (target, reference) = if let Some(reference) = &planted.reference {
         (planted.solver.clone(), reference)
     } else {
-        let copy = copy::planted(&original, &set, &absolute(run.folder.root()).join(&set.name), run.interrupt)?;
+        let copy = copy::planted(
+            &original,
+            &set,
+            &absolute(run.folder.root()).join(&set.name),
+            run.interrupt,
+        )?;
         (quote(&copy.executable.to_string_lossy()), &planted.solver)
     };
-    let (program, generator) = (planted.program.as_deref(), set.plants.first().map(|plant| plant.generator.as_str()));
-    let fuzz = FuzzProcess { run, program, target: &target, reference, generator, out: &root.join(names::RUN) };
+    let (program, generator) =
+        (planted.program.as_deref(), set.plants.first().map(|plant| plant.generator.as_str()));
+    let fuzz = FuzzProcess {
+        run,
+        program,
+        target: &target,
+        reference,
+        generator,
+        out: &root.join(names::RUN),
+    };
     let budget = format_duration(planted.budget);
     if let (_, Some(search)) = planted.parts(run.task.arm) {
         // One plant is one cause, so the rest of the budget would tell nothing.
-        fuzz.run(&format!("{SEARCH_OPTIONS} --solver-budget {budget} --variant {search}"), set.plants.len() == 1)?;
+        fuzz.run(
+            &format!("{SEARCH_OPTIONS} --solver-budget {budget} --variant {search}"),
+            set.plants.len() == 1,
+        )?;
         let found = Discovery::of_store(fuzz.out)?.found;
         return Ok(write_atomically(&root.join(names::FOUND), &serde_json::to_vec(&found)?)?);
     }
     if phase < Phase::Measuring {
         let (ended, times) = fuzz.run(&format!("--budget {budget}"), false)?;
         write_atomically(&root.join(names::TIMES), &serde_json::to_vec_pretty(&times)?)?;
-        write_atomically(&root.join(names::ENDED), (ended.stderr_text() + &ended.stdout_text()).as_bytes())?;
+        write_atomically(
+            &root.join(names::ENDED),
+            (ended.stderr_text() + &ended.stdout_text()).as_bytes(),
+        )?;
     }
     let labels = labels::of(&root, &original, &set, run)?;
     Ok(write_atomically(&root.join(names::LABELS), &serde_json::to_vec_pretty(&labels)?)?)

@@ -1,4 +1,5 @@
-//! Reads the finished runs of an experiment of planted causes, and makes its tables and its summary.
+//! Reads the finished runs of an experiment of planted causes, and makes its tables and its
+//! summary.
 
 use serde::Serialize;
 
@@ -10,11 +11,21 @@ use crate::experiments::{ExperimentError, ExperimentFolder};
 use crate::support::markdown::code;
 use crate::support::storage::read_json;
 
-pub(super) fn of<'a>(planted: &Planted, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {
-    let mut tables = if planted.searches.is_empty() { scores(planted, folder)? } else { searches(planted, folder)? };
-    // A plan that was inferred from an old folder does not know enough to replace that folder's summary.
-    if let Some(summary) =
-        tables.summary.as_mut().filter(|_| !folder.root().join(crate::experiments::names::PLAN).is_file())
+pub(super) fn of<'a>(
+    planted: &Planted,
+    folder: &'a ExperimentFolder,
+) -> Result<Tables<'a>, ExperimentError> {
+    let mut tables = if planted.searches.is_empty() {
+        scores(planted, folder)?
+    } else {
+        searches(planted, folder)?
+    };
+    // A plan that was inferred from an old folder does not know enough to replace that folder's
+    // summary.
+    if let Some(summary) = tables
+        .summary
+        .as_mut()
+        .filter(|_| !folder.root().join(crate::experiments::names::PLAN).is_file())
     {
         summary.file = None;
     }
@@ -22,7 +33,10 @@ pub(super) fn of<'a>(planted: &Planted, folder: &'a ExperimentFolder) -> Result<
 }
 
 /// Of all finished arms, also those that only an earlier call has named.
-fn scores<'a>(planted: &Planted, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {
+fn scores<'a>(
+    planted: &Planted,
+    folder: &'a ExperimentFolder,
+) -> Result<Tables<'a>, ExperimentError> {
     let mut arms: Vec<String> = planted.sets().into_iter().map(|set| set.name).collect();
     for arm in &folder.plan.arms {
         if !arms.contains(&arm.name) {
@@ -31,7 +45,8 @@ fn scores<'a>(planted: &Planted, folder: &'a ExperimentFolder) -> Result<Tables<
     }
     let mut scores = Vec::new();
     for arm in &arms {
-        let labels: Option<Vec<Labelled>> = read_json(&folder.root().join(arm).join(names::LABELS))?;
+        let labels: Option<Vec<Labelled>> =
+            read_json(&folder.root().join(arm).join(names::LABELS))?;
         scores.extend(labels.map(|labels| Score::of(arm, &labels)));
     }
     if scores.is_empty() {
@@ -47,18 +62,29 @@ fn scores<'a>(planted: &Planted, folder: &'a ExperimentFolder) -> Result<Tables<
     Ok(tables)
 }
 
-fn searches<'a>(planted: &Planted, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {
+fn searches<'a>(
+    planted: &Planted,
+    folder: &'a ExperimentFolder,
+) -> Result<Tables<'a>, ExperimentError> {
     let (plan, mut all, mut records) = (&folder.plan, Vec::new(), Vec::new());
     for arm in &plan.arms {
         let (set, search) = planted.parts(arm);
-        let mut trials =
-            Trials { arm: set.to_owned(), search: search.unwrap_or_default().to_owned(), runs: Vec::new() };
+        let mut trials = Trials {
+            arm: set.to_owned(),
+            search: search.unwrap_or_default().to_owned(),
+            runs: Vec::new(),
+        };
         for task in plan.tasks().filter(|task| std::ptr::eq(task.arm, arm)) {
-            let Some(found) = read_json::<Vec<f64>>(&folder.run_of(&task).join(names::FOUND))? else { continue };
-            let numbers =
-                [u64::from(task.repeat), plan.seed_of(task.repeat), found.len() as u64].map(|it| it.to_string());
+            let Some(found) = read_json::<Vec<f64>>(&folder.run_of(&task).join(names::FOUND))?
+            else {
+                continue;
+            };
+            let numbers = [u64::from(task.repeat), plan.seed_of(task.repeat), found.len() as u64]
+                .map(|it| it.to_string());
             let first = found.first().map(f64::to_string).unwrap_or_default();
-            records.push([&[trials.arm.clone(), trials.search.clone()][..], &numbers, &[first]].concat());
+            records.push(
+                [&[trials.arm.clone(), trials.search.clone()][..], &numbers, &[first]].concat(),
+            );
             trials.runs.push(found);
         }
         all.push(trials);
@@ -67,10 +93,19 @@ fn searches<'a>(planted: &Planted, folder: &'a ExperimentFolder) -> Result<Table
         return Err(ExperimentError::NothingFinished { path: folder.root().to_owned() });
     }
     let budget = planted.budget.as_secs_f64();
-    let runs = Table::of_runs(vec!["arm", "search", "repeat", "seed", "causes", "first_seconds"], records);
-    let mut tables = Tables::new(folder, vec![comparison::table(&all, budget, str::to_owned)], Format::Csv.of(&runs));
+    let runs =
+        Table::of_runs(vec!["arm", "search", "repeat", "seed", "causes", "first_seconds"], records);
+    let mut tables = Tables::new(
+        folder,
+        vec![comparison::table(&all, budget, str::to_owned)],
+        Format::Csv.of(&runs),
+    );
     let markdown = summary(&comparison::table(&all, budget, code), comparison::RULE);
-    tables.summary = Some(Summary { json: json(&all), file: Some((names::SEARCHES, markdown.clone())), markdown });
+    tables.summary = Some(Summary {
+        json: json(&all),
+        file: Some((names::SEARCHES, markdown.clone())),
+        markdown,
+    });
     Ok(tables)
 }
 

@@ -9,7 +9,9 @@ use crate::experiments::kind::{Estimate, Kind};
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::tables::Tables;
 use crate::experiments::task::{Jobs, TaskRun};
-use crate::experiments::{Adjustments, ExperimentError, ExperimentFolder, Phase, Plan, Task, TaskState};
+use crate::experiments::{
+    Adjustments, ExperimentError, ExperimentFolder, Phase, Plan, Task, TaskState,
+};
 
 impl Kind for Reported {
     fn name(&self) -> &'static str {
@@ -22,7 +24,9 @@ impl Kind for Reported {
 
     fn check_plan(&self, plan: &Plan) -> Result<(), ExperimentError> {
         match plan.arms.iter().find(|arm| self.reports_of(arm).next().is_none()) {
-            Some(arm) => Err(ExperimentError::Planted { reason: format!("the arm {} has no report", arm.name) }),
+            Some(arm) => Err(ExperimentError::Planted {
+                reason: format!("the arm {} has no report", arm.name),
+            }),
             None => Ok(()),
         }
     }

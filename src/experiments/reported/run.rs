@@ -29,7 +29,8 @@ pub(super) struct Outcome {
     /// The run's confirmed defects, and how many of them have the report's features.
     pub(super) defects: usize,
     pub(super) with_features: usize,
-    /// The first of those that is slow on the same releases, and the seconds after which it was confirmed.
+    /// The first of those that is slow on the same releases, and the seconds after which it was
+    /// confirmed.
     pub(super) found: Option<(String, f64)>,
 }
 
@@ -48,13 +49,23 @@ pub(super) fn run(reported: &Reported, run: &TaskRun<'_>) -> anyhow::Result<()> 
             run.jobs.solver(&release.parse()?)?;
         }
         let program = reported.program.as_deref();
-        let fuzz =
-            FuzzProcess { run, program, target: &target, reference: &reference, generator: Some(ALL), out: &out };
-        let (_, times) = fuzz.run(&format!("--budget {}", format_duration(reported.budget)), false)?;
+        let fuzz = FuzzProcess {
+            run,
+            program,
+            target: &target,
+            reference: &reference,
+            generator: Some(ALL),
+            out: &out,
+        };
+        let (_, times) =
+            fuzz.run(&format!("--budget {}", format_duration(reported.budget)), false)?;
         write_atomically(&root.join(names::TIMES), &serde_json::to_vec_pretty(&times)?)?;
     }
     let defects = defects(&out, read_json(&root.join(names::TIMES))?.unwrap_or_default(), run)?;
-    let outcomes = reports.iter().map(|report| report.outcome(&defects, run)).collect::<anyhow::Result<Vec<_>>>()?;
+    let outcomes = reports
+        .iter()
+        .map(|report| report.outcome(&defects, run))
+        .collect::<anyhow::Result<Vec<_>>>()?;
     Ok(write_atomically(&root.join(names::OUTCOMES), &serde_json::to_vec_pretty(&outcomes)?)?)
 }
 
@@ -64,7 +75,8 @@ struct Defect {
     script: Script,
 }
 
-/// The confirmed defects of the search in `out`, the earliest first. One that has merged with another has no folder.
+/// The confirmed defects of the search in `out`, the earliest first. One that has merged with
+/// another has no folder.
 fn defects(out: &Path, times: Times, run: &TaskRun<'_>) -> anyhow::Result<Vec<Defect>> {
     let mut defects = Vec::new();
     for (name, seconds) in times {
@@ -87,8 +99,10 @@ impl Report {
     }
 
     fn outcome(&self, defects: &[Defect], run: &TaskRun<'_>) -> anyhow::Result<Outcome> {
-        let alike: Vec<&Defect> =
-            defects.iter().filter(|it| self.needs.iter().all(|need| need.is_in(&it.script))).collect();
+        let alike: Vec<&Defect> = defects
+            .iter()
+            .filter(|it| self.needs.iter().all(|need| need.is_in(&it.script)))
+            .collect();
         let mut found = None;
         for defect in &alike {
             if self.has_releases_of(&defect.script, run)? {
@@ -96,7 +110,12 @@ impl Report {
                 break;
             }
         }
-        Ok(Outcome { link: self.link.clone(), defects: defects.len(), with_features: alike.len(), found })
+        Ok(Outcome {
+            link: self.link.clone(),
+            defects: defects.len(),
+            with_features: alike.len(),
+            found,
+        })
     }
 
     fn has_releases_of(&self, script: &Script, run: &TaskRun<'_>) -> anyhow::Result<bool> {

@@ -9,7 +9,8 @@ use crate::support::storage::read_json;
 pub(super) fn of(folder: &ExperimentFolder) -> Result<Tables<'_>, ExperimentError> {
     let (plan, mut rows, mut records, mut hits) = (&folder.plan, Vec::new(), Vec::new(), 0);
     for task in plan.tasks() {
-        let outcomes: Option<Vec<Outcome>> = read_json(&folder.run_of(&task).join(names::OUTCOMES))?;
+        let outcomes: Option<Vec<Outcome>> =
+            read_json(&folder.run_of(&task).join(names::OUTCOMES))?;
         for Outcome { link, defects, with_features, found } in outcomes.unwrap_or_default() {
             let result = match &found {
                 Some((defect, seconds)) => format!("defect {defect} after {seconds:.0} s"),
@@ -17,9 +18,11 @@ pub(super) fn of(folder: &ExperimentFolder) -> Result<Tables<'_>, ExperimentErro
                 None => "missed: slow on other releases".to_owned(),
             };
             hits += usize::from(found.is_some());
-            let (defect, seconds) = found.map(|(defect, seconds)| (defect, seconds.to_string())).unwrap_or_default();
+            let (defect, seconds) =
+                found.map(|(defect, seconds)| (defect, seconds.to_string())).unwrap_or_default();
             let seed = plan.seed_of(task.repeat).to_string();
-            let facts = [link, task.arm.name.clone(), seed, defects.to_string(), with_features.to_string()];
+            let facts =
+                [link, task.arm.name.clone(), seed, defects.to_string(), with_features.to_string()];
             rows.push([&facts[..], &[result]].concat());
             records.push([&facts[..], &[defect, seconds]].concat());
         }
@@ -31,10 +34,13 @@ pub(super) fn of(folder: &ExperimentFolder) -> Result<Tables<'_>, ExperimentErro
         name: "regressions".into(),
         title: plan.title.clone(),
         note: format!(
-            "Found: {hits} of {}. A defect counts if it has the report's features and is slow on the same releases.",
+            "Found: {hits} of {}. A defect counts if it has the report's features and is slow on \
+             the same releases.",
             rows.len()
         ),
-        headings: ["report", "releases", "seed", "defects", "with its features", "result"].map(Into::into).into(),
+        headings: ["report", "releases", "seed", "defects", "with its features", "result"]
+            .map(Into::into)
+            .into(),
         rows,
         columns: vec!["report", "arm", "seed", "defects", "with_features", "defect", "seconds"],
         records,

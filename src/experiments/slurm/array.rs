@@ -7,7 +7,8 @@ pub(super) fn compress(indices: &[usize]) -> String {
     let mut text = String::new();
     let mut rest = indices;
     while let Some((&first, _)) = rest.split_first() {
-        let run = rest.iter().zip(first..).take_while(|(index, expected)| **index == *expected).count();
+        let run =
+            rest.iter().zip(first..).take_while(|(index, expected)| **index == *expected).count();
         let comma = if text.is_empty() { "" } else { "," };
         // Writing into a string cannot fail.
         let _ = match run {
@@ -26,7 +27,9 @@ pub(super) fn expand(text: &str) -> Vec<usize> {
     for part in list.split(',') {
         let (range, step) = part.split_once(':').unwrap_or((part, "1"));
         let (first, last) = range.split_once('-').unwrap_or((range, range));
-        if let (Ok(first), Ok(last), Ok(step)) = (first.parse::<usize>(), last.parse(), step.parse::<usize>()) {
+        if let (Ok(first), Ok(last), Ok(step)) =
+            (first.parse::<usize>(), last.parse(), step.parse::<usize>())
+        {
             indices.extend((first..=last).step_by(step.max(1)));
         }
     }

@@ -32,7 +32,8 @@ impl Jobs {
     pub(super) fn read(folder: &ExperimentFolder) -> Result<Self, ExperimentError> {
         let path = path(folder);
         match std::fs::read(&path) {
-            Ok(json) => serde_json::from_slice(&json).map_err(|source| ExperimentError::Jobs { path, source }),
+            Ok(json) => serde_json::from_slice(&json)
+                .map_err(|source| ExperimentError::Jobs { path, source }),
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(Jobs::default()),
             Err(source) => Err(ExperimentError::Read { path, source }),
         }

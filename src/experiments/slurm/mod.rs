@@ -1,9 +1,9 @@
-//! Runs the tasks of an experiment on a cluster: a Slurm job array with a task for each run that is not finished, and a
-//! job after it that writes the tables.
+//! Runs the tasks of an experiment on a cluster: a Slurm job array with a task for each run that is
+//! not finished, and a job after it that writes the tables.
 //!
-//! All state is in files: the run directories say what is done, `slurm/jobs.json` which jobs were submitted for what,
-//! and Slurm what became of these. Whoever asks again puts the three together, so that nothing is submitted twice and
-//! what was lost is submitted again.
+//! All state is in files: the run directories say what is done, `slurm/jobs.json` which jobs were
+//! submitted for what, and Slurm what became of these. Whoever asks again puts the three together,
+//! so that nothing is submitted twice and what was lost is submitted again.
 
 mod array;
 mod jobs;
@@ -99,15 +99,18 @@ pub struct Submitted {
 
 /// How often Slurm is asked while somebody waits.
 const ASK_INTERVAL: Duration = Duration::from_secs(5);
-/// So many questions in a row may stay without an answer: a controller that is started again takes some minutes.
+/// So many questions in a row may stay without an answer: a controller that is started again takes
+/// some minutes.
 const UNANSWERED: u32 = 60;
 
 impl Slurm {
-    /// Submits all runs that are neither finished nor in the queue, and a job that writes the tables after them.
+    /// Submits all runs that are neither finished nor in the queue, and a job that writes the
+    /// tables after them.
     ///
     /// # Errors
-    /// [`ExperimentError::NoSlurm`], [`ExperimentError::Slurm`]; [`ExperimentError::Submitting`] while somebody else
-    /// does; [`ExperimentError::Record`] if a file cannot be read or written; [`ExperimentError::NotOneLine`].
+    /// [`ExperimentError::NoSlurm`], [`ExperimentError::Slurm`]; [`ExperimentError::Submitting`]
+    /// while somebody else does; [`ExperimentError::Record`] if a file cannot be read or written;
+    /// [`ExperimentError::NotOneLine`].
     pub fn submit(&self, folder: &ExperimentFolder) -> Result<Submitted, ExperimentError> {
         let root = absolute(folder.root()).display().to_string();
         let mut in_head = [&root, &self.options.memory].into_iter().chain(&self.options.partition);
@@ -116,14 +119,17 @@ impl Slurm {
         }
         let place = folder.root().join(names::SLURM);
         let logs = place.join(names::LOG);
-        std::fs::create_dir_all(&logs).map_err(|source| RecordError::Write { path: logs, source })?;
+        std::fs::create_dir_all(&logs)
+            .map_err(|source| RecordError::Write { path: logs, source })?;
         let _lock = lock(folder, &place.join(names::LOCK))?;
         let mut jobs = found(Jobs::read(folder)?)?;
         let queue = Queue::of(folder, &jobs)?;
         let overview = Overview::read(folder)?;
         let runs = to_submit(&overview, &queue);
-        let unfinished = || overview.tasks.iter().filter(|standing| standing.state.phase != Phase::Finished);
-        let queued = unfinished().filter(|standing| queue.holds(&standing.task.to_string())).count();
+        let unfinished =
+            || overview.tasks.iter().filter(|standing| standing.state.phase != Phase::Finished);
+        let queued =
+            unfinished().filter(|standing| queue.holds(&standing.task.to_string())).count();
         let elsewhere = unfinished().count() - queued - runs.len();
         let mut submitted = Submitted { queued, elsewhere, ..Submitted::default() };
         let mut waits_for = queue.arrays().to_vec();
@@ -147,10 +153,15 @@ impl Slurm {
         runs: &[(usize, String)],
     ) -> Result<u64, ExperimentError> {
         let root = absolute(folder.root());
-        let last = jobs.submissions.iter().filter_map(|earlier| earlier.name.rsplit('-').next()?.parse().ok()).max();
+        let last = jobs
+            .submissions
+            .iter()
+            .filter_map(|earlier| earlier.name.rsplit('-').next()?.parse().ok())
+            .max();
         let name = format!("{}-{}", job_name(&root), last.unwrap_or(0_u64) + 1);
         let batch = self.batch(&root, &name, folder, runs);
-        let script = folder.write(&Path::new(names::SLURM).join(names::ARRAY), batch.array().as_bytes())?;
+        let script =
+            folder.write(&Path::new(names::SLURM).join(names::ARRAY), batch.array().as_bytes())?;
         let runs = runs.iter().cloned().collect();
         jobs.submissions.push(Submission { name: name.clone(), job: None, tables: None, runs });
         jobs.write(folder)?;
@@ -172,10 +183,13 @@ impl Slurm {
         let root = absolute(folder.root());
         let name = jobs.submissions.last().map(|last| last.name.clone()).unwrap_or_default();
         let batch = self.batch(&root, &name, folder, &[]);
-        let script = folder.write(&Path::new(names::SLURM).join(names::TABLES), batch.tables().as_bytes())?;
-        // Not `afterok`: a run's first try that was put back into the queue would count as a failure for good.
+        let script = folder
+            .write(&Path::new(names::SLURM).join(names::TABLES), batch.tables().as_bytes())?;
+        // Not `afterok`: a run's first try that was put back into the queue would count as a
+        // failure for good.
         let jobs_before: Vec<String> = waits_for.iter().map(u64::to_string).collect();
-        let job = self.sbatch(&[format!("--dependency=afterany:{}", jobs_before.join(":"))], &script)?;
+        let job =
+            self.sbatch(&[format!("--dependency=afterany:{}", jobs_before.join(":"))], &script)?;
         if let Some(last) = jobs.submissions.last_mut() {
             last.tables = Some(job);
         }
@@ -197,7 +211,8 @@ impl Slurm {
     /// Submits a script, and returns the job's number.
     fn sbatch(&self, arguments: &[String], script: &Path) -> Result<u64, ExperimentError> {
         let words = ["--parsable".to_owned()].into_iter().chain(arguments.iter().cloned());
-        let words = words.chain(self.options.further.iter().cloned()).chain([script.display().to_string()]);
+        let words =
+            words.chain(self.options.further.iter().cloned()).chain([script.display().to_string()]);
         let printed = tool::tell("sbatch", words)?;
         // `JOB` or `JOB;CLUSTER`; what the site's plug-ins print may stand before it.
         let number = |line: &str| line.trim().split(';').next().and_then(|job| job.parse().ok());
@@ -208,7 +223,8 @@ impl Slurm {
     }
 }
 
-/// Waits until nothing of the experiment is in the queue. `watch` is told where the experiment stands, every few seconds.
+/// Waits until nothing of the experiment is in the queue. `watch` is told where the experiment
+/// stands, every few seconds.
 ///
 /// # Errors
 /// [`ExperimentError::Slurm`] if Slurm does not answer for minutes; [`ExperimentError::Record`].
@@ -261,7 +277,8 @@ pub(crate) fn failures(folder: &ExperimentFolder) -> Result<Vec<Failure>, Experi
     Ok(failures)
 }
 
-/// Takes all jobs of the experiment out of the queue, and returns their numbers. What the runs recorded stays.
+/// Takes all jobs of the experiment out of the queue, and returns their numbers. What the runs
+/// recorded stays.
 ///
 /// # Errors
 /// [`ExperimentError::NoSlurm`], [`ExperimentError::Slurm`].
@@ -275,10 +292,13 @@ pub fn cancel(folder: &ExperimentFolder) -> Result<Vec<u64>, ExperimentError> {
     Ok(alive)
 }
 
-/// The runs that are neither finished nor in the queue, and in whose directory nobody works: numbers and names.
+/// The runs that are neither finished nor in the queue, and in whose directory nobody works:
+/// numbers and names.
 fn to_submit(overview: &Overview<'_>, queue: &Queue) -> Vec<(usize, String)> {
-    let open =
-        overview.tasks.iter().filter(|standing| standing.state.phase != Phase::Finished && !standing.state.running);
+    let open = overview
+        .tasks
+        .iter()
+        .filter(|standing| standing.state.phase != Phase::Finished && !standing.state.running);
     let named = open.map(|standing| (standing.task.index, standing.task.to_string()));
     named.filter(|(_, run)| !queue.holds(run)).collect()
 }
@@ -287,7 +307,8 @@ fn to_submit(overview: &Overview<'_>, queue: &Queue) -> Vec<(usize, String)> {
 fn found(mut jobs: Jobs) -> Result<Jobs, ExperimentError> {
     for submission in jobs.submissions.iter_mut().filter(|submission| submission.job.is_none()) {
         let name = format!("--name={}", submission.name);
-        let printed = tool::tell("squeue", ["--me", "--noheader", "--states=all", "--format=%F", &name])?;
+        let printed =
+            tool::tell("squeue", ["--me", "--noheader", "--states=all", "--format=%F", &name])?;
         submission.job = printed.lines().find_map(|line| line.trim().parse().ok());
     }
     jobs.submissions.retain(|submission| submission.job.is_some());
@@ -297,15 +318,19 @@ fn found(mut jobs: Jobs) -> Result<Jobs, ExperimentError> {
 /// Makes sure that nobody else submits jobs of the experiment meanwhile.
 fn lock(folder: &ExperimentFolder, path: &Path) -> Result<File, ExperimentError> {
     let failed = |source| RecordError::Write { path: path.to_owned(), source };
-    let file = File::options().create(true).truncate(false).write(true).open(path).map_err(failed)?;
+    let file =
+        File::options().create(true).truncate(false).write(true).open(path).map_err(failed)?;
     match file.try_lock() {
         Ok(()) => Ok(file),
-        Err(TryLockError::WouldBlock) => Err(ExperimentError::Submitting { path: folder.root().to_owned() }),
+        Err(TryLockError::WouldBlock) => {
+            Err(ExperimentError::Submitting { path: folder.root().to_owned() })
+        }
         Err(TryLockError::Error(source)) => Err(failed(source).into()),
     }
 }
 
-/// The name of the experiment's jobs: that of its folder, and a number that tells folders of one name apart.
+/// The name of the experiment's jobs: that of its folder, and a number that tells folders of one
+/// name apart.
 fn job_name(root: &Path) -> String {
     use std::hash::{Hash, Hasher};
     let mut hasher = rustc_hash::FxHasher::default();

@@ -61,7 +61,8 @@ pub(super) struct Job {
 }
 
 impl Job {
-    /// What it is to the queue. A state that we do not know is taken to go on, so that nothing is submitted twice.
+    /// What it is to the queue. A state that we do not know is taken to go on, so that nothing is
+    /// submitted twice.
     pub(super) fn stage(&self) -> Stage {
         let state = self.state.as_str();
         if OVER.contains(&state) {
@@ -124,11 +125,20 @@ mod tests {
 
     /// As Slurm 22.05 printed them, less what stands behind the fields that are read.
     const PRINTED: &str = "\
-JobId=1 ArrayJobId=1 ArrayTaskId=3,5-6 ArrayTaskThrottle=2 JobName=t-1 UserId=root(0) JobState=PENDING Reason=JobArrayTaskLimit Dependency=(null) Requeue=1 Restarts=0 BatchFlag=1 Reboot=0 ExitCode=0:0 RunTime=00:00:00
-JobId=3 ArrayJobId=1 ArrayTaskId=2 ArrayTaskThrottle=2 JobName=t-1 UserId=root(0) JobState=RUNNING Reason=None Dependency=(null) Requeue=1 Restarts=1 BatchFlag=1 Reboot=0 ExitCode=0:0 RunTime=00:00:02
-JobId=4 ArrayJobId=1 ArrayTaskId=1 JobName=t-1 UserId=root(0) JobState=PENDING Reason=BeginTime Dependency=(null) Requeue=1 Restarts=1 BatchFlag=1 Reboot=0 ExitCode=0:0
-JobId=2 ArrayJobId=1 ArrayTaskId=0 JobName=t-1 UserId=root(0) JobState=FAILED Reason=NonZeroExitCode Dependency=(null) Requeue=1 Restarts=0 BatchFlag=1 Reboot=0 ExitCode=3:0 Command=/a b/Reason=x
-JobId=7 JobName=t-1-tables UserId=root(0) JobState=PENDING Reason=Dependency Dependency=afterany:1_*(unfulfilled) Requeue=1 Restarts=0 ExitCode=0:0
+JobId=1 ArrayJobId=1 ArrayTaskId=3,5-6 ArrayTaskThrottle=2 JobName=t-1 UserId=root(0) \
+                           JobState=PENDING Reason=JobArrayTaskLimit Dependency=(null) Requeue=1 \
+                           Restarts=0 BatchFlag=1 Reboot=0 ExitCode=0:0 RunTime=00:00:00
+JobId=3 ArrayJobId=1 ArrayTaskId=2 ArrayTaskThrottle=2 JobName=t-1 UserId=root(0) JobState=RUNNING \
+                           Reason=None Dependency=(null) Requeue=1 Restarts=1 BatchFlag=1 \
+                           Reboot=0 ExitCode=0:0 RunTime=00:00:02
+JobId=4 ArrayJobId=1 ArrayTaskId=1 JobName=t-1 UserId=root(0) JobState=PENDING Reason=BeginTime \
+                           Dependency=(null) Requeue=1 Restarts=1 BatchFlag=1 Reboot=0 \
+                           ExitCode=0:0
+JobId=2 ArrayJobId=1 ArrayTaskId=0 JobName=t-1 UserId=root(0) JobState=FAILED \
+                           Reason=NonZeroExitCode Dependency=(null) Requeue=1 Restarts=0 \
+                           BatchFlag=1 Reboot=0 ExitCode=3:0 Command=/a b/Reason=x
+JobId=7 JobName=t-1-tables UserId=root(0) JobState=PENDING Reason=Dependency \
+                           Dependency=afterany:1_*(unfulfilled) Requeue=1 Restarts=0 ExitCode=0:0
 
 slurm_load_jobs error: something
 ";
@@ -152,7 +162,9 @@ slurm_load_jobs error: something
 
     #[test]
     fn a_state_that_we_do_not_know_is_taken_to_go_on() {
-        let stage = |state: &str| parse(&PRINTED.replace("JobState=RUNNING", &format!("JobState={state}")))[1].stage();
+        let stage = |state: &str| {
+            parse(&PRINTED.replace("JobState=RUNNING", &format!("JobState={state}")))[1].stage()
+        };
         for state in ["COMPLETING", "CONFIGURING", "SUSPENDED", "STAGE_OUT", "SOMETHING_NEW"] {
             assert_eq!(stage(state), Stage::Running, "{state}");
         }

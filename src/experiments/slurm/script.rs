@@ -1,10 +1,11 @@
 //! The batch scripts: one for the runs, as a job array, and one for the tables.
 //!
-//! The script of a run stays the parent of the run's process. A run that was killed, or interrupted by the cluster, is
-//! put back into the queue by the script itself, so that no setting of the cluster is needed for it; a run that failed
-//! is not. The warning before the time limit comes as SIGUSR1 to the script alone; where the cluster sends SIGTERM it may
-//! send it to all processes or to the script alone. Either is passed on as SIGUSR1, which our process takes as a wish to
-//! stop and never as a second one.
+//! The script of a run stays the parent of the run's process. A run that was killed, or interrupted
+//! by the cluster, is put back into the queue by the script itself, so that no setting of the
+//! cluster is needed for it; a run that failed is not. The warning before the time limit comes as
+//! SIGUSR1 to the script alone; where the cluster sends SIGTERM it may send it to all processes or
+//! to the script alone. Either is passed on as SIGUSR1, which our process takes as a wish to stop
+//! and never as a second one.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -15,8 +16,8 @@ use super::{Options, names};
 use crate::experiments::local::Worker;
 use crate::support::shell::quote;
 
-/// How long before the time limit the run is told to stop: Slurm's timer is coarse, and an evaluation in flight is
-/// dropped at once.
+/// How long before the time limit the run is told to stop: Slurm's timer is coarse, and an
+/// evaluation in flight is dropped at once.
 const WARNING: Duration = Duration::from_secs(180);
 /// How long a run waits for an orphan of its own that still works in the run directory.
 const LOCK_PATIENCE: &str = "15m";
@@ -61,7 +62,12 @@ impl Batch<'_> {
             add(&format!("    [{index}]={}", quote(name)));
         }
         add(")");
-        let command = ["experiment".to_owned(), "task".to_owned(), root.display().to_string(), "--run".to_owned()];
+        let command = [
+            "experiment".to_owned(),
+            "task".to_owned(),
+            root.display().to_string(),
+            "--run".to_owned(),
+        ];
         add(&format!("max_restarts={}", options.max_restarts));
         add("run=${runs[$SLURM_ARRAY_TASK_ID]}");
         add(&format!(
@@ -80,7 +86,8 @@ impl Batch<'_> {
         // Writing into a string cannot fail.
         let _ = write!(
             text,
-            "#SBATCH --mem={TABLES_MEMORY}\n#SBATCH --time=60\n#SBATCH --output={}\n\nexec {} experiment tables {}\n",
+            "#SBATCH --mem={TABLES_MEMORY}\n#SBATCH --time=60\n#SBATCH --output={}\n\n\
+             exec {} experiment tables {}\n",
             log(root, "tables_%j.log"),
             quote(&worker.program.display().to_string()),
             quote(&root.display().to_string()),
@@ -89,13 +96,16 @@ impl Batch<'_> {
     }
 
     fn head(&self, name: &str, what: &str) -> String {
-        let title: String = self.title.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
+        let title: String =
+            self.title.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
         let partition = self.options.partition.as_ref();
-        let partition = partition.map_or(String::new(), |name| format!("#SBATCH --partition={}\n", double_quote(name)));
+        let partition = partition
+            .map_or(String::new(), |name| format!("#SBATCH --partition={}\n", double_quote(name)));
         format!(
-            "#!/usr/bin/env bash\n# {what} \"{title}\". Written by `mulstringfuzz experiment run --engine slurm`.\n\
-             #SBATCH --job-name={name}\n#SBATCH --nodes=1 --ntasks=1 --cpus-per-task=1\n#SBATCH --open-mode=append\n\
-             {partition}"
+            "#!/usr/bin/env bash\n\
+             # {what} \"{title}\". Written by `mulstringfuzz experiment run --engine slurm`.\n\
+             #SBATCH --job-name={name}\n#SBATCH --nodes=1 --ntasks=1 --cpus-per-task=1\n\
+             #SBATCH --open-mode=append\n{partition}"
         )
     }
 }
@@ -247,7 +257,10 @@ mod tests {
     #[test]
     fn a_short_time_limit_leaves_half_of_it_to_the_run() {
         let (array, _) = scripts(&Options { time: Duration::from_secs(120), ..Options::default() });
-        assert!(array.contains("#SBATCH --time=0-00:02:00\n#SBATCH --signal=B:USR1@60\n"), "{array}");
+        assert!(
+            array.contains("#SBATCH --time=0-00:02:00\n#SBATCH --signal=B:USR1@60\n"),
+            "{array}"
+        );
         assert_eq!(time(Duration::from_secs(90_061)), "1-01:01:01");
     }
 }

@@ -61,7 +61,9 @@ impl Queue {
             match tool::ask("scontrol", ["--oneliner", "show", "job", &number.to_string()])? {
                 Ok(text) => printed.extend(parse(&text)),
                 Err(reason) if reason.contains(UNKNOWN_JOB) => {}
-                Err(reason) => return Err(ExperimentError::Slurm { program: "scontrol".into(), reason }),
+                Err(reason) => {
+                    return Err(ExperimentError::Slurm { program: "scontrol".into(), reason });
+                }
             }
         }
         Ok(Queue::from_jobs(&absolute(folder.root()), jobs, &printed))
@@ -74,7 +76,8 @@ impl Queue {
         for submission in &jobs.submissions {
             let Submission { name, job: Some(array), tables, runs } = submission else { continue };
             // A number may be another's after the cluster's state was lost.
-            let own: Vec<&Job> = known.iter().filter(|job| job.id == *array && job.name == *name).collect();
+            let own: Vec<&Job> =
+                known.iter().filter(|job| job.id == *array && job.name == *name).collect();
             for (index, run) in runs {
                 let job = own.iter().find(|job| job.tasks.contains(index));
                 let entry = InQueue {
@@ -90,7 +93,9 @@ impl Queue {
             if own.iter().any(|job| job.stage() != Stage::Over) {
                 queue.arrays.push(*array);
             }
-            let waits = |job: &Job| Some(job.id) == *tables && job.name.starts_with(name) && job.stage() != Stage::Over;
+            let waits = |job: &Job| {
+                Some(job.id) == *tables && job.name.starts_with(name) && job.stage() != Stage::Over
+            };
             queue.tables.extend(tables.filter(|_| known.iter().any(waits)));
         }
         queue
@@ -132,7 +137,10 @@ impl InQueue {
         file.read_to_end(&mut end).ok()?;
         let end = String::from_utf8_lossy(&end);
         let lines = || end.lines().map(str::trim).filter(|line| !line.is_empty());
-        lines().rfind(|line| line.starts_with("error:")).or_else(|| lines().next_back()).map(str::to_owned)
+        lines()
+            .rfind(|line| line.starts_with("error:"))
+            .or_else(|| lines().next_back())
+            .map(str::to_owned)
     }
 }
 
@@ -151,7 +159,11 @@ mod tests {
     }
 
     fn stages(queue: &Queue) -> Vec<(&str, &str, Stage)> {
-        queue.runs.iter().map(|(run, entry)| (run.as_str(), entry.job.as_str(), entry.stage)).collect()
+        queue
+            .runs
+            .iter()
+            .map(|(run, entry)| (run.as_str(), entry.job.as_str(), entry.stage))
+            .collect()
     }
 
     #[test]
@@ -170,8 +182,11 @@ mod tests {
             job(110, &[], "t-1-tables", "COMPLETED"),
         ];
         let queue = Queue::from_jobs(Path::new("/x"), &jobs, &known);
-        let expected =
-            [("a/001", "10_0", Stage::Running), ("a/002", "10_2", Stage::Over), ("b/001", "20_1", Stage::Pending)];
+        let expected = [
+            ("a/001", "10_0", Stage::Running),
+            ("a/002", "10_2", Stage::Over),
+            ("b/001", "20_1", Stage::Pending),
+        ];
         assert_eq!(stages(&queue), expected);
         assert_eq!(queue.of_run("a/002").map(|entry| entry.words.as_str()), Some(FORGOTTEN));
         assert_eq!((queue.arrays(), queue.tables()), (&[10, 20][..], &[120][..]));
@@ -190,10 +205,17 @@ mod tests {
     fn the_reason_of_a_failure_is_in_the_log() {
         let folder = tempfile::tempdir().unwrap();
         let log = folder.path().join("1_0.log");
-        let entry =
-            InQueue { job: "1_0".into(), stage: Stage::Over, words: String::new(), restarts: 0, code: None, log };
+        let entry = InQueue {
+            job: "1_0".into(),
+            stage: Stage::Over,
+            words: String::new(),
+            restarts: 0,
+            code: None,
+            log,
+        };
         assert_eq!(entry.last_words(), None);
-        std::fs::write(&entry.log, "starts\nerror: no such solver\nfailed with exit code 3\n\n").unwrap();
+        std::fs::write(&entry.log, "starts\nerror: no such solver\nfailed with exit code 3\n\n")
+            .unwrap();
         assert_eq!(entry.last_words().unwrap(), "error: no such solver");
         std::fs::write(&entry.log, format!("{}\nback into the queue\n", "x".repeat(9000))).unwrap();
         assert_eq!(entry.last_words().unwrap(), "back into the queue");

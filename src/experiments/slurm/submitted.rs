@@ -8,14 +8,16 @@ impl fmt::Display for Submitted {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Submitted { array, tables, queued, elsewhere } = self;
         let lines = [
-            Some(
-                array
-                    .map_or("no run to submit".to_owned(), |(job, runs)| format!("submitted {runs} runs as job {job}")),
-            ),
+            Some(array.map_or("no run to submit".to_owned(), |(job, runs)| {
+                format!("submitted {runs} runs as job {job}")
+            })),
             tables.map(|job| format!("submitted the tables as job {job}")),
             (*queued > 0).then(|| format!("{queued} runs are in the queue already")),
-            (*elsewhere > 0)
-                .then(|| format!("{elsewhere} runs are skipped: processes outside the queue are working on them")),
+            (*elsewhere > 0).then(|| {
+                format!(
+                    "{elsewhere} runs are skipped: processes outside the queue are working on them"
+                )
+            }),
         ];
         lines.into_iter().flatten().try_for_each(|line| writeln!(out, "{line}"))
     }

@@ -11,8 +11,9 @@ use crate::experiments::{Plan, Standing, TaskState};
 fn plan() -> Plan {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("spec.toml");
-    let spec = "title = 'T'\nbaseline = 'a'\ncompute = ['results']\n[settings]\ngenerations = 1\n[scale.s]\nrepeats = 3\n\
-                measure-limit = '2s'\n[[arm]]\nname = 'a'\n[[arm]]\nname = 'b'\n";
+    let spec = "title = 'T'\nbaseline = 'a'\ncompute = ['results']\n[settings]\ngenerations = 1\n\
+                [scale.s]\nrepeats = 3\nmeasure-limit = '2s'\n[[arm]]\nname = 'a'\n[[arm]]\n\
+                name = 'b'\n";
     std::fs::write(&path, spec).unwrap();
     Plan::specified(&path, "s").unwrap()
 }
@@ -20,10 +21,19 @@ fn plan() -> Plan {
 /// All runs wait, but for those that are named.
 fn overview<'a>(plan: &'a Plan, states: &[(&str, Phase, bool)]) -> Overview<'a> {
     let standing = |task: crate::experiments::Task<'a>| {
-        let (_, phase, running) =
-            states.iter().copied().find(|(run, ..)| *run == task.to_string()).unwrap_or(("", Phase::Waiting, false));
-        let nothing = TaskState::of(Path::new("/nonexistent"), Duration::from_secs(1), false).unwrap();
-        Standing { task, state: TaskState { phase, running, ..nothing }, fraction: 0.0, planned_seconds: 0.0 }
+        let (_, phase, running) = states
+            .iter()
+            .copied()
+            .find(|(run, ..)| *run == task.to_string())
+            .unwrap_or(("", Phase::Waiting, false));
+        let nothing =
+            TaskState::of(Path::new("/nonexistent"), Duration::from_secs(1), false).unwrap();
+        Standing {
+            task,
+            state: TaskState { phase, running, ..nothing },
+            fraction: 0.0,
+            planned_seconds: 0.0,
+        }
     };
     Overview { tasks: plan.tasks().map(standing).collect(), fraction: 0.0 }
 }
@@ -33,13 +43,25 @@ fn what_is_neither_finished_nor_in_the_queue_is_submitted() {
     let plan = plan();
     let overview = overview(
         &plan,
-        &[("a/001", Phase::Finished, false), ("a/002", Phase::Searching, false), ("b/003", Phase::Searching, true)],
+        &[
+            ("a/001", Phase::Finished, false),
+            ("a/002", Phase::Searching, false),
+            ("b/003", Phase::Searching, true),
+        ],
     );
-    let numbers = |queue: &Queue| to_submit(&overview, queue).into_iter().map(|(index, _)| index).collect::<Vec<_>>();
-    assert_eq!(numbers(&Queue::default()), [1, 2, 3, 4], "all but the finished and the one that somebody works on");
+    let numbers = |queue: &Queue| {
+        to_submit(&overview, queue).into_iter().map(|(index, _)| index).collect::<Vec<_>>()
+    };
+    assert_eq!(
+        numbers(&Queue::default()),
+        [1, 2, 3, 4],
+        "all but the finished and the one that somebody works on"
+    );
 
     let runs = plan.tasks().map(|task| (task.index, task.to_string())).collect();
-    let jobs = Jobs { submissions: vec![Submission { name: "t-1".into(), job: Some(7), tables: None, runs }] };
+    let jobs = Jobs {
+        submissions: vec![Submission { name: "t-1".into(), job: Some(7), tables: None, runs }],
+    };
     let job = |tasks: &[usize], state: &str, restarts| Job {
         id: 7,
         tasks: tasks.to_vec(),
@@ -57,7 +79,8 @@ fn what_is_neither_finished_nor_in_the_queue_is_submitted() {
 
 #[test]
 fn folders_of_one_name_have_jobs_of_different_names() {
-    let (one, other) = (job_name(Path::new("/data/one/my runs")), job_name(Path::new("/data/other/my runs")));
+    let (one, other) =
+        (job_name(Path::new("/data/one/my runs")), job_name(Path::new("/data/other/my runs")));
     assert!(one.starts_with("my_runs-") && one != other, "{one} {other}");
 }
 
@@ -78,7 +101,9 @@ fn a_submission_survives_in_its_file_and_one_without_a_number_is_known_by_its_na
     let folder = ExperimentFolder::begin(&root.path().join("e"), plan()).unwrap();
     assert_eq!(Jobs::read(&folder).unwrap(), Jobs::default());
     let runs = [(4, "a/003".to_owned())].into_iter().collect();
-    let jobs = Jobs { submissions: vec![Submission { name: "e-1".into(), job: None, tables: None, runs }] };
+    let jobs = Jobs {
+        submissions: vec![Submission { name: "e-1".into(), job: None, tables: None, runs }],
+    };
     jobs.write(&folder).unwrap();
     assert_eq!(Jobs::read(&folder).unwrap(), jobs);
     std::fs::write(super::jobs::path(&folder), "{").unwrap();

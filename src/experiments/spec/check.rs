@@ -1,4 +1,5 @@
-//! What of a specification goes together: names, and what only campaigns, hunts or measurements of coverage have.
+//! What of a specification goes together: names, and what only campaigns, hunts or measurements of
+//! coverage have.
 
 use super::Spec;
 use crate::defects::hunt::choices::StrategyName;
@@ -9,7 +10,8 @@ use crate::experiments::compute::Compute;
 const FUZZING: &str = "`baseline`, `census`, `measure-limit`, `triage` and `settings`";
 
 impl Spec {
-    /// Whether it is one experiment of one kind, with all that this kind needs and nothing of another one; if not, why not.
+    /// Whether it is one experiment of one kind, with all that this kind needs and nothing of
+    /// another one; if not, why not.
     pub(super) fn check(&self) -> Result<(), String> {
         if self.arm.is_empty() && self.grid.is_none() {
             return Err("it has no [[arm]]".into());
@@ -32,7 +34,9 @@ impl Spec {
         let these = kind.name();
         if let Some(compute) = self.compute.iter().find(|compute| compute.kind() != these) {
             let (table, others) = (compute.name(), compute.kind());
-            return Err(format!("the table `{table}` is for {others}, but this experiment runs {these}"));
+            return Err(format!(
+                "the table `{table}` is for {others}, but this experiment runs {these}"
+            ));
         }
         kind.check_spec(self)
     }
@@ -42,7 +46,9 @@ impl Spec {
         let covering = self.scale.values().any(|scale| !is_default(&scale.coverage))
             || self.arm.iter().any(|arm| arm.strategy.is_some() || !arm.union.is_empty());
         if covering {
-            return Err("`strategy` and `union` of an arm, and `coverage`, are for coverage: give [coverage]".into());
+            return Err("`strategy` and `union` of an arm, and `coverage`, are for coverage: \
+                        give [coverage]"
+                .into());
         }
         Ok(())
     }
@@ -67,7 +73,10 @@ impl Spec {
             || self.census.is_some()
             || !is_default(&self.settings)
             || !is_default(&self.triage)
-            || self.scale.values().any(|scale| scale.measure_limit.is_some() || !is_default(&scale.settings))
+            || self
+                .scale
+                .values()
+                .any(|scale| scale.measure_limit.is_some() || !is_default(&scale.settings))
             || self.scale.values().any(|scale| !is_default(&scale.triage))
             || self.arm.iter().any(|arm| !is_default(&arm.settings) || !is_default(&arm.triage))
     }
@@ -95,9 +104,9 @@ impl Spec {
             }
         }
         if self.hunts() {
-            return Err(
-                "`grid`, `defect` and `hunt` are for hunts: add [hunt] with the settings that all hunts share".into()
-            );
+            return Err("`grid`, `defect` and `hunt` are for hunts: add [hunt] with the settings \
+                        that all hunts share"
+                .into());
         }
         Ok(())
     }
@@ -107,21 +116,37 @@ impl Spec {
         if self.fuzzes() {
             return Err(format!("{FUZZING} are for campaigns, and it has [hunt]"));
         }
-        let all = self.scale.values().map(|scale| &scale.hunt).chain(self.arm.iter().map(|arm| &arm.hunt));
+        let all = self
+            .scale
+            .values()
+            .map(|scale| &scale.hunt)
+            .chain(self.arm.iter().map(|arm| &arm.hunt));
         let compares = all.chain(&self.hunt).any(|settings| settings.solvers.is_some());
         if self.defect.is_empty() && !compares {
-            return Err("hunts need a [[defect]] to be found, or `solvers` to be compared on fresh formulas".into());
+            return Err("hunts need a [[defect]] to be found, or `solvers` to be compared on \
+                        fresh formulas"
+                .into());
         }
-        if let Some(table) = self.compute.iter().find(|table| compares != (**table == Compute::Answers)) {
-            let these = if compares { "compare solvers on fresh formulas" } else { "are for a [[defect]] each" };
-            return Err(format!("the table `{}` does not apply to these hunts, which {these}", table.name()));
+        if let Some(table) =
+            self.compute.iter().find(|table| compares != (**table == Compute::Answers))
+        {
+            let these = if compares {
+                "compare solvers on fresh formulas"
+            } else {
+                "are for a [[defect]] each"
+            };
+            return Err(format!(
+                "the table `{}` does not apply to these hunts, which {these}",
+                table.name()
+            ));
         }
         for (index, defect) in self.defect.iter().enumerate() {
             check_name(&defect.name, "a defect")?;
             if self.defect[..index].iter().any(|other| other.name == defect.name) {
                 return Err(format!("two defects are called `{}`", defect.name));
             }
-            let is_fresh = self.hunt.as_ref().is_some_and(|hunt| hunt.strategy == Some(StrategyName::Fuzzsmt));
+            let is_fresh =
+                self.hunt.as_ref().is_some_and(|hunt| hunt.strategy == Some(StrategyName::Fuzzsmt));
             if defect.seeds.is_empty() && !is_fresh {
                 return Err(format!("the defect `{}` has no `seeds`", defect.name));
             }
@@ -141,20 +166,39 @@ mod tests {
     #[test]
     fn what_is_wrong_is_named() {
         let complaint = |text: &str| read(text).unwrap_err().to_string();
-        assert!(complaint(&SPEC.replace("baseline = 'a'", "baseline = 'c'")).contains("`c` is not one of its arms"));
-        assert!(complaint(&SPEC.replace("name = 'b'", "name = 'a'")).contains("two arms are called `a`"));
         assert!(
-            complaint(&SPEC.replace("name = 'b'", "name = '../b'")).contains("`../b` is not a valid name for an arm")
+            complaint(&SPEC.replace("baseline = 'a'", "baseline = 'c'"))
+                .contains("`c` is not one of its arms")
+        );
+        assert!(
+            complaint(&SPEC.replace("name = 'b'", "name = 'a'"))
+                .contains("two arms are called `a`")
+        );
+        assert!(
+            complaint(&SPEC.replace("name = 'b'", "name = '../b'"))
+                .contains("`../b` is not a valid name for an arm")
         );
         assert!(complaint(&SPEC.replace("repeats = 2", "repeat = 2")).contains("line 7, column 1"));
-        assert!(complaint(&SPEC.replace("baseline = 'a'\n", "")).contains("campaigns need a `baseline`"));
-        assert!(complaint(&SPEC.replace("measure-limit = '2s'\n", "")).contains("a `measure-limit` above 0"));
-        assert!(complaint(&SPEC.replace("'results'", "'sizes'")).contains("the table `sizes` is for hunts"));
+        assert!(
+            complaint(&SPEC.replace("baseline = 'a'\n", ""))
+                .contains("campaigns need a `baseline`")
+        );
+        assert!(
+            complaint(&SPEC.replace("measure-limit = '2s'\n", ""))
+                .contains("a `measure-limit` above 0")
+        );
+        assert!(
+            complaint(&SPEC.replace("'results'", "'sizes'"))
+                .contains("the table `sizes` is for hunts")
+        );
         let alone = SPEC.replace("name = 'b'", "name = 'b'\ntriage = { budget = '1s' }");
         assert!(plan(&alone).unwrap_err().to_string().contains("only the scale can enable"));
         let short = SPEC.replace("repeats = 2", "repeats = 2\ntriage = { total = '10s' }");
         assert!(plan(&short).unwrap_err().to_string().contains("must be above"));
-        assert!(complaint(&SPEC.replace("name = 'b'", "name = 'b'\nhunt = { depth = 4 }")).contains("are for hunts"));
+        assert!(
+            complaint(&SPEC.replace("name = 'b'", "name = 'b'\nhunt = { depth = 4 }"))
+                .contains("are for hunts")
+        );
         let spec = read(SPEC).unwrap();
         assert!(spec.keys_at("large").unwrap_err().to_string().contains("it has small"));
         let endless = SPEC.replace("solver-budget = '10s', ", "");

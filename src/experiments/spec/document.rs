@@ -31,7 +31,9 @@ impl Document<'_> {
         self.table.get_ref().keys().any(|own| own.get_ref() == key)
     }
 
-    pub(in crate::experiments) fn into_keys<T: DeserializeOwned>(self) -> Result<T, ExperimentError> {
+    pub(in crate::experiments) fn into_keys<T: DeserializeOwned>(
+        self,
+    ) -> Result<T, ExperimentError> {
         T::deserialize(Deserializer::from(self.table)).map_err(|mut error| {
             error.set_input(Some(self.text));
             unparsed(self.path, error)

@@ -19,8 +19,9 @@ pub struct Interval {
     pub high: f64,
 }
 
-/// The 95 % interval of the median, from the 2.5 % to the 97.5 % quantile of the medians of samples drawn from `values`
-/// with replacement. Of fewer than six values it is about their range, and says no more than that; `None` of nothing.
+/// The 95 % interval of the median, from the 2.5 % to the 97.5 % quantile of the medians of samples
+/// drawn from `values` with replacement. Of fewer than six values it is about their range, and says
+/// no more than that; `None` of nothing.
 pub fn median_interval(values: &[f64]) -> Option<Interval> {
     if values.is_empty() {
         return None;
@@ -28,7 +29,8 @@ pub fn median_interval(values: &[f64]) -> Option<Interval> {
     let mut rng = Xoshiro256PlusPlus::seed_from_u64(SEED);
     let mut medians: Vec<f64> = (0..RESAMPLES)
         .filter_map(|_| {
-            let drawn: Vec<f64> = values.iter().map(|_| values[rng.random_range(0..values.len())]).collect();
+            let drawn: Vec<f64> =
+                values.iter().map(|_| values[rng.random_range(0..values.len())]).collect();
             median(&drawn)
         })
         .collect();
@@ -49,8 +51,9 @@ mod tests {
 
     #[test]
     fn it_agrees_with_the_exact_distribution_of_the_median() {
-        // Of 1 to 25, the median of a resample is at most k if at least 13 draws are: a binomial tail. It passes 2.5 %
-        // at 8 (3.0 %; at 7, 1.0 %) and, by symmetry, 97.5 % at 18 (97.0 % up to 17).
+        // Of 1 to 25, the median of a resample is at most k if at least 13 draws are: a binomial
+        // tail. It passes 2.5 % at 8 (3.0 %; at 7, 1.0 %) and, by symmetry, 97.5 % at 18 (97.0 % up
+        // to 17).
         let values: Vec<f64> = (1..=25).map(f64::from).collect();
         assert_eq!(median_interval(&values), Some(Interval { low: 8.0, high: 18.0 }));
     }

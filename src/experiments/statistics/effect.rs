@@ -2,8 +2,8 @@
 
 use std::cmp::Ordering;
 
-/// The probability that a value of `xs` is larger than one of `ys`, ties counted by half: 0 to 1, 0.5 if neither tends to
-/// be larger; `None` if a sample is empty.
+/// The probability that a value of `xs` is larger than one of `ys`, ties counted by half: 0 to 1,
+/// 0.5 if neither tends to be larger; `None` if a sample is empty.
 pub fn a12(xs: &[f64], ys: &[f64]) -> Option<f64> {
     let pairs = xs.len() * ys.len();
     let score = |x: f64, y: f64| match x.total_cmp(&y) {

@@ -10,8 +10,8 @@ pub fn median(values: &[f64]) -> Option<f64> {
     quantile(values, 0.5)
 }
 
-/// The quantile at `share` (0 to 1), interpolated linearly between order statistics (Hyndman and Fan's type 7, the
-/// default of R and `NumPy`); `None` of nothing.
+/// The quantile at `share` (0 to 1), interpolated linearly between order statistics (Hyndman and
+/// Fan's type 7, the default of R and `NumPy`); `None` of nothing.
 pub fn quantile(values: &[f64], share: f64) -> Option<f64> {
     let mut sorted = values.to_vec();
     sorted.sort_by(f64::total_cmp);

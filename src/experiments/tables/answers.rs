@@ -1,4 +1,5 @@
-//! On how many fresh formulas each solver crashes or is wrong (`FuzzSMT`'s Tables 1 and 2), and each finding.
+//! On how many fresh formulas each solver crashes or is wrong (`FuzzSMT`'s Tables 1 and 2), and
+//! each finding.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +7,8 @@ use super::layout::{Format, Table, grouped};
 use crate::defects::hunt::outcome::{Defect, Outcome};
 use crate::defects::oracle::correctness::Kind;
 use crate::experiments::{
-    Arm, ExperimentError, ExperimentFolder, HuntRun, Hunts, Phase, Plan, Published, PublishedSolver, Task,
+    Arm, ExperimentError, ExperimentFolder, HuntRun, Hunts, Phase, Plan, Published,
+    PublishedSolver, Task,
 };
 use crate::solvers::solver::profile::SolverSpec;
 
@@ -44,11 +46,19 @@ impl<'a> Answered<'a> {
     ///
     /// # Errors
     /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
-    pub(super) fn read(folder: &'a ExperimentFolder, hunts: &Hunts) -> Result<Self, ExperimentError> {
+    pub(super) fn read(
+        folder: &'a ExperimentFolder,
+        hunts: &Hunts,
+    ) -> Result<Self, ExperimentError> {
         let plan = &folder.plan;
-        let (mut solvers, mut runs): (Vec<SolverSpec>, Vec<(Task<'a>, Outcome)>) = (Vec::new(), Vec::new());
+        let (mut solvers, mut runs): (Vec<SolverSpec>, Vec<(Task<'a>, Outcome)>) =
+            (Vec::new(), Vec::new());
         for arm in &plan.arms {
-            let further = hunts.config_of(arm)?.solvers.into_iter().filter(|solver| !solvers.contains(solver));
+            let further = hunts
+                .config_of(arm)?
+                .solvers
+                .into_iter()
+                .filter(|solver| !solvers.contains(solver));
             solvers.extend(further.collect::<Vec<_>>());
         }
         for task in plan.tasks() {
@@ -68,10 +78,14 @@ impl<'a> Answered<'a> {
         self.runs.iter().filter(|(task, _)| task.arm.name == arm.name).map(|(_, outcome)| outcome)
     }
 
-    /// The names that the solvers have in the records, with the versions that they printed, in the order of the plan.
+    /// The names that the solvers have in the records, with the versions that they printed, in the
+    /// order of the plan.
     fn names(&self) -> Vec<String> {
-        let mut names: Vec<String> =
-            self.runs.iter().flat_map(|(_, outcome)| outcome.tally.answers.keys().cloned()).collect();
+        let mut names: Vec<String> = self
+            .runs
+            .iter()
+            .flat_map(|(_, outcome)| outcome.tally.answers.keys().cloned())
+            .collect();
         names.sort_unstable();
         names.dedup();
         names.sort_by_key(|name| self.solvers.iter().position(|spec| is_of(spec, name)));
@@ -85,7 +99,9 @@ impl<'a> Answered<'a> {
             let Some(answers) = outcome.tally.answers.get(solver) else { continue };
             let answer = |name: &str| answers.get(name).copied().unwrap_or_default();
             let accused = outcome.tally.accused.get(solver);
-            let of = |kind: Kind| accused.and_then(|accused| accused.get(&kind)).copied().unwrap_or_default();
+            let of = |kind: Kind| {
+                accused.and_then(|accused| accused.get(&kind)).copied().unwrap_or_default()
+            };
             counts.formulas += answers.values().sum::<u64>();
             counts.answered += answer("sat") + answer("unsat");
             counts.timeouts += answer("timeout");
@@ -146,17 +162,32 @@ pub(super) fn tables(answered: &Answered<'_>) -> [Table; 2] {
 fn answers(answered: &Answered<'_>) -> Table {
     let arms = &answered.plan.arms;
     let mut headings = vec!["Solver".to_owned()];
-    headings.extend(arms.iter().flat_map(|arm| ["crash", "wrong"].map(|what| format!("{}: {what}", arm.label()))));
+    headings.extend(
+        arms.iter()
+            .flat_map(|arm| ["crash", "wrong"].map(|what| format!("{}: {what}", arm.label()))),
+    );
     let (mut rows, mut records) = (Vec::new(), Vec::new());
     for name in answered.names() {
         let mut row = vec![name.clone()];
         for arm in arms {
             let counts = answered.counts(arm, &name);
             row.extend(cells(counts));
-            if let Some(Counts { formulas, answered, timeouts, crashes, wrong, invalid_models, undecided }) = counts {
-                let numbers = [formulas, answered, timeouts, crashes, wrong, invalid_models, undecided];
+            if let Some(Counts {
+                formulas,
+                answered,
+                timeouts,
+                crashes,
+                wrong,
+                invalid_models,
+                undecided,
+            }) = counts
+            {
+                let numbers =
+                    [formulas, answered, timeouts, crashes, wrong, invalid_models, undecided];
                 let texts = [name.clone(), arm.name.clone(), "ours".to_owned()];
-                records.push(texts.into_iter().chain(numbers.map(|number| number.to_string())).collect());
+                records.push(
+                    texts.into_iter().chain(numbers.map(|number| number.to_string())).collect(),
+                );
             }
         }
         rows.push(row);
@@ -169,9 +200,13 @@ fn answers(answered: &Answered<'_>) -> Table {
                 continue;
             };
             row.extend([solver.crash, solver.wrong].map(count));
-            let texts = [name.to_owned(), arm.name.clone(), "paper".to_owned(), formulas.to_string()];
-            let numbers = [String::new(), String::new(), solver.crash.to_string(), solver.wrong.to_string()];
-            records.push(texts.into_iter().chain(numbers).chain([String::new(), String::new()]).collect());
+            let texts =
+                [name.to_owned(), arm.name.clone(), "paper".to_owned(), formulas.to_string()];
+            let numbers =
+                [String::new(), String::new(), solver.crash.to_string(), solver.wrong.to_string()];
+            records.push(
+                texts.into_iter().chain(numbers).chain([String::new(), String::new()]).collect(),
+            );
         }
         rows.push(row);
     }
@@ -210,22 +245,27 @@ fn cells(counts: Option<Counts>) -> [String; 2] {
     }
     let besides = [(invalid_models, "models"), (undecided, "undecided")];
     let besides = besides.iter().filter(|(number, _)| *number > 0);
-    let wrong = besides.fold(count(wrong), |text, (number, what)| format!("{text} + {} {what}", count(*number)));
+    let wrong = besides
+        .fold(count(wrong), |text, (number, what)| format!("{text} + {} {what}", count(*number)));
     [count(crashes), wrong]
 }
 
 /// What the paper says of a solver, by arm: the formulas that it was asked about, and the rest.
 type ByArm<'a> = BTreeMap<&'a str, (u64, &'a PublishedSolver)>;
 
-/// The papers' solvers in the order in which the arms name them first, and what is said of each by arm.
+/// The papers' solvers in the order in which the arms name them first, and what is said of each by
+/// arm.
 fn published(arms: &[Arm]) -> Vec<(&str, ByArm<'_>)> {
     let mut all: Vec<(&str, ByArm<'_>)> = Vec::new();
-    for (arm, Published { formulas, solvers }) in arms.iter().filter_map(|arm| Some((arm, arm.published.as_ref()?))) {
+    for (arm, Published { formulas, solvers }) in
+        arms.iter().filter_map(|arm| Some((arm, arm.published.as_ref()?)))
+    {
         for solver in solvers {
-            let place = all.iter().position(|(name, _)| *name == solver.name).unwrap_or_else(|| {
-                all.push((&solver.name, BTreeMap::new()));
-                all.len() - 1
-            });
+            let place =
+                all.iter().position(|(name, _)| *name == solver.name).unwrap_or_else(|| {
+                    all.push((&solver.name, BTreeMap::new()));
+                    all.len() - 1
+                });
             all[place].1.insert(&arm.name, (*formulas, solver));
         }
     }
@@ -235,19 +275,19 @@ fn published(arms: &[Arm]) -> Vec<(&str, ByArm<'_>)> {
 fn note(answered: &Answered<'_>) -> String {
     let of_arm = |arm: &Arm| {
         let sum = |of: fn(&Outcome) -> u64| answered.of_arm(arm).map(of).sum::<u64>();
-        let (formulas, judged) = (sum(|outcome| outcome.tally.instances), sum(|outcome| outcome.tally.judged));
-        let paper = arm
-            .published
-            .as_ref()
-            .map_or_else(String::new, |published| format!(", {} in the paper", count(published.formulas)));
+        let (formulas, judged) =
+            (sum(|outcome| outcome.tally.instances), sum(|outcome| outcome.tally.judged));
+        let paper = arm.published.as_ref().map_or_else(String::new, |published| {
+            format!(", {} in the paper", count(published.formulas))
+        });
         format!("{}: {} ({} judged{paper})", arm.label(), count(formulas), count(judged))
     };
     let arms: Vec<String> = answered.plan.arms.iter().map(of_arm).collect();
     format!(
-        "Formulas: {}. Wrong: `unsat` although a model satisfies the formula, or `sat` with an invalid model while \
-         another solver says `unsat`. Models: `sat` with an invalid model while no solver says `unsat`. Undecided: \
-         the solvers disagree, and no model shows which is wrong. –: the solver was not run, or answered no formula. \
-         {} of {} runs are finished.",
+        "Formulas: {}. Wrong: `unsat` although a model satisfies the formula, or `sat` with an \
+         invalid model while another solver says `unsat`. Models: `sat` with an invalid model \
+         while no solver says `unsat`. Undecided: the solvers disagree, and no model shows which \
+         is wrong. –: the solver was not run, or answered no formula. {} of {} runs are finished.",
         arms.join("; "),
         answered.runs.len(),
         answered.plan.tasks().count()
@@ -259,11 +299,22 @@ fn findings(answered: &Answered<'_>) -> Table {
     for (task, outcome) in &answered.runs {
         for defect in &outcome.defects {
             let Defect { number, kind, solvers, like, times, bytes_before, bytes, .. } = defect;
-            let texts =
-                [format!("{task}/{number}"), kind.to_string(), solvers.join(" "), like.clone().unwrap_or_default()];
+            let texts = [
+                format!("{task}/{number}"),
+                kind.to_string(),
+                solvers.join(" "),
+                like.clone().unwrap_or_default(),
+            ];
             let numbers = [*times as usize, *bytes_before, *bytes];
-            rows.push(texts.iter().cloned().chain(numbers.map(|number| grouped(number as f64, 0))).collect());
-            records.push(texts.into_iter().chain(numbers.map(|number| number.to_string())).collect());
+            rows.push(
+                texts
+                    .iter()
+                    .cloned()
+                    .chain(numbers.map(|number| grouped(number as f64, 0)))
+                    .collect(),
+            );
+            records
+                .push(texts.into_iter().chain(numbers.map(|number| number.to_string())).collect());
         }
     }
     let headings = ["Finding", "Kind", "Solver", "Like", "Times", "Bytes as found", "Bytes"];

@@ -6,9 +6,10 @@ use crate::experiments::{Campaigns, Census};
 /// Digits after the decimal point of a mean or median.
 pub(super) const DIGITS: usize = 1;
 
-pub(super) const NOTE: &str = " Causes kept: confirmed causes of the result set's timeouts beside a quick reference. \
-     Causes found: the same of the whole run. Timeouts of other releases: in the result set, at the limit of the \
-     search; an answer of unknown is no timeout.";
+pub(super) const NOTE: &str = " Causes kept: confirmed causes of the result set's timeouts beside \
+                               a quick reference. Causes found: the same of the whole run. \
+                               Timeouts of other releases: in the result set, at the limit of the \
+                               search; an answer of unknown is no timeout.";
 
 pub(super) struct Count {
     pub(super) key: &'static str,

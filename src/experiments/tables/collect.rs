@@ -6,7 +6,9 @@ use std::path::PathBuf;
 use super::census;
 use super::layout::{Format, Table};
 use super::measure::{MEASURES, Measure, TRIAGE_MEASURES};
-use crate::experiments::{Arm, Campaigns, Census, ExperimentError, ExperimentFolder, Phase, Plan, RunMeasures};
+use crate::experiments::{
+    Arm, Campaigns, Census, ExperimentError, ExperimentFolder, Phase, Plan, RunMeasures,
+};
 
 /// The finished runs of one arm.
 #[derive(Clone, Debug)]
@@ -42,10 +44,16 @@ impl<'a> Collected<'a> {
     ///
     /// # Errors
     /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
-    pub(crate) fn read(folder: &'a ExperimentFolder, campaigns: &'a Campaigns) -> Result<Self, ExperimentError> {
+    pub(crate) fn read(
+        folder: &'a ExperimentFolder,
+        campaigns: &'a Campaigns,
+    ) -> Result<Self, ExperimentError> {
         let plan = &folder.plan;
-        let mut arms: Vec<ArmRuns<'_>> =
-            plan.arms.iter().map(|arm| ArmRuns { arm, runs: Vec::new(), censuses: BTreeMap::new() }).collect();
+        let mut arms: Vec<ArmRuns<'_>> = plan
+            .arms
+            .iter()
+            .map(|arm| ArmRuns { arm, runs: Vec::new(), censuses: BTreeMap::new() })
+            .collect();
         for task in plan.tasks() {
             if folder.state_of(&task)?.phase == Phase::Finished {
                 let root = folder.run_of(&task);
@@ -64,8 +72,12 @@ impl<'a> Collected<'a> {
 
     /// The arm that the others are compared with.
     pub(crate) fn baseline(&self) -> &ArmRuns<'a> {
-        // A plan's baseline is one of its arms; a plan that a user has edited falls back to the first.
-        self.arms.iter().find(|arm| arm.arm.name == self.campaigns.baseline).unwrap_or(&self.arms[0])
+        // A plan's baseline is one of its arms; a plan that a user has edited falls back to the
+        // first.
+        self.arms
+            .iter()
+            .find(|arm| arm.arm.name == self.campaigns.baseline)
+            .unwrap_or(&self.arms[0])
     }
 
     /// How many runs are finished, of how many.
@@ -89,13 +101,20 @@ pub(super) fn runs_csv(collected: &Collected<'_>) -> String {
         for (repeat, _, run) in &arm.runs {
             let seed = collected.plan.seed_of(*repeat);
             let mut record = vec![arm.arm.name.clone(), repeat.to_string(), seed.to_string()];
-            let cell = |measure: &Measure| (measure.of)(run).map(|value| value.to_string()).unwrap_or_default();
+            let cell = |measure: &Measure| {
+                (measure.of)(run).map(|value| value.to_string()).unwrap_or_default()
+            };
             record.extend(MEASURES.iter().map(cell));
-            let others = [run.convergence_generation, run.core_seconds, run.solved_in_a_second, run.solved];
+            let others =
+                [run.convergence_generation, run.core_seconds, run.solved_in_a_second, run.solved];
             record.extend(others.map(|value| value.to_string()));
             record.extend(triage.iter().map(cell));
             let census = arm.censuses.get(repeat);
-            record.extend(counts.iter().map(|count| census.map(|it| (count.of)(it).to_string()).unwrap_or_default()));
+            record.extend(
+                counts
+                    .iter()
+                    .map(|count| census.map(|it| (count.of)(it).to_string()).unwrap_or_default()),
+            );
             records.push(record);
         }
     }

@@ -1,4 +1,5 @@
-//! Every arm against the baseline, one table a measure: medians with their intervals, and whether they differ.
+//! Every arm against the baseline, one table a measure: medians with their intervals, and whether
+//! they differ.
 
 use super::census;
 use super::collect::{ArmRuns, Collected};
@@ -26,7 +27,9 @@ pub(super) fn tables(collected: &Collected<'_>) -> Vec<Table> {
     let mut tables = distinct_tables(collected);
     tables.extend(COMPARED.iter().map(|measure| of_measure(collected, measure)));
     for count in census::counts(collected.campaigns) {
-        tables.push(table(collected, count.key, &count.heading, census::DIGITS, &|arm| count.values(arm)));
+        tables.push(table(collected, count.key, &count.heading, census::DIGITS, &|arm| {
+            count.values(arm)
+        }));
     }
     tables
 }
@@ -67,8 +70,11 @@ fn table(
     for (arm, values, test, effect) in tests {
         let (median, interval) = (median(&values), median_interval(&values));
         let holm = test.and_then(|_| corrected.next());
-        let text = |value: Option<f64>| value.map_or_else(|| "–".to_owned(), |value| grouped(value, digits));
-        let share = |value: Option<f64>| value.map_or_else(String::new, |value| format!("{value:.3}"));
+        let text = |value: Option<f64>| {
+            value.map_or_else(|| "–".to_owned(), |value| grouped(value, digits))
+        };
+        let share =
+            |value: Option<f64>| value.map_or_else(String::new, |value| format!("{value:.3}"));
         let chance = |p: Option<f64>| match p {
             Some(p) if p < 0.001 => "<0.001".to_owned(),
             p => share(p),
@@ -77,7 +83,9 @@ fn table(
             arm.arm.label().to_owned(),
             values.len().to_string(),
             text(median),
-            interval.map_or_else(String::new, |it| format!("{} – {}", text(Some(it.low)), text(Some(it.high)))),
+            interval.map_or_else(String::new, |it| {
+                format!("{} – {}", text(Some(it.low)), text(Some(it.high)))
+            }),
             test.map_or_else(String::new, |test| format!("{:.1}", test.u)),
             chance(test.map(|test| test.p)),
             chance(holm),
@@ -97,15 +105,15 @@ fn table(
             number(effect),
         ]);
     }
-    let headings = ["Method", "Runs", "Median", "95 % interval", "U", "p", "p (Holm)", "A12", "Effect"];
+    let headings =
+        ["Method", "Runs", "Median", "95 % interval", "U", "p", "p (Holm)", "A12", "Effect"];
     Table {
         name: format!("compare-{}", key.replace('_', "-")),
         title: format!("{heading} against {}", baseline.arm.label()),
-        note:
-            "Median with the 95 % percentile-bootstrap interval; two-sided Mann-Whitney U test, its p also corrected \
-             for the number of arms (Holm); A12: the probability that a run of the method has the larger value \
-             (Vargha and Delaney; 0.5 is no difference)."
-                .into(),
+        note: "Median with the 95 % percentile-bootstrap interval; two-sided Mann-Whitney U test, \
+               its p also corrected for the number of arms (Holm); A12: the probability that a \
+               run of the method has the larger value (Vargha and Delaney; 0.5 is no difference)."
+            .into(),
         headings: headings.map(str::to_owned).into(),
         rows,
         columns: vec!["arm", "runs", "median", "low", "high", "u", "p", "p_holm", "a12"],

@@ -1,4 +1,5 @@
-//! How much of the solver the arms cover (`TypeFuzz`'s Fig. 7), and what one covers that another does not.
+//! How much of the solver the arms cover (`TypeFuzz`'s Fig. 7), and what one covers that another
+//! does not.
 
 use super::covering::{Covering, CoveringArm, Sum};
 use super::layout::{Table, grouped, halves};
@@ -33,13 +34,19 @@ const KINDS: [Kind; 3] = [
         paper: |paper| paper.functions,
         counted: |paper| paper.function_count,
     },
-    Kind { heading: "Branches", share: |totals| totals.branches, paper: |paper| paper.branches, counted: |_| None },
+    Kind {
+        heading: "Branches",
+        share: |totals| totals.branches,
+        paper: |paper| paper.branches,
+        counted: |_| None,
+    },
 ];
 
 /// All three tables.
 pub(super) fn tables(covering: &Covering<'_>) -> Result<[Table; 3], ExperimentError> {
     // Sets of different builds were refused when they were read.
-    let beyond = only_here(covering).map_err(|error| ExperimentError::Coverage { reason: error.to_string() })?;
+    let beyond = only_here(covering)
+        .map_err(|error| ExperimentError::Coverage { reason: error.to_string() })?;
     Ok([shares(covering), beyond, gains(covering)])
 }
 
@@ -47,7 +54,8 @@ pub(super) fn tables(covering: &Covering<'_>) -> Result<[Table; 3], ExperimentEr
 fn shares(covering: &Covering<'_>) -> Table {
     let (mut rows, mut records) = (Vec::new(), Vec::new());
     for CoveringArm { arm, repeats } in &covering.arms {
-        let typical = |of: &dyn Fn(&Sum) -> f64| median(&repeats.values().map(of).collect::<Vec<_>>());
+        let typical =
+            |of: &dyn Fn(&Sum) -> f64| median(&repeats.values().map(of).collect::<Vec<_>>());
         let scripts = typical(&|sum| sum.scripts as f64);
         let seconds = typical(&|sum| sum.seconds);
         let mut row = vec![arm.label().to_owned()];
@@ -61,7 +69,9 @@ fn shares(covering: &Covering<'_>) -> Table {
             let counted = arm.paper.as_ref().and_then(kind.counted);
             row.push(match (paper, count.zip(counted)) {
                 (Some(paper), _) => format!("{ours} ({paper:.1} %)"),
-                (None, Some((count, paper))) => format!("{ours}: {} ({})", grouped(count, 0), grouped(paper, 0)),
+                (None, Some((count, paper))) => {
+                    format!("{ours}: {} ({})", grouped(count, 0), grouped(paper, 0))
+                }
                 (None, None) => ours,
             });
             let total = repeats.values().next().map(|sum| share(sum).total as f64);
@@ -73,13 +83,14 @@ fn shares(covering: &Covering<'_>) -> Table {
         rows.push(row);
         records.push(record);
     }
-    let headings = ["Arm"].into_iter().chain(KINDS.map(|kind| kind.heading)).chain(["Scripts", "CPU seconds"]);
+    let headings =
+        ["Arm"].into_iter().chain(KINDS.map(|kind| kind.heading)).chain(["Scripts", "CPU seconds"]);
     Table {
         name: "coverage".into(),
         title: "Covered lines, functions and branches".into(),
         note: format!(
-            "Coverage of {} in per cent: medians over the repeats, with the paper's values in parentheses. A union \
-             is the combined coverage of its parts within a repeat. {} {}.",
+            "Coverage of {} in per cent: medians over the repeats, with the paper's values in \
+             parentheses. A union is the combined coverage of its parts within a repeat. {} {}.",
             covering.solver(),
             refusals(covering),
             covering.finished()
@@ -115,15 +126,19 @@ fn refusals(covering: &Covering<'_>) -> String {
     let ended = covering.answered(&["timeout", "memout"]);
     let lost = match without {
         0 => String::new(),
-        without => format!(" {} wrote no counters and add no coverage.", grouped(without as f64, 0)),
+        without => {
+            format!(" {} wrote no counters and add no coverage.", grouped(without as f64, 0))
+        }
     };
     let barren = match covering.seeds_left_out() {
         0 => String::new(),
-        seeds => format!(" Some seeds gave no scripts (at most {} in a run).", counted(seeds, "seed")),
+        seeds => {
+            format!(" Some seeds gave no scripts (at most {} in a run).", counted(seeds, "seed"))
+        }
     };
     format!(
-        "Of {} scripts the solver refused {}, and {} hit the time or memory limit; their coverage up to that point \
-         counts.{lost}{barren}",
+        "Of {} scripts the solver refused {}, and {} hit the time or memory limit; their coverage \
+         up to that point counts.{lost}{barren}",
         grouped(scripts as f64, 0),
         grouped(refused as f64, 0),
         grouped(ended as f64, 0)
@@ -140,14 +155,17 @@ fn only_here(covering: &Covering<'_>) -> Result<Table, CoverageError> {
                 row.push(NONE.to_owned());
                 continue;
             }
-            let beyond: Vec<CoverageTotals> =
-                pairs(one, other).map(|(one, other)| one.covered.beyond(&other.covered)).collect::<Result<_, _>>()?;
-            let counts =
-                KINDS.map(|kind| beyond.iter().map(|totals| (kind.share)(totals).covered as f64).collect::<Vec<_>>());
+            let beyond: Vec<CoverageTotals> = pairs(one, other)
+                .map(|(one, other)| one.covered.beyond(&other.covered))
+                .collect::<Result<_, _>>()?;
+            let counts = KINDS.map(|kind| {
+                beyond.iter().map(|totals| (kind.share)(totals).covered as f64).collect::<Vec<_>>()
+            });
             let [lines, functions, branches] = counts.each_ref().map(|counts| median(counts));
             row.push(lines.map_or_else(|| NONE.to_owned(), halves));
             let least = counts[0].iter().copied().reduce(f64::min);
-            let mut record = vec![one.arm.name.clone(), other.arm.name.clone(), beyond.len().to_string()];
+            let mut record =
+                vec![one.arm.name.clone(), other.arm.name.clone(), beyond.len().to_string()];
             record.extend([lines, least, functions, branches].map(number));
             records.push(record);
         }
@@ -157,7 +175,9 @@ fn only_here(covering: &Covering<'_>) -> Result<Table, CoverageError> {
     Ok(Table {
         name: "only-here".into(),
         title: "Lines that the row's arm covers and the column's does not".into(),
-        note: "Medians over the repeats. Two arms are complementary if each covers lines that the other misses.".into(),
+        note: "Medians over the repeats. Two arms are complementary if each covers lines that the \
+               other misses."
+            .into(),
         headings: ["only in".to_owned()].into_iter().chain(labels).collect(),
         rows,
         columns: vec!["arm", "other", "repeats", "lines", "least_lines", "functions", "branches"],
@@ -175,17 +195,19 @@ fn gains(covering: &Covering<'_>) -> Table {
             record.push(pairs(later, earlier).count().to_string());
             for kind in &KINDS {
                 let percent = |sum: &Sum| (kind.share)(&sum.covered.totals()).percent();
-                let gains: Vec<f64> =
-                    pairs(later, earlier).map(|(later, earlier)| percent(later) - percent(earlier)).collect();
+                let gains: Vec<f64> = pairs(later, earlier)
+                    .map(|(later, earlier)| percent(later) - percent(earlier))
+                    .collect();
                 let more = gains.iter().filter(|gain| **gain > 0.0).count();
                 let typical = median(&gains);
-                let in_paper =
-                    paper(later.arm, kind).zip(paper(earlier.arm, kind)).map(|(later, earlier)| later - earlier);
+                let in_paper = paper(later.arm, kind)
+                    .zip(paper(earlier.arm, kind))
+                    .map(|(later, earlier)| later - earlier);
                 let papers = in_paper.map_or_else(String::new, |gain| format!(" [{gain:+.1}]"));
-                row.push(
-                    typical
-                        .map_or_else(|| NONE.to_owned(), |gain| format!("{gain:+.2} ({more}/{}){papers}", gains.len())),
-                );
+                row.push(typical.map_or_else(
+                    || NONE.to_owned(),
+                    |gain| format!("{gain:+.2} ({more}/{}){papers}", gains.len()),
+                ));
                 record.extend([number(typical), more.to_string(), number(in_paper)]);
             }
             rows.push(row);
@@ -195,10 +217,14 @@ fn gains(covering: &Covering<'_>) -> Table {
     Table {
         name: "gains".into(),
         title: "How much more one arm covers than another, in percentage points".into(),
-        note: "Medians of the differences within each repeat. In parentheses: the repeats in which the first arm \
-             covers more. In brackets: the paper's difference."
+        note: "Medians of the differences within each repeat. In parentheses: the repeats in \
+               which the first arm covers more. In brackets: the paper's difference."
             .into(),
-        headings: ["Arms"].into_iter().chain(KINDS.map(|kind| kind.heading)).map(str::to_owned).collect(),
+        headings: ["Arms"]
+            .into_iter()
+            .chain(KINDS.map(|kind| kind.heading))
+            .map(str::to_owned)
+            .collect(),
         rows,
         columns: vec![
             "arm",
@@ -219,7 +245,10 @@ fn gains(covering: &Covering<'_>) -> Table {
 }
 
 /// What both came to, by the repeats in which both are finished.
-fn pairs<'a>(one: &'a CoveringArm<'_>, other: &'a CoveringArm<'_>) -> impl Iterator<Item = (&'a Sum, &'a Sum)> {
+fn pairs<'a>(
+    one: &'a CoveringArm<'_>,
+    other: &'a CoveringArm<'_>,
+) -> impl Iterator<Item = (&'a Sum, &'a Sum)> {
     one.repeats.iter().filter_map(|(repeat, sum)| Some((sum, other.repeats.get(repeat)?)))
 }
 

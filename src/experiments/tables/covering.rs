@@ -1,10 +1,13 @@
-//! The finished measurements of an experiment of coverage, by arm; those of a union are what its parts cover together.
+//! The finished measurements of an experiment of coverage, by arm; those of a union are what its
+//! parts cover together.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use super::layout::{Format, Table};
-use crate::experiments::{Arm, CoverageRun, ExperimentError, ExperimentFolder, Measured, Phase, Plan, Task};
+use crate::experiments::{
+    Arm, CoverageRun, ExperimentError, ExperimentFolder, Measured, Phase, Plan, Task,
+};
 use crate::solvers::coverage::Covered;
 use crate::support::storage::RecordError;
 
@@ -43,7 +46,8 @@ impl<'a> Covering<'a> {
     /// Reads them.
     ///
     /// # Errors
-    /// [`ExperimentError::NothingFinished`], [`ExperimentError::Mixed`], [`ExperimentError::Record`].
+    /// [`ExperimentError::NothingFinished`], [`ExperimentError::Mixed`],
+    /// [`ExperimentError::Record`].
     pub(super) fn read(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
         let plan = &folder.plan;
         let mut runs: Vec<(Task<'_>, Measured)> = Vec::new();
@@ -67,7 +71,8 @@ impl<'a> Covering<'a> {
             return Err(ExperimentError::NothingFinished { path: folder.root().to_owned() });
         }
         let arms = plan.arms.iter().map(|arm| {
-            let sums = (1..=plan.repeats).filter_map(|repeat| Some((repeat, sum(arm, repeat, &own)?)));
+            let sums =
+                (1..=plan.repeats).filter_map(|repeat| Some((repeat, sum(arm, repeat, &own)?)));
             CoveringArm { arm, repeats: sums.collect() }
         });
         Ok(Covering { plan, arms: arms.collect(), runs })
@@ -94,7 +99,10 @@ impl<'a> Covering<'a> {
     /// All scripts that were run, and those of them that left no counters.
     pub(super) fn scripts(&self) -> (u64, u64) {
         let progress = || self.runs.iter().map(|(_, measured)| &measured.progress);
-        (progress().map(|each| each.scripts).sum(), progress().map(|each| each.without_counters).sum())
+        (
+            progress().map(|each| each.scripts).sum(),
+            progress().map(|each| each.without_counters).sum(),
+        )
     }
 
     /// The largest number of seeds that gave no scripts in one run.
@@ -104,19 +112,27 @@ impl<'a> Covering<'a> {
 
     /// A table of all runs, one row each, for those who compute on.
     pub(super) fn runs_csv(&self) -> String {
-        let record = |(task, measured): &(Task<'_>, Measured)| {
-            let Measured { totals, progress, .. } = measured;
-            let mut record =
-                vec![task.arm.name.clone(), task.repeat.to_string(), self.plan.seed_of(task.repeat).to_string()];
-            for share in [totals.lines, totals.functions, totals.branches] {
-                record.extend([share.covered.to_string(), share.total.to_string()]);
-            }
-            record.extend([progress.of, progress.left_out].map(|count| count.to_string()));
-            record.extend([progress.scripts, progress.without_counters].map(|count| count.to_string()));
-            record.extend(ANSWERS.map(|name| progress.answers.get(name).copied().unwrap_or_default().to_string()));
-            record.push(progress.solver_seconds.to_string());
-            record
-        };
+        let record =
+            |(task, measured): &(Task<'_>, Measured)| {
+                let Measured { totals, progress, .. } = measured;
+                let mut record = vec![
+                    task.arm.name.clone(),
+                    task.repeat.to_string(),
+                    self.plan.seed_of(task.repeat).to_string(),
+                ];
+                for share in [totals.lines, totals.functions, totals.branches] {
+                    record.extend([share.covered.to_string(), share.total.to_string()]);
+                }
+                record.extend([progress.of, progress.left_out].map(|count| count.to_string()));
+                record.extend(
+                    [progress.scripts, progress.without_counters].map(|count| count.to_string()),
+                );
+                record.extend(ANSWERS.map(|name| {
+                    progress.answers.get(name).copied().unwrap_or_default().to_string()
+                }));
+                record.push(progress.solver_seconds.to_string());
+                record
+            };
         let start = [
             "arm",
             "repeat",
@@ -138,8 +154,18 @@ impl<'a> Covering<'a> {
 }
 
 /// The names of answers that a run may get.
-const ANSWERS: [&str; 10] =
-    ["sat", "unsat", "unknown", "timeout", "memout", "error", "unsupported", "invalid-model", "crash", "killed"];
+const ANSWERS: [&str; 10] = [
+    "sat",
+    "unsat",
+    "unknown",
+    "timeout",
+    "memout",
+    "error",
+    "unsupported",
+    "invalid-model",
+    "crash",
+    "killed",
+];
 
 /// What a finished run in `root` came to, and what it covers.
 fn finished(root: &std::path::Path) -> Result<(Measured, Covered), RecordError> {

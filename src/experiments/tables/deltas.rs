@@ -1,4 +1,5 @@
-//! What each reducer makes of the formulas that show a defect: time, size and reduction (`DeltaSMT`'s Table 3).
+//! What each reducer makes of the formulas that show a defect: time, size and reduction
+//! (`DeltaSMT`'s Table 3).
 
 use std::collections::HashMap;
 
@@ -30,7 +31,13 @@ const PAPER: [PaperRow; 9] = [
     row("Spear 2.7", [6, 1], (5.0, None), (401.0, None), (96.0, None)),
     row("Sword smt-comp", [1, 1], (4.0, None), (135.0, None), (99.0, None)),
     row("Beaver 1.1 rc1, division", [469, 12], (5.0, None), (319.0, None), (98.0, None)),
-    row("MathSAT 4.2.3, division", [190, 5], (58.0, Some(13.0)), (3709.0, Some(715.0)), (76.0, Some(91.0))),
+    row(
+        "MathSAT 4.2.3, division",
+        [190, 5],
+        (58.0, Some(13.0)),
+        (3709.0, Some(715.0)),
+        (76.0, Some(91.0)),
+    ),
     row("Spear 2.7, division", [100, 2], (4.0, None), (228.0, None), (99.0, None)),
     row("Z3 1.2, division", [50, 1], (734.0, Some(648.0)), (254.0, None), (99.0, None)),
 ];
@@ -51,8 +58,8 @@ struct Reduced {
     classes: usize,
     /// How many of them it made smaller.
     smaller: usize,
-    /// One number for each formula: bytes as it was found and as it came out (the same where nothing smaller did), percent
-    /// that was taken away, CPU seconds.
+    /// One number for each formula: bytes as it was found and as it came out (the same where
+    /// nothing smaller did), percent that was taken away, CPU seconds.
     before: Vec<f64>,
     after: Vec<f64>,
     reduction: Vec<f64>,
@@ -80,11 +87,18 @@ impl Reduced {
             formulas: found.len(),
             classes: of_class.len(),
             smaller: found.iter().filter(|run| run.smaller().is_some()).count(),
-            reduction: before.iter().zip(&after).map(|(before, after)| 100.0 * (1.0 - after / before)).collect(),
+            reduction: before
+                .iter()
+                .zip(&after)
+                .map(|(before, after)| 100.0 * (1.0 - after / before))
+                .collect(),
             before,
             after,
             seconds: found.iter().filter_map(|run| run.minimising_seconds).collect(),
-            candidates: found.iter().filter_map(|run| Some(run.external.as_ref()?.candidates? as f64)).collect(),
+            candidates: found
+                .iter()
+                .filter_map(|run| Some(run.external.as_ref()?.candidates? as f64))
+                .collect(),
         }
     }
 }
@@ -125,12 +139,13 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
         name: "deltas".into(),
         title: "Reducers compared on formulas that show a defect".into(),
         note: format!(
-            "f: formulas, at most {MOST_OF_A_CLASS} per class; all reducers get the same formulas for a defect. c: \
-             bug classes among the results, by crash message or, for wrong answers, by the set of remaining \
-             operators. bytes: mean size before reduction. t: CPU seconds of the reducer and its child processes. s: \
-             bytes after reduction; a formula that was not reduced counts at its original size. r: bytes removed. t, \
-             s and r are means, with medians in parentheses. The paper measured t on its own machine, and its \
-             formulas are in SMT-LIB 1.2. {}.",
+            "f: formulas, at most {MOST_OF_A_CLASS} per class; all reducers get the same formulas \
+             for a defect. c: bug classes among the results, by crash message or, for wrong \
+             answers, by the set of remaining operators. bytes: mean size before reduction. t: \
+             CPU seconds of the reducer and its child processes. s: bytes after reduction; a \
+             formula that was not reduced counts at its original size. r: bytes removed. t, s and \
+             r are means, with medians in parentheses. The paper measured t on its own machine, \
+             and its formulas are in SMT-LIB 1.2. {}.",
             hunted.finished()
         ),
         headings: headings.map(str::to_owned).to_vec(),
@@ -157,7 +172,9 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
 fn record(defect: &str, arm: &str, reduced: &Reduced) -> Vec<String> {
     let number = |value: Option<f64>| value.map(|value| value.to_string()).unwrap_or_default();
     let mut record = vec![defect.to_owned(), arm.to_owned()];
-    record.extend([reduced.formulas, reduced.smaller, reduced.classes].map(|count| count.to_string()));
+    record.extend(
+        [reduced.formulas, reduced.smaller, reduced.classes].map(|count| count.to_string()),
+    );
     record.push(number(mean(&reduced.before)));
     for values in [&reduced.seconds, &reduced.after, &reduced.reduction] {
         record.extend([number(mean(values)), number(median(values))]);

@@ -33,7 +33,8 @@ pub(super) fn tables(collected: &Collected<'_>) -> Result<Vec<Table>, Experiment
     }
     let mut arms = Vec::new();
     for arm in &collected.arms {
-        let runs: Result<Vec<Discovery>, _> = arm.runs.iter().map(|(_, root, _)| Discovery::read(root)).collect();
+        let runs: Result<Vec<Discovery>, _> =
+            arm.runs.iter().map(|(_, root, _)| Discovery::read(root)).collect();
         arms.push(Found { name: &arm.arm.name, label: arm.arm.label(), runs: runs? });
     }
     let finished = collected.finished();
@@ -57,7 +58,9 @@ fn curves(arms: &[Found<'_>], finished: &str) -> Table {
     let (mut rows, mut records) = (Vec::new(), Vec::new());
     for Found { name, label, runs } in arms {
         let mut row = vec![(*label).to_owned(), runs.len().to_string()];
-        let at = |step: &u32| mean_by(runs, moment(*step)).map_or_else(|| "–".to_owned(), |mean| grouped(mean, 1));
+        let at = |step: &u32| {
+            mean_by(runs, moment(*step)).map_or_else(|| "–".to_owned(), |mean| grouped(mean, 1))
+        };
         row.extend(shown.iter().map(at));
         rows.push(row);
         for step in 0..=STEPS {
@@ -71,8 +74,9 @@ fn curves(arms: &[Found<'_>], finished: &str) -> Table {
         name: "discovery".into(),
         title: "Distinct confirmed defects by the solver time of the search".into(),
         note: format!(
-            "Means over the runs after the given CPU seconds of search, including pattern learning. A defect counts \
-             from the evaluation of the first instance that the triage assigns to it. {finished}."
+            "Means over the runs after the given CPU seconds of search, including pattern \
+             learning. A defect counts from the evaluation of the first instance that the triage \
+             assigns to it. {finished}."
         ),
         headings,
         rows,
@@ -89,7 +93,9 @@ fn times(arms: &[Found<'_>], finished: &str) -> Table {
     for Found { name, label, runs } in arms {
         let times = COUNTS.map(|(count, _)| time_to(runs, count));
         let head = |first: &str| vec![first.to_owned(), runs.len().to_string()];
-        let text = |time: Option<f64>| time.map_or_else(|| NOT_REACHED.to_owned(), |time| grouped(time, 0));
+        let text = |time: Option<f64>| {
+            time.map_or_else(|| NOT_REACHED.to_owned(), |time| grouped(time, 0))
+        };
         rows.push(head(label).into_iter().chain(times.map(text)).collect());
         let number = |time: Option<f64>| time.map(|time| time.to_string()).unwrap_or_default();
         records.push(head(name).into_iter().chain(times.map(number)).collect());
@@ -98,8 +104,8 @@ fn times(arms: &[Found<'_>], finished: &str) -> Table {
         name: "discovery-times".into(),
         title: "Solver time of the search until the k-th distinct confirmed defect".into(),
         note: format!(
-            "Medians over the runs, in CPU seconds charged to the search: by then, half of the runs had found k \
-             defects. {finished}."
+            "Medians over the runs, in CPU seconds charged to the search: by then, half of the \
+             runs had found k defects. {finished}."
         ),
         headings,
         rows,
@@ -117,7 +123,11 @@ mod tests {
     fn the_tables_say_how_many_by_when_and_when_the_kth() {
         let run = |found: &[f64], end: f64| Discovery { found: found.to_vec(), end };
         let arms = [
-            Found { name: "a", label: "Arm A", runs: vec![run(&[10.0, 30.0], 100.0), run(&[50.0], 90.0)] },
+            Found {
+                name: "a",
+                label: "Arm A",
+                runs: vec![run(&[10.0, 30.0], 100.0), run(&[50.0], 90.0)],
+            },
             Found { name: "b", label: "Arm B", runs: Vec::new() },
         ];
         let curves = curves(&arms, "2 of 4 runs are finished");

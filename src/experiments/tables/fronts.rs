@@ -27,12 +27,15 @@ pub(super) fn table(collected: &Collected<'_>) -> Result<Table, ExperimentError>
     let (low, high) = range(fronts.iter().flatten().flatten());
     let (mut rows, mut records) = (Vec::new(), Vec::new());
     for (arm, fronts) in collected.arms.iter().zip(&fronts) {
-        let normalised: Vec<Vec<Point>> =
-            fronts.iter().map(|front| front.iter().map(|point| scale(point, &low, &high)).collect()).collect();
+        let normalised: Vec<Vec<Point>> = fronts
+            .iter()
+            .map(|front| front.iter().map(|point| scale(point, &low, &high)).collect())
+            .collect();
         let of = |number: fn(&[Point]) -> Option<f64>| {
             median(&normalised.iter().filter_map(|front| number(front)).collect::<Vec<_>>())
         };
-        let values = [of(|front| Some(front.len() as f64)), of(distance_between), of(distance_to_nearest)];
+        let values =
+            [of(|front| Some(front.len() as f64)), of(distance_between), of(distance_to_nearest)];
         let volume = median(&arm.values(&Measure::HYPERVOLUME));
         let text = |value: Option<f64>, digits: usize| {
             value.map_or_else(|| "–".to_owned(), |value| super::layout::grouped(value, digits))
@@ -46,23 +49,36 @@ pub(super) fn table(collected: &Collected<'_>) -> Result<Table, ExperimentError>
             text(volume, 2),
         ]);
         let mut record = vec![arm.arm.name.clone(), arm.runs.len().to_string()];
-        record
-            .extend(values.into_iter().chain([volume]).map(|value| value.map_or_else(String::new, |v| v.to_string())));
+        record.extend(
+            values
+                .into_iter()
+                .chain([volume])
+                .map(|value| value.map_or_else(String::new, |v| v.to_string())),
+        );
         records.push(record);
     }
-    let headings = ["Method", "Runs", "Front size", "Mean distance", "Nearest neighbour", "Hypervolume"];
+    let headings =
+        ["Method", "Runs", "Front size", "Mean distance", "Nearest neighbour", "Hypervolume"];
     Ok(Table {
         name: "fronts".into(),
         title: "Spread of the Pareto fronts".into(),
         note: format!(
-            "Medians over the runs. Objectives (t-score, lines covered, negative complexity) are normalised to [0, \
-             1] over the fronts of all arms. The distances are the mean between all members and the mean to the \
-             nearest member; larger values mean a wider spread. The hypervolume is not normalised. {}.",
+            "Medians over the runs. Objectives (t-score, lines covered, negative complexity) are \
+             normalised to [0, 1] over the fronts of all arms. The distances are the mean between \
+             all members and the mean to the nearest member; larger values mean a wider spread. \
+             The hypervolume is not normalised. {}.",
             collected.finished()
         ),
         headings: headings.map(str::to_owned).into(),
         rows,
-        columns: vec!["arm", "runs", "front_size", "mean_distance", "nearest_distance", "hypervolume"],
+        columns: vec![
+            "arm",
+            "runs",
+            "front_size",
+            "mean_distance",
+            "nearest_distance",
+            "hypervolume",
+        ],
         records,
     })
 }
@@ -94,9 +110,12 @@ fn distance(one: &Point, other: &Point) -> f64 {
 
 /// The mean over all pairs; `None` of fewer than two points.
 fn distance_between(points: &[Point]) -> Option<f64> {
-    let pairs =
-        points.iter().enumerate().flat_map(|(index, one)| points[index + 1..].iter().map(move |other| (one, other)));
-    let (sum, count) = pairs.fold((0.0, 0), |(sum, count), (one, other)| (sum + distance(one, other), count + 1));
+    let pairs = points
+        .iter()
+        .enumerate()
+        .flat_map(|(index, one)| points[index + 1..].iter().map(move |other| (one, other)));
+    let (sum, count) =
+        pairs.fold((0.0, 0), |(sum, count), (one, other)| (sum + distance(one, other), count + 1));
     (count > 0).then(|| sum / f64::from(count))
 }
 

@@ -4,7 +4,8 @@ use super::layout::{Format, Table};
 use crate::defects::hunt::choices::Minimise;
 use crate::defects::hunt::size::InstanceSize;
 use crate::experiments::{
-    Defect, ExperimentError, ExperimentFolder, External, HuntRun, Hunts, Phase, Plan, Rediscovery, Task,
+    Defect, ExperimentError, ExperimentFolder, External, HuntRun, Hunts, Phase, Plan, Rediscovery,
+    Task,
 };
 
 /// The finished runs of an experiment of hunts.
@@ -35,8 +36,8 @@ pub(super) struct FinishedHunt<'a> {
     pub(super) before: Option<InstanceSize>,
     /// What minimising made of it; none if that failed.
     pub(super) after: Option<InstanceSize>,
-    /// CPU seconds that minimising took, of solvers, or of another reducer with all that it ran; none if nothing was to be
-    /// minimised.
+    /// CPU seconds that minimising took, of solvers, or of another reducer with all that it ran;
+    /// none if nothing was to be minimised.
     pub(super) minimising_seconds: Option<f64>,
     /// What a reducer did after the hunt.
     pub(super) external: Option<External>,
@@ -58,7 +59,10 @@ impl<'a> Hunted<'a> {
     ///
     /// # Errors
     /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
-    pub(super) fn read(folder: &'a ExperimentFolder, hunts: &'a Hunts) -> Result<Self, ExperimentError> {
+    pub(super) fn read(
+        folder: &'a ExperimentFolder,
+        hunts: &'a Hunts,
+    ) -> Result<Self, ExperimentError> {
         let plan = &folder.plan;
         let mut runs = Vec::new();
         for task in plan.tasks() {
@@ -69,8 +73,8 @@ impl<'a> Hunted<'a> {
             if let (Some(outcome), Some(defect)) = (run.outcome()?, task.defect) {
                 let reduced = run.external_outcome()?;
                 let found = outcome.first(defect.kind).is_some();
-                let of_solvers =
-                    (found && config.minimise != Minimise::None).then_some(outcome.tally.minimising_seconds);
+                let of_solvers = (found && config.minimise != Minimise::None)
+                    .then_some(outcome.tally.minimising_seconds);
                 let (before, after) = run.sizes(defect, config.reducer.is_some())?.unzip();
                 runs.push(FinishedHunt {
                     task,
@@ -80,7 +84,10 @@ impl<'a> Hunted<'a> {
                     seconds: outcome.tally.solver_seconds,
                     before,
                     after: after.flatten(),
-                    minimising_seconds: reduced.as_ref().map(|reduced| reduced.cpu_seconds).or(of_solvers),
+                    minimising_seconds: reduced
+                        .as_ref()
+                        .map(|reduced| reduced.cpu_seconds)
+                        .or(of_solvers),
                     external: reduced,
                     class: run.class(defect)?,
                     rediscovery: run.rediscovery()?,
@@ -120,10 +127,16 @@ impl<'a> Hunted<'a> {
             ];
             for size in [run.before, run.after] {
                 let numbers = size.map(|size| [size.bytes, size.assertions, size.depth as usize]);
-                record.extend(numbers.map_or([const { String::new() }; 3], |numbers| numbers.map(|it| it.to_string())));
+                record.extend(numbers.map_or([const { String::new() }; 3], |numbers| {
+                    numbers.map(|it| it.to_string())
+                }));
             }
-            record.push(run.minimising_seconds.map(|seconds| seconds.to_string()).unwrap_or_default());
-            record.push(run.external.as_ref().map(|external| external.ended.clone()).unwrap_or_default());
+            record.push(
+                run.minimising_seconds.map(|seconds| seconds.to_string()).unwrap_or_default(),
+            );
+            record.push(
+                run.external.as_ref().map(|external| external.ended.clone()).unwrap_or_default(),
+            );
             record
         };
         let columns = vec![

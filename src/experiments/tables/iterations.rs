@@ -1,4 +1,5 @@
-//! Instances, and CPU time of the solver, until a defect is found, by the bounds of STORM (its RQ3, Figs. 4 and 5).
+//! Instances, and CPU time of the solver, until a defect is found, by the bounds of STORM (its RQ3,
+//! Figs. 4 and 5).
 
 use super::hunted::{FinishedHunt, Hunted};
 use super::layout::{Table, grouped, halves};
@@ -19,7 +20,8 @@ struct Cell {
 impl Cell {
     fn of(runs: &[&FinishedHunt<'_>]) -> Cell {
         let typical = |value: fn(&FinishedHunt<'_>) -> f64| {
-            let values: Vec<f64> = runs.iter().map(|run| if run.found { value(run) } else { f64::INFINITY }).collect();
+            let values: Vec<f64> =
+                runs.iter().map(|run| if run.found { value(run) } else { f64::INFINITY }).collect();
             median(&values).filter(|value| value.is_finite())
         };
         Cell {
@@ -31,7 +33,8 @@ impl Cell {
     }
 }
 
-/// The bounds of an arm that compares them: of the depth, of the assertions. One that minimises is a column of `sizes`.
+/// The bounds of an arm that compares them: of the depth, of the assertions. One that minimises is
+/// a column of `sizes`.
 fn bounds(arm: &Arm) -> Option<(u32, u32)> {
     arm.hunt.depth.zip(arm.hunt.assertions).filter(|_| !arm.hunt.minimises())
 }
@@ -44,7 +47,8 @@ pub(super) fn tables(hunted: &Hunted<'_>) -> [Table; 2] {
         values.dedup();
         values
     };
-    let (depths, assertions) = (distinct(|(depth, _)| depth), distinct(|(_, assertions)| assertions));
+    let (depths, assertions) =
+        (distinct(|(depth, _)| depth), distinct(|(_, assertions)| assertions));
     let cell = |defect: Option<&Defect>, depth: u32, assertions: u32| {
         let arms = hunted.plan.arms.iter().filter(|arm| bounds(arm) == Some((depth, assertions)));
         Cell::of(&arms.flat_map(|arm| hunted.of(&arm.name, defect)).collect::<Vec<_>>())
@@ -56,16 +60,29 @@ pub(super) fn tables(hunted: &Hunted<'_>) -> [Table; 2] {
     for defect in [None].into_iter().chain(each) {
         let name = defect.map_or("all", |defect| defect.name.as_str());
         for &depth in &depths {
-            let cells: Vec<Cell> = assertions.iter().map(|&assertions| cell(defect, depth, assertions)).collect();
+            let cells: Vec<Cell> =
+                assertions.iter().map(|&assertions| cell(defect, depth, assertions)).collect();
             let row = |text: &dyn Fn(&Cell) -> String| {
-                [name.to_owned(), depth.to_string()].into_iter().chain(cells.iter().map(text)).collect::<Vec<_>>()
+                [name.to_owned(), depth.to_string()]
+                    .into_iter()
+                    .chain(cells.iter().map(text))
+                    .collect::<Vec<_>>()
             };
             instances.0.push(row(&|cell| said(cell, cell.instances.map(halves))));
-            seconds.0.push(row(&|cell| said(cell, cell.seconds.map(|seconds| grouped(seconds, 2)))));
+            seconds
+                .0
+                .push(row(&|cell| said(cell, cell.seconds.map(|seconds| grouped(seconds, 2)))));
             for (cell, assertions) in cells.iter().zip(&assertions) {
-                let number = |value: Option<f64>| value.map(|value| value.to_string()).unwrap_or_default();
-                let start = [name.to_owned(), depth.to_string(), assertions.to_string(), cell.runs.to_string()];
-                let record = |value| [&start[..], &[cell.found.to_string(), number(value)]].concat();
+                let number =
+                    |value: Option<f64>| value.map(|value| value.to_string()).unwrap_or_default();
+                let start = [
+                    name.to_owned(),
+                    depth.to_string(),
+                    assertions.to_string(),
+                    cell.runs.to_string(),
+                ];
+                let record =
+                    |value| [&start[..], &[cell.found.to_string(), number(value)]].concat();
                 instances.1.push(record(cell.instances));
                 seconds.1.push(record(cell.seconds));
             }
@@ -108,21 +125,27 @@ fn note(hunted: &Hunted<'_>) -> String {
         format!(" within at most {instances} instances, {limit} of CPU time each")
     });
     format!(
-        "Medians over the runs, for all defects together and then for each. In parentheses: how many runs found the \
-         defect{sizes}, if not all did. –: half of the runs did not find it. {}.",
+        "Medians over the runs, for all defects together and then for each. In parentheses: how \
+         many runs found the defect{sizes}, if not all did. –: half of the runs did not find it. \
+         {}.",
         hunted.finished()
     )
 }
 
-/// How much a large bound of assertions gains, beside what the paper says of its Fig. 4, which prints no numbers.
+/// How much a large bound of assertions gains, beside what the paper says of its Fig. 4, which
+/// prints no numbers.
 fn gain(depths: &[u32], assertions: &[u32], median: impl Fn(u32, u32) -> Option<f64>) -> String {
-    let (Some(&depth), Some(&least), Some(&most)) = (depths.first(), assertions.first(), assertions.last()) else {
+    let (Some(&depth), Some(&least), Some(&most)) =
+        (depths.first(), assertions.first(), assertions.last())
+    else {
         return String::new();
     };
-    let Some((small, large)) = median(depth, least).zip(median(depth, most)) else { return String::new() };
+    let Some((small, large)) = median(depth, least).zip(median(depth, most)) else {
+        return String::new();
+    };
     format!(
-        " At depth {depth}, {least} assertions take {:.1} times the instances of {most} (in the paper up to 12 times at \
-         depth 4).",
+        " At depth {depth}, {least} assertions take {:.1} times the instances of {most} (in the \
+         paper up to 12 times at depth 4).",
         small / large
     )
 }

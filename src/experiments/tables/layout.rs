@@ -12,7 +12,8 @@ pub struct Table {
     pub name: String,
     /// Its title.
     pub title: String,
-    /// What the reader must know to read it: one paragraph, which may hold names from the specification.
+    /// What the reader must know to read it: one paragraph, which may hold names from the
+    /// specification.
     pub note: String,
     /// The headings, the first of the row's name.
     pub headings: Vec<String>,
@@ -26,13 +27,24 @@ pub struct Table {
 
 impl Table {
     /// A table of all runs, one record each, for those who compute on: it is written as CSV alone.
-    pub(in crate::experiments) fn of_runs(columns: Vec<&'static str>, records: Vec<Vec<String>>) -> Table {
+    pub(in crate::experiments) fn of_runs(
+        columns: Vec<&'static str>,
+        records: Vec<Vec<String>>,
+    ) -> Table {
         let (title, note) = (String::new(), String::new());
-        Table { name: "runs".into(), title, note, headings: Vec::new(), rows: Vec::new(), columns, records }
+        Table {
+            name: "runs".into(),
+            title,
+            note,
+            headings: Vec::new(),
+            rows: Vec::new(),
+            columns,
+            records,
+        }
     }
 
-    /// The table as JSON: its title and note, and one object a row, with the columns of the CSV file as keys; numbers are
-    /// numbers, and what is not there is null.
+    /// The table as JSON: its title and note, and one object a row, with the columns of the CSV
+    /// file as keys; numbers are numbers, and what is not there is null.
     pub fn json(&self) -> serde_json::Value {
         let value = |text: &String| match text.parse::<f64>() {
             _ if text.is_empty() => serde_json::Value::Null,
@@ -48,7 +60,9 @@ impl Table {
             self.columns.iter().zip(record).enumerate().map(cell).collect()
         };
         let rows: Vec<_> = self.records.iter().map(row).collect();
-        serde_json::json!({ "name": self.name, "title": self.title, "note": self.note, "rows": rows })
+        serde_json::json!({
+            "name": self.name, "title": self.title, "note": self.note, "rows": rows
+        })
     }
 }
 
@@ -106,9 +120,13 @@ macro_rules! add {
 
 fn markdown(table: &Table) -> String {
     let escape = |text: &String| plain_cell(text);
-    let all: Vec<Vec<String>> =
-        [&table.headings].into_iter().chain(&table.rows).map(|row| row.iter().map(escape).collect()).collect();
-    let width = |column: usize| all.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).max(3);
+    let all: Vec<Vec<String>> = [&table.headings]
+        .into_iter()
+        .chain(&table.rows)
+        .map(|row| row.iter().map(escape).collect())
+        .collect();
+    let width =
+        |column: usize| all.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).max(3);
     let widths: Vec<usize> = (0..table.headings.len()).map(width).collect();
     let mut text = String::new();
     add!(text, "### {}\n", plain(&table.title));
@@ -127,7 +145,11 @@ fn markdown(table: &Table) -> String {
                 0 => "-".repeat(width),
                 _ => "-".repeat(width - 1) + ":",
             };
-            add!(text, "| {} |", widths.iter().enumerate().map(rule).collect::<Vec<_>>().join(" | "));
+            add!(
+                text,
+                "| {} |",
+                widths.iter().enumerate().map(rule).collect::<Vec<_>>().join(" | ")
+            );
         }
     }
     text
@@ -140,12 +162,15 @@ fn csv(table: &Table) -> String {
     for record in &table.records {
         drop(writer.write_record(record));
     }
-    String::from_utf8(crate::support::spreadsheet::without_formulas(&writer.into_inner().unwrap_or_default()))
-        .unwrap_or_default()
+    String::from_utf8(crate::support::spreadsheet::without_formulas(
+        &writer.into_inner().unwrap_or_default(),
+    ))
+    .unwrap_or_default()
 }
 
 fn latex(table: &Table) -> String {
-    let line = |row: &Vec<String>| row.iter().map(|cell| in_latex(cell)).collect::<Vec<_>>().join(" & ");
+    let line =
+        |row: &Vec<String>| row.iter().map(|cell| in_latex(cell)).collect::<Vec<_>>().join(" & ");
     let mut text = String::new();
     add!(text, "% {}", table.title.replace('\n', " "));
     add!(text, "\\begin{{tabular}}{{l{}}}", "r".repeat(table.headings.len().saturating_sub(1)));
@@ -196,13 +221,14 @@ mod tests {
     fn each_format_escapes_what_it_must() {
         assert_eq!(
             Format::Markdown.of(&table()),
-            "### A title\n\nA note.\n\n| Method   | Tot_lines |\n| -------- | --------: |\n| a\\|b & c |   1,234.5 |\n"
+            "### A title\n\nA note.\n\n| Method   | Tot_lines |\n| -------- | --------: |\n\
+             | a\\|b & c |   1,234.5 |\n"
         );
         assert_eq!(Format::Csv.of(&table()), "arm,total_lines\n\"a|b, c\",1234.5\n");
         assert_eq!(
             Format::Latex.of(&table()),
-            "% A title\n\\begin{tabular}{lr}\n\\toprule\nMethod & Tot\\_lines \\\\\n\\midrule\na|b \\& c & 1,234.5 \\\\\n\
-             \\bottomrule\n\\end{tabular}\n"
+            "% A title\n\\begin{tabular}{lr}\n\\toprule\nMethod & Tot\\_lines \\\\\n\\midrule\n\
+             a|b \\& c & 1,234.5 \\\\\n\\bottomrule\n\\end{tabular}\n"
         );
     }
 
@@ -214,7 +240,12 @@ mod tests {
 
     #[test]
     fn thousands_are_grouped() {
-        let cases = [(0.0, 0, "0"), (999.96, 1, "1,000.0"), (1_234_567.0, 0, "1,234,567"), (-1234.5, 1, "-1,234.5")];
+        let cases = [
+            (0.0, 0, "0"),
+            (999.96, 1, "1,000.0"),
+            (1_234_567.0, 0, "1,234,567"),
+            (-1234.5, 1, "-1,234.5"),
+        ];
         for (value, digits, text) in cases {
             assert_eq!(grouped(value, digits), text);
         }

@@ -36,38 +36,55 @@ pub const MEASURES: [Measure; 11] = [
 ];
 
 /// Those of runs that were triaged.
-pub const TRIAGE_MEASURES: [Measure; 3] = [Measure::DISTINCT, Measure::DISTINCT_UNLIKE, Measure::ALL_SECONDS];
+pub const TRIAGE_MEASURES: [Measure; 3] =
+    [Measure::DISTINCT, Measure::DISTINCT_UNLIKE, Measure::ALL_SECONDS];
 
 #[expect(missing_docs, reason = "each is described where it is read from, in `RunMeasures`")]
 impl Measure {
     pub const TOTAL_LINES: Self =
-        Self::new("total_lines", "Tot_lines", "lines", 1, |run| run.total_lines).printed(|paper| paper.total_lines);
+        Self::new("total_lines", "Tot_lines", "lines", 1, |run| run.total_lines)
+            .printed(|paper| paper.total_lines);
     pub const MEAN_LINES: Self =
-        Self::new("mean_lines", "Avg_lines", "lines", 1, |run| run.mean_lines).printed(|paper| paper.mean_lines);
-    pub const MEAN_T_SCORE: Self = Self::new("mean_t_score", "Avg_tScore", "s", 2, |run| Some(run.mean_t_score))
-        .printed(|paper| paper.mean_t_score);
+        Self::new("mean_lines", "Avg_lines", "lines", 1, |run| run.mean_lines)
+            .printed(|paper| paper.mean_lines);
+    pub const MEAN_T_SCORE: Self =
+        Self::new("mean_t_score", "Avg_tScore", "s", 2, |run| Some(run.mean_t_score))
+            .printed(|paper| paper.mean_t_score);
     pub const TIMEOUTS: Self =
-        Self::new("timeouts", "Num_timeout", "", 1, |run| Some(run.timeouts)).printed(|paper| paper.timeouts);
+        Self::new("timeouts", "Num_timeout", "", 1, |run| Some(run.timeouts))
+            .printed(|paper| paper.timeouts);
     pub const MEAN_COMPLEXITY: Self =
         Self::new("mean_complexity", "Avg_complexity", "", 2, |run| Some(run.mean_complexity))
             .printed(|paper| paper.mean_complexity);
-    pub const EVALUATIONS: Self = Self::new("evaluations", "Evaluations", "", 1, |run| Some(run.evaluations));
+    pub const EVALUATIONS: Self =
+        Self::new("evaluations", "Evaluations", "", 1, |run| Some(run.evaluations));
     pub const DEFECTS: Self = Self::new("defects", "Defects", "", 1, |run| Some(run.defects));
-    pub const HYPERVOLUME: Self = Self::new("hypervolume", "Hypervolume", "", 2, |run| run.hypervolume);
-    pub const GENERATIONS: Self = Self::new("generations", "Generations", "", 1, |run| Some(run.generations));
+    pub const HYPERVOLUME: Self =
+        Self::new("hypervolume", "Hypervolume", "", 2, |run| run.hypervolume);
+    pub const GENERATIONS: Self =
+        Self::new("generations", "Generations", "", 1, |run| Some(run.generations));
     pub const CONVERGENCE_SECONDS: Self =
-        Self::new("convergence_seconds", "Convergence", "CPU s", 0, |run| Some(run.convergence_seconds));
+        Self::new("convergence_seconds", "Convergence", "CPU s", 0, |run| {
+            Some(run.convergence_seconds)
+        });
     pub const CHARGED_SECONDS: Self =
         Self::new("charged_seconds", "Solver time", "CPU s", 1, |run| Some(run.charged_seconds));
-    pub const CORE_SECONDS: Self = Self::new("core_seconds", "Core time", "CPU s", 0, |run| Some(run.core_seconds));
+    pub const CORE_SECONDS: Self =
+        Self::new("core_seconds", "Core time", "CPU s", 0, |run| Some(run.core_seconds));
     pub const SOLVED_IN_A_SECOND: Self =
-        Self::new("solved_in_a_second", "Solved in 1 s", "%", 1, |run| Some(run.solved_in_a_second));
+        Self::new("solved_in_a_second", "Solved in 1 s", "%", 1, |run| {
+            Some(run.solved_in_a_second)
+        });
     pub const SOLVED: Self = Self::new("solved", "Solved", "%", 1, |run| Some(run.solved));
     pub const DISTINCT: Self = Self::new("distinct", "Distinct", "", 1, |run| Some(run.distinct()));
     pub const DISTINCT_UNLIKE: Self =
-        Self::new("distinct_unlike", "Distinct, none like another", "", 1, |run| Some(run.distinct_unlike()));
+        Self::new("distinct_unlike", "Distinct, none like another", "", 1, |run| {
+            Some(run.distinct_unlike())
+        });
     pub const ALL_SECONDS: Self =
-        Self::new("all_seconds", "Solver time with triage", "CPU s", 1, |run| Some(run.all_seconds()));
+        Self::new("all_seconds", "Solver time with triage", "CPU s", 1, |run| {
+            Some(run.all_seconds())
+        });
 }
 
 impl Measure {
@@ -94,6 +111,10 @@ impl Measure {
 
     /// Its title with its unit.
     pub fn heading(&self) -> String {
-        if self.unit.is_empty() { self.title.to_owned() } else { format!("{} ({})", self.title, self.unit) }
+        if self.unit.is_empty() {
+            self.title.to_owned()
+        } else {
+            format!("{} ({})", self.title, self.unit)
+        }
     }
 }

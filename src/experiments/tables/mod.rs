@@ -70,7 +70,8 @@ impl<'a> Tables<'a> {
         folder: &'a ExperimentFolder,
         campaigns: &'a Campaigns,
     ) -> Result<Self, ExperimentError> {
-        let (collected, wanted, mut all) = (Collected::read(folder, campaigns)?, &folder.plan.compute, Vec::new());
+        let (collected, wanted, mut all) =
+            (Collected::read(folder, campaigns)?, &folder.plan.compute, Vec::new());
         for compute in wanted {
             match compute {
                 Compute::Results => all.push(results::table(&collected)),
@@ -98,7 +99,10 @@ impl<'a> Tables<'a> {
         Ok(Tables::new(folder, all, covering.runs_csv()))
     }
 
-    pub(super) fn of_hunts(folder: &'a ExperimentFolder, hunts: &'a Hunts) -> Result<Self, ExperimentError> {
+    pub(super) fn of_hunts(
+        folder: &'a ExperimentFolder,
+        hunts: &'a Hunts,
+    ) -> Result<Self, ExperimentError> {
         let (wanted, mut all) = (&folder.plan.compute, Vec::new());
         if hunts.defects.is_empty() {
             let answered = Answered::read(folder, hunts)?;
@@ -130,17 +134,22 @@ impl<'a> Tables<'a> {
         })
     }
 
-    /// Writes them below the experiment's folder: `tables/tables.md`, a `.tex` and a `.csv` for each, and `runs.csv`, the
-    /// numbers of each run. Returns what was written.
+    /// Writes them below the experiment's folder: `tables/tables.md`, a `.tex` and a `.csv` for
+    /// each, and `runs.csv`, the numbers of each run. Returns what was written.
     ///
     /// # Errors
     /// [`ExperimentError::Record`] when a file cannot be written.
     pub fn write(&self) -> Result<Vec<PathBuf>, ExperimentError> {
-        let write = |name: &str, text: String| self.folder.write(&Path::new(names::TABLES).join(name), text.as_bytes());
+        let write = |name: &str, text: String| {
+            self.folder.write(&Path::new(names::TABLES).join(name), text.as_bytes())
+        };
         let mut written = vec![write("tables.md", Format::Markdown.document(&self.all))?];
         for table in &self.all {
             for format in [Format::Csv, Format::Latex] {
-                written.push(write(&format!("{}.{}", table.name, format.extension()), format.of(table))?);
+                written.push(write(
+                    &format!("{}.{}", table.name, format.extension()),
+                    format.of(table),
+                )?);
             }
         }
         written.push(write("runs.csv", self.runs.clone())?);

@@ -1,4 +1,5 @@
-//! How many known defects hunts find again: the version in which one is mended says `sat` to an instance (STORM's RQ2).
+//! How many known defects hunts find again: the version in which one is mended says `sat` to an
+//! instance (STORM's RQ2).
 
 use super::hunted::{FinishedHunt, Hunted};
 use super::layout::{Table, grouped};
@@ -7,12 +8,16 @@ use crate::support::number::counted;
 
 /// The table.
 pub(super) fn table(hunted: &Hunted<'_>) -> Table {
-    let known: Vec<&Defect> = hunted.hunts.defects.iter().filter(|defect| defect.fixed.is_some()).collect();
+    let known: Vec<&Defect> =
+        hunted.hunts.defects.iter().filter(|defect| defect.fixed.is_some()).collect();
     let (mut rows, mut records) = (Vec::new(), Vec::new());
     let mut found_again = 0;
     for defect in &known {
-        let runs: Vec<&FinishedHunt<'_>> = hunted.runs.iter().filter(|run| run.defect.name == defect.name).collect();
-        let counts = |run: &FinishedHunt<'_>| run.rediscovery.as_ref().map_or((0, 0), |it| (it.instances, it.sat));
+        let runs: Vec<&FinishedHunt<'_>> =
+            hunted.runs.iter().filter(|run| run.defect.name == defect.name).collect();
+        let counts = |run: &FinishedHunt<'_>| {
+            run.rediscovery.as_ref().map_or((0, 0), |it| (it.instances, it.sat))
+        };
         let wrong = runs.iter().filter(|run| run.found).count();
         let again = runs.iter().filter(|run| counts(run).1 > 0).count();
         found_again += usize::from(again > 0);
@@ -22,7 +27,9 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
         let fixed = defect.fixed.as_ref().map(ToString::to_string).unwrap_or_default();
         let names = [defect.name.clone(), defect.solver.to_string(), fixed];
         let numbers = [runs.len() as u64, instances, wrong as u64, findings, sat, again as u64];
-        rows.push(names.iter().cloned().chain(numbers.map(|number| grouped(number as f64, 0))).collect());
+        rows.push(
+            names.iter().cloned().chain(numbers.map(|number| grouped(number as f64, 0))).collect(),
+        );
         records.push(names.into_iter().chain(numbers.map(|number| number.to_string())).collect());
     }
     let headings = [
@@ -40,8 +47,9 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
         name: "rediscovered".into(),
         title: "Known defects that were rediscovered (RQ2)".into(),
         note: format!(
-            "A run rediscovers a known defect if the version with the fix answers sat on one of the run's unreduced \
-             findings. Found again: {found_again} of {}; in the paper 6 of 21 that were reported in three months. {}.",
+            "A run rediscovers a known defect if the version with the fix answers sat on one of \
+             the run's unreduced findings. Found again: {found_again} of {}; in the paper 6 of 21 \
+             that were reported in three months. {}.",
             counted(known.len(), "defect"),
             hunted.finished()
         ),

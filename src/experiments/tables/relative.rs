@@ -1,4 +1,5 @@
-//! Timeouts and convergence time relative to the baseline: the paper's Fig. 6, where arms are population sizes.
+//! Timeouts and convergence time relative to the baseline: the paper's Fig. 6, where arms are
+//! population sizes.
 
 use super::collect::Collected;
 use super::layout::Table;
@@ -19,10 +20,15 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         let mut record = vec![arm.arm.name.clone(), arm.runs.len().to_string()];
         for (measure, baseline) in measures.into_iter().zip(baseline) {
             let own = median(&arm.values(&measure));
-            let relative = own.zip(baseline.filter(|value| *value != 0.0)).map(|(own, baseline)| own / baseline);
+            let relative = own
+                .zip(baseline.filter(|value| *value != 0.0))
+                .map(|(own, baseline)| own / baseline);
             row.push(own.map_or_else(|| "–".to_owned(), |own| measure.text(own)));
             row.push(relative.map_or_else(|| "–".to_owned(), |relative| format!("{relative:.2}")));
-            record.extend([own, relative].map(|value| value.map(|value| value.to_string()).unwrap_or_default()));
+            record.extend(
+                [own, relative]
+                    .map(|value| value.map(|value| value.to_string()).unwrap_or_default()),
+            );
         }
         rows.push(row);
         records.push(record);
@@ -31,8 +37,8 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         name: "relative".into(),
         title: format!("Relative to {}", collected.baseline().arm.label()),
         note: format!(
-            "Medians. Convergence: the charged CPU time after which the mean t-score stayed within 5 % of its final \
-             value. {}.",
+            "Medians. Convergence: the charged CPU time after which the mean t-score stayed \
+             within 5 % of its final value. {}.",
             collected.finished()
         ),
         headings,

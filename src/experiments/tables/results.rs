@@ -20,8 +20,9 @@ const COLUMNS: [Measure; 8] = [
     Measure::CORE_SECONDS,
 ];
 /// What the column of the triage is.
-const TOLD: &str = " Distinct: defects that a triage has deduplicated and confirmed, within its own budget of \
-     solver time. It is a lower bound if that budget ends before the run's candidates do.";
+const TOLD: &str = " Distinct: defects that a triage has deduplicated and confirmed, within its \
+                    own budget of solver time. It is a lower bound if that budget ends before the \
+                    run's candidates do.";
 /// What stands where there is no number.
 const NONE: &str = "–";
 
@@ -52,7 +53,11 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         row.extend(COLUMNS.iter().zip(means).map(|(measure, mean)| cell(measure, mean, &paper)));
         row.extend(own.iter().map(|measure| cell(measure, mean(&arm.values(measure)), &paper)));
         let counted = counts.iter().map(|count| mean(&count.values(arm)));
-        row.extend(counted.clone().map(|mean| mean.map_or_else(|| NONE.to_owned(), |it| grouped(it, census::DIGITS))));
+        row.extend(
+            counted
+                .clone()
+                .map(|mean| mean.map_or_else(|| NONE.to_owned(), |it| grouped(it, census::DIGITS))),
+        );
         rows.push(row);
         let number = |value: Option<f64>| value.map(|value| value.to_string()).unwrap_or_default();
         let mut record = vec![arm.arm.name.clone(), arm.runs.len().to_string()];
@@ -62,20 +67,25 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         record.extend(counted.map(number));
         records.push(record);
     }
-    let limit = campaigns.config(collected.baseline().arm, plan.seed).map(|config| config.limit).unwrap_or_default();
+    let limit = campaigns
+        .config(collected.baseline().arm, plan.seed)
+        .map(|config| config.limit)
+        .unwrap_or_default();
     Table {
         name: "results".into(),
         title: plan.title.clone(),
         note: format!(
-            "Means over the runs; the paper's values are in parentheses. {}. CPU limit in the search {} (so that the \
-             t-score is at most {}; in the paper 5s and 10s); Num_timeout: members of the result set on which the \
-             target ran out of time (or memory) in {} of CPU time (in the paper 40m); Defects: those of them that \
-             the reference answered within a tenth of that. Avg_tScore is Eq. 1 in every row; where the search is by \
-             the target's time alone (StringFuzz's default, only time) the paper prints that time, at most 5s. Eq. 1 \
-             saturates: among scripts that time out it differs only by the reference's milliseconds, which are \
-             noisy. All arms get the same solver time, counting only the solver runs that their search uses. Core \
-             time is the total CPU time of a search, including other solver runs, repeated timings and the fuzzer's \
-             own work (RQ3).{}{}",
+            "Means over the runs; the paper's values are in parentheses. {}. CPU limit in the \
+             search {} (so that the t-score is at most {}; in the paper 5s and 10s); Num_timeout: \
+             members of the result set on which the target ran out of time (or memory) in {} of \
+             CPU time (in the paper 40m); Defects: those of them that the reference answered \
+             within a tenth of that. Avg_tScore is Eq. 1 in every row; where the search is by the \
+             target's time alone (StringFuzz's default, only time) the paper prints that time, at \
+             most 5s. Eq. 1 saturates: among scripts that time out it differs only by the \
+             reference's milliseconds, which are noisy. All arms get the same solver time, \
+             counting only the solver runs that their search uses. Core time is the total CPU \
+             time of a search, including other solver runs, repeated timings and the fuzzer's own \
+             work (RQ3).{}{}",
             collected.finished(),
             format_duration(limit),
             format_duration(limit * 2),
@@ -96,7 +106,11 @@ fn cell(measure: &Measure, mean: Option<f64>, paper: &PaperRow) -> String {
         Some(theirs) => {
             // As printed in the paper: without zeros that say nothing.
             let text = measure.text(theirs);
-            let text = if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.') } else { &text };
+            let text = if text.contains('.') {
+                text.trim_end_matches('0').trim_end_matches('.')
+            } else {
+                &text
+            };
             format!("{ours} ({text})")
         }
         None => ours,

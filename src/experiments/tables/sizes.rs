@@ -33,7 +33,8 @@ impl Reduced {
         let kept = |before: InstanceSize, after: Option<InstanceSize>| {
             after.map_or(1.0, |after| after.bytes as f64 / before.bytes as f64)
         };
-        let percent: Vec<f64> = found.iter().map(|&(before, after)| 100.0 * (1.0 - kept(before, after))).collect();
+        let percent: Vec<f64> =
+            found.iter().map(|&(before, after)| 100.0 * (1.0 - kept(before, after))).collect();
         Reduced {
             found: runs.iter().filter(|run| run.found).count(),
             smaller: found.iter().filter(|(_, after)| after.is_some()).count(),
@@ -46,7 +47,9 @@ impl Reduced {
 }
 
 fn medians(sizes: impl Iterator<Item = InstanceSize>) -> Option<Size> {
-    let all: Vec<Size> = sizes.map(|size| [size.bytes as f64, size.assertions as f64, f64::from(size.depth)]).collect();
+    let all: Vec<Size> = sizes
+        .map(|size| [size.bytes as f64, size.assertions as f64, f64::from(size.depth)])
+        .collect();
     let of = |column: usize| median(&all.iter().map(|size| size[column]).collect::<Vec<_>>());
     Some([of(0)?, of(1)?, of(2)?])
 }
@@ -60,13 +63,18 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
     let mut reductions: Vec<Vec<f64>> = vec![Vec::new(); arms.len()];
     let mut seconds = vec![0.0; arms.len()];
     for defect in &hunted.hunts.defects {
-        let each: Vec<Reduced> = arms.iter().map(|arm| Reduced::of(&hunted.of(&arm.name, Some(defect)))).collect();
+        let each: Vec<Reduced> =
+            arms.iter().map(|arm| Reduced::of(&hunted.of(&arm.name, Some(defect)))).collect();
         // All arms have the same instance in a repeat.
         let before = each.iter().find_map(|reduced| reduced.before);
         let mut row = vec![defect.name.clone(), text(before)];
         row.extend(each.iter().map(|reduced| {
             let partly = reduced.smaller < reduced.found && reduced.smaller > 0;
-            let share = if partly { format!(" ({}/{})", reduced.smaller, reduced.found) } else { String::new() };
+            let share = if partly {
+                format!(" ({}/{})", reduced.smaller, reduced.found)
+            } else {
+                String::new()
+            };
             text(reduced.after) + &share
         }));
         rows.push(row);
@@ -76,11 +84,15 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
             records.push(record(arm, defect, reduced));
         }
     }
-    for (name, of) in [("mean reduction", mean as fn(&[f64]) -> Option<f64>), ("median reduction", median)] {
+    for (name, of) in
+        [("mean reduction", mean as fn(&[f64]) -> Option<f64>), ("median reduction", median)]
+    {
         let mut row = vec![name.to_owned(), String::new()];
         row.extend(arms.iter().zip(&reductions).map(|(arm, reductions)| {
-            let ours = of(reductions).map_or_else(|| NONE.to_owned(), |value| format!("{value:.1} %"));
-            match arm.paper.and_then(|paper| paper.reduction).filter(|_| name.starts_with("median")) {
+            let ours =
+                of(reductions).map_or_else(|| NONE.to_owned(), |value| format!("{value:.1} %"));
+            match arm.paper.and_then(|paper| paper.reduction).filter(|_| name.starts_with("median"))
+            {
                 Some(paper) => format!("{ours} ({paper} %)"),
                 None => ours,
             }
@@ -94,12 +106,13 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
         name: "sizes".into(),
         title: "Instance sizes before and after reduction: bytes / assertions / depth".into(),
         note: format!(
-            "Medians over the repeats; within a repeat, all arms reduce the same instance. Depth: nesting of \
-             connectives, 0 for a predicate. –: no run produced a smaller instance. If only some did, their number \
-             is in parentheses and the sizes are theirs. Reductions: the share of bytes removed, over all defects, \
-             and zero where no smaller instance was produced; the paper's values for its own defects are in \
-             parentheses. CPU seconds: the total of all runs, counting solver time for the built-in reducer and the \
-             whole process tree for an external one. {}.",
+            "Medians over the repeats; within a repeat, all arms reduce the same instance. Depth: \
+             nesting of connectives, 0 for a predicate. –: no run produced a smaller instance. If \
+             only some did, their number is in parentheses and the sizes are theirs. Reductions: \
+             the share of bytes removed, over all defects, and zero where no smaller instance was \
+             produced; the paper's values for its own defects are in parentheses. CPU seconds: \
+             the total of all runs, counting solver time for the built-in reducer and the whole \
+             process tree for an external one. {}.",
             hunted.finished()
         ),
         headings,
@@ -125,8 +138,12 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
 
 fn record(arm: &Arm, defect: &Defect, reduced: &Reduced) -> Vec<String> {
     let number = |value: Option<f64>| value.map(|value| value.to_string()).unwrap_or_default();
-    let mut record =
-        vec![defect.name.clone(), arm.name.clone(), reduced.found.to_string(), reduced.smaller.to_string()];
+    let mut record = vec![
+        defect.name.clone(),
+        arm.name.clone(),
+        reduced.found.to_string(),
+        reduced.smaller.to_string(),
+    ];
     for size in [reduced.before, reduced.after] {
         record.extend((0..3).map(|column| number(size.map(|size| size[column]))));
     }

@@ -1,4 +1,5 @@
-//! How much of the result sets the target solves: what the paper's RQ1 says of its Fig. 3, in numbers.
+//! How much of the result sets the target solves: what the paper's RQ1 says of its Fig. 3, in
+//! numbers.
 
 use super::collect::Collected;
 use super::layout::Table;
@@ -15,8 +16,10 @@ type Column = (Measure, fn(&PaperRow) -> Option<f64>);
 
 /// The table.
 pub(super) fn table(collected: &Collected<'_>) -> Table {
-    let columns: [Column; 2] =
-        [(Measure::SOLVED_IN_A_SECOND, |paper| paper.solved_in_a_second), (Measure::SOLVED, |paper| paper.solved)];
+    let columns: [Column; 2] = [
+        (Measure::SOLVED_IN_A_SECOND, |paper| paper.solved_in_a_second),
+        (Measure::SOLVED, |paper| paper.solved),
+    ];
     let (mut rows, mut records) = (Vec::new(), Vec::new());
     for arm in &collected.arms {
         let paper = arm.arm.paper.unwrap_or_default();
@@ -25,9 +28,15 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         for (measure, of_paper) in &columns {
             let ours = mean(&arm.values(measure));
             let theirs = of_paper(&paper);
-            let text = ours.map_or_else(|| NONE.to_owned(), |ours| format!("{} %", measure.text(ours)));
-            row.push(theirs.map_or_else(|| text.clone(), |theirs| format!("{text} ({theirs:.1} %)")));
-            record.extend([ours, theirs].map(|value| value.map(|value| value.to_string()).unwrap_or_default()));
+            let text =
+                ours.map_or_else(|| NONE.to_owned(), |ours| format!("{} %", measure.text(ours)));
+            row.push(
+                theirs.map_or_else(|| text.clone(), |theirs| format!("{text} ({theirs:.1} %)")),
+            );
+            record.extend(
+                [ours, theirs]
+                    .map(|value| value.map(|value| value.to_string()).unwrap_or_default()),
+            );
         }
         rows.push(row);
         records.push(record);
@@ -37,12 +46,14 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         name: "solved".into(),
         title: "How much of the result sets the target solves (RQ1, Fig. 3)".into(),
         note: format!(
-            "Percentage of the result set that the target answers with sat or unsat within a second and within \
-             {limit} of CPU time. Means over the runs; the paper's values for Fig. 3 (within 40m) are in \
-             parentheses. {}.",
+            "Percentage of the result set that the target answers with sat or unsat within a \
+             second and within {limit} of CPU time. Means over the runs; the paper's values for \
+             Fig. 3 (within 40m) are in parentheses. {}.",
             collected.finished()
         ),
-        headings: ["Method", "Runs", "Solved in 1 s", &format!("Solved in {limit}")].map(str::to_owned).to_vec(),
+        headings: ["Method", "Runs", "Solved in 1 s", &format!("Solved in {limit}")]
+            .map(str::to_owned)
+            .to_vec(),
         rows,
         columns: vec![
             "arm",

@@ -9,15 +9,17 @@ use crate::defects::oracle::correctness::Kind;
 use crate::experiments::{External, HuntRun, Plan};
 use std::collections::BTreeMap;
 
-const PLAN: &str = "title = 'T'\nreproduces = ''\ncompute = ['iterations', 'sizes']\nscale = 's'\nseed = 5\nrepeats = 2\n\
-    [hunt]\nminimise = 'none'\ninstances = 9\n\
-    [[defect]]\nname = 'd'\nseeds = ['d.smt2']\nsolver = 'z3seq'\nkind = 'refutation-unsoundness'\n\
-    [[defect]]\nname = 'e'\nseeds = ['e.smt2']\nsolver = 'z3seq'\nkind = 'refutation-unsoundness'\n\
-    [[arm]]\nname = 'small'\nhunt = { depth = 4, assertions = 4 }\n\
-    [[arm]]\nname = 'large'\nhunt = { depth = 4, assertions = 64 }\n\
-    [[arm]]\nname = 'bounds'\nlabel = \"STORM's bounds\"\nhunt = { depth = 4, assertions = 4, minimise = 'bounds' }\n\
-    paper = { reduction = 82.7 }\n\
-    [[arm]]\nname = 'ddsmt'\nhunt = { minimise-with = 'ddsmt' }\n";
+const PLAN: &str = "title = 'T'\nreproduces = ''\ncompute = ['iterations', 'sizes']\nscale = 's'\n\
+                    seed = 5\nrepeats = 2\n[hunt]\nminimise = 'none'\ninstances = 9\n[[defect]]\n\
+                    name = 'd'\nseeds = ['d.smt2']\nsolver = 'z3seq'\n\
+                    kind = 'refutation-unsoundness'\n[[defect]]\nname = 'e'\nseeds = ['e.smt2']\n\
+                    solver = 'z3seq'\nkind = 'refutation-unsoundness'\n[[arm]]\nname = 'small'\n\
+                    hunt = { depth = 4, assertions = 4 }\n[[arm]]\nname = 'large'\n\
+                    hunt = { depth = 4, assertions = 64 }\n[[arm]]\nname = 'bounds'\n\
+                    label = \"STORM's bounds\"\n\
+                    hunt = { depth = 4, assertions = 4, minimise = 'bounds' }\n\
+                    paper = { reduction = 82.7 }\n[[arm]]\nname = 'ddsmt'\n\
+                    hunt = { minimise-with = 'ddsmt' }\n";
 
 /// A script of so many assertions.
 fn script(assertions: usize) -> String {
@@ -28,7 +30,8 @@ fn script(assertions: usize) -> String {
 fn write(root: &Path, instances: u64, found: Option<(usize, usize)>) {
     let run = HuntRun::new(root);
     let kind = if found.is_some() { Kind::RefutationUnsoundness } else { Kind::Incompleteness };
-    let json = serde_json::to_string(&Outcome::of_one(kind, instances, instances as f64 / 4.0)).unwrap();
+    let json =
+        serde_json::to_string(&Outcome::of_one(kind, instances, instances as f64 / 4.0)).unwrap();
     let folder = run.hunt().join(hunt_names::FINDINGS).join("001");
     fs::create_dir_all(&folder).unwrap();
     fs::write(run.hunt().join(hunt_names::HUNT), json).unwrap();
@@ -44,8 +47,13 @@ fn write_external(root: &Path, assertions: Option<usize>) {
     let text = assertions.map_or_else(String::new, script);
     fs::write(run.external().join(hunt_names::REDUCED), text).unwrap();
     let ended = "exit code 0".to_owned();
-    let record =
-        External { succeeded: assertions.is_some(), ended, cpu_seconds: 2.5, candidates: None, said: String::new() };
+    let record = External {
+        succeeded: assertions.is_some(),
+        ended,
+        cpu_seconds: 2.5,
+        candidates: None,
+        said: String::new(),
+    };
     fs::write(run.external_record(), serde_json::to_string(&record).unwrap()).unwrap();
 }
 
@@ -67,9 +75,12 @@ fn hunts_are_tabulated_from_what_they_recorded() {
     ] {
         write(&root(run), instances, found.then_some((2, 2)));
     }
-    for (run, found) in
-        [("d/001", Some((10, 1))), ("d/002", Some((20, 4))), ("e/001", Some((8, 2))), ("e/002", Some((6, 6)))]
-    {
+    for (run, found) in [
+        ("d/001", Some((10, 1))),
+        ("d/002", Some((20, 4))),
+        ("e/001", Some((8, 2))),
+        ("e/002", Some((6, 6))),
+    ] {
         write(&root(&format!("bounds/{run}")), 3, found);
         write(&root(&format!("ddsmt/{run}")), 3, found.map(|(before, _)| (before, before)));
     }
@@ -91,11 +102,12 @@ fn hunts_are_tabulated_from_what_they_recorded() {
     assert!(runs.contains("\nsmall,e,2,6,false,9,2.25,,,,,,,,\n"), "{runs}");
 }
 
-const DELTAS: &str = "title = 'T'\nreproduces = ''\ncompute = ['deltas']\nscale = 's'\nseed = 5\nrepeats = 3\n\
-    [hunt]\nminimise = 'none'\n\
-    [[defect]]\nname = 'd'\nseeds = ['d.smt2']\nsolver = 'z3'\nkind = 'refutation-unsoundness'\ntrusted = ['yices']\n\
-    [[arm]]\nname = 'ours'\nlabel = 'DeltaSMT'\nhunt = { reduce-by = 'delta-smt' }\n\
-    [[arm]]\nname = 'theirs'\nhunt = { minimise-with = 'ddsmt' }\n";
+const DELTAS: &str = "title = 'T'\nreproduces = ''\ncompute = ['deltas']\nscale = 's'\nseed = 5\n\
+                      repeats = 3\n[hunt]\nminimise = 'none'\n[[defect]]\nname = 'd'\n\
+                      seeds = ['d.smt2']\nsolver = 'z3'\nkind = 'refutation-unsoundness'\n\
+                      trusted = ['yices']\n[[arm]]\nname = 'ours'\nlabel = 'DeltaSMT'\n\
+                      hunt = { reduce-by = 'delta-smt' }\n[[arm]]\nname = 'theirs'\n\
+                      hunt = { minimise-with = 'ddsmt' }\n";
 
 #[test]
 fn reducers_are_tabulated_as_in_table_3() {
@@ -123,7 +135,9 @@ fn reducers_are_tabulated_as_in_table_3() {
     ");
     assert_eq!(lines.len(), 4 + 9, "the paper's nine rows");
     assert!(
-        markdown.contains("58 (13)") && markdown.contains("3709 (715)") && markdown.contains("76 % (91 %)"),
+        markdown.contains("58 (13)")
+            && markdown.contains("3709 (715)")
+            && markdown.contains("76 % (91 %)"),
         "{markdown}"
     );
     insta::assert_snapshot!(Format::Csv.of(&tables.all[0]), @r"
@@ -133,12 +147,15 @@ fn reducers_are_tabulated_as_in_table_3() {
     ");
 }
 
-const COMPARISON: &str = "title = 'T'\nreproduces = ''\ncompute = ['answers']\nscale = 's'\nseed = 5\nrepeats = 2\n\
-    [hunt]\nstrategy = 'fuzzsmt'\nsolvers = ['z3@4.5.1.0.post2', \"boolector@1.5\", \"z3@4.5.1.0.post2 'x=(then y)'\"]\n\
-    [[arm]]\nname = 'plain'\n[arm.published]\nformulas = 23100\nsolvers = [\n\
-    { name = 'CVC3 1.5', crash = 1902, wrong = 8 }, { name = 'Z3 1.2', crash = 0, wrong = 0 }]\n\
-    [[arm]]\nname = 'arrays'\nlabel = 'with arrays'\nhunt = { generator = 'qf-abv' }\n[arm.published]\nformulas = 12000\n\
-    solvers = [{ name = 'STP 0.1', crash = 24, wrong = 0 }, { name = 'CVC3 1.5', crash = 9812, wrong = 0 }]\n";
+const COMPARISON: &str = "title = 'T'\nreproduces = ''\ncompute = ['answers']\nscale = 's'\n\
+     seed = 5\nrepeats = 2\n[hunt]\nstrategy = 'fuzzsmt'\n\
+     solvers = ['z3@4.5.1.0.post2', \"boolector@1.5\", \"z3@4.5.1.0.post2 'x=(then y)'\"]\n\
+     [[arm]]\nname = 'plain'\n[arm.published]\nformulas = 23100\nsolvers = [\n\
+     { name = 'CVC3 1.5', crash = 1902, wrong = 8 }, { name = 'Z3 1.2', crash = 0, wrong = 0 }]\n\
+     [[arm]]\nname = 'arrays'\nlabel = 'with arrays'\nhunt = { generator = 'qf-abv' }\n\
+     [arm.published]\nformulas = 12000\n\
+     solvers = [{ name = 'STP 0.1', crash = 24, wrong = 0 }, { name = 'CVC3 1.5', crash = 9812, \
+     wrong = 0 }]\n";
 
 fn counts<K: Ord, const N: usize>(all: [(K, u64); N]) -> BTreeMap<K, u64> {
     BTreeMap::from(all)
@@ -151,26 +168,43 @@ fn solvers_are_compared_beside_those_of_the_paper() {
     let again: Plan = toml::from_str(&toml::to_string_pretty(&plan).unwrap()).unwrap();
     assert_eq!(again, plan);
     let folder = ExperimentFolder::begin(&scratch.path().join("e"), plan).unwrap();
-    let [z3, boolector, tactic] = ["z3@4.5.1", "boolector@1.5.118", "z3@4.5.1 'x=(then y)'"].map(str::to_owned);
+    let [z3, boolector, tactic] =
+        ["z3@4.5.1", "boolector@1.5.118", "z3@4.5.1 'x=(then y)'"].map(str::to_owned);
     for run in ["plain/001", "plain/002", "arrays/001"] {
         let mut outcome = Outcome::of_one(Kind::RefutationUnsoundness, 40, 2.0);
         outcome.tally.judged = 39;
         outcome.defects[0].solvers = vec![tactic.clone()];
-        let all = |sat: u64, timeout: u64| counts([("sat".to_owned(), sat), ("timeout".to_owned(), timeout)]);
-        outcome.tally.answers =
-            BTreeMap::from([(z3.clone(), all(39, 1)), (tactic.clone(), all(38, 2)), (boolector.clone(), all(0, 0))]);
+        let all = |sat: u64, timeout: u64| {
+            counts([("sat".to_owned(), sat), ("timeout".to_owned(), timeout)])
+        };
+        outcome.tally.answers = BTreeMap::from([
+            (z3.clone(), all(39, 1)),
+            (tactic.clone(), all(38, 2)),
+            (boolector.clone(), all(0, 0)),
+        ]);
         if run == "arrays/001" {
-            outcome.tally.answers.insert(boolector.clone(), counts([("unsupported".to_owned(), 40)]));
+            outcome
+                .tally
+                .answers
+                .insert(boolector.clone(), counts([("unsupported".to_owned(), 40)]));
         } else {
-            outcome.tally.answers.insert(boolector.clone(), counts([("sat".to_owned(), 30), ("crash".to_owned(), 10)]));
+            outcome.tally.answers.insert(
+                boolector.clone(),
+                counts([("sat".to_owned(), 30), ("crash".to_owned(), 10)]),
+            );
             outcome.tally.accused.insert(boolector.clone(), counts([(Kind::Crash, 10)]));
         }
-        let accused = [(Kind::RefutationUnsoundness, 2), (Kind::SolutionUnsoundness, 1), (Kind::InvalidModel, 4)];
+        let accused = [
+            (Kind::RefutationUnsoundness, 2),
+            (Kind::SolutionUnsoundness, 1),
+            (Kind::InvalidModel, 4),
+        ];
         outcome.tally.accused.insert(tactic.clone(), counts(accused));
         outcome.tally.accused.insert(z3.clone(), counts([(Kind::Disagreement, 1)]));
         let run = HuntRun::new(&folder.run_of(&folder.plan.named(run).unwrap()));
         fs::create_dir_all(run.hunt()).unwrap();
-        fs::write(run.hunt().join(hunt_names::HUNT), serde_json::to_string(&outcome).unwrap()).unwrap();
+        fs::write(run.hunt().join(hunt_names::HUNT), serde_json::to_string(&outcome).unwrap())
+            .unwrap();
     }
     let tables = Tables::of(&folder).unwrap();
     insta::assert_snapshot!("answers", Format::Markdown.document(&tables.all));

@@ -1,4 +1,5 @@
-//! Evaluate: from the record what is recorded, by the solvers what is not; what the generation waits for is recorded as it ends.
+//! Evaluate: from the record what is recorded, by the solvers what is not; what the generation
+//! waits for is recorded as it ends.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -45,7 +46,8 @@ impl Campaign<'_> {
             match self.look_up(individual)? {
                 Some((recorded, climbed)) => {
                     let limit = self.setup.config.limit;
-                    let evaluated = Evaluated::new(Arc::clone(individual), recorded.observation, limit);
+                    let evaluated =
+                        Evaluated::new(Arc::clone(individual), recorded.observation, limit);
                     self.note(&mut batch, evaluated, climbed, recorded.trace_lines)?;
                 }
                 None => unknown.push(self.order(Arc::clone(individual))),
@@ -66,7 +68,8 @@ impl Campaign<'_> {
             Source::Replay(log) => {
                 let found = log.find_climbed(individual.fingerprint)?;
                 let may_lack = log.stopped_within().is_some_and(|stopped| {
-                    stopped.generation == individual.generation && !stopped.evaluated.contains(&individual.id.0)
+                    stopped.generation == individual.generation
+                        && !stopped.evaluated.contains(&individual.id.0)
                 });
                 if found.is_none() && !may_lack {
                     let (id, generation) = (individual.id.0, individual.generation);
@@ -79,7 +82,8 @@ impl Campaign<'_> {
                 if let Some((recorded, _)) = &mut found
                     && let Some(lines) = recorded.trace_lines
                 {
-                    recorded.observation.trace = self.recorder.traces().load(individual.id.0, lines).map(Arc::new);
+                    recorded.observation.trace =
+                        self.recorder.traces().load(individual.id.0, lines).map(Arc::new);
                 }
                 Ok(found)
             }
@@ -98,7 +102,8 @@ impl Campaign<'_> {
             batch.cut_short = Some(StopReason::Budget);
             return Ok(());
         }
-        let (all, deadline) = (batch.evaluated.len() + wanted.len(), self.clock.deadline(self.search_budget()));
+        let (all, deadline) =
+            (batch.evaluated.len() + wanted.len(), self.clock.deadline(self.search_budget()));
         self.look_ahead();
         workers.begin(self.state.next_generation(), &wanted, self.ahead.orders());
         let mut failure = None;
@@ -123,20 +128,36 @@ impl Campaign<'_> {
         }
         if batch.evaluated.len() < all {
             let interrupted = self.setup.interrupt.is_set();
-            batch.cut_short = Some(if interrupted { StopReason::Interrupted } else { StopReason::Budget });
+            batch.cut_short =
+                Some(if interrupted { StopReason::Interrupted } else { StopReason::Budget });
         }
         failure.map_or(Ok(()), Err)
     }
 
-    /// Takes in what came of an order. A failure of ours on one individual does not end the run, and its script is kept.
-    fn take(&mut self, batch: &mut Batch, order: Order, outcome: Outcome) -> Result<(), CampaignError> {
+    /// Takes in what came of an order. A failure of ours on one individual does not end the run,
+    /// and its script is kept.
+    fn take(
+        &mut self,
+        batch: &mut Batch,
+        order: Order,
+        outcome: Outcome,
+    ) -> Result<(), CampaignError> {
         let individual = order.individual;
         let Screened { observation, work, reference, behaviour } = match outcome {
             Ok(screened) => screened?,
             Err(message) => {
-                let text = printer::print(&individual.script, Dialect::SmtLib26, &PrintOptions::default());
-                tracing::error!(id = %individual.id, message, "this program failed on an individual");
-                self.recorder.internal_error(individual.id.0, &message, &text.unwrap_or_default())?;
+                let text =
+                    printer::print(&individual.script, Dialect::SmtLib26, &PrintOptions::default());
+                tracing::error!(
+                    id = %individual.id,
+                    message,
+                    "this program failed on an individual"
+                );
+                self.recorder.internal_error(
+                    individual.id.0,
+                    &message,
+                    &text.unwrap_or_default(),
+                )?;
                 Observation::of_internal_error(&message).into()
             }
         };
@@ -149,7 +170,9 @@ impl Campaign<'_> {
     fn is_spent(&self, batch: &Batch) -> bool {
         let charged = || batch.evaluated.values().map(|(known, _)| self.charge(known)).sum::<f64>();
         let budget = self.setup.config.stop.solver_budget;
-        budget.is_some_and(|budget| self.state.totals.charged_seconds + charged() >= budget.as_secs_f64())
+        budget.is_some_and(|budget| {
+            self.state.totals.charged_seconds + charged() >= budget.as_secs_f64()
+        })
     }
 
     /// Records an evaluation, and the suspicion if it raises one.
@@ -167,17 +190,31 @@ impl Campaign<'_> {
         let known = Known::new(evaluated, trace_lines, climbed.behaviour.clone());
         let evaluated = &*known.evaluated;
         // What cannot be written in the target's dialect was rejected on that ground.
-        let text = printer::print(&evaluated.individual.script, self.setup.dialect, &PrintOptions::default());
+        let text = printer::print(
+            &evaluated.individual.script,
+            self.setup.dialect,
+            &PrintOptions::default(),
+        );
         let (text, charged_seconds) = (text.unwrap_or_default(), Some(self.charge(&known)));
-        let place = Place { coverage_score: self.score_now(evaluated), charged_seconds, ..Place::default() };
+        let place = Place {
+            coverage_score: self.score_now(evaluated),
+            charged_seconds,
+            ..Place::default()
+        };
         let row = EvaluationRow::new(evaluated, text.len() as u64, trace_lines, place);
         let (spent, answered_by) = (self.clock.spent(), climbed.reference);
         self.recorder.climbed(evaluated, climbed, &row, spent)?;
         let (config, observed) = (self.setup.config, &evaluated.observation);
         let gives_up = config.has_versions()
-            && candidate(&observed.target, &observed.reference, config.limit) == Some(Failing::GivesUp)
+            && candidate(
+                &observed.target,
+                &observed.reference,
+                config.limit
+            ) == Some(Failing::GivesUp)
             // An option or a tactic may take away the procedure that would decide the script.
-            && !Need::all_of(&evaluated.individual.script).iter().any(|it| matches!(it, Need::Option(_) | Need::Tactic(_)));
+            && !Need::all_of(&evaluated.individual.script).iter().any(
+                |it| matches!(it, Need::Option(_) | Need::Tactic(_))
+            );
         if evaluated.valid && (gives_up || known.is_slow(config)) {
             self.save_candidate(evaluated, text, answered_by)?;
             self.state.totals.candidates += 1;

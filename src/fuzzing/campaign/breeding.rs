@@ -1,4 +1,5 @@
-//! Breeds the individuals of the next generation, as a function of the seed, the generation and the population.
+//! Breeds the individuals of the next generation, as a function of the seed, the generation and the
+//! population.
 
 use std::sync::Arc;
 
@@ -15,9 +16,18 @@ const NEUTRALISE: &str = "neutralise";
 const SPARE_SLOTS: u32 = 16;
 
 /// The next generation: nobody that the run has seen, each with its own number, in slot order.
-pub(crate) fn generation(setup: &Setup<'_>, preset: &Preset<'_>, state: &State) -> Vec<Arc<Individual>> {
-    let mut next =
-        Generation { setup, state, scheduler: preset.scheduler, number: state.next_generation(), bred: Vec::new() };
+pub(crate) fn generation(
+    setup: &Setup<'_>,
+    preset: &Preset<'_>,
+    state: &State,
+) -> Vec<Arc<Individual>> {
+    let mut next = Generation {
+        setup,
+        state,
+        scheduler: preset.scheduler,
+        number: state.next_generation(),
+        bred: Vec::new(),
+    };
     if state.population.is_empty() && state.schedule.is_none() {
         begin(&mut next, preset.beginners);
     } else {
@@ -27,24 +37,31 @@ pub(crate) fn generation(setup: &Setup<'_>, preset: &Preset<'_>, state: &State) 
     if !bred.is_empty() || !setup.config.variant.is_guided() || state.schedule.is_some() {
         return bred;
     }
-    // The few scripts of a tiny population may all be known ones, and that does not mean that nothing new can be bred.
+    // The few scripts of a tiny population may all be known ones, and that does not mean that
+    // nothing new can be bred.
     Fresh.fill(&mut next, 0..SPARE_SLOTS);
     individuals(&mut next)
 }
 
-/// The fresh scripts that a later generation will have, unless more is known by then. Their numbers are not the final ones.
+/// The fresh scripts that a later generation will have, unless more is known by then. Their numbers
+/// are not the final ones.
 pub(super) fn immigrants_of(
     setup: &Setup<'_>,
     preset: &Preset<'_>,
     state: &State,
     number: u32,
 ) -> Vec<Arc<Individual>> {
-    let mut later = Generation { setup, state, scheduler: preset.scheduler, number, bred: Vec::new() };
+    let mut later =
+        Generation { setup, state, scheduler: preset.scheduler, number, bred: Vec::new() };
     fill(&mut later, preset, |source| source.is_independent());
     individuals(&mut later)
 }
 
-fn fill(generation: &mut Generation<'_>, preset: &Preset<'_>, is_asked: impl Fn(&dyn ScriptSource) -> bool) {
+fn fill(
+    generation: &mut Generation<'_>,
+    preset: &Preset<'_>,
+    is_asked: impl Fn(&dyn ScriptSource) -> bool,
+) {
     let mut first = 0_u32;
     for &(source, count) in &preset.sources {
         let slots = first..first.saturating_add(count);
@@ -60,7 +77,10 @@ fn begin(first: &mut Generation<'_>, beginners: u32) {
     for (file, script) in first.setup.seeds {
         let slot = first.bred.len() as u32;
         if first.number == 0 && slot < first.setup.config.population {
-            first.add(Bred { origin: Origin::Seed(file.clone()), ..Bred::new(slot, script.clone(), "") });
+            first.add(Bred {
+                origin: Origin::Seed(file.clone()),
+                ..Bred::new(slot, script.clone(), "")
+            });
         }
     }
     Fresh.fill(first, first.bred.len() as u32..beginners);
@@ -75,8 +95,8 @@ fn individuals(generation: &mut Generation<'_>) -> Vec<Arc<Individual>> {
             id: IndividualId(id),
             generation: number,
             slot: bred.slot,
-            // The arena of a script that was printed and read again is in this order too, so a resumed run draws the
-            // same terms.
+            // The arena of a script that was printed and read again is in this order too, so a
+            // resumed run draws the same terms.
             script: bred.script.compacted(),
             origin: bred.origin,
             operator: bred.operator,
@@ -94,11 +114,14 @@ fn remove_what_is_known(generation: &mut Generation<'_>) {
         return;
     }
     for mut each in std::mem::take(&mut generation.bred) {
-        // Outside of strings a theory has few operators, and without one of them it is another theory.
+        // Outside of strings a theory has few operators, and without one of them it is another
+        // theory.
         let stays = state.schedule.is_some() && each.operator != STRINGS;
         // The user's seeds are run with all their operators.
         let keeps_operators = number == 0 || matches!(each.origin, Origin::Seed(_));
-        if !stays && let Some(script) = state.knowledge.without(setup, number, each.slot, &each.script, keeps_operators)
+        if !stays
+            && let Some(script) =
+                state.knowledge.without(setup, number, each.slot, &each.script, keeps_operators)
         {
             each.fingerprint = canonical_hash(&script);
             each.script = script;

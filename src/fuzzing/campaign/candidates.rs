@@ -10,16 +10,18 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Evaluated;
 use crate::support::storage::{RecordError, names};
 
-/// The structural class of a script: how many assertions, and which operators how often. Candidates of one class are
-/// likely one defect.
+/// The structural class of a script: how many assertions, and which operators how often. Candidates
+/// of one class are likely one defect.
 pub(super) fn class_of(script: &Script) -> String {
     let counts = script.operator_counts();
-    let operators: Vec<String> = counts.iter().map(|(name, count)| format!("{name}*{count}")).collect();
+    let operators: Vec<String> =
+        counts.iter().map(|(name, count)| format!("{name}*{count}")).collect();
     format!("{} assertions: {}", script.assertions().count(), operators.join(" "))
 }
 
 impl Campaign<'_> {
-    /// Opens the run's store, and completes the folders that a kill has left behind it. A replay takes both from its run.
+    /// Opens the run's store, and completes the folders that a kill has left behind it. A replay
+    /// takes both from its run.
     pub(super) fn open_store(&mut self) -> Result<(), CampaignError> {
         let directory = self.recorder.directory();
         let root = directory.root();
@@ -31,7 +33,10 @@ impl Campaign<'_> {
                 copy_candidates(&log.root(), directory)?;
                 let stored = Store::read(root).or_else(|_| {
                     let (damaged, copy) = (log.root().join(names::STORE), root.join(names::STORE));
-                    let note = format!("warning: {} is damaged; the replay reads the folders", damaged.display());
+                    let note = format!(
+                        "warning: {} is damaged; the replay reads the folders",
+                        damaged.display()
+                    );
                     self.setup.monitor.note(&note);
                     std::fs::remove_file(&copy).map(|()| None).map_err(RecordError::write(&copy))
                 })?;
@@ -41,7 +46,8 @@ impl Campaign<'_> {
         Ok(self.folders.update_candidates(&mut self.store)?)
     }
 
-    /// Saves a candidate, on which the run's reference of this number, from 0, was quick. `text` is what the target read.
+    /// Saves a candidate, on which the run's reference of this number, from 0, was quick. `text` is
+    /// what the target read.
     pub(super) fn save_candidate(
         &mut self,
         evaluated: &Evaluated,
@@ -50,12 +56,15 @@ impl Campaign<'_> {
     ) -> Result<(), CampaignError> {
         let config = self.setup.config;
         let (individual, observed) = (&evaluated.individual, &evaluated.observation);
-        let further = reference.checked_sub(1).and_then(|index| config.further_references.get(index));
+        let further =
+            reference.checked_sub(1).and_then(|index| config.further_references.get(index));
         let search = SearchResult {
             generation: individual.generation,
             limit_seconds: match config.rungs() {
                 // Its limit of work may have ended the run earlier.
-                Some(rungs) => rungs.last.as_secs_f64().min((observed.target.cpu_seconds * 1e3).floor() / 1e3),
+                Some(rungs) => {
+                    rungs.last.as_secs_f64().min((observed.target.cpu_seconds * 1e3).floor() / 1e3)
+                }
                 None => config.limit.as_secs_f64(),
             },
             target: SearchRun::of(&config.target, &observed.target),
@@ -63,7 +72,12 @@ impl Campaign<'_> {
             imported: None,
         };
         let script = Stored(individual.script.compacted());
-        let candidate = Candidate { individual: (individual.id.0, class_of(&individual.script)), script, text, search };
+        let candidate = Candidate {
+            individual: (individual.id.0, class_of(&individual.script)),
+            script,
+            text,
+            search,
+        };
         Ok(self.folders.add(&mut self.store, candidate)?)
     }
 }

@@ -10,8 +10,9 @@ use crate::smt::smtlib::term::{Head, TermId};
 /// Scripts of one cell compete with each other, and with nobody else.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Cell {
-    /// The operators of strings, bit-vectors and floating-point numbers that are applied to something with a variable in it:
-    /// solvers evaluate what is made of literals. By their numbers, which are the same in every process of a run.
+    /// The operators of strings, bit-vectors and floating-point numbers that are applied to
+    /// something with a variable in it: solvers evaluate what is made of literals. By their
+    /// numbers, which are the same in every process of a run.
     culprits: BTreeSet<usize>,
     /// The binary logarithm of the complexity.
     size: u32,
@@ -59,8 +60,11 @@ mod tests {
     use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn cell(assertion: &str, complexity: u64) -> Cell {
-        let text = format!("(declare-fun s () String)(declare-fun n () Int)(assert {assertion})(check-sat)");
-        let script = parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib25) }).expect("well-sorted");
+        let text = format!(
+            "(declare-fun s () String)(declare-fun n () Int)(assert {assertion})(check-sat)"
+        );
+        let script = parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib25) })
+            .expect("well-sorted");
         Cell::of(&script, complexity)
     }
 
@@ -75,7 +79,8 @@ mod tests {
 
     #[test]
     fn operators_of_bit_vectors_tell_cells_apart_too() {
-        let of = |operator: &str| cell(&format!("(= ({operator} (ite (= n 0) #x1 #x2) #x3) #x0)"), 9);
+        let of =
+            |operator: &str| cell(&format!("(= ({operator} (ite (= n 0) #x1 #x2) #x3) #x0)"), 9);
         assert_ne!(of("bvmul"), of("bvurem"));
     }
 }

@@ -20,7 +20,12 @@ pub(super) struct Clock {
 impl Clock {
     /// Starts a clock that counts on from `before`.
     pub(super) fn after(before: Spent) -> Self {
-        Clock { before, started: Instant::now(), started_cpu: cpu_seconds(), confirm_seconds: before.confirm_seconds }
+        Clock {
+            before,
+            started: Instant::now(),
+            started_cpu: cpu_seconds(),
+            confirm_seconds: before.confirm_seconds,
+        }
     }
 
     /// What the run has used by now.
@@ -58,12 +63,14 @@ pub fn own_cpu_seconds() -> f64 {
     cpu_seconds().0
 }
 
-/// CPU seconds, user and system, of this process, and of its fork servers and all children that it waited for.
+/// CPU seconds, user and system, of this process, and of its fork servers and all children that it
+/// waited for.
 fn cpu_seconds() -> (f64, f64) {
     let of = |who| {
         // The call cannot fail with these arguments; without an answer, nothing is counted.
         getrusage(who).map_or(0.0, |usage| {
-            let seconds = |time: nix::sys::time::TimeVal| time.tv_sec() as f64 + time.tv_usec() as f64 / 1e6;
+            let seconds =
+                |time: nix::sys::time::TimeVal| time.tv_sec() as f64 + time.tv_usec() as f64 / 1e6;
             seconds(usage.user_time()) + seconds(usage.system_time())
         })
     };

@@ -1,4 +1,5 @@
-//! What a run with block coverage has reached, and its corpus. Both follow from the recorded evaluations alone.
+//! What a run with block coverage has reached, and its corpus. Both follow from the recorded
+//! evaluations alone.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -34,19 +35,25 @@ impl Exploration {
         }
     }
 
-    /// Takes in an evaluation that has reached these blocks. Evaluations must come in the order of their numbers.
+    /// Takes in an evaluation that has reached these blocks. Evaluations must come in the order of
+    /// their numbers.
     pub(super) fn note(&mut self, row: &EvaluationRow, blocks: &[u32], setup: &Setup<'_>) {
         let Some(code) = setup.code else { return };
         // A script that ran beside others may have hit breakpoints that were about to go.
-        let rare: Vec<u32> = blocks.iter().copied().filter(|&block| self.reach.is_rare(block)).collect();
+        let rare: Vec<u32> =
+            blocks.iter().copied().filter(|&block| self.reach.is_rare(block)).collect();
         self.reach.merge(&rare, code);
         if let Some(parent) = row.parents.split(' ').next().and_then(|id| id.parse().ok()) {
             self.corpus.charge(parent, cost(row, setup.config.limit));
         }
         // The offspring of a slow script would show the same defect again.
-        if (is_solved_as_recorded(&row.target_result) || row.target_result == "unknown") && !is_candidate(row) {
+        if (is_solved_as_recorded(&row.target_result) || row.target_result == "unknown")
+            && !is_candidate(row)
+        {
             let complexity = if setup.config.variant.prefers_simple() { row.complexity } else { 1 };
-            self.corpus.offer(row.id, complexity, cost(row, setup.config.limit), &rare, |block| code.weight(block));
+            self.corpus.offer(row.id, complexity, cost(row, setup.config.limit), &rare, |block| {
+                code.weight(block)
+            });
         }
         for &block in rare.iter().filter(|&&block| !self.reach.is_rare(block)) {
             self.corpus.note_common(block, code.weight(block));
@@ -79,10 +86,16 @@ impl Exploration {
 
     /// So many scripts of the corpus, or none.
     pub(super) fn parents(&self, count: usize, rng: &mut FuzzRng) -> Vec<&Individual> {
-        self.corpus.parents(count, rng).iter().filter_map(|id| self.individuals.get(id)).map(Arc::as_ref).collect()
+        self.corpus
+            .parents(count, rng)
+            .iter()
+            .filter_map(|id| self.individuals.get(id))
+            .map(Arc::as_ref)
+            .collect()
     }
 
-    /// The changed functions by name, first those that no script has reached; `None` if there was no comparison.
+    /// The changed functions by name, first those that no script has reached; `None` if there was
+    /// no comparison.
     pub(super) fn changed(&self, code: &CodeMap) -> Option<Vec<ChangedRow>> {
         let row = |(&address, name): (&u32, &String)| ChangedRow {
             function: name.clone(),
@@ -90,7 +103,9 @@ impl Exploration {
             reached: self.reach.has_function(address),
         };
         let mut rows: Vec<ChangedRow> = code.changed.as_ref()?.iter().map(row).collect();
-        rows.sort_by(|one, other| (one.reached, &one.function).cmp(&(other.reached, &other.function)));
+        rows.sort_by(|one, other| {
+            (one.reached, &one.function).cmp(&(other.reached, &other.function))
+        });
         Some(rows)
     }
 }

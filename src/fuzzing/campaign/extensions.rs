@@ -56,7 +56,8 @@ impl AddedGenerator {
 
 impl Extensions {
     pub(crate) fn add_generator(&mut self, name: &str, generator: impl Generator + 'static) {
-        self.generators.push(AddedGenerator { name: name.to_owned(), generator: Arc::new(generator) });
+        self.generators
+            .push(AddedGenerator { name: name.to_owned(), generator: Arc::new(generator) });
     }
 
     pub(crate) fn add_mutator(&mut self, mutator: impl Mutator + 'static) {
@@ -72,7 +73,10 @@ impl Extensions {
         name: &str,
         first: impl FnMut(&Sample<'_>) -> f64 + Clone + Send + Sync + 'static,
     ) {
-        self.objectives.push((name.to_owned(), Objective::Stateful(Arc::new(move || Box::new(first.clone())))));
+        self.objectives.push((
+            name.to_owned(),
+            Objective::Stateful(Arc::new(move || Box::new(first.clone()))),
+        ));
     }
 
     /// What a run records of them.
@@ -89,7 +93,9 @@ impl Extensions {
         for generator in &self.generators {
             let trial = |slot| generator.script(fragment, &mut rng_for(0, 0, slot));
             if !(1..TRIAL_SCRIPTS).any(|slot| trial(slot).is_ok()) {
-                trial(0).with_context(|| format!("the run can use no script of the generator `{}`", generator.name))?;
+                trial(0).with_context(|| {
+                    format!("the run can use no script of the generator `{}`", generator.name)
+                })?;
             }
         }
         Ok(())
@@ -109,13 +115,17 @@ impl Extensions {
     }
 
     pub(super) fn feedbacks(&self) -> Vec<Feedback> {
-        let pure = |(_, it): &(_, Objective)| if let Objective::Pure(feedback) = it { Some(*feedback) } else { None };
+        let pure = |(_, it): &(_, Objective)| {
+            if let Objective::Pure(feedback) = it { Some(*feedback) } else { None }
+        };
         self.objectives.iter().filter_map(pure).collect()
     }
 
     /// Each in its first state.
     pub(super) fn stateful_objectives(&self) -> Vec<Stateful> {
-        let first = |(_, it): &(_, Objective)| if let Objective::Stateful(make) = it { Some(make()) } else { None };
+        let first = |(_, it): &(_, Objective)| {
+            if let Objective::Stateful(make) = it { Some(make()) } else { None }
+        };
         self.objectives.iter().filter_map(first).collect()
     }
 
@@ -127,8 +137,8 @@ impl Extensions {
 fn check_same(kind: &str, given: &[String], recorded: &[String]) -> anyhow::Result<()> {
     ensure!(
         given == recorded,
-        "the run began with the added {kind} {recorded:?}, and goes on only with the same: resume or replay it from the \
-         program that began it"
+        "the run began with the added {kind} {recorded:?}, and goes on only with the same: resume \
+         or replay it from the program that began it"
     );
     Ok(())
 }

@@ -16,15 +16,17 @@ pub struct Sample<'a> {
     pub work_ratio: f64,
     /// The target's answer.
     pub answer: &'a Answer,
-    /// What the target did by its own counters: for each, a hash of its name and its order of magnitude. They are sorted, and
-    /// there are none where the search does not count work.
+    /// What the target did by its own counters: for each, a hash of its name and its order of
+    /// magnitude. They are sorted, and there are none where the search does not count work.
     pub features: &'a [u16],
 }
 
-/// One objective, of which more is better. It must depend on the sample alone, or a run cannot be resumed as it was.
+/// One objective, of which more is better. It must depend on the sample alone, or a run cannot be
+/// resumed as it was.
 pub type Feedback = fn(&Sample<'_>) -> f64;
 
-/// An objective that sees each script once, in the order of their numbers, and may remember what it has seen.
+/// An objective that sees each script once, in the order of their numbers, and may remember what it
+/// has seen.
 pub(super) type Stateful = Box<dyn FnMut(&Sample<'_>) -> f64 + Send + Sync>;
 
 /// The value of each objective.

@@ -5,7 +5,9 @@ use anyhow::Context;
 use crate::fuzzing::config::RunConfig;
 use crate::smt::generator::general::General;
 use crate::smt::generator::stringfuzz::Stringbreak;
-use crate::smt::generator::{Generator, Grammar, Swarm, grammar, is_about_strings, is_of_swarm, logic_of};
+use crate::smt::generator::{
+    Generator, Grammar, Swarm, grammar, is_about_strings, is_of_swarm, logic_of,
+};
 use crate::smt::smtlib::fragment::Fragment;
 
 pub(crate) struct Generators {
@@ -19,11 +21,15 @@ pub(crate) struct Generators {
 
 impl Generators {
     pub(crate) fn of(config: &RunConfig, fragment: &Fragment, general: General) -> Self {
-        let is_stringbreak =
-            config.has_papers_generator() || (config.variant.is_stringfuzz() && is_about_strings(fragment));
+        let is_stringbreak = config.has_papers_generator()
+            || (config.variant.is_stringfuzz() && is_about_strings(fragment));
         let has_swarm = logic_of(&config.generator).is_some();
         Generators {
-            grammar: if is_stringbreak { Box::new(Stringbreak::new(fragment)) } else { grammar(fragment) },
+            grammar: if is_stringbreak {
+                Box::new(Stringbreak::new(fragment))
+            } else {
+                grammar(fragment)
+            },
             general,
             swarm: (config.variant.is_ours() && has_swarm || is_of_swarm(&config.generator))
                 .then(|| Swarm::new(fragment, config.seed).narrowed_to(&config.generator)),
@@ -43,9 +49,19 @@ impl Generators {
 
 /// What both solvers of a run accept, and its generator allows.
 pub(crate) fn fragment_of(config: &RunConfig) -> anyhow::Result<Fragment> {
-    let resolved = config.resolved.as_ref().context("the configuration does not say what the solvers accept")?;
+    let resolved = config
+        .resolved
+        .as_ref()
+        .context("the configuration does not say what the solvers accept")?;
     let rejected = resolved.rejected.iter().map(String::as_str);
-    let accepted =
-        Fragment::for_pair(rejected, &[resolved.target_dialect, resolved.reference_dialect], &resolved.logic)?;
-    Ok(if config.has_papers_generator() { accepted.restricted_to(&Stringbreak::operators()) } else { accepted })
+    let accepted = Fragment::for_pair(
+        rejected,
+        &[resolved.target_dialect, resolved.reference_dialect],
+        &resolved.logic,
+    )?;
+    Ok(if config.has_papers_generator() {
+        accepted.restricted_to(&Stringbreak::operators())
+    } else {
+        accepted
+    })
 }

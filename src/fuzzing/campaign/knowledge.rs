@@ -10,10 +10,11 @@ use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
 use crate::support::random::{chance, rng_for};
 
-/// How likely a known pattern is taken out of a new script: some are left, for defects that need it beside something else.
+/// How likely a known pattern is taken out of a new script: some are left, for defects that need it
+/// beside something else.
 const TAKEN_OUT: f64 = 0.9;
-/// How likely what only resembles a known pattern is taken out, too, where known patterns are: it differs in literals, widths
-/// or other indices, and is most often the same defect.
+/// How likely what only resembles a known pattern is taken out, too, where known patterns are: it
+/// differs in literals, widths or other indices, and is most often the same defect.
 const RESEMBLANCES: f64 = 0.5;
 /// So many scripts of a cause are run without restraint.
 const MET_FREELY: f64 = 3.0;
@@ -49,8 +50,10 @@ impl Knowledge {
         if let Some(text) = &lesson.pattern {
             self.patterns.extend(known::read(text, "known.jsonl")?);
         }
-        let reduced = lesson.core.as_ref().and_then(|text| parse(text, "", &ParseOptions::default()).ok());
-        self.reduced.extend(reduced.map(|it| Signature::of(&it).operators).filter(|it| !it.is_empty()));
+        let reduced =
+            lesson.core.as_ref().and_then(|text| parse(text, "", &ParseOptions::default()).ok());
+        self.reduced
+            .extend(reduced.map(|it| Signature::of(&it).operators).filter(|it| !it.is_empty()));
         self.seconds += lesson.solver_seconds;
         Ok(())
     }
@@ -71,18 +74,22 @@ impl Knowledge {
         self.reduced.iter().any(|it| it.is_subset(&operators)) || self.occurs_in(script)
     }
 
-    /// How likely a script is run. The more often a cause was met that would explain it, or the more causes need one of its
-    /// commands, the less: never would hide the other causes in the same operators.
+    /// How likely a script is run. The more often a cause was met that would explain it, or the
+    /// more causes need one of its commands, the less: never would hide the other causes in the
+    /// same operators.
     pub(super) fn worth(&self, script: &Script) -> f64 {
         let signature = Signature::of(script);
         let explaining = self.met.iter().filter(|(key, _)| key.would_explain(&signature));
-        let needing =
-            signature.needs.iter().map(|it| self.met.iter().filter(|(key, _)| key.needs.contains(it)).count());
+        let needing = signature
+            .needs
+            .iter()
+            .map(|it| self.met.iter().filter(|(key, _)| key.needs.contains(it)).count());
         let most = explaining.map(|(_, count)| *count).chain(needing).max().unwrap_or(0);
         (MET_FREELY / most as f64).min(1.0).powi(2)
     }
 
-    /// A new script as it is bred: without what is known, nearly always; `None` if it stays as it is.
+    /// A new script as it is bred: without what is known, nearly always; `None` if it stays as it
+    /// is.
     pub(super) fn without(
         &self,
         setup: &Setup<'_>,

@@ -1,7 +1,8 @@
 //! The search learns from the defect store what to avoid, and what to aim at.
 //!
-//! Patterns and the time that learning took decide what is selected, so each goes into `known.jsonl` with its generation, and is
-//! taken from there when the run is resumed or replayed. Operators decide only what is bred, which is recorded anyway.
+//! Patterns and the time that learning took decide what is selected, so each goes into
+//! `known.jsonl` with its generation, and is taken from there when the run is resumed or replayed.
+//! Operators decide only what is bred, which is recorded anyway.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +15,8 @@ use crate::defects::store::{Examine, Probing};
 use crate::fuzzing::record::{Lesson, read_lessons};
 use crate::support::random::{FuzzRng, rng_for};
 
-/// Time without a new witness gets a line when it reaches this share of all, so that a night has hundreds of such lines at most.
+/// Time without a new witness gets a line when it reaches this share of all, so that a night has
+/// hundreds of such lines at most.
 const WORTH_A_LINE: f64 = 0.02;
 
 impl Campaign<'_> {
@@ -27,12 +29,15 @@ impl Campaign<'_> {
         if let (Source::Replay(log), None) = (self.setup.source, &self.state.knowledge.replayed) {
             self.state.knowledge.replayed = Some(read_lessons(&log.root())?);
         }
-        let recorded = self.state.knowledge.replayed.as_deref().unwrap_or_else(|| self.recorder.lessons());
-        let recorded: Vec<Lesson> = recorded.iter().filter(|lesson| lesson.generation == next).cloned().collect();
+        let recorded =
+            self.state.knowledge.replayed.as_deref().unwrap_or_else(|| self.recorder.lessons());
+        let recorded: Vec<Lesson> =
+            recorded.iter().filter(|lesson| lesson.generation == next).cloned().collect();
         recorded.iter().try_for_each(|lesson| self.take_in(lesson))
     }
 
-    /// Lets the next generation aim at the rewrites in which target and reference differ. The paper's variants do not.
+    /// Lets the next generation aim at the rewrites in which target and reference differ. The
+    /// paper's variants do not.
     pub(super) fn aim(&mut self, examiner: &dyn Examine) -> Result<(), CampaignError> {
         let (setup, generation) = (self.setup, self.state.next_generation());
         let share = self.preset.sources.iter().find_map(|(source, _)| source.probing_share());
@@ -40,16 +45,29 @@ impl Campaign<'_> {
             let searched = self.state.totals.charged_seconds - self.state.knowledge.seconds;
             let rng = &mut rng_for(setup.config.seed ^ STREAM, generation, u32::MAX);
             let before = self.store.learning_seconds();
-            // An earlier run's corpus, which is among the seeds, has a script for each rewrite that it reached.
+            // An earlier run's corpus, which is among the seeds, has a script for each rewrite that
+            // it reached.
             let examples = setup.general.examples();
             let script = &|number: usize, rng: &mut FuzzRng| match number.checked_sub(examples) {
                 None => setup.general.example(number, rng),
-                Some(seed) => setup.seeds.get(seed).map_or_else(|| setup.fresh.generate(rng), |it| it.1.clone()),
+                Some(seed) => setup
+                    .seeds
+                    .get(seed)
+                    .map_or_else(|| setup.fresh.generate(rng), |it| it.1.clone()),
             };
-            let probing = Probing { searched, first_share: share, listed: examples + setup.seeds.len(), script, rng };
+            let probing = Probing {
+                searched,
+                first_share: share,
+                listed: examples + setup.seeds.len(),
+                script,
+                rng,
+            };
             let deadline = self.clock.deadline(self.search_budget());
             let (prober, store) = (&mut self.state.knowledge.prober, &mut self.store);
-            match setup.interrupt.until(deadline, |halt| prober.probes(store, examiner, probing, halt)) {
+            match setup
+                .interrupt
+                .until(deadline, |halt| prober.probes(store, examiner, probing, halt))
+            {
                 Err(OracleError::Interrupted) => {}
                 probes => self.state.knowledge.probes = probes?,
             }
@@ -75,8 +93,9 @@ impl Campaign<'_> {
             return Ok(());
         }
         let recorded = self.recorder.lessons().iter().filter(|lesson| lesson.core.is_some());
-        let mut recorded: BTreeSet<_> =
-            recorded.map(|lesson| (lesson.id, lesson.core.clone(), lesson.pattern.clone())).collect();
+        let mut recorded: BTreeSet<_> = recorded
+            .map(|lesson| (lesson.id, lesson.core.clone(), lesson.pattern.clone()))
+            .collect();
         let (mut lessons, mut last) = (Vec::new(), 0);
         for entry in store.entries() {
             let Some((id, _)) = entry.found.individual else { continue };
@@ -87,7 +106,8 @@ impl Campaign<'_> {
             let mut is_new = || recorded.insert((id, Some(text(entry.script())), pattern.clone()));
             if let Some(reduced) = entry.reduced.as_ref().filter(|_| is_new()) {
                 let (slow, tried) = learned.map_or((0, 0), |learned| (learned.slow, learned.tried));
-                let (core, widened) = (Some(text(entry.script())), reduced.widened.as_ref().map(|it| text(&it.0)));
+                let (core, widened) =
+                    (Some(text(entry.script())), reduced.widened.as_ref().map(|it| text(&it.0)));
                 let unfinished = reduced.unfinished;
                 lessons.push(Lesson {
                     generation,

@@ -35,11 +35,13 @@ pub struct Progress {
     pub invalid: u64,
     /// Evaluations in which the target timed out.
     pub timeouts: u64,
-    /// Lines that any individual ever ran, 0 before generation 0 is over; none if nothing counts lines.
+    /// Lines that any individual ever ran, 0 before generation 0 is over; none if nothing counts
+    /// lines.
     pub lines: Option<u64>,
     /// Scripts of the population that no other one dominates.
     pub front: u64,
-    /// The part of all CPU time, the solvers' and our own, that solvers took so far: 0 to 1; none before any was measured.
+    /// The part of all CPU time, the solvers' and our own, that solvers took so far: 0 to 1; none
+    /// before any was measured.
     pub solver_share: Option<f64>,
     /// The highest t-score so far, seconds.
     pub best_t_score: f64,
@@ -47,7 +49,8 @@ pub struct Progress {
     pub elapsed: Duration,
     /// Wall time left; none without a budget.
     pub left: Option<Duration>,
-    /// CPU time left of the budget of solver time, as of the last generation; none without such a budget.
+    /// CPU time left of the budget of solver time, as of the last generation; none without such a
+    /// budget.
     pub solver_left: Option<Duration>,
     /// Generations after generation 0 that the run has in all; none without a limit.
     pub generations: Option<u32>,
@@ -65,7 +68,8 @@ pub trait Monitor: Sync {
     fn confirmation(&self, number: u32, verdict: Option<&str>);
     /// So many runs of the confirmation have ended, of so many if that is known.
     fn confirmation_run(&self, _ended: u32, _of: Option<u32>) {}
-    /// Something is to be learned of a candidate (`None`), or came out; an empty result is not worth a line.
+    /// Something is to be learned of a candidate (`None`), or came out; an empty result is not
+    /// worth a line.
     fn learning(&self, _number: u32, _result: Option<&str>) {}
     /// A defect was found that is not like another; its script begins with this assertion.
     fn defect(&self, _assertion: &str) {}

@@ -25,7 +25,11 @@ pub(crate) struct Known {
 }
 
 impl Known {
-    pub(crate) fn new(evaluated: Evaluated, trace_lines: Option<u64>, behaviour: Behaviour) -> Self {
+    pub(crate) fn new(
+        evaluated: Evaluated,
+        trace_lines: Option<u64>,
+        behaviour: Behaviour,
+    ) -> Self {
         Known { evaluated: Arc::new(evaluated), trace_lines, behaviour, scores: Vec::new() }
     }
 
@@ -54,10 +58,18 @@ impl Known {
         runtime::ran_out(target, config.slow_after()) && is_quick(reference, config.limit)
     }
 
-    /// What the feedbacks see of it. One whose slowness is known counts as if it had been given up after a glance.
-    pub(crate) fn measured(&self, coverage_score: f64, config: &RunConfig, is_known: bool) -> Measured {
-        let (limit, is_saturated) = (config.limit, config.variant.ties_timeouts() && self.is_slow(config));
-        let t_score = if is_saturated { runtime::saturated_t_score(limit) } else { self.evaluated.t_score };
+    /// What the feedbacks see of it. One whose slowness is known counts as if it had been given up
+    /// after a glance.
+    pub(crate) fn measured(
+        &self,
+        coverage_score: f64,
+        config: &RunConfig,
+        is_known: bool,
+    ) -> Measured {
+        let (limit, is_saturated) =
+            (config.limit, config.variant.ties_timeouts() && self.is_slow(config));
+        let t_score =
+            if is_saturated { runtime::saturated_t_score(limit) } else { self.evaluated.t_score };
         let most = if is_known { limit.as_secs_f64() * GLANCE } else { f64::INFINITY };
         Measured {
             target_seconds: self.target_seconds(limit).min(most),
@@ -78,10 +90,11 @@ pub(crate) struct Member {
     pub(crate) rank: usize,
     /// Crowding in that front; none in generation 0 and for searches that do without.
     pub(crate) crowding: Option<f64>,
-    /// How many offspring of its cell or its line of descent led nowhere; 0 in searches with neither.
+    /// How many offspring of its cell or its line of descent led nowhere; 0 in searches with
+    /// neither.
     pub(crate) fruitless: u32,
-    /// Whether it has offspring in the next generation. Not all have in the `StringFuzz` baseline, whose population is its
-    /// result so far.
+    /// Whether it has offspring in the next generation. Not all have in the `StringFuzz` baseline,
+    /// whose population is its result so far.
     pub(crate) breeds: bool,
 }
 
@@ -103,7 +116,14 @@ impl Contender {
     /// As one who survives.
     pub(crate) fn member(self, ranked: &Ranked) -> Member {
         let Contender { known, coverage_score, fruitless, breeds } = self;
-        Member { known, coverage_score, rank: ranked.rank, crowding: ranked.crowding, fruitless, breeds }
+        Member {
+            known,
+            coverage_score,
+            rank: ranked.rank,
+            crowding: ranked.crowding,
+            fruitless,
+            breeds,
+        }
     }
 }
 
@@ -151,8 +171,18 @@ mod tests {
         time_of(target, reference, variant, false)
     }
 
-    fn time_of(target: (Answer, f64), reference: (Answer, f64), variant: Variant, is_known: bool) -> f64 {
-        let run = |(answer, cpu_seconds)| Timed { answer, cpu_seconds, wall_seconds: 0.0, peak_memory_bytes: 0 };
+    fn time_of(
+        target: (Answer, f64),
+        reference: (Answer, f64),
+        variant: Variant,
+        is_known: bool,
+    ) -> f64 {
+        let run = |(answer, cpu_seconds)| Timed {
+            answer,
+            cpu_seconds,
+            wall_seconds: 0.0,
+            peak_memory_bytes: 0,
+        };
         let observation = Observation {
             target: run(target),
             reference: run(reference),
@@ -171,7 +201,8 @@ mod tests {
             fingerprint: 0,
         };
         let evaluated = Evaluated::new(Arc::new(individual), observation, LIMIT);
-        let options = RunOptions { variant: Some(variant), limit: Some(LIMIT), ..RunOptions::default() };
+        let options =
+            RunOptions { variant: Some(variant), limit: Some(LIMIT), ..RunOptions::default() };
         let config = RunConfig::resolve(options).expect("sound options");
         Known::new(evaluated, None, Behaviour::default()).measured(0.0, &config, is_known).t_score
     }
@@ -186,11 +217,15 @@ mod tests {
 
     #[test]
     fn where_the_reference_is_quick_timeouts_are_equal_in_our_own_variants_alone() {
-        let timeout = |seconds| time((Answer::Timeout, 5.01), (Answer::Sat, seconds), Variant::Swarm);
+        let timeout =
+            |seconds| time((Answer::Timeout, 5.01), (Answer::Sat, seconds), Variant::Swarm);
         assert_eq!([timeout(0.01), timeout(0.0173), timeout(0.5)], [10.0; 3]);
         // A reference that takes longer is no jitter, and one that does not answer no comparison.
         assert_eq!(timeout(2.0), 8.0);
-        assert_eq!(time((Answer::Timeout, 5.01), (Answer::Unknown(String::new()), 0.01), Variant::Swarm), 5.0);
+        assert_eq!(
+            time((Answer::Timeout, 5.01), (Answer::Unknown(String::new()), 0.01), Variant::Swarm),
+            5.0
+        );
         assert_eq!(time((Answer::MemoryOut, 1.0), (Answer::Sat, 0.25), Variant::Diverse), 10.0);
         assert_eq!(time((Answer::Sat, 4.0), (Answer::Sat, 0.25), Variant::Swarm), 7.75);
         assert_eq!(time((Answer::Timeout, 5.01), (Answer::Sat, 0.25), Variant::Paper), 9.75);

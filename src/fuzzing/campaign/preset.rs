@@ -1,10 +1,13 @@
 //! The variants of the search. Each is a preset of script sources, feedbacks and a scheduler.
 
-use super::feedback::{COVERAGE, Feedback, RUNTIME_DIFFERENCE, SIMPLICITY, TARGET_TIME, WORK_DIFFERENCE};
+use super::feedback::{
+    COVERAGE, Feedback, RUNTIME_DIFFERENCE, SIMPLICITY, TARGET_TIME, WORK_DIFFERENCE,
+};
 use super::scheduler::{Crowded, Elites, Lineages, Niches, Nsga2, Scheduler, Slowest};
 use super::setup::Setup;
 use super::sources::{
-    Children, Extended, Fresh, Immigrants, Offspring, Probes, ScriptSource, Seeds, Smallest, Stringbreak, Theories,
+    Children, Extended, Fresh, Immigrants, Offspring, Probes, ScriptSource, Seeds, Smallest,
+    Stringbreak, Theories,
 };
 use super::state::State;
 use crate::defects::store::MOST_PROBES;
@@ -41,8 +44,12 @@ impl<'a> Preset<'a> {
             preset.sources = diverse_sources(setup);
         }
         let slots = config.population.div_ceil(MEMBERS_PER_ADDED_SLOT);
-        preset.sources.extend(extensions.generators.iter().map(|it| (it as &dyn ScriptSource, slots)));
-        preset.sources.extend(extensions.mutators.iter().map(|it| (it as &dyn ScriptSource, slots)));
+        preset
+            .sources
+            .extend(extensions.generators.iter().map(|it| (it as &dyn ScriptSource, slots)));
+        preset
+            .sources
+            .extend(extensions.mutators.iter().map(|it| (it as &dyn ScriptSource, slots)));
         preset
     }
 
@@ -52,8 +59,13 @@ impl<'a> Preset<'a> {
     }
 }
 
-/// The sources of the guided searches and of their control. They differ in the parents of most offspring, and of the rest.
-fn evolving_sources<'a>(config: &RunConfig, most: &'a Offspring, rest: &'a Offspring) -> Sources<'a> {
+/// The sources of the guided searches and of their control. They differ in the parents of most
+/// offspring, and of the rest.
+fn evolving_sources<'a>(
+    config: &RunConfig,
+    most: &'a Offspring,
+    rest: &'a Offspring,
+) -> Sources<'a> {
     let size = config.population;
     let mut sources: Sources<'a> = vec![
         (&Seeds, size.saturating_mul(SEEDS_PER_MEMBER)),
@@ -63,7 +75,10 @@ fn evolving_sources<'a>(config: &RunConfig, most: &'a Offspring, rest: &'a Offsp
         (rest, size.div_ceil(4)),
     ];
     if !config.is_scheduled() && !is_of_stringfuzz(&config.generator) {
-        sources.extend([(&Extended as &dyn ScriptSource, size.div_ceil(2)), (&Smallest, small_slots(config))]);
+        sources.extend([
+            (&Extended as &dyn ScriptSource, size.div_ceil(2)),
+            (&Smallest, small_slots(config)),
+        ]);
     }
     sources
 }
@@ -72,20 +87,33 @@ fn evolving_sources<'a>(config: &RunConfig, most: &'a Offspring, rest: &'a Offsp
 fn diverse_sources<'a>(setup: &Setup<'_>) -> Sources<'a> {
     let size = setup.config.population;
     let of_seeds = if setup.seeds.is_empty() { 0 } else { size };
-    vec![(&Seeds, of_seeds), (&Theories, size), (&Offspring::Random, of_seeds), (&FEW_PROBES, MOST_PROBES)]
+    vec![
+        (&Seeds, of_seeds),
+        (&Theories, size),
+        (&Offspring::Random, of_seeds),
+        (&FEW_PROBES, MOST_PROBES),
+    ]
 }
 
 fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {
     let size = config.population;
     match config.variant {
         Variant::Paper | Variant::DefaultCrowding => paper(config),
-        Variant::OnlyTime => Preset { feedbacks: vec![TARGET_TIME, COVERAGE, SIMPLICITY], ..paper(config) },
-        Variant::NoCoverage => Preset { feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY], ..paper(config) },
-        Variant::NoComplexity => Preset { feedbacks: vec![RUNTIME_DIFFERENCE, COVERAGE], ..paper(config) },
+        Variant::OnlyTime => {
+            Preset { feedbacks: vec![TARGET_TIME, COVERAGE, SIMPLICITY], ..paper(config) }
+        }
+        Variant::NoCoverage => {
+            Preset { feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY], ..paper(config) }
+        }
+        Variant::NoComplexity => {
+            Preset { feedbacks: vec![RUNTIME_DIFFERENCE, COVERAGE], ..paper(config) }
+        }
         Variant::StringFuzz => stringfuzz(size, TARGET_TIME),
         Variant::StringFuzzRuntimeDifference => stringfuzz(size, RUNTIME_DIFFERENCE),
         Variant::Random => Preset { sources: vec![(&Fresh, size)], ..paper(config) },
-        Variant::Niches => Preset { sources: children_and_fresh(size, 0.5), scheduler: &Niches, ..paper(config) },
+        Variant::Niches => {
+            Preset { sources: children_and_fresh(size, 0.5), scheduler: &Niches, ..paper(config) }
+        }
         Variant::Swarm => Preset { sources: children_and_fresh(size, 0.25), ..paper(config) },
         Variant::Diverse => diverse(config),
         Variant::Corpus => Preset {
@@ -113,9 +141,10 @@ fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {
             scheduler: &Lineages { per_complexity: false, ..LINEAGES },
             ..work(config)
         },
-        Variant::WorkNoCrowding => {
-            Preset { scheduler: &Lineages { survival: Nsga2(Crowded::Never), ..LINEAGES }, ..work(config) }
-        }
+        Variant::WorkNoCrowding => Preset {
+            scheduler: &Lineages { survival: Nsga2(Crowded::Never), ..LINEAGES },
+            ..work(config)
+        },
         Variant::Fresh if config.is_scheduled() => {
             only(evolving_sources(config, &Offspring::Random, &Offspring::Random), size)
         }
@@ -128,7 +157,11 @@ fn paper<'a>(config: &RunConfig) -> Preset<'a> {
     Preset {
         sources: vec![(&Children, config.population)],
         feedbacks: vec![RUNTIME_DIFFERENCE, COVERAGE, SIMPLICITY],
-        scheduler: if config.crowds_by_traces() { &Nsga2(Crowded::Traces) } else { &Nsga2(Crowded::Distance) },
+        scheduler: if config.crowds_by_traces() {
+            &Nsga2(Crowded::Traces)
+        } else {
+            &Nsga2(Crowded::Distance)
+        },
         beginners: config.population,
     }
 }
@@ -144,7 +177,8 @@ fn children_and_fresh<'a>(size: u32, fresh_share: f64) -> Sources<'a> {
 }
 
 fn diverse<'a>(config: &RunConfig) -> Preset<'a> {
-    // Children of a slow script mostly show its defect again, and those of a quick one are slow less often than fresh scripts.
+    // Children of a slow script mostly show its defect again, and those of a quick one are slow
+    // less often than fresh scripts.
     let mut sources = children_and_fresh(config.population, 0.75);
     if config.ladder {
         if !is_of_stringfuzz(&config.generator) {
@@ -153,7 +187,12 @@ fn diverse<'a>(config: &RunConfig) -> Preset<'a> {
         sources.push((&PROBES, MOST_PROBES));
     }
     // Most scripts are alone in their cells, so coverage would decide next to nothing.
-    Preset { sources, feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY], scheduler: &Elites, ..paper(config) }
+    Preset {
+        sources,
+        feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY],
+        scheduler: &Elites,
+        ..paper(config)
+    }
 }
 
 fn work<'a>(config: &RunConfig) -> Preset<'a> {
@@ -187,10 +226,15 @@ mod tests {
     #[test]
     fn a_generator_of_stringfuzz_leaves_a_search_its_probes() {
         for variant in ["diverse", "corpus", "work"] {
-            let options = toml::from_str(&format!("variant = '{variant}'\ngenerator = 'stringfuzz-regex'"));
-            let config = RunConfig::resolve(options.expect("valid options")).expect("a valid configuration");
+            let options =
+                toml::from_str(&format!("variant = '{variant}'\ngenerator = 'stringfuzz-regex'"));
+            let config =
+                RunConfig::resolve(options.expect("valid options")).expect("a valid configuration");
             let sources = of_variant(&config).sources;
-            assert!(sources.iter().any(|(source, _)| source.probing_share().is_some()), "{variant}");
+            assert!(
+                sources.iter().any(|(source, _)| source.probing_share().is_some()),
+                "{variant}"
+            );
         }
     }
 }

@@ -11,7 +11,8 @@ impl Campaign<'_> {
     /// Where the run stands.
     pub(super) fn progress(&self) -> Progress {
         let stop = &self.setup.config.stop;
-        let Tally { defects, candidates, explained, refuted } = self.folders.tally().unwrap_or_default();
+        let Tally { defects, candidates, explained, refuted } =
+            self.folders.tally().unwrap_or_default();
         let members = self.state.population.iter().map(|member| member.known.evaluated.t_score);
         let standing = Progress {
             generation: self.state.next_generation(),
@@ -20,11 +21,14 @@ impl Campaign<'_> {
             explained,
             refuted,
             distinct: self.setup.config.learn.then_some(defects),
-            lines: (!self.setup.lines.line_of_slot.is_empty()).then(|| self.state.archive.covered_lines() as u64),
+            lines: (!self.setup.lines.line_of_slot.is_empty())
+                .then(|| self.state.archive.covered_lines() as u64),
             front: self.state.population.iter().filter(|member| member.rank == 0).count() as u64,
             best_t_score: members.fold(0.0, f64::max),
             solver_left: stop.solver_budget.map(|budget| {
-                budget.saturating_sub(Duration::from_secs_f64(self.state.totals.charged_seconds.max(0.0)))
+                budget.saturating_sub(Duration::from_secs_f64(
+                    self.state.totals.charged_seconds.max(0.0),
+                ))
             }),
             generations: stop.generations,
             ..Progress::default()
@@ -32,14 +36,16 @@ impl Campaign<'_> {
         self.advanced(standing, self.clock.spent())
     }
 
-    /// An earlier progress with what each evaluation changes. The rest takes a pass over all candidates.
+    /// An earlier progress with what each evaluation changes. The rest takes a pass over all
+    /// candidates.
     pub(super) fn advanced(&self, earlier: Progress, spent: Spent) -> Progress {
         let elapsed = Duration::from_secs_f64(spent.wall_seconds.max(0.0));
         Progress {
             evaluations: self.state.totals.evaluations,
             invalid: self.state.totals.invalid,
             timeouts: self.state.totals.timeouts,
-            solver_share: (spent.core_seconds > 0.0).then(|| spent.solver_seconds / spent.core_seconds),
+            solver_share: (spent.core_seconds > 0.0)
+                .then(|| spent.solver_seconds / spent.core_seconds),
             elapsed,
             left: self.setup.config.stop.budget.map(|budget| budget.saturating_sub(elapsed)),
             ..earlier

@@ -1,4 +1,5 @@
-//! A run whose solvers refuse, or die of, nearly all that they are given measures nothing: it ends and says so.
+//! A run whose solvers refuse, or die of, nearly all that they are given measures nothing: it ends
+//! and says so.
 
 use super::error::CampaignError;
 use super::population::Known;
@@ -9,7 +10,8 @@ use crate::solvers::evaluate::EvaluateError;
 use crate::solvers::evaluate::individual::{Observation, Timed};
 use crate::solvers::solver::answer::Answer;
 
-/// Fewer evaluations than these say nothing: a small generation may well hold nothing that a solver takes.
+/// Fewer evaluations than these say nothing: a small generation may well hold nothing that a solver
+/// takes.
 const LEAST: usize = 8;
 /// Runs of the reference that say something about it, where a generation has fewer.
 const GATHERED: usize = 32;
@@ -57,7 +59,8 @@ struct Trouble {
 impl Trouble {
     /// That of these runs, if nearly all are broken, however that is.
     fn of<'r>(runs: impl Iterator<Item = (&'r Observation, &'r Timed)>) -> Option<Trouble> {
-        let runs: Vec<_> = runs.map(|(observation, run)| (Broken::of(observation, run), run)).collect();
+        let runs: Vec<_> =
+            runs.map(|(observation, run)| (Broken::of(observation, run), run)).collect();
         let count = |kind| runs.iter().filter(|(broken, _)| *broken == Some(kind)).count();
         let broken = runs.iter().filter(|(broken, _)| broken.is_some()).count();
         if runs.len() < LEAST || broken as f64 <= NEARLY_ALL * runs.len() as f64 {
@@ -71,12 +74,13 @@ impl Trouble {
 }
 
 impl Campaign<'_> {
-    /// Looks at the evaluations of a generation; where nearly all runs of a solver are broken, the search is to end. A solver
-    /// that refuses is asked whether it still works; one that crashes is left to the hunt after the search.
+    /// Looks at the evaluations of a generation; where nearly all runs of a solver are broken, the
+    /// search is to end. A solver that refuses is asked whether it still works; one that crashes is
+    /// left to the hunt after the search.
     ///
     /// # Errors
-    /// [`EvaluateError::Unusable`] or [`EvaluateError::Refuses`], in the solver's own words, [`EvaluateError::Killed`], or
-    /// [`EvaluateError::Fails`].
+    /// [`EvaluateError::Unusable`] or [`EvaluateError::Refuses`], in the solver's own words,
+    /// [`EvaluateError::Killed`], or [`EvaluateError::Fails`].
     pub(super) fn check_answers<'k>(
         &mut self,
         evaluated: impl Iterator<Item = &'k Known>,
@@ -84,31 +88,45 @@ impl Campaign<'_> {
         // A record holds what was; it accuses nobody again.
         let Source::Solvers { evaluate, .. } = self.setup.source else { return Ok(None) };
         if self.recorder.log().offspring(self.state.next_generation()).is_some() {
-            // A run that is resumed has ended on this one before, and its solvers may be mended since.
+            // A run that is resumed has ended on this one before, and its solvers may be mended
+            // since.
             return Ok(None);
         }
         let observations: Vec<_> = evaluated.map(|known| &known.evaluated.observation).collect();
         let (all, generation) = (observations.len(), self.state.next_generation());
         let targets = Trouble::of(observations.iter().map(|each| (*each, &each.target)));
-        // The ladder asks the reference about few scripts of a generation, so its runs are gathered over several.
+        // The ladder asks the reference about few scripts of a generation, so its runs are gathered
+        // over several.
         let asked = observations.iter().filter(|each| !each.reference.is_skipped());
         self.asked_of_reference.extend(asked.map(|each| Observation {
             coverage: None,
             trace: None,
             ..(*each).clone()
         }));
-        let is_enough = !self.setup.config.ladder || self.asked_of_reference.len() >= all.min(GATHERED);
-        let asked = if is_enough { std::mem::take(&mut self.asked_of_reference) } else { Vec::new() };
+        let is_enough =
+            !self.setup.config.ladder || self.asked_of_reference.len() >= all.min(GATHERED);
+        let asked =
+            if is_enough { std::mem::take(&mut self.asked_of_reference) } else { Vec::new() };
         let references = Trouble::of(asked.iter().map(|each| (each, &each.reference)));
-        for (role, trouble, all) in [("target", targets, all), ("reference", references, asked.len())] {
+        for (role, trouble, all) in
+            [("target", targets, all), ("reference", references, asked.len())]
+        {
             let Some(Trouble { most, count, words }) = trouble else { continue };
             match most {
-                Broken::Failed => return Err(EvaluateError::Fails { failed: count, all, generation, words }.into()),
-                Broken::Killed => return Err(EvaluateError::Killed { role, killed: count, all, generation }.into()),
+                Broken::Failed => {
+                    return Err(
+                        EvaluateError::Fails { failed: count, all, generation, words }.into()
+                    );
+                }
+                Broken::Killed => {
+                    return Err(
+                        EvaluateError::Killed { role, killed: count, all, generation }.into()
+                    );
+                }
                 Broken::Crashed => {
                     let told = format!(
-                        "the {role} crashes on {count} of {all} scripts of generation {generation}, so the search ends; of the \
-                         last: {words}"
+                        "the {role} crashes on {count} of {all} scripts of generation \
+                         {generation}, so the search ends; of the last: {words}"
                     );
                     self.setup.monitor.note(&told);
                     return Ok(Some(StopReason::Crashes));
@@ -118,7 +136,14 @@ impl Campaign<'_> {
                         Err(EvaluateError::Interrupted) => return Ok(None),
                         checked => checked?,
                     }
-                    return Err(EvaluateError::Refuses { role, refused: count, all, generation, words }.into());
+                    return Err(EvaluateError::Refuses {
+                        role,
+                        refused: count,
+                        all,
+                        generation,
+                        words,
+                    }
+                    .into());
                 }
             }
         }
@@ -132,7 +157,13 @@ mod tests {
 
     fn observation(answer: Answer) -> Observation {
         let run = Timed { answer, cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 };
-        Observation { target: run.clone(), reference: run, coverage: None, trace: None, solver_seconds: 0.0 }
+        Observation {
+            target: run.clone(),
+            reference: run,
+            coverage: None,
+            trace: None,
+            solver_seconds: 0.0,
+        }
     }
 
     fn trouble(answers: &[(usize, Observation)]) -> Option<Trouble> {
@@ -162,12 +193,22 @@ mod tests {
     fn crashes_kills_and_failures_of_ours_are_no_refusals() {
         let crash = || observation(Answer::Crash("signal 11".into()));
         let words = crash().target.answer.to_string();
-        assert_eq!(trouble(&[(39, crash()), (1, refused())]), Some(told(Broken::Crashed, 39, &words)));
-        assert_eq!(trouble(&[(20, refused()), (20, crash())]), Some(told(Broken::Crashed, 20, &words)));
+        assert_eq!(
+            trouble(&[(39, crash()), (1, refused())]),
+            Some(told(Broken::Crashed, 39, &words))
+        );
+        assert_eq!(
+            trouble(&[(20, refused()), (20, crash())]),
+            Some(told(Broken::Crashed, 20, &words))
+        );
         let killed = trouble(&[(40, observation(Answer::Killed))]).expect("trouble");
         assert_eq!((killed.most, killed.count), (Broken::Killed, 40));
         let failed =
-            trouble(&[(30, Observation::of_internal_error("no such index")), (10, refused())]).expect("trouble");
-        assert!(failed.most == Broken::Failed && failed.words.contains("no such index"), "{failed:?}");
+            trouble(&[(30, Observation::of_internal_error("no such index")), (10, refused())])
+                .expect("trouble");
+        assert!(
+            failed.most == Broken::Failed && failed.words.contains("no such index"),
+            "{failed:?}"
+        );
     }
 }

@@ -50,8 +50,10 @@ fn member_record(member: &Member) -> MemberRecord {
         operator: individual.operator.clone(),
         parents: individual.parents.iter().map(|parent| parent.0).collect(),
         fingerprint: format!("{:032x}", individual.fingerprint),
-        // A script that cannot be printed leaves a text that cannot be read: the run is then resumed from the log.
-        script: printer::print(&individual.script, DIALECT, &PrintOptions::default()).unwrap_or_default(),
+        // A script that cannot be printed leaves a text that cannot be read: the run is then
+        // resumed from the log.
+        script: printer::print(&individual.script, DIALECT, &PrintOptions::default())
+            .unwrap_or_default(),
         rank: member.rank,
         crowding: member.crowding.map(f64::to_bits),
         coverage_score: member.coverage_score,
@@ -60,8 +62,8 @@ fn member_record(member: &Member) -> MemberRecord {
     }
 }
 
-/// The state in which an earlier run goes on: that of its checkpoint if that fits the record. Otherwise it is the first one, and
-/// the loop goes through the recorded evaluations.
+/// The state in which an earlier run goes on: that of its checkpoint if that fits the record.
+/// Otherwise it is the first one, and the loop goes through the recorded evaluations.
 pub(crate) fn resumed(
     checkpoint: Option<&Checkpoint>,
     setup: &Setup<'_>,
@@ -92,11 +94,13 @@ pub(crate) fn state(
     let Checkpoint { record, archive } = checkpoint;
     let unfit = |what: &dyn std::fmt::Display| CampaignError::Checkpoint(what.to_string());
     let mut state = Preset::of(setup).first_state(setup);
-    state.archive = Archive::decode(archive, Arc::clone(&setup.lines.file_of_slot)).map_err(|error| unfit(&error))?;
+    state.archive = Archive::decode(archive, Arc::clone(&setup.lines.file_of_slot))
+        .map_err(|error| unfit(&error))?;
     for each in &record.population {
         state.population.push(member(each, setup, recorder)?);
     }
-    // Everybody who was bred up to the checkpoint was evaluated, and what was evaluated after it is bred again.
+    // Everybody who was bred up to the checkpoint was evaluated, and what was evaluated after it is
+    // bred again.
     state.seen = recorder.fingerprints_before(record.next_id)?.into_iter().collect();
     state.generation = Some(record.generation);
     state.next_id = record.next_id;
@@ -111,18 +115,26 @@ pub(crate) fn state(
         charged_seconds: record.charged_seconds,
     };
     state.best_mean_t_score = record.best_mean_t_score;
-    for lesson in recorder.lessons().iter().filter(|lesson| lesson.generation <= record.generation) {
+    for lesson in recorder.lessons().iter().filter(|lesson| lesson.generation <= record.generation)
+    {
         state.knowledge.learn(lesson).map_err(|error| unfit(&error))?;
     }
     Ok(state)
 }
 
-fn member(record: &MemberRecord, setup: &Setup<'_>, recorder: &mut Recorder) -> Result<Member, CampaignError> {
-    let unfit = |what: String| CampaignError::Checkpoint(format!("individual {}: {what}", record.id));
+fn member(
+    record: &MemberRecord,
+    setup: &Setup<'_>,
+    recorder: &mut Recorder,
+) -> Result<Member, CampaignError> {
+    let unfit =
+        |what: String| CampaignError::Checkpoint(format!("individual {}: {what}", record.id));
     let options = ParseOptions { dialect: Some(DIALECT) };
-    let script = parser::parse(&record.script, "checkpoint", &options).map_err(|error| unfit(error.to_string()))?;
-    let individual =
-        record.individual(script.compacted()).ok_or_else(|| unfit("its fingerprint is not a number".to_owned()))?;
+    let script = parser::parse(&record.script, "checkpoint", &options)
+        .map_err(|error| unfit(error.to_string()))?;
+    let individual = record
+        .individual(script.compacted())
+        .ok_or_else(|| unfit("its fingerprint is not a number".to_owned()))?;
     if canonical_hash(&individual.script) != individual.fingerprint {
         return Err(unfit("its script does not match its fingerprint".to_owned()));
     }
@@ -137,9 +149,13 @@ fn member(record: &MemberRecord, setup: &Setup<'_>, recorder: &mut Recorder) -> 
     })
 }
 
-/// The evaluation of an individual from the record. One that is lost is made again, and shows perhaps something else;
-/// all others that the checkpoint depends on stay what they were.
-fn known(individual: Arc<Individual>, setup: &Setup<'_>, recorder: &mut Recorder) -> Result<Known, CampaignError> {
+/// The evaluation of an individual from the record. One that is lost is made again, and shows
+/// perhaps something else; all others that the checkpoint depends on stay what they were.
+fn known(
+    individual: Arc<Individual>,
+    setup: &Setup<'_>,
+    recorder: &mut Recorder,
+) -> Result<Known, CampaignError> {
     let limit = setup.config.limit;
     if let Some((mut found, climbed)) = recorder.log().find_climbed(individual.fingerprint)? {
         let id = individual.id.0;
@@ -149,7 +165,10 @@ fn known(individual: Arc<Individual>, setup: &Setup<'_>, recorder: &mut Recorder
         return Ok(Known::new(evaluated, found.trace_lines, climbed.behaviour));
     }
     let Source::Solvers { evaluate, .. } = setup.source else {
-        return Err(CampaignError::Checkpoint(format!("the evaluation of individual {} is lost", individual.id)));
+        return Err(CampaignError::Checkpoint(format!(
+            "the evaluation of individual {} is lost",
+            individual.id
+        )));
     };
     let note = format!("the evaluation of individual {} is lost; it is made again", individual.id);
     tracing::warn!(target: TOLD, "{note}");
@@ -161,7 +180,11 @@ fn known(individual: Arc<Individual>, setup: &Setup<'_>, recorder: &mut Recorder
 }
 
 /// The state with what follows from the recorded generations: schedule, seeds, blocks and corpus.
-fn with_evaluations(mut state: State, setup: &Setup<'_>, recorder: &Recorder) -> Result<State, CampaignError> {
+fn with_evaluations(
+    mut state: State,
+    setup: &Setup<'_>,
+    recorder: &Recorder,
+) -> Result<State, CampaignError> {
     let next = state.next_generation();
     if state.schedule.is_none() && !setup.config.wants_blocks() {
         return Ok(state);
@@ -175,7 +198,8 @@ fn with_evaluations(mut state: State, setup: &Setup<'_>, recorder: &Recorder) ->
             let blocks = recorded_blocks(&row, recorder)?;
             setup.breakpoints.inspect(|breakpoints| breakpoints.count(&blocks));
             state.exploration.note(&row, &blocks, setup);
-            births.extend(state.exploration.is_in_corpus(row.id).then_some((row.id, row.generation)));
+            births
+                .extend(state.exploration.is_in_corpus(row.id).then_some((row.id, row.generation)));
         }
     }
     births.retain(|&(id, _)| state.exploration.is_in_corpus(id));
@@ -189,8 +213,13 @@ fn with_evaluations(mut state: State, setup: &Setup<'_>, recorder: &Recorder) ->
     Ok(state)
 }
 
-/// None if the log has lost the evaluation: its blocks then count as new when they are reached again.
+/// None if the log has lost the evaluation: its blocks then count as new when they are reached
+/// again.
 fn recorded_blocks(row: &EvaluationRow, recorder: &Recorder) -> Result<Vec<u32>, CampaignError> {
     let Ok(fingerprint) = u128::from_str_radix(&row.fingerprint, 16) else { return Ok(Vec::new()) };
-    Ok(recorder.log().find_climbed(fingerprint)?.map(|(_, climbed)| climbed.behaviour.blocks).unwrap_or_default())
+    Ok(recorder
+        .log()
+        .find_climbed(fingerprint)?
+        .map(|(_, climbed)| climbed.behaviour.blocks)
+        .unwrap_or_default())
 }

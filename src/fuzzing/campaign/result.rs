@@ -32,13 +32,17 @@ impl Campaign<'_> {
             .iter()
             .map(|member| {
                 let script = &member.individual().script;
-                // Members are valid, so the target read them, so they can be printed in its dialect.
-                let text = printer::print(script, self.setup.dialect, &PrintOptions::default()).unwrap_or_default();
+                // Members are valid, so the target read them, so they can be printed in its
+                // dialect.
+                let text = printer::print(script, self.setup.dialect, &PrintOptions::default())
+                    .unwrap_or_default();
                 (file_name(member), text)
             })
             .collect();
-        let front: Vec<FrontRow> =
-            pareto_front(population).into_iter().map(|index| front_row(&population[index])).collect();
+        let front: Vec<FrontRow> = pareto_front(population)
+            .into_iter()
+            .map(|index| front_row(&population[index]))
+            .collect();
         let coverage: Vec<CoverageRow> = self
             .state
             .archive
@@ -56,13 +60,22 @@ impl Campaign<'_> {
     }
 
     fn write_reach(&self) -> Result<(), RecordError> {
-        let (Some(code), exploration) = (self.setup.code, &self.state.exploration) else { return Ok(()) };
+        let (Some(code), exploration) = (self.setup.code, &self.state.exploration) else {
+            return Ok(());
+        };
         let text = |individual: &Arc<Individual>| {
-            let text = printer::print(&individual.script, Dialect::SmtLib26, &PrintOptions::default()).ok()?;
+            let text =
+                printer::print(&individual.script, Dialect::SmtLib26, &PrintOptions::default())
+                    .ok()?;
             Some((format!("corpus-{:06}.smt2", individual.id.0), text))
         };
         let corpus = exploration.individuals.values().filter_map(text).collect();
-        write_reach(self.recorder.directory(), &exploration.history, exploration.changed(code).as_deref(), &corpus)
+        write_reach(
+            self.recorder.directory(),
+            &exploration.history,
+            exploration.changed(code).as_deref(),
+            &corpus,
+        )
     }
 
     fn summary(&self, reason: StopReason, front_size: usize) -> Summary {
@@ -71,7 +84,8 @@ impl Campaign<'_> {
         let totals = &self.state.totals;
         let spent = self.clock.spent();
         let tally = self.folders.tally().unwrap_or_default();
-        // What came after the search of a run that is resumed stands until something else comes after it.
+        // What came after the search of a run that is resumed stands until something else comes
+        // after it.
         let (aftermath, afterwards_seconds) = self.recorder.afterwards();
         let counts_lines = !self.setup.lines.file_of_slot.is_empty();
         // A replay runs nothing whose speed could be told.

@@ -12,20 +12,26 @@ use crate::solvers::evaluate::evaluate_batch;
 use crate::solvers::evaluate::individual::Individual;
 use crate::solvers::trace::Trace;
 
-/// Traces that are lost, made again by evaluating once more; `None` where there is none this time. All else that the
-/// evaluations show is what it was, and so is whatever was decided by it.
+/// Traces that are lost, made again by evaluating once more; `None` where there is none this time.
+/// All else that the evaluations show is what it was, and so is whatever was decided by it.
 pub(super) type Retraced = FxHashMap<u32, Option<Arc<Trace>>>;
 
 /// Makes the traces of these individuals again, and keeps them.
-pub(super) fn retrace(setup: &Setup<'_>, store: &TraceStore, lost: &[&Known]) -> Result<Retraced, CampaignError> {
+pub(super) fn retrace(
+    setup: &Setup<'_>,
+    store: &TraceStore,
+    lost: &[&Known],
+) -> Result<Retraced, CampaignError> {
     let Source::Solvers { evaluate, .. } = setup.source else { return Ok(Retraced::default()) };
     if lost.is_empty() {
         return Ok(Retraced::default());
     }
-    let note = format!("the traces of {} individuals are lost; these are evaluated again", lost.len());
+    let note =
+        format!("the traces of {} individuals are lost; these are evaluated again", lost.len());
     tracing::warn!(target: TOLD, "{note}");
     setup.monitor.note(&note);
-    let individuals: Vec<Arc<Individual>> = lost.iter().map(|known| Arc::clone(&known.evaluated.individual)).collect();
+    let individuals: Vec<Arc<Individual>> =
+        lost.iter().map(|known| Arc::clone(&known.evaluated.individual)).collect();
     let mut traces = Retraced::default();
     evaluate_batch(evaluate, &individuals, setup.pool, setup.interrupt, &mut |evaluated| {
         traces.insert(evaluated.individual.id.0, evaluated.observation.trace);

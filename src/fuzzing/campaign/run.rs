@@ -38,7 +38,8 @@ pub(crate) struct Campaign<'a> {
 }
 
 impl<'a> Campaign<'a> {
-    /// A run before its generation 0. What `recorder` holds already is neither bred nor evaluated again.
+    /// A run before its generation 0. What `recorder` holds already is neither bred nor evaluated
+    /// again.
     pub(crate) fn new(setup: Setup<'a>, recorder: Recorder) -> Self {
         Self::in_state(setup, recorder, Preset::of(&setup).first_state(&setup))
     }
@@ -68,14 +69,20 @@ impl<'a> Campaign<'a> {
         self.setup.source.log(&self.recorder)
     }
 
-    /// Whether something of the next generation is recorded, so that nothing more can be learned before it.
+    /// Whether something of the next generation is recorded, so that nothing more can be learned
+    /// before it.
     pub(super) fn is_next_begun(&self) -> bool {
-        self.log().goes_on_with(self.state.next_generation()) || self.log().has_from(self.state.next_id)
+        self.log().goes_on_with(self.state.next_generation())
+            || self.log().has_from(self.state.next_id)
     }
 
     /// CPU seconds that the search pays for an evaluation: with a ladder, those of every step.
     pub(super) fn charge(&self, known: &Known) -> f64 {
         let (config, observation) = (self.setup.config, &known.evaluated.observation);
-        if config.ladder { observation.solver_seconds } else { observation.charged_seconds(config.variant.needs()) }
+        if config.ladder {
+            observation.solver_seconds
+        } else {
+            observation.charged_seconds(config.variant.needs())
+        }
     }
 }

@@ -1,5 +1,6 @@
-//! Which source makes the next script. Sources share the solver time by the causes that they have yielded.
-//! This follows from the rows of `evaluations.csv` and the defect store alone, so a resumed run goes on as it was.
+//! Which source makes the next script. Sources share the solver time by the causes that they have
+//! yielded. This follows from the rows of `evaluations.csv` and the defect store alone, so a
+//! resumed run goes on as it was.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -16,13 +17,16 @@ use crate::smt::smtlib::signature::table;
 use crate::solvers::evaluate::runtime::is_solved_as_recorded;
 use crate::support::random::{FuzzRng, below, chance};
 
-/// What a candidate or a refused script is charged beside its runs, in limits. Finding a candidate's cause takes about that.
+/// What a candidate or a refused script is charged beside its runs, in limits. Finding a
+/// candidate's cause takes about that.
 const PENALTY: f64 = 0.25;
-/// Most reported regressions are in these theories, where a tiny script can be hard. They begin with so many times the share.
-const OFTEN_REPORTED: [&str; 4] = [STRINGS, "string-functions", "nonlinear-integers", "nonlinear-reals"];
+/// Most reported regressions are in these theories, where a tiny script can be hard. They begin
+/// with so many times the share.
+const OFTEN_REPORTED: [&str; 4] =
+    [STRINGS, "string-functions", "nonlinear-integers", "nonlinear-reals"];
 const REPORTED_FACTOR: f64 = 3.0;
-/// How likely a generated script may have a formula like `(< x x)`, and how likely it is one whose model is hard to guess.
-/// Solvers fail on some of the easiest scripts too.
+/// How likely a generated script may have a formula like `(< x x)`, and how likely it is one whose
+/// model is hard to guess. Solvers fail on some of the easiest scripts too.
 const IDLE: f64 = 0.1;
 const HARD: f64 = 0.6;
 /// The name of the source of layered formulas.
@@ -60,16 +64,28 @@ pub(super) struct Schedule {
 impl Schedule {
     pub(super) fn new(setup: &Setup<'_>) -> Self {
         let generator = setup.config.generator.as_str();
-        let swarm = |logic| Maker::Swarm(Box::new(Swarm::new(&setup.fragment.in_logic(logic), setup.config.seed)));
+        let swarm = |logic| {
+            Maker::Swarm(Box::new(Swarm::new(&setup.fragment.in_logic(logic), setup.config.seed)))
+        };
         let families = setup.general.families.iter().enumerate();
-        let mut all: Vec<_> = families.map(|(place, it)| (it.name, it.theory, Maker::Family(place))).collect();
+        let mut all: Vec<_> =
+            families.map(|(place, it)| (it.name, it.theory, Maker::Family(place))).collect();
         if generator == ALL {
-            let has = |name| table().canonical(name).is_some_and(|op| setup.fragment.operators.contains(op));
+            let has = |name| {
+                table().canonical(name).is_some_and(|op| setup.fragment.operators.contains(op))
+            };
             all.extend(has("str.len").then(|| (STRINGS, STRINGS, swarm("QF_S"))));
             all.extend(has("bvadd").then(|| ("qf-bv", "bit-vectors", swarm("QF_BV"))));
         }
         all.extend(logic_of(generator).map(|logic| (LAYERED, LAYERED, swarm(logic))));
-        let source = |(name, theory, maker)| Source { name, theory, maker, scripts: 0, seconds: 0.0, causes: 0 };
+        let source = |(name, theory, maker)| Source {
+            name,
+            theory,
+            maker,
+            scripts: 0,
+            seconds: 0.0,
+            causes: 0,
+        };
         Schedule {
             sources: all.into_iter().map(source).collect(),
             candidates: BTreeMap::new(),
@@ -79,7 +95,9 @@ impl Schedule {
     }
 
     pub(super) fn note(&mut self, row: &EvaluationRow) {
-        let Some(place) = self.sources.iter().position(|source| source.name == row.operator) else { return };
+        let Some(place) = self.sources.iter().position(|source| source.name == row.operator) else {
+            return;
+        };
         self.candidates.extend(is_candidate(row).then_some((row.id, place)));
         let source = &mut self.sources[place];
         source.scripts += 1;
@@ -88,7 +106,8 @@ impl Schedule {
 
     /// Takes in the scripts that showed the run's causes first.
     pub(super) fn credit(&mut self, firsts: impl Iterator<Item = u32>) {
-        let places: Vec<usize> = firsts.filter_map(|id| self.candidates.get(&id).copied()).collect();
+        let places: Vec<usize> =
+            firsts.filter_map(|id| self.candidates.get(&id).copied()).collect();
         for (place, source) in self.sources.iter_mut().enumerate() {
             source.causes = places.iter().filter(|&&it| it == place).count() as u32;
         }
@@ -96,8 +115,9 @@ impl Schedule {
 
     /// Each source's share of the solver time. A theory begins with 1, and its sources divide that.
     fn shares(&self) -> Vec<f64> {
-        let of_theory =
-            |source: &Source| 1.0 / self.sources.iter().filter(|other| other.theory == source.theory).count() as f64;
+        let of_theory = |source: &Source| {
+            1.0 / self.sources.iter().filter(|other| other.theory == source.theory).count() as f64
+        };
         let theories: f64 = self.sources.iter().map(of_theory).sum();
         let share = |source: &Source| {
             let at_first = match source.theory {
@@ -119,7 +139,9 @@ impl Schedule {
         let next = |_| {
             let due = |&index: &usize| {
                 let Source { seconds, scripts, .. } = self.sources[index];
-                (seconds + self.first.as_secs_f64()) / f64::from(scripts + 1) * f64::from(made[index]) / shares[index]
+                (seconds + self.first.as_secs_f64()) / f64::from(scripts + 1)
+                    * f64::from(made[index])
+                    / shares[index]
             };
             let index = (0..made.len()).min_by(|one, other| due(one).total_cmp(&due(other)))?;
             made[index] += 1;
@@ -130,17 +152,26 @@ impl Schedule {
 
     /// A script of any source; `None` if there is no source.
     pub(super) fn any_script(&self, setup: &Setup<'_>, rng: &mut FuzzRng) -> Option<Script> {
-        (!self.sources.is_empty()).then(|| self.script(below(rng, self.sources.len()), setup, rng).0)
+        (!self.sources.is_empty())
+            .then(|| self.script(below(rng, self.sources.len()), setup, rng).0)
     }
 
     /// A script from the source of this index, and the name of that source.
-    pub(super) fn script(&self, index: usize, setup: &Setup<'_>, rng: &mut FuzzRng) -> (Script, &'static str) {
+    pub(super) fn script(
+        &self,
+        index: usize,
+        setup: &Setup<'_>,
+        rng: &mut FuzzRng,
+    ) -> (Script, &'static str) {
         let Source { name, maker, .. } = &self.sources[index];
         let script = match maker {
             Maker::Family(place) => {
-                let (may_idle, is_hard, guesses) = (chance(rng, IDLE), chance(rng, HARD), &mut rng.clone());
-                let is_wanted =
-                    |it: &Script| (may_idle || !has_idle_formula(it)) && !(is_hard && is_easy_to_guess(it, guesses));
+                let (may_idle, is_hard, guesses) =
+                    (chance(rng, IDLE), chance(rng, HARD), &mut rng.clone());
+                let is_wanted = |it: &Script| {
+                    (may_idle || !has_idle_formula(it))
+                        && !(is_hard && is_easy_to_guess(it, guesses))
+                };
                 let script = setup.general.families[*place].script(is_wanted, rng);
                 let mut script = with_defined_objectives(&script).unwrap_or(script);
                 drop_unused(&mut script);
@@ -154,7 +185,8 @@ impl Schedule {
 
 /// The CPU seconds that an evaluation is charged, in a run with this limit.
 pub(super) fn cost(row: &EvaluationRow, limit: Duration) -> f64 {
-    row.solver_seconds + if is_candidate(row) || !row.valid { PENALTY * limit.as_secs_f64() } else { 0.0 }
+    row.solver_seconds
+        + if is_candidate(row) || !row.valid { PENALTY * limit.as_secs_f64() } else { 0.0 }
 }
 
 /// Whether only the reference has answered.
@@ -167,10 +199,18 @@ mod tests {
     use super::*;
 
     fn turns<const N: usize>(sources: [(&'static str, f64); N], count: u32) -> [usize; N] {
-        let source =
-            |(name, seconds)| Source { name, theory: name, maker: Maker::Family(0), scripts: 0, seconds, causes: 0 };
-        let (sources, candidates) = (sources.map(source).into(), (0..4).map(|id| (id, 1)).collect());
-        let mut schedule = Schedule { sources, candidates, limit: Duration::ZERO, first: Duration::ZERO };
+        let source = |(name, seconds)| Source {
+            name,
+            theory: name,
+            maker: Maker::Family(0),
+            scripts: 0,
+            seconds,
+            causes: 0,
+        };
+        let (sources, candidates) =
+            (sources.map(source).into(), (0..4).map(|id| (id, 1)).collect());
+        let mut schedule =
+            Schedule { sources, candidates, limit: Duration::ZERO, first: Duration::ZERO };
         schedule.credit(0..9);
         let turns = schedule.turns(count);
         std::array::from_fn(|index| turns.iter().filter(|&&turn| turn == index).count())

@@ -27,9 +27,11 @@ use crate::solvers::evaluate::GLANCE;
 use crate::solvers::evaluate::behaviour::Behaviour;
 use crate::support::random::{FuzzRng, rng_for};
 
-/// The slot whose generator decides among equally slow ones: no individual's, and not that of the choice of parents.
+/// The slot whose generator decides among equally slow ones: no individual's, and not that of the
+/// choice of parents.
 const SURVIVAL_SLOT: u32 = u32::MAX - 1;
-/// In an archive of elites there is place for so many cells for each offspring of a generation: some hundred in all.
+/// In an archive of elites there is place for so many cells for each offspring of a generation:
+/// some hundred in all.
 const CELLS_PER_OFFSPRING: usize = 5;
 
 /// Parents and offspring at the end of a generation.
@@ -47,7 +49,13 @@ pub(super) struct Contest<'a> {
 
 pub(super) trait Scheduler: Sync {
     /// Positions in the population, which is not empty.
-    fn parents(&self, state: &State, config: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize>;
+    fn parents(
+        &self,
+        state: &State,
+        config: &RunConfig,
+        count: usize,
+        rng: &mut FuzzRng,
+    ) -> Vec<usize>;
 
     /// Ranks and survivors, in the order of the contenders.
     fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError>;
@@ -67,13 +75,21 @@ pub(super) enum Crowded {
 pub(super) struct Nsga2(pub(super) Crowded);
 
 impl Scheduler for Nsga2 {
-    fn parents(&self, state: &State, config: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+    fn parents(
+        &self,
+        state: &State,
+        config: &RunConfig,
+        count: usize,
+        rng: &mut FuzzRng,
+    ) -> Vec<usize> {
         let members = state.population.iter();
         if state.next_generation() == 1 {
             return rank_tournament(&members.map(|it| it.rank).collect::<Vec<_>>(), count, rng);
         }
         let (points, crowding): (Vec<Point>, Vec<f64>) = members
-            .map(|it| (state.objectives(&it.known, it.coverage_score, config), it.crowding.unwrap_or(0.0)))
+            .map(|it| {
+                (state.objectives(&it.known, it.coverage_score, config), it.crowding.unwrap_or(0.0))
+            })
             .unzip();
         by_dominance(&points, &crowding, count, rng)
     }
@@ -81,15 +97,23 @@ impl Scheduler for Nsga2 {
     fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {
         let (size, contenders, points) =
             (contest.setup.config.population as usize, &*contest.contenders, &contest.points);
-        let compare =
-            if contest.setup.code.is_some() { Behaviour::similarity_of_blocks } else { Behaviour::similarity };
-        let similarity =
-            |one: usize, other: usize| compare(&contenders[one].known.behaviour, &contenders[other].known.behaviour);
+        let compare = if contest.setup.code.is_some() {
+            Behaviour::similarity_of_blocks
+        } else {
+            Behaviour::similarity
+        };
+        let similarity = |one: usize, other: usize| {
+            compare(&contenders[one].known.behaviour, &contenders[other].known.behaviour)
+        };
         Ok(match self.0 {
             // Algorithm 1, lines 2 to 5: generation 0 is sorted, and nobody is crowded out.
-            _ if contest.state.generation.is_none() => ranked(points, &(0..points.len()).collect::<Vec<_>>()),
+            _ if contest.state.generation.is_none() => {
+                ranked(points, &(0..points.len()).collect::<Vec<_>>())
+            }
             Crowded::Traces => contest.survivors_by_traces()?,
-            Crowded::Coverage => survivors(points, size, |front| trace_crowding(front, &similarity)),
+            Crowded::Coverage => {
+                survivors(points, size, |front| trace_crowding(front, &similarity))
+            }
             Crowded::Distance => survivors(points, size, |front| distances(front, points)),
             Crowded::Never => survivors(points, size, |front| vec![0.0; front.len()]),
         })
@@ -102,8 +126,12 @@ pub(super) struct Slowest;
 
 impl Scheduler for Slowest {
     fn parents(&self, state: &State, _: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
-        let world: Vec<usize> = (0..state.population.len()).filter(|&it| state.population[it].breeds).collect();
-        single_objective::uniform_parents(world.len(), count, rng).into_iter().map(|it| world[it]).collect()
+        let world: Vec<usize> =
+            (0..state.population.len()).filter(|&it| state.population[it].breeds).collect();
+        single_objective::uniform_parents(world.len(), count, rng)
+            .into_iter()
+            .map(|it| world[it])
+            .collect()
     }
 
     fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {
@@ -114,12 +142,18 @@ impl Scheduler for Slowest {
         let survivors = if config.has_papers_generator() {
             single_objective::first_survivors(world)
         } else {
-            single_objective::survivors(&world, &mut rng_for(config.seed, state.next_generation(), SURVIVAL_SLOT))
+            single_objective::survivors(
+                &world,
+                &mut rng_for(config.seed, state.next_generation(), SURVIVAL_SLOT),
+            )
         };
         for (index, contender) in contenders.iter_mut().enumerate() {
             contender.breeds = survivors.contains(&index);
         }
-        Ok(ranked(&points, &single_objective::slowest(&times, &survivors, config.population as usize)))
+        Ok(ranked(
+            &points,
+            &single_objective::slowest(&times, &survivors, config.population as usize),
+        ))
     }
 }
 
@@ -128,11 +162,21 @@ impl Scheduler for Slowest {
 pub(super) struct Elites;
 
 impl Scheduler for Elites {
-    fn parents(&self, state: &State, config: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
-        // A run that learns has no use for children of a candidate: the slow ones nearly always show its defect again.
+    fn parents(
+        &self,
+        state: &State,
+        config: &RunConfig,
+        count: usize,
+        rng: &mut FuzzRng,
+    ) -> Vec<usize> {
+        // A run that learns has no use for children of a candidate: the slow ones nearly always
+        // show its defect again.
         let is_spent = |member: &Member| config.learn && member.known.is_slow(config);
-        let fruitless: Vec<u32> =
-            state.population.iter().map(|it| if is_spent(it) { u32::MAX } else { it.fruitless }).collect();
+        let fruitless: Vec<u32> = state
+            .population
+            .iter()
+            .map(|it| if is_spent(it) { u32::MAX } else { it.fruitless })
+            .collect();
         elites::parents(&fruitless, count, rng)
     }
 
@@ -151,8 +195,11 @@ impl Contest<'_> {
     fn candidates(&self) -> Vec<Candidate<Cell>> {
         let (config, contenders, parents) = (self.setup.config, &*self.contenders, self.parents);
         let limit = config.limit.as_secs_f64();
-        let place: FxHashMap<u32, usize> =
-            contenders[..parents].iter().zip(0..).map(|(each, index)| (each.known.id(), index)).collect();
+        let place: FxHashMap<u32, usize> = contenders[..parents]
+            .iter()
+            .zip(0..)
+            .map(|(each, index)| (each.known.id(), index))
+            .collect();
         let of = |(index, contender): (usize, &Contender)| {
             let Contender { known, fruitless, .. } = contender;
             let evaluated = &known.evaluated;
@@ -165,11 +212,15 @@ impl Contest<'_> {
                 quality: Quality {
                     slow: known.is_slow(config) && !is_known,
                     // Eq. 1 is the target's time and its lead.
-                    lead: ((evaluated.t_score - known.target_seconds(config.limit)) / limit).min(most),
+                    lead: ((evaluated.t_score - known.target_seconds(config.limit)) / limit)
+                        .min(most),
                     rarity: 0.0,
                     complexity: evaluated.complexity,
                 },
-                parents: ancestors.iter().filter_map(|parent| place.get(&parent.0).copied()).collect(),
+                parents: ancestors
+                    .iter()
+                    .filter_map(|parent| place.get(&parent.0).copied())
+                    .collect(),
                 fruitless: *fruitless,
             }
         };
@@ -178,12 +229,16 @@ impl Contest<'_> {
 
     fn survivors_by_traces(self) -> Result<Vec<Ranked>, CampaignError> {
         let Contest { setup, state, recorder, contenders, points, .. } = self;
-        let (log, store, similarities) = (setup.source.log(recorder), recorder.traces(), &mut state.similarities);
+        let (log, store, similarities) =
+            (setup.source.log(recorder), recorder.traces(), &mut state.similarities);
         let mut failure = None;
         let ranked = survivors(&points, setup.config.population as usize, |front| {
-            let members: Vec<&Known> = front.iter().map(|&index| &contenders[index].known).collect();
+            let members: Vec<&Known> =
+                front.iter().map(|&index| &contenders[index].known).collect();
             if let Err(error) =
-                similarities.know(&members, log, setup.pool, setup.similarity, |lost| retrace(setup, store, lost))
+                similarities.know(&members, log, setup.pool, setup.similarity, |lost| {
+                    retrace(setup, store, lost)
+                })
             {
                 failure.get_or_insert(error);
             }
@@ -201,7 +256,12 @@ pub(crate) fn ranked(objectives: &[Point], survivors: &[usize]) -> Vec<Ranked> {
         .into_iter()
         .enumerate()
         .flat_map(|(rank, front)| front.into_iter().map(move |index| (rank, index)))
-        .map(|(rank, index)| Ranked { index, rank, crowding: None, survives: survivors.contains(&index) })
+        .map(|(rank, index)| Ranked {
+            index,
+            rank,
+            crowding: None,
+            survives: survivors.contains(&index),
+        })
         .collect();
     ranked.sort_unstable_by_key(|each| each.index);
     ranked

@@ -18,7 +18,8 @@ impl Campaign<'_> {
     /// Ends a generation.
     pub(super) fn tell(&mut self, batch: Batch) -> Result<(), CampaignError> {
         let generation = self.state.next_generation();
-        let (offspring, mut rows): (Vec<Known>, Vec<EvaluationRow>) = batch.evaluated.into_values().unzip();
+        let (offspring, mut rows): (Vec<Known>, Vec<EvaluationRow>) =
+            batch.evaluated.into_values().unzip();
         self.pay_for(&offspring);
         for row in &rows {
             self.state.note_row(row, &self.setup);
@@ -44,7 +45,10 @@ impl Campaign<'_> {
             points,
         })?;
         for row in &mut rows {
-            let found = contenders.iter().zip(&ranked).find(|(contender, _)| contender.known.id() == row.id);
+            let found = contenders
+                .iter()
+                .zip(&ranked)
+                .find(|(contender, _)| contender.known.id() == row.id);
             if let Some((contender, ranked)) = found {
                 let is_measured = contender.known.coverage().is_some() || self.setup.code.is_some();
                 row.coverage_score = is_measured.then_some(contender.coverage_score);
@@ -86,11 +90,13 @@ impl Campaign<'_> {
         exploration.keep(offspring.iter().map(|known| Arc::clone(&known.evaluated.individual)));
     }
 
-    /// Adds the solver time of a generation to the totals: in slot order, so that the sum does not depend on who was ready first.
+    /// Adds the solver time of a generation to the totals: in slot order, so that the sum does not
+    /// depend on who was ready first.
     pub(crate) fn pay_for(&mut self, offspring: &[Known]) {
         let solver_seconds = |known: &Known| known.evaluated.observation.solver_seconds;
         self.state.totals.solver_seconds += offspring.iter().map(solver_seconds).sum::<f64>();
-        self.state.totals.charged_seconds += offspring.iter().map(|known| self.charge(known)).sum::<f64>();
+        self.state.totals.charged_seconds +=
+            offspring.iter().map(|known| self.charge(known)).sum::<f64>();
     }
 
     fn record_generation(
@@ -100,13 +106,17 @@ impl Campaign<'_> {
         cut_short: bool,
     ) -> Result<(), CampaignError> {
         let spent = self.clock.spent();
-        self.recorder.population(row.generation, self.state.population.iter().map(|member| member.known.id()))?;
+        self.recorder.population(
+            row.generation,
+            self.state.population.iter().map(|member| member.known.id()),
+        )?;
         if cut_short {
             // No checkpoint: a resumed run goes back to before this generation, and completes it.
             self.recorder.stopped(rows, row, self.state.similarities.used(), spent)?;
             return Ok(());
         }
-        let alive: rustc_hash::FxHashSet<u32> = self.state.population.iter().map(|member| member.known.id()).collect();
+        let alive: rustc_hash::FxHashSet<u32> =
+            self.state.population.iter().map(|member| member.known.id()).collect();
         let similarities = self.state.similarities.end_generation(|id| alive.contains(&id));
         self.recorder.generation(rows, row, &similarities, spent)?;
         if self.recorder.is_checkpoint_due() || self.reason_to_stop().is_some() {
@@ -115,7 +125,8 @@ impl Campaign<'_> {
         Ok(())
     }
 
-    /// Parents and valid offspring with their coverage scores; raises the archive to the offspring's counts.
+    /// Parents and valid offspring with their coverage scores; raises the archive to the
+    /// offspring's counts.
     pub(crate) fn score(&mut self, offspring: Vec<Known>) -> Vec<Contender> {
         let config = self.setup.config;
         let mode = config.coverage_mode.reward();
@@ -125,7 +136,8 @@ impl Campaign<'_> {
         let one_by_one = config.coverage_mode == CoverageMode::Paper;
         let mut contenders: Vec<Contender> = Vec::with_capacity(parents.len() + offspring.len());
         for parent in parents {
-            let coverage_score = if rescore { score(&parent.known, archive, mode) } else { parent.coverage_score };
+            let coverage_score =
+                if rescore { score(&parent.known, archive, mode) } else { parent.coverage_score };
             let Member { known, fruitless, breeds, .. } = parent;
             contenders.push(Contender { known, coverage_score, fruitless, breeds });
         }
@@ -142,9 +154,11 @@ impl Campaign<'_> {
             }
         }
         if config.variant.scores_rarity() {
-            let rarity = Rarity::among(contenders.iter().filter_map(|contender| contender.known.coverage()));
+            let rarity =
+                Rarity::among(contenders.iter().filter_map(|contender| contender.known.coverage()));
             for contender in &mut contenders {
-                contender.coverage_score = contender.known.coverage().map_or(0.0, |counts| rarity.score(counts));
+                contender.coverage_score =
+                    contender.known.coverage().map_or(0.0, |counts| rarity.score(counts));
             }
         }
         if contenders.iter().any(|it| it.known.coverage().is_some()) {
@@ -152,10 +166,12 @@ impl Campaign<'_> {
         }
         if let Some(code) = self.setup.code {
             for contender in &mut contenders {
-                contender.coverage_score = self.state.exploration.reach.reward(&contender.known.behaviour.blocks, code);
+                contender.coverage_score =
+                    self.state.exploration.reach.reward(&contender.known.behaviour.blocks, code);
             }
         } else {
-            let scores = rarities(&contenders.iter().map(|it| &it.known.behaviour).collect::<Vec<_>>());
+            let scores =
+                rarities(&contenders.iter().map(|it| &it.known.behaviour).collect::<Vec<_>>());
             contenders.iter_mut().zip(scores).for_each(|(it, score)| it.coverage_score = score);
         }
         contenders
@@ -163,7 +179,12 @@ impl Campaign<'_> {
 }
 
 fn score(known: &Known, archive: &Archive, mode: Mode) -> f64 {
-    known.evaluated.observation.coverage.as_ref().map_or(0.0, |counts| reward(counts, archive, mode))
+    known
+        .evaluated
+        .observation
+        .coverage
+        .as_ref()
+        .map_or(0.0, |counts| reward(counts, archive, mode))
 }
 
 fn merge(archive: &mut Archive, known: &Known) {

@@ -46,7 +46,8 @@ pub(crate) struct Examiner<'a> {
 /// A way to compare two traces: symmetric, from 0 to 1.
 pub type CompareTraces<'a> = &'a (dyn Fn(&Trace, &Trace) -> f64 + Sync);
 
-/// The parts of a budget of wall time that a search leaves to what comes after it: 0 to 1, together less than 1.
+/// The parts of a budget of wall time that a search leaves to what comes after it: 0 to 1, together
+/// less than 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Reserve {
     /// For the triage of candidates and defects, if there are any.
@@ -82,7 +83,8 @@ pub(crate) struct Setup<'a> {
     pub(crate) breakpoints: Option<&'a Breakpoints>,
     /// Where evaluations come from.
     pub(crate) source: Source<'a>,
-    /// Eq. 3: [`trace::similarity`](crate::solvers::trace::similarity()), unless another way is to be measured beside it.
+    /// Eq. 3: [`trace::similarity`](crate::solvers::trace::similarity()), unless another way is to
+    /// be measured beside it.
     pub(crate) similarity: CompareTraces<'a>,
     /// The part of the budget of wall time that is kept for what comes after the search.
     pub(crate) reserve: Reserve,

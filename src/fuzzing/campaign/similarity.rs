@@ -33,8 +33,8 @@ fn pair(one: u32, other: u32) -> (u32, u32) {
 impl SimilarityCache {
     /// Makes sure that all pairs of a front are known.
     ///
-    /// Two individuals without traces (because traces are off) share nothing that is known: their similarity is 0.
-    /// `retrace` makes the traces again that were lost.
+    /// Two individuals without traces (because traces are off) share nothing that is known: their
+    /// similarity is 0. `retrace` makes the traces again that were lost.
     pub(super) fn know(
         &mut self,
         front: &[&Known],
@@ -61,7 +61,8 @@ impl SimilarityCache {
             Some(value) => Ok((*key, value)),
             None => Err(RecordError::NoSimilarity { path: log.path(), one: key.0, other: key.1 }),
         };
-        let computed: Vec<_> = pool.install(|| missing.par_iter().map(compute).collect::<Result<_, RecordError>>())?;
+        let computed: Vec<_> =
+            pool.install(|| missing.par_iter().map(compute).collect::<Result<_, RecordError>>())?;
         self.used.extend(computed.iter().copied());
         self.pairs.extend(computed);
         Ok(())
@@ -72,8 +73,9 @@ impl SimilarityCache {
         let traced = |known: &Known| known.trace_lines.is_some();
         let both = pairs.iter().filter(|(_, one, other)| traced(one) && traced(other));
         let members = both.flat_map(|&(_, one, other)| [one, other]);
-        let lost = members
-            .filter(|known| known.evaluated.observation.trace.is_none() && !self.retraced.contains_key(&known.id()));
+        let lost = members.filter(|known| {
+            known.evaluated.observation.trace.is_none() && !self.retraced.contains_key(&known.id())
+        });
         lost.map(|known| (known.id(), known)).collect::<BTreeMap<_, _>>().into_values().collect()
     }
 

@@ -21,8 +21,8 @@ use crate::support::random::{FuzzRng, rng_for};
 
 /// How many scripts a slot tries before it stays empty.
 const ATTEMPTS: usize = 64;
-/// How often a script of a known cause is drawn again, and the share of slots in which it is not: some new causes need the
-/// operators of a known one.
+/// How often a script of a known cause is drawn again, and the share of slots in which it is not:
+/// some new causes need the operators of a known one.
 const REDRAWS: usize = 8;
 const UNFILTERED_ONE_IN: u32 = 8;
 
@@ -30,12 +30,14 @@ pub(super) trait ScriptSource: Sync {
     /// Adds scripts in these slots. Some may stay empty.
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>);
 
-    /// Whether its scripts do not depend on the generations before, so that idle workers can evaluate them ahead.
+    /// Whether its scripts do not depend on the generations before, so that idle workers can
+    /// evaluate them ahead.
     fn is_independent(&self) -> bool {
         false
     }
 
-    /// If the run must compare the rewrites of its solvers for it: the share of the search's time that this may take at first.
+    /// If the run must compare the rewrites of its solvers for it: the share of the search's time
+    /// that this may take at first.
     fn probing_share(&self) -> Option<f64> {
         None
     }
@@ -86,12 +88,16 @@ impl Generation<'_> {
         rng_for(self.setup.config.seed, self.number, slot)
     }
 
-    /// Like [`Self::draw`], but most slots pass over the scripts that a known cause would explain. That takes no solver time.
+    /// Like [`Self::draw`], but most slots pass over the scripts that a known cause would explain.
+    /// That takes no solver time.
     fn draw_unexplained(&mut self, slot: u32, mut make: impl FnMut(&mut FuzzRng) -> Option<Bred>) {
         let knowledge = &self.state.knowledge;
         let redraws = if slot.is_multiple_of(UNFILTERED_ONE_IN) { 0 } else { REDRAWS };
         self.draw(slot, |rng| {
-            (0..redraws).filter_map(|_| make(rng)).find(|it| !knowledge.explains(&it.script)).or_else(|| make(rng))
+            (0..redraws)
+                .filter_map(|_| make(rng))
+                .find(|it| !knowledge.explains(&it.script))
+                .or_else(|| make(rng))
         });
     }
 

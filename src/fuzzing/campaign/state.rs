@@ -36,7 +36,8 @@ pub(crate) struct State {
     pub(super) knowledge: Knowledge,
     /// The objectives of the preset.
     pub(super) feedbacks: Vec<Feedback>,
-    /// Those that the calling program adds. They follow the preset's, and the stateful ones follow them.
+    /// Those that the calling program adds. They follow the preset's, and the stateful ones follow
+    /// them.
     added: Vec<Feedback>,
     stateful: Vec<Stateful>,
     /// The position of the first seed that has not run.
@@ -72,7 +73,8 @@ impl State {
 
     /// What the objectives see of a script.
     fn sample<'a>(&self, known: &'a Known, coverage_score: f64, config: &RunConfig) -> Sample<'a> {
-        let (script, target) = (&known.evaluated.individual.script, &known.evaluated.observation.target);
+        let (script, target) =
+            (&known.evaluated.individual.script, &known.evaluated.observation.target);
         Sample {
             script,
             measured: known.measured(coverage_score, config, self.knowledge.occurs_in(script)),
@@ -87,12 +89,18 @@ impl State {
         if !self.stateful.is_empty() {
             let sample = self.sample(&new.known, new.coverage_score, config);
             // `max` also makes a NaN the worst value, so that scripts stay comparable.
-            new.known.scores = self.stateful.iter_mut().map(|it| it(&sample).max(f64::MIN)).collect();
+            new.known.scores =
+                self.stateful.iter_mut().map(|it| it(&sample).max(f64::MIN)).collect();
         }
     }
 
     /// Where the search sees a script in objective space.
-    pub(crate) fn objectives(&self, known: &Known, coverage_score: f64, config: &RunConfig) -> Point {
+    pub(crate) fn objectives(
+        &self,
+        known: &Known,
+        coverage_score: f64,
+        config: &RunConfig,
+    ) -> Point {
         let sample = self.sample(known, coverage_score, config);
         let values = self.feedbacks.iter().chain(&self.added).map(|feedback| feedback(&sample));
         values.chain(known.scores.iter().copied()).collect()
@@ -105,7 +113,11 @@ impl State {
     /// Tells the sources what became of one of their scripts.
     pub(super) fn note_row(&mut self, row: &EvaluationRow, setup: &Setup<'_>) {
         if !row.seed_file.is_empty() {
-            let ahead = setup.seeds.iter().skip(self.next_seed).position(|(file, _)| *file == row.seed_file);
+            let ahead = setup
+                .seeds
+                .iter()
+                .skip(self.next_seed)
+                .position(|(file, _)| *file == row.seed_file);
             self.next_seed += ahead.map_or(0, |count| count + 1);
         }
         if let Some(schedule) = &mut self.schedule {

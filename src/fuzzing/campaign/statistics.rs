@@ -16,22 +16,27 @@ const REFERENCE_COMPLEXITY: f64 = 1000.0;
 /// The second axis of the hypervolume is in thousands of lines.
 const LINES_UNIT: f64 = 1000.0;
 
-/// The hypervolume of a set, the same for all variants and limits. Axes, all maximised, with the reference point at 0:
-/// t-score over its maximum (twice the limit); lines covered, in thousands (the coverage *score* depends on the rest of
-/// the run and would not compare); 1 − complexity ⁄ 1000. So one member that scores half of the maximum, covers 14,000
-/// lines and has complexity 20 gives 0.5 × 14 × 0.98.
+/// The hypervolume of a set, the same for all variants and limits. Axes, all maximised, with the
+/// reference point at 0: t-score over its maximum (twice the limit); lines covered, in thousands
+/// (the coverage *score* depends on the rest of the run and would not compare); 1 − complexity
+/// ⁄ 1000. So one member that scores half of the maximum, covers 14,000 lines and has complexity 20
+/// gives 0.5 × 14 × 0.98.
 pub fn hypervolume_of(members: impl Iterator<Item = (f64, u64, u64)>, limit: Duration) -> f64 {
     let points: Vec<Objectives> = members
         .map(|(t_score, lines, complexity)| {
             let time = t_score / (2.0 * limit.as_secs_f64());
-            Objectives([time, lines as f64 / LINES_UNIT, 1.0 - complexity as f64 / REFERENCE_COMPLEXITY])
+            Objectives([
+                time,
+                lines as f64 / LINES_UNIT,
+                1.0 - complexity as f64 / REFERENCE_COMPLEXITY,
+            ])
         })
         .collect();
     hypervolume(&points, Objectives([0.0; 3]))
 }
 
-/// Positions of the members that nobody in the population dominates in the paper's three objectives, whatever the
-/// variant searched for.
+/// Positions of the members that nobody in the population dominates in the paper's three
+/// objectives, whatever the variant searched for.
 pub(super) fn pareto_front(population: &[Member]) -> Vec<usize> {
     let point = |Member { known, coverage_score, .. }: &Member| {
         Objectives([known.evaluated.t_score, *coverage_score, -(known.evaluated.complexity as f64)])
@@ -50,15 +55,17 @@ pub(super) fn mean(population: &[Member], of: impl Fn(&Known) -> f64) -> f64 {
 
 /// Members that the target did not answer within the limit.
 pub(super) fn timeouts(population: &[Member], limit: Duration) -> u64 {
-    let timed_out =
-        |member: &&Member| failing(&member.known.evaluated.observation.target, limit) == Some(Failing::Slow);
+    let timed_out = |member: &&Member| {
+        failing(&member.known.evaluated.observation.target, limit) == Some(Failing::Slow)
+    };
     population.iter().filter(timed_out).count() as u64
 }
 
 /// The hypervolume of a population.
 pub(super) fn hypervolume_of_population(population: &[Member], limit: Duration) -> f64 {
-    let of =
-        |member: &Member| (member.known.evaluated.t_score, member.known.lines(), member.known.evaluated.complexity);
+    let of = |member: &Member| {
+        (member.known.evaluated.t_score, member.known.lines(), member.known.evaluated.complexity)
+    };
     hypervolume_of(population.iter().map(of), limit)
 }
 
@@ -70,8 +77,11 @@ pub(crate) fn generation_row(
     fronts: usize,
 ) -> GenerationRow {
     let population = &state.population;
-    let crowding: Vec<f64> =
-        population.iter().filter_map(|member| member.crowding).filter(|crowding| crowding.is_finite()).collect();
+    let crowding: Vec<f64> = population
+        .iter()
+        .filter_map(|member| member.crowding)
+        .filter(|crowding| crowding.is_finite())
+        .collect();
     let generation = state.generation.unwrap_or(0);
     GenerationRow {
         generation,
@@ -83,13 +93,21 @@ pub(crate) fn generation_row(
         front_size: population.iter().filter(|member| member.rank == 0).count() as u64,
         newcomers: rows.iter().filter(|row| row.survives == Some(true)).count() as u64,
         mean_t_score: mean(population, |known| known.evaluated.t_score),
-        max_t_score: population.iter().map(|member| member.known.evaluated.t_score).fold(0.0, f64::max),
+        max_t_score: population
+            .iter()
+            .map(|member| member.known.evaluated.t_score)
+            .fold(0.0, f64::max),
         mean_target_seconds: mean(population, |known| known.target_seconds(config.limit)),
         mean_complexity: mean(population, |known| known.evaluated.complexity as f64),
-        min_complexity: population.iter().map(|member| member.known.evaluated.complexity).min().unwrap_or(0),
+        min_complexity: population
+            .iter()
+            .map(|member| member.known.evaluated.complexity)
+            .min()
+            .unwrap_or(0),
         mean_lines: mean(population, |known| known.lines() as f64),
         total_lines: state.archive.covered_lines() as u64,
-        mean_crowding: (!crowding.is_empty()).then(|| crowding.iter().sum::<f64>() / crowding.len() as f64),
+        mean_crowding: (!crowding.is_empty())
+            .then(|| crowding.iter().sum::<f64>() / crowding.len() as f64),
         hypervolume: hypervolume_of_population(population, config.limit),
         timeouts: timeouts(population, config.slow_after()),
         candidates: state.totals.candidates,

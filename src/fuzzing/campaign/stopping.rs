@@ -55,7 +55,8 @@ impl Campaign<'_> {
             return (!log.goes_on_with(next)).then_some(StopReason::Replayed);
         }
         if self.recorder.log().goes_on_with(next) {
-            // What was evaluated before is told again, whatever the clock says: it must not be lost to the results.
+            // What was evaluated before is told again, whatever the clock says: it must not be lost
+            // to the results.
             None
         } else if self.setup.interrupt.is_set() {
             Some(StopReason::Interrupted)
@@ -72,14 +73,18 @@ impl Campaign<'_> {
         }
     }
 
-    /// The part of the budget of wall time that the search may take: what comes after it takes its share within the budget,
-    /// if there is something to do for it by now.
+    /// The part of the budget of wall time that the search may take: what comes after it takes its
+    /// share within the budget, if there is something to do for it by now.
     pub(super) fn search_budget(&self) -> Option<Duration> {
         let Reserve { triage, hunt } = self.setup.reserve;
         let triage = if self.store.has_candidates() { triage } else { 0.0 };
         let hunt = if self.recorder.has_suspects() { hunt } else { 0.0 };
         let share = 1.0 - triage - hunt;
-        self.setup.config.stop.budget.map(|budget| budget.mul_f64(share).saturating_sub(self.afterwards))
+        self.setup
+            .config
+            .stop
+            .budget
+            .map(|budget| budget.mul_f64(share).saturating_sub(self.afterwards))
     }
 
     /// Whether the evaluations so far have cost the budget of solver time.

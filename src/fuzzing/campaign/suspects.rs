@@ -1,4 +1,5 @@
-//! Scripts on which a solver may be wrong, met on the way: one of each structural class is kept for a hunt.
+//! Scripts on which a solver may be wrong, met on the way: one of each structural class is kept for
+//! a hunt.
 
 use super::candidates::class_of;
 use super::error::CampaignError;
@@ -10,19 +11,23 @@ use crate::fuzzing::record::format::SuspectRow;
 use crate::smt::smtlib::printer::{self, PrintOptions};
 
 impl Campaign<'_> {
-    /// Keeps the suspects of a generation, in slot order, so that which script of a class is kept does not depend on who
-    /// was ready first.
+    /// Keeps the suspects of a generation, in slot order, so that which script of a class is kept
+    /// does not depend on who was ready first.
     pub(super) fn save_suspects<'a>(
         &mut self,
         evaluated: impl Iterator<Item = &'a Known>,
     ) -> Result<(), CampaignError> {
         for known in evaluated {
             let evaluated = &known.evaluated;
-            let (target, reference) = (&evaluated.observation.target.answer, &evaluated.observation.reference.answer);
+            let (target, reference) =
+                (&evaluated.observation.target.answer, &evaluated.observation.reference.answer);
             let Some(suspicion) = Suspicion::of(target, reference) else { continue };
-            // The ladder leaves the reference out after a `sat` only if the model holds, but for a comparison of work.
+            // The ladder leaves the reference out after a `sat` only if the model holds, but for a
+            // comparison of work.
             let is_compared = known.behaviour.work.is_some() && evaluated.individual.generation > 0;
-            if suspicion == Suspicion::UnseenModel && (evaluated.observation.reference.is_skipped() || is_compared) {
+            if suspicion == Suspicion::UnseenModel
+                && (evaluated.observation.reference.is_skipped() || is_compared)
+            {
                 continue;
             }
             let individual = &evaluated.individual;
@@ -34,9 +39,11 @@ impl Campaign<'_> {
                 continue;
             }
             // A script that cannot be written in the target's dialect was not read by it.
-            let text = printer::print(&individual.script, self.setup.dialect, &PrintOptions::default());
+            let text =
+                printer::print(&individual.script, self.setup.dialect, &PrintOptions::default());
             let Ok(text) = text else { continue };
-            // The dialect is said, so that whoever reads the script elsewhere reads the same literals.
+            // The dialect is said, so that whoever reads the script elsewhere reads the same
+            // literals.
             let version = self.setup.dialect.name().trim_start_matches("smtlib-");
             let text = format!("(set-info :smt-lib-version {version})\n{text}");
             let row = SuspectRow {

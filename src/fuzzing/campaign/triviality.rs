@@ -1,4 +1,5 @@
-//! Tells without a solver that a script is likely trivial. Most random scripts are, and a solver's start costs far more than this.
+//! Tells without a solver that a script is likely trivial. Most random scripts are, and a solver's
+//! start costs far more than this.
 
 use crate::smt::operator::storm::assignment::Assignments;
 use crate::smt::semantics::evaluate::{Evaluator, Limits};
@@ -7,11 +8,13 @@ use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::sort::Sort;
 use crate::support::random::FuzzRng;
 
-/// Random assignments that are tried on a script, and the work on each: recursions and quantifiers would take milliseconds.
+/// Random assignments that are tried on a script, and the work on each: recursions and quantifiers
+/// would take milliseconds.
 const GUESSES: usize = 16;
 const BRIEF: Limits = Limits { steps: 400, calls: 16, assignments: 4 };
 
-/// Whether a predicate or connective has one argument twice, as in `(< x x)`. Solvers mostly rewrite that away.
+/// Whether a predicate or connective has one argument twice, as in `(< x x)`. Solvers mostly
+/// rewrite that away.
 pub(super) fn has_idle_formula(script: &Script) -> bool {
     let terms = &script.terms;
     terms.subterms(script.assertions()).filter(|&term| terms.sort(term) == Sort::BOOL).any(|term| {
@@ -20,7 +23,8 @@ pub(super) fn has_idle_formula(script: &Script) -> bool {
     })
 }
 
-/// Whether one of a few random assignments satisfies all assertions. A solver then seldom has to search.
+/// Whether one of a few random assignments satisfies all assertions. A solver then seldom has to
+/// search.
 pub(super) fn is_easy_to_guess(script: &Script, rng: &mut FuzzRng) -> bool {
     let assignments = Assignments::of(script);
     (0..GUESSES).any(|_| {
@@ -49,7 +53,14 @@ mod tests {
 
     #[test]
     fn a_negated_identity_and_a_rare_model_are_not_guessed() {
-        let formulas = ["(< x y)", "(distinct (mod x y) (mod x (- y)))", "(= (* x x) (+ (* 61 y y) 1) (* x 99991))"];
-        assert_eq!(formulas.map(|it| is_easy_to_guess(&script(it), &mut rng_for(1, 0, 0))), [true, false, false]);
+        let formulas = [
+            "(< x y)",
+            "(distinct (mod x y) (mod x (- y)))",
+            "(= (* x x) (+ (* 61 y y) 1) (* x 99991))",
+        ];
+        assert_eq!(
+            formulas.map(|it| is_easy_to_guess(&script(it), &mut rng_for(1, 0, 0))),
+            [true, false, false]
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! The threads that evaluate. They outlast a generation: while its last script runs, or a defect is reduced, idle ones
-//! evaluate fresh scripts of later generations.
+//! The threads that evaluate. They outlast a generation: while its last script runs, or a defect is
+//! reduced, idle ones evaluate fresh scripts of later generations.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
@@ -16,7 +16,8 @@ use crate::support::isolate::isolated;
 /// How often a worker looks whether a core has become free.
 const LOOK_INTERVAL: Duration = Duration::from_millis(10);
 
-/// How long the campaign waits for results at most before it looks at its budget, and takes those that are there.
+/// How long the campaign waits for results at most before it looks at its budget, and takes those
+/// that are there.
 const RESULT_INTERVAL: Duration = Duration::from_millis(50);
 
 /// A script to evaluate.
@@ -95,7 +96,8 @@ impl Workers {
     ) -> T {
         interrupt.until(None, |halt| {
             let (board, has_work, has_results) = Default::default();
-            let workers = Workers { jobs, gathers_results, halt: halt.clone(), board, has_work, has_results };
+            let workers =
+                Workers { jobs, gathers_results, halt: halt.clone(), board, has_work, has_results };
             std::thread::scope(|scope| {
                 // Also when `work` panics: the scope waits for the workers.
                 let _closing = Closing(&workers);
@@ -112,13 +114,23 @@ impl Workers {
         self.board.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Begins a generation with these orders, and offers those for later ones in place of earlier offers.
-    pub(super) fn begin<'o>(&self, generation: u32, urgent: &[Order], ahead: impl Iterator<Item = &'o Order>) {
+    /// Begins a generation with these orders, and offers those for later ones in place of earlier
+    /// offers.
+    pub(super) fn begin<'o>(
+        &self,
+        generation: u32,
+        urgent: &[Order],
+        ahead: impl Iterator<Item = &'o Order>,
+    ) {
         let mut board = self.board();
         board.done.retain(|_, (wanted_in, _)| *wanted_in >= generation);
-        let is_open = |order: &&Order| !board.running.contains(&order.key()) && !board.done.contains_key(&order.key());
-        (board.urgent, board.ahead) =
-            (urgent.iter().filter(is_open).cloned().collect(), ahead.filter(is_open).cloned().collect());
+        let is_open = |order: &&Order| {
+            !board.running.contains(&order.key()) && !board.done.contains_key(&order.key())
+        };
+        (board.urgent, board.ahead) = (
+            urgent.iter().filter(is_open).cloned().collect(),
+            ahead.filter(is_open).cloned().collect(),
+        );
         board.wanted = urgent.iter().map(Order::key).collect();
         board.is_campaign_busy = false;
         self.has_work.notify_all();
@@ -136,14 +148,21 @@ impl Workers {
         board.ahead.clear();
     }
 
-    /// Takes the finished ones out of `wanted`, after waiting a moment if there are none. `None` if none of them will finish.
+    /// Takes the finished ones out of `wanted`, after waiting a moment if there are none. `None` if
+    /// none of them will finish.
     pub(super) fn finished(&self, wanted: &mut Vec<Order>) -> Option<Vec<(Order, Outcome)>> {
         let mut board = self.board();
         if !wanted.iter().any(|order| board.done.contains_key(&order.key())) {
-            if board.urgent.is_empty() && !wanted.iter().any(|order| board.running.contains(&order.key())) {
+            if board.urgent.is_empty()
+                && !wanted.iter().any(|order| board.running.contains(&order.key()))
+            {
                 return None;
             }
-            board = self.has_results.wait_timeout(board, RESULT_INTERVAL).unwrap_or_else(PoisonError::into_inner).0;
+            board = self
+                .has_results
+                .wait_timeout(board, RESULT_INTERVAL)
+                .unwrap_or_else(PoisonError::into_inner)
+                .0;
         }
         let mut finished = Vec::new();
         wanted.retain(|order| {
@@ -156,11 +175,13 @@ impl Workers {
     fn work(&self, job: usize, evaluate: &dyn Evaluate, monitor: &dyn Monitor) {
         while let Some(order) = self.next(job) {
             monitor.job(job, Doing::Evaluating(order.individual.id));
-            let outcome = isolated(|| evaluate.screen(&order.individual, order.is_known, &self.halt));
+            let outcome =
+                isolated(|| evaluate.screen(&order.individual, order.is_known, &self.halt));
             monitor.job(job, Doing::Waiting);
             let mut board = self.board();
             if matches!(outcome, Ok(Err(_))) {
-                // What comes later in this generation is not begun. If the order is of a later one, its error waits there.
+                // What comes later in this generation is not begun. If the order is of a later one,
+                // its error waits there.
                 board.ahead.clear();
                 if board.wanted.contains(&order.key()) {
                     board.urgent.clear();
@@ -180,11 +201,16 @@ impl Workers {
             // One core is the campaign's own.
             let is_free = !board.is_campaign_busy || (job > 0 && runs_in_flight() < self.jobs);
             let may_look_ahead = is_free && !self.halt.is_set();
-            let Some(order) = board.urgent.pop_front().or_else(|| board.ahead.pop_front_if(|_| may_look_ahead)) else {
+            let Some(order) =
+                board.urgent.pop_front().or_else(|| board.ahead.pop_front_if(|_| may_look_ahead))
+            else {
                 board = if board.ahead.is_empty() {
                     self.has_work.wait(board).unwrap_or_else(PoisonError::into_inner)
                 } else {
-                    self.has_work.wait_timeout(board, LOOK_INTERVAL).unwrap_or_else(PoisonError::into_inner).0
+                    self.has_work
+                        .wait_timeout(board, LOOK_INTERVAL)
+                        .unwrap_or_else(PoisonError::into_inner)
+                        .0
                 };
                 continue;
             };

@@ -6,8 +6,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Added, ConfigError, ConfirmSettings, CoverageSettings, Mutators, NOT_INSTRUMENTED, ObserveSettings, Resolved,
-    RunConfig, Screening, TraceSettings,
+    Added, ConfigError, ConfirmSettings, CoverageSettings, Mutators, NOT_INSTRUMENTED,
+    ObserveSettings, Resolved, RunConfig, Screening, TraceSettings,
 };
 use crate::fuzzing::search::Variant;
 use crate::smt::generator::{STRINGS, general::parts};
@@ -16,8 +16,8 @@ use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::trace::TraceLines;
 use crate::support::duration;
 
-/// The limits of our own variants: CPU time of target and reference, of the run that yields coverage and trace, and of the runs
-/// that confirm.
+/// The limits of our own variants: CPU time of target and reference, of the run that yields
+/// coverage and trace, and of the runs that confirm.
 const LIMIT: Duration = Duration::from_secs(1);
 const OBSERVE_LIMIT: Duration = Duration::from_millis(500);
 const CONFIRM_LIMIT: Duration = Duration::from_secs(5);
@@ -88,11 +88,13 @@ pub(crate) struct RunOptions {
     /// Confirmation of defects.
     #[serde(default)]
     pub(crate) confirm: ConfirmSettings,
-    /// Whether the patterns of defects are learned during the run, and kept out of what is bred; not so in the paper.
+    /// Whether the patterns of defects are learned during the run, and kept out of what is bred;
+    /// not so in the paper.
     pub(crate) learn: Option<bool>,
     /// Patterns of defects that are known beforehand, as SMT-LIB text.
     pub(crate) known: Option<Vec<String>>,
-    /// The parts that the calling program has added. We write this key and the next two, and a new run works them out anew.
+    /// The parts that the calling program has added. We write this key and the next two, and a new
+    /// run works them out anew.
     pub(crate) added: Option<Added>,
     /// What the solvers accept.
     pub(crate) resolved: Option<Resolved>,
@@ -106,21 +108,24 @@ impl RunOptions {
     /// # Errors
     /// [`ConfigError::Read`] and [`ConfigError::Parse`].
     pub(crate) fn read(path: &Path) -> Result<Self, ConfigError> {
-        let text = read_settings(path).map_err(|source| ConfigError::Read { path: path.to_owned(), source })?;
-        let refused = |source| ConfigError::Parse { path: path.to_owned(), source: Box::new(source) };
+        let text = read_settings(path)
+            .map_err(|source| ConfigError::Read { path: path.to_owned(), source })?;
+        let refused =
+            |source| ConfigError::Parse { path: path.to_owned(), source: Box::new(source) };
         let mut options: Self = toml::from_str(&text).map_err(refused)?;
         options.relative_to(path.parent().unwrap_or(Path::new("")));
         Ok(options)
     }
 
-    /// Makes relative paths relative to `folder`, and absolute: a configuration is read again from the run directory, and
-    /// by processes that start elsewhere.
+    /// Makes relative paths relative to `folder`, and absolute: a configuration is read again from
+    /// the run directory, and by processes that start elsewhere.
     pub(crate) fn relative_to(&mut self, folder: &Path) {
         let seeds = self.seeds.iter_mut().filter(|path| path.as_os_str() != "-");
         for each in seeds.chain(self.theories.iter_mut().flatten()) {
             *each = absolute(&folder.join(&*each));
         }
-        let solvers = [&mut self.target, &mut self.reference, &mut self.instrumented].into_iter().flatten();
+        let solvers =
+            [&mut self.target, &mut self.reference, &mut self.instrumented].into_iter().flatten();
         for solver in solvers.chain(self.further_references.iter_mut().flatten()) {
             if let Some(there) = solver_in(folder, solver) {
                 *solver = there;
@@ -179,7 +184,8 @@ impl RunOptions {
 
     /// These options, and where they leave a key open, those of a file.
     pub(crate) fn over_file(self, file: Self) -> Self {
-        // A run has mostly chosen its variant itself, so that gives way to the user's --no-ladder or --generator.
+        // A run has mostly chosen its variant itself, so that gives way to the user's --no-ladder
+        // or --generator.
         let gives_way = self.variant.is_none() && file.screening.is_some();
         let mut options = self.or(file);
         if gives_way && options.variant.is_some_and(|variant| !options.admits(variant)) {
@@ -188,11 +194,13 @@ impl RunOptions {
         options
     }
 
-    /// The defaults of a user's new run, which is to find many different defects. Where the paper's variants and limits are not
-    /// asked for, a short limit tries more scripts, and a long one confirms.
+    /// The defaults of a user's new run, which is to find many different defects. Where the paper's
+    /// variants and limits are not asked for, a short limit tries more scripts, and a long one
+    /// confirms.
     pub(crate) fn unless_told(&self) -> Self {
         let variant = self.variant.unwrap_or(Variant::Diverse);
-        let unless = RunOptions { learn: Some(true), variant: Some(variant), ..RunOptions::default() };
+        let unless =
+            RunOptions { learn: Some(true), variant: Some(variant), ..RunOptions::default() };
         if !variant.is_ours() || self.limit.is_some() {
             return unless;
         }
@@ -202,39 +210,51 @@ impl RunOptions {
 
     /// The guided search that a user's new run takes in place of `diverse`, if it does.
     pub(crate) fn guided_default(&self) -> Option<Variant> {
-        // These steer `diverse`, and would have little effect on the others. But `diverse` ignores added objectives.
+        // These steer `diverse`, and would have little effect on the others. But `diverse` ignores
+        // added objectives.
         let steers = self.crossover.or(self.mutation).is_some() || self.stagnation.is_some();
         let has_objectives = self.added.as_ref().is_some_and(|it| !it.objectives.is_empty());
         let has_lines = self.instrumented.as_ref().is_some_and(|name| name != NOT_INSTRUMENTED);
         let has_mutators = self.added.as_ref().is_some_and(|it| !it.mutators.is_empty());
         // These need parents from the population, which `corpus` does not choose.
-        let variant = if has_objectives || has_lines || has_mutators { Variant::Work } else { Variant::Corpus };
-        (self.variant.is_none() && self.ladder != Some(false) && (has_objectives || !steers)).then_some(variant)
+        let variant = if has_objectives || has_lines || has_mutators {
+            Variant::Work
+        } else {
+            Variant::Corpus
+        };
+        (self.variant.is_none() && self.ladder != Some(false) && (has_objectives || !steers))
+            .then_some(variant)
     }
 
     /// Whether ladder and generator leave room for a variant.
     fn admits(&self, variant: Variant) -> bool {
         !(variant.needs_ladder() && self.ladder == Some(false)
-            || variant == Variant::Smallest && self.generator.as_deref().is_some_and(parts::is_scheduled))
+            || variant == Variant::Smallest
+                && self.generator.as_deref().is_some_and(parts::is_scheduled))
     }
 }
 
-/// A solver that is named by its path, relative to `folder`, by its absolute path; none if it may stay as it is. What is
-/// not in `folder` is looked for in the working folder, as the names of solvers are everywhere else.
+/// A solver that is named by its path, relative to `folder`, by its absolute path; none if it may
+/// stay as it is. What is not in `folder` is looked for in the working folder, as the names of
+/// solvers are everywhere else.
 fn solver_in(folder: &Path, name: &str) -> Option<String> {
     let spec = SolverSpec::parse(name).ok().filter(SolverSpec::is_path)?;
-    let (program, options) = name.trim().split_once(char::is_whitespace).unwrap_or((name.trim(), ""));
+    let (program, options) =
+        name.trim().split_once(char::is_whitespace).unwrap_or((name.trim(), ""));
     if Path::new(program).is_absolute() {
         return None;
     }
     let there = absolute(&folder.join(program)).display().to_string();
     let is_there = SolverSpec::parse(&there).is_ok_and(|spec| Path::new(&spec.name).exists());
-    let found = if is_there { there } else { SolverSpec { options: Vec::new(), ..spec }.to_string() };
+    let found =
+        if is_there { there } else { SolverSpec { options: Vec::new(), ..spec }.to_string() };
     // The name of a solver ends at white space: a path with some could not be read again.
-    (!found.contains(char::is_whitespace)).then(|| format!("{found} {options}").trim_end().to_owned())
+    (!found.contains(char::is_whitespace))
+        .then(|| format!("{found} {options}").trim_end().to_owned())
 }
 
-/// A path that means the same whatever folder it is read in. As it is, if there is no working folder.
+/// A path that means the same whatever folder it is read in. As it is, if there is no working
+/// folder.
 pub fn absolute(path: &Path) -> PathBuf {
     std::path::absolute(path).unwrap_or_else(|_| path.to_owned())
 }
@@ -265,9 +285,15 @@ impl From<&RunConfig> for RunOptions {
             seeds: config.seeds.clone(),
             theories: (!config.theories.is_empty()).then(|| config.theories.clone()),
             trace_lines: Some(config.trace_lines),
-            observe: ObserveSettings { runs: Some(config.observe_runs), soft_limit: config.observe_soft_limit },
+            observe: ObserveSettings {
+                runs: Some(config.observe_runs),
+                soft_limit: config.observe_soft_limit,
+            },
             trace: TraceSettings { max_lines: config.trace_max_lines },
-            coverage: CoverageSettings { mode: Some(config.coverage_mode), rescore: Some(config.rescore) },
+            coverage: CoverageSettings {
+                mode: Some(config.coverage_mode),
+                rescore: Some(config.rescore),
+            },
             confirm: ConfirmSettings {
                 enabled: Some(config.confirm.enabled),
                 limit: Some(config.confirm.limit),

@@ -20,12 +20,18 @@ impl RunOptions {
         let further = self.further_references.as_deref().unwrap_or_default();
         let has_other_references = !further.is_empty()
             && (further.len() != run.further_references.len()
-                || further.iter().zip(&run.further_references).any(|(asked, run)| is_another(Some(asked), run)));
+                || further
+                    .iter()
+                    .zip(&run.further_references)
+                    .any(|(asked, run)| is_another(Some(asked), run)));
         let changed = [
             ("target", is_another(self.target.as_deref(), &run.target)),
             ("reference", is_another(self.reference.as_deref(), &run.reference)),
             ("reference", has_other_references),
-            (if run.ladder { "no-ladder" } else { "ladder" }, differs(self.ladder.as_ref(), Some(&run.ladder))),
+            (
+                if run.ladder { "no-ladder" } else { "ladder" },
+                differs(self.ladder.as_ref(), Some(&run.ladder)),
+            ),
             ("instrumented", differs(self.instrumented.as_ref(), before.instrumented.as_ref())),
             ("variant", differs(self.variant.as_ref(), before.variant.as_ref())),
             ("seed", differs(self.seed.as_ref(), before.seed.as_ref())),
@@ -41,12 +47,21 @@ impl RunOptions {
             ("theories", differs(self.theories.as_ref(), before.theories.as_ref())),
             ("trace-lines", differs(self.trace_lines.as_ref(), before.trace_lines.as_ref())),
             ("observe.runs", differs(self.observe.runs.as_ref(), before.observe.runs.as_ref())),
-            ("observe.soft-limit", differs(self.observe.soft_limit.as_ref(), before.observe.soft_limit.as_ref())),
-            ("trace.max-lines", differs(self.trace.max_lines.as_ref(), before.trace.max_lines.as_ref())),
+            (
+                "observe.soft-limit",
+                differs(self.observe.soft_limit.as_ref(), before.observe.soft_limit.as_ref()),
+            ),
+            (
+                "trace.max-lines",
+                differs(self.trace.max_lines.as_ref(), before.trace.max_lines.as_ref()),
+            ),
             ("coverage.mode", differs(self.coverage.mode.as_ref(), before.coverage.mode.as_ref())),
             ("learn", differs(self.learn.as_ref(), before.learn.as_ref())),
             ("known", differs(self.known.as_ref(), before.known.as_ref())),
-            ("coverage.rescore", differs(self.coverage.rescore.as_ref(), before.coverage.rescore.as_ref())),
+            (
+                "coverage.rescore",
+                differs(self.coverage.rescore.as_ref(), before.coverage.rescore.as_ref()),
+            ),
         ];
         if let Some((key, _)) = changed.into_iter().find(|(_, changed)| *changed) {
             return Err(ConfigError::FixedOnResume { key });
@@ -60,12 +75,14 @@ impl RunOptions {
     }
 }
 
-/// Whether a solver that is asked for is another than the run's. A name without a version means the version that the run
-/// began with.
+/// Whether a solver that is asked for is another than the run's. A name without a version means the
+/// version that the run began with.
 fn is_another(asked: Option<&str>, run: &str) -> bool {
     let Some(asked) = asked else { return false };
     match (SolverSpec::parse(asked), SolverSpec::parse(run)) {
-        (Ok(asked), Ok(run)) => asked != SolverSpec { version: asked.version.as_ref().and(run.version), ..run },
+        (Ok(asked), Ok(run)) => {
+            asked != SolverSpec { version: asked.version.as_ref().and(run.version), ..run }
+        }
         _ => asked != run,
     }
 }

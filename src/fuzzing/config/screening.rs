@@ -14,7 +14,8 @@ pub(crate) struct Screening {
     pub(crate) small_skipped: u16,
     /// Whether fresh scripts come from sources that share the budget.
     pub(crate) scheduled: bool,
-    /// Whether an `unknown` beside a quick reference makes a candidate. It does if that is another version of the target.
+    /// Whether an `unknown` beside a quick reference makes a candidate. It does if that is another
+    /// version of the target.
     pub(crate) unknown_counts: bool,
     /// Whether the ladder counts the work of both solvers.
     pub(crate) compares_work: bool,

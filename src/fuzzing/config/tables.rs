@@ -13,7 +13,8 @@ use crate::support::duration;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
 pub enum CoverageMode {
-    /// All individuals of a generation are scored against the archive as it was at the start of that generation.
+    /// All individuals of a generation are scored against the archive as it was at the start of
+    /// that generation.
     #[default]
     Snapshot,
     /// As printed in the paper: the archive is updated after each individual, in slot order.
@@ -58,8 +59,8 @@ pub enum Mutators {
     Mixed,
 }
 
-/// What the solvers accept, as found when the run began: it decides which scripts are bred, so it is recorded, and a
-/// replay needs no solver.
+/// What the solvers accept, as found when the run began: it decides which scripts are bred, so it
+/// is recorded, and a replay needs no solver.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Resolved {
@@ -71,7 +72,8 @@ pub struct Resolved {
     pub logic: String,
     /// Operators that one of the solvers does not accept.
     pub rejected: Vec<String>,
-    /// Whether the target writes no traces, so that there is nothing to crowd by but the objectives.
+    /// Whether the target writes no traces, so that there is nothing to crowd by but the
+    /// objectives.
     #[serde(default)]
     pub traceless: bool,
 }
@@ -82,8 +84,8 @@ pub struct Stop {
     /// Wall time.
     pub budget: Option<Duration>,
     /// CPU time of the evaluations' solver runs, as far as the search pays for them
-    /// ([`Observation::charged_seconds`](crate::solvers::evaluate::individual::Observation::charged_seconds)): the budget that
-    /// makes variants comparable on a machine with other work.
+    /// ([`Observation::charged_seconds`](crate::solvers::evaluate::individual::Observation::charged_seconds)):
+    /// the budget that makes variants comparable on a machine with other work.
     pub solver_budget: Option<Duration>,
     /// Generations after generation 0.
     pub generations: Option<u32>,

@@ -9,7 +9,10 @@ fn settings(text: &str) -> RunOptions {
 fn defaults_are_the_papers() {
     let config = RunConfig::resolve(RunOptions::default()).unwrap();
     assert_eq!((config.population, config.crossover, config.mutation), (40, 0.75, 0.25));
-    assert_eq!((config.limit, config.confirm.limit), (Duration::from_secs(5), Duration::from_secs(20)));
+    assert_eq!(
+        (config.limit, config.confirm.limit),
+        (Duration::from_secs(5), Duration::from_secs(20))
+    );
     assert_eq!(config.observe_limit, Duration::from_secs(1));
     assert_eq!(config.confirm.share, 0.25);
 }
@@ -21,13 +24,18 @@ fn the_command_line_wins_over_the_file() {
     let config = RunConfig::resolve(line.or(file)).unwrap();
     assert_eq!(config.population, 8);
     assert_eq!(config.limit, Duration::from_secs(2));
-    assert_eq!(config.confirm.limit, Duration::from_secs(8), "four times the limit that was chosen");
+    assert_eq!(
+        config.confirm.limit,
+        Duration::from_secs(8),
+        "four times the limit that was chosen"
+    );
     assert_eq!(config.coverage_mode, CoverageMode::Paper);
 }
 
 #[test]
 fn a_resolved_configuration_reads_back() {
-    let mut config = RunConfig::resolve(settings("budget = '10m'\nvariant = 'stringfuzz'\nseed = 9")).unwrap();
+    let mut config =
+        RunConfig::resolve(settings("budget = '10m'\nvariant = 'stringfuzz'\nseed = 9")).unwrap();
     config.resolved = Some(Resolved {
         target_dialect: Dialect::SmtLib25,
         reference_dialect: Dialect::SmtLib26,
@@ -44,8 +52,8 @@ fn a_target_without_traces_is_crowded_by_distance() {
     let mut config = RunConfig::resolve(settings("")).unwrap();
     assert!(config.crowds_by_traces());
     // Runs that were recorded without this key keep their course.
-    let resolved = "[resolved]\ntarget-dialect = 'smtlib-2.5'\nreference-dialect = 'smtlib-2.5'\nlogic = 'QF_S'\n\
-                    rejected = []\n";
+    let resolved = "[resolved]\ntarget-dialect = 'smtlib-2.5'\nreference-dialect = 'smtlib-2.5'\n\
+                    logic = 'QF_S'\nrejected = []\n";
     config = RunConfig::resolve(settings(resolved)).unwrap();
     assert!(config.crowds_by_traces());
     config = RunConfig::resolve(settings(&format!("{resolved}traceless = true\n"))).unwrap();
@@ -54,8 +62,15 @@ fn a_target_without_traces_is_crowded_by_distance() {
 
 #[test]
 fn unknown_keys_and_bad_ranges_are_refused() {
-    assert!(toml::from_str::<RunOptions>("popsize = 4").unwrap_err().to_string().contains("popsize"));
-    assert!(toml::from_str::<RunOptions>("limit = '5'").unwrap_err().to_string().contains("write a number and a unit"));
+    assert!(
+        toml::from_str::<RunOptions>("popsize = 4").unwrap_err().to_string().contains("popsize")
+    );
+    assert!(
+        toml::from_str::<RunOptions>("limit = '5'")
+            .unwrap_err()
+            .to_string()
+            .contains("write a number and a unit")
+    );
     let message = RunConfig::resolve(settings("crossover = 1.5")).unwrap_err().to_string();
     assert_eq!(message, "`crossover` must be from 0 to 1, not 1.5");
     assert!(RunConfig::resolve(settings("population = 0")).is_err());
@@ -67,7 +82,10 @@ fn a_resumed_run_may_change_when_it_stops_and_nothing_else() {
     let longer = settings("budget = '2m'\npopulation = 8").resuming(&run).unwrap();
     assert_eq!(longer.stop.budget, Some(Duration::from_secs(120)));
     let pinned = RunConfig { target: "z3@5.4.1 a=b".to_owned(), ..run.clone() };
-    assert!(settings("target = 'z3 a=b'").resuming(&pinned).is_ok(), "the version that the run began with");
+    assert!(
+        settings("target = 'z3 a=b'").resuming(&pinned).is_ok(),
+        "the version that the run began with"
+    );
     assert!(settings("target = 'z3@5.4.1 a=b'").resuming(&pinned).is_ok());
     for other in ["z3", "z3@5.4.0 a=b", "cvc5 a=b"] {
         assert!(settings(&format!("target = '{other}'")).resuming(&pinned).is_err(), "{other}");
@@ -91,12 +109,16 @@ fn a_solver_that_is_named_by_a_relative_path_is_recorded_by_an_absolute_one() {
     let beside = folder.path().join("build/mine").display().to_string();
     std::fs::create_dir(folder.path().join("build")).unwrap();
     std::fs::write(&beside, "").unwrap();
-    let text = "target = './build/mine@4.8 a=b  c=d'\nreference = './not-there -q'\ninstrumented = 'z3-gcov x=y'";
+    let text = "target = './build/mine@4.8 a=b  c=d'\nreference = './not-there -q'\n\
+                instrumented = 'z3-gcov x=y'";
     std::fs::write(&path, text).unwrap();
     let RunOptions { target, reference, instrumented, .. } = RunOptions::read(&path).unwrap();
     assert_eq!(target, Some(format!("{beside}@4.8 a=b  c=d")));
     let here = std::env::current_dir().unwrap().join("not-there").display().to_string();
-    assert_eq!((reference, instrumented.as_deref()), (Some(format!("{here} -q")), Some("z3-gcov x=y")));
+    assert_eq!(
+        (reference, instrumented.as_deref()),
+        (Some(format!("{here} -q")), Some("z3-gcov x=y"))
+    );
 }
 
 #[test]
@@ -107,7 +129,10 @@ fn observed_runs_are_part_of_the_configuration() {
     let again: RunOptions = toml::from_str(&config.to_toml().expect("TOML")).expect("settings");
     assert_eq!(RunConfig::resolve(again).expect("sound"), config);
     let other = toml::from_str::<RunOptions>("observe = { soft-limit = 8 }").expect("settings");
-    assert!(matches!(other.resuming(&config), Err(ConfigError::FixedOnResume { key: "observe.soft-limit" })));
+    assert!(matches!(
+        other.resuming(&config),
+        Err(ConfigError::FixedOnResume { key: "observe.soft-limit" })
+    ));
     // A trace without lines would end every run at its first.
     let none = RunConfig::resolve(toml::from_str("trace = { max-lines = 0 }").expect("settings"));
     assert!(matches!(none, Err(ConfigError::Range { key: "trace.max-lines", .. })));
@@ -125,29 +150,51 @@ fn only_stringfuzz_times_several_times() {
 
 #[test]
 fn the_file_names_every_variant_and_option() {
-    let ladder = "[screening]\nsmall-slots = 3\nsmall-skipped = 0\nscheduled = false\nunknown-counts = true\n\
-                  compares-work = true\nladder = { first = 0.1, reference-short = 0.1, reference-long = 0.2, last = 0.5 }";
+    let ladder = "[screening]\nsmall-slots = 3\nsmall-skipped = 0\nscheduled = false\n\
+                  unknown-counts = true\ncompares-work = true\n\
+                  ladder = { first = 0.1, reference-short = 0.1, reference-long = 0.2, last = 0.5 \
+                  }";
     for text in [
-        &format!("variant = 'work-no-probes'\nfurther-references = ['z3']\nadded.mutators = ['mine']\n{ladder}"),
+        &format!(
+            "variant = 'work-no-probes'\nfurther-references = ['z3']\nadded.mutators = ['mine']\n\
+             {ladder}"
+        ),
         "variant = 'diverse'\nladder = false",
         "variant = 'paper'\nladder = true",
     ] {
         let config = RunConfig::resolve(settings(text)).unwrap();
-        assert_eq!(RunConfig::resolve(settings(&config.to_toml().unwrap())).unwrap(), config, "{text}");
+        assert_eq!(
+            RunConfig::resolve(settings(&config.to_toml().unwrap())).unwrap(),
+            config,
+            "{text}"
+        );
     }
 }
 
 #[test]
 fn corpus_is_the_default_unless_an_option_needs_another_search() {
-    for text in ["", "seeds = 'a'", "generator = 'all'", "instrumented = 'none'", "added.generators = ['mine']"] {
+    for text in [
+        "",
+        "seeds = 'a'",
+        "generator = 'all'",
+        "instrumented = 'none'",
+        "added.generators = ['mine']",
+    ] {
         assert_eq!(settings(text).guided_default(), Some(Variant::Corpus), "{text}");
     }
-    for text in ["instrumented = 'z3-gcov'", "added.mutators = ['mine']", "mutation = 0.5\nadded.objectives = ['mine']"]
-    {
+    for text in [
+        "instrumented = 'z3-gcov'",
+        "added.mutators = ['mine']",
+        "mutation = 0.5\nadded.objectives = ['mine']",
+    ] {
         assert_eq!(settings(text).guided_default(), Some(Variant::Work), "{text}");
     }
-    for text in ["mutation = 0.5", "mutation = 0.5\ninstrumented = 'z3-gcov'", "ladder = false", "variant = 'diverse'"]
-    {
+    for text in [
+        "mutation = 0.5",
+        "mutation = 0.5\ninstrumented = 'z3-gcov'",
+        "ladder = false",
+        "variant = 'diverse'",
+    ] {
         assert_eq!(settings(text).guided_default(), None, "{text}");
     }
 }

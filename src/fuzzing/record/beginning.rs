@@ -1,4 +1,5 @@
-//! What a run begins with, and what is read of it later: configuration, environment, lines and seeds.
+//! What a run begins with, and what is read of it later: configuration, environment, lines and
+//! seeds.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Read};
@@ -41,24 +42,30 @@ pub(super) fn write(
     write_atomically(&path, &json)?;
     directory.write_json(names::ENVIRONMENT, environment)?;
     screening_file::write(directory, config)?;
-    // A directory that has a configuration is a run that can be resumed: what comes after it is made then too, and what
-    // comes before it may be there when a new run begins (`RunDirectory::check_free`).
+    // A directory that has a configuration is a run that can be resumed: what comes after it is
+    // made then too, and what comes before it may be there when a new run begins
+    // (`RunDirectory::check_free`).
     write_config(directory, config)
 }
 
 /// Writes a large table as compressed JSON.
 pub(super) fn write_table(path: &Path, table: &impl Serialize) -> Result<(), RecordError> {
     let json = serde_json::to_vec(table).map_err(|error| RecordError::damaged(path, error))?;
-    let compressed = zstd::encode_all(json.as_slice(), COMPRESSION_LEVEL).map_err(RecordError::write(path))?;
+    let compressed =
+        zstd::encode_all(json.as_slice(), COMPRESSION_LEVEL).map_err(RecordError::write(path))?;
     write_atomically(path, &compressed)
 }
 
 pub(super) fn read_table<T: DeserializeOwned>(path: &Path) -> Result<T, RecordError> {
     let bytes = fs::read(path).map_err(RecordError::read(path))?;
-    let decoder = zstd::Decoder::new(bytes.as_slice()).map_err(|error| RecordError::damaged(path, error))?;
+    let decoder =
+        zstd::Decoder::new(bytes.as_slice()).map_err(|error| RecordError::damaged(path, error))?;
     let mut json = Vec::new();
     // One that claims to be larger ends in the middle, which is no table.
-    decoder.take(LARGEST_TABLE).read_to_end(&mut json).map_err(|error| RecordError::damaged(path, error))?;
+    decoder
+        .take(LARGEST_TABLE)
+        .read_to_end(&mut json)
+        .map_err(|error| RecordError::damaged(path, error))?;
     serde_json::from_slice(&json).map_err(|error| RecordError::damaged(path, error))
 }
 
@@ -66,7 +73,10 @@ pub(super) fn read_table<T: DeserializeOwned>(path: &Path) -> Result<T, RecordEr
 ///
 /// # Errors
 /// [`RecordError::Write`]; an earlier one stays.
-pub(super) fn write_config(directory: &RunDirectory, config: &RunConfig) -> Result<(), RecordError> {
+pub(super) fn write_config(
+    directory: &RunDirectory,
+    config: &RunConfig,
+) -> Result<(), RecordError> {
     let path = directory.path(names::CONFIG);
     let toml = config.to_toml().map_err(|error| RecordError::damaged(&path, error))?;
     directory.write(names::CONFIG, toml.as_bytes())
@@ -103,8 +113,8 @@ pub(crate) fn check_ladder(config: &RunConfig, root: &Path) -> Result<(), Record
     let table = fs::File::open(root.join(names::EVALUATIONS)).map(BufReader::new);
     let header = table.ok().and_then(|table| table.lines().next()?.ok()).unwrap_or_default();
     if !config.ladder && header.contains(WORK_COLUMN) {
-        let why = "the run has a ladder of limits, but neither [screening] here nor screening.toml describes it; copy that \
-                   from a run with the same solvers";
+        let why = "the run has a ladder of limits, but neither [screening] here nor \
+                   screening.toml describes it; copy that from a run with the same solvers";
         return Err(RecordError::damaged(&root.join(names::CONFIG), why));
     }
     Ok(())
@@ -117,7 +127,11 @@ pub(crate) fn check_ladder(config: &RunConfig, root: &Path) -> Result<(), Record
 pub fn read_lines(root: &Path) -> Result<LineTable, RecordError> {
     let path = root.join(names::OBSERVATIONS).join(LINES);
     let table: LineTable = read_table(&path)?;
-    if table.is_sound() { Ok(table) } else { Err(RecordError::damaged(&path, "a line has no file or no number")) }
+    if table.is_sound() {
+        Ok(table)
+    } else {
+        Err(RecordError::damaged(&path, "a line has no file or no number"))
+    }
 }
 
 /// The names and texts of a run's seeds.

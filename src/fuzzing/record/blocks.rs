@@ -1,4 +1,5 @@
-//! The files of a run with block coverage: the map of the target's code, what was reached, and the corpus.
+//! The files of a run with block coverage: the map of the target's code, what was reached, and the
+//! corpus.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -62,9 +63,13 @@ impl Reached {
     pub(crate) fn read(root: &Path) -> Option<Self> {
         let last: BlocksRow = read_last_row(&root.join(names::BLOCKS)).ok()??;
         let CodeMap { file, blocks, functions, changed } = read_code(root).ok()??;
-        let of = |part: u64, all: u64, thing| format!("{} of {}", grouped(&part.to_string(), ','), tallied(all, thing));
-        let (blocks, functions) =
-            (of(last.blocks, blocks, "block"), of(last.functions, functions.len() as u64, "function"));
+        let of = |part: u64, all: u64, thing| {
+            format!("{} of {}", grouped(&part.to_string(), ','), tallied(all, thing))
+        };
+        let (blocks, functions) = (
+            of(last.blocks, blocks, "block"),
+            of(last.functions, functions.len() as u64, "function"),
+        );
         let missed = last.changed_functions.zip(changed.as_ref()).map(|(reached, changed)| {
             let all = changed.len() as u64;
             format!("not reached: {}", of(all.saturating_sub(reached), all, "changed function"))

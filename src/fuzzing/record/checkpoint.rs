@@ -18,7 +18,8 @@ pub struct Checkpoint {
 impl Checkpoint {
     pub(super) fn write(&self, directory: &RunDirectory) -> Result<(), RecordError> {
         let path = directory.path(names::CHECKPOINT);
-        let head = serde_json::to_vec(&self.record).map_err(|error| RecordError::damaged(&path, error))?;
+        let head =
+            serde_json::to_vec(&self.record).map_err(|error| RecordError::damaged(&path, error))?;
         directory.write(names::CHECKPOINT, &frame::encode(&head, &self.archive))
     }
 
@@ -32,9 +33,10 @@ impl Checkpoint {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
             Err(source) => return Err(RecordError::Read { path: path.to_owned(), source }),
         };
-        let (head, archive, _) =
-            frame::decode(&bytes).ok_or_else(|| RecordError::damaged(path, "its checksum is wrong"))?;
-        let record = serde_json::from_slice(head).map_err(|error| RecordError::damaged(path, error))?;
+        let (head, archive, _) = frame::decode(&bytes)
+            .ok_or_else(|| RecordError::damaged(path, "its checksum is wrong"))?;
+        let record =
+            serde_json::from_slice(head).map_err(|error| RecordError::damaged(path, error))?;
         Ok(Some(Checkpoint { record, archive: archive.to_vec() }))
     }
 }

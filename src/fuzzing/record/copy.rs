@@ -5,7 +5,8 @@ use std::path::Path;
 
 use crate::support::storage::{RecordError, RunDirectory, names};
 
-/// What a replay writes besides its beginning, in the order in which a run writes it: the summary comes last.
+/// What a replay writes besides its beginning, in the order in which a run writes it: the summary
+/// comes last.
 const OF_THE_SEARCH: [&str; 20] = [
     names::OBSERVATIONS,
     names::EVALUATIONS,
@@ -37,7 +38,8 @@ pub(crate) fn copy_search(from: &Path, to: &RunDirectory) -> Result<(), RecordEr
     replace(&OF_THE_SEARCH, from, to)
 }
 
-/// The same for the defect store and its folders alone. A replay runs no solver, so it takes over what became of the candidates.
+/// The same for the defect store and its folders alone. A replay runs no solver, so it takes over
+/// what became of the candidates.
 pub(crate) fn copy_candidates(from: &Path, to: &RunDirectory) -> Result<(), RecordError> {
     replace(&[names::STORE, names::CANDIDATES, names::DEFECTS], from, to)
 }
@@ -46,7 +48,9 @@ fn replace(names: &[&str], from: &Path, to: &RunDirectory) -> Result<(), RecordE
     for name in names {
         let (source, target) = (from.join(name), to.path(name));
         if target.is_dir() {
-            fs::remove_dir_all(&target).and_then(|()| fs::create_dir(&target)).map_err(RecordError::write(&target))?;
+            fs::remove_dir_all(&target)
+                .and_then(|()| fs::create_dir(&target))
+                .map_err(RecordError::write(&target))?;
         } else if target.exists() {
             fs::remove_file(&target).map_err(RecordError::write(&target))?;
         }

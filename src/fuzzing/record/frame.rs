@@ -1,7 +1,8 @@
 //! Frames: the checksummed records of the observation log and of the checkpoint.
 //!
-//! A frame is a mark, the lengths of a JSON head and a binary body, a checksum over both, the head, the body. A log is
-//! frames one after another; whatever stands after the last whole frame is what a killed process left.
+//! A frame is a mark, the lengths of a JSON head and a binary body, a checksum over both, the head,
+//! the body. A log is frames one after another; whatever stands after the last whole frame is what
+//! a killed process left.
 
 use sha2::{Digest, Sha256};
 
@@ -31,7 +32,8 @@ pub(super) fn encode(head: &[u8], body: &[u8]) -> Vec<u8> {
     frame
 }
 
-/// Head and body of the frame at the start of `bytes`, and what follows it; `None` if there is no sound frame.
+/// Head and body of the frame at the start of `bytes`, and what follows it; `None` if there is no
+/// sound frame.
 pub(super) fn decode(bytes: &[u8]) -> Option<(&[u8], &[u8], &[u8])> {
     let (prefix, rest) = bytes.split_at_checked(PREFIX)?;
     if prefix[..4] != MARK {
@@ -65,17 +67,24 @@ mod tests {
     proptest! {
         #[test]
         fn frames_read_back_one_after_another(
-            head in proptest::collection::vec(any::<u8>(), 0..40), body in proptest::collection::vec(any::<u8>(), 0..40)
+            head in proptest::collection::vec(any::<u8>(), 0..40),
+            body in proptest::collection::vec(any::<u8>(), 0..40),
         ) {
             let mut bytes = encode(&head, &body);
             bytes.extend(encode(b"next", b""));
             let (first_head, first_body, rest) = decode(&bytes).expect("a frame");
             prop_assert_eq!((first_head, first_body), (head.as_slice(), body.as_slice()));
-            prop_assert_eq!(decode(rest).expect("a frame"), (b"next".as_slice(), b"".as_slice(), b"".as_slice()));
+            prop_assert_eq!(
+                decode(rest).expect("a frame"),
+                (b"next".as_slice(), b"".as_slice(), b"".as_slice())
+            );
         }
 
         #[test]
-        fn a_frame_with_a_flipped_byte_is_none(place in any::<prop::sample::Index>(), flip in 1_u8..) {
+        fn a_frame_with_a_flipped_byte_is_none(
+            place in any::<prop::sample::Index>(),
+            flip in 1_u8..,
+        ) {
             let mut bytes = encode(b"{\"id\":1}", b"body");
             let place = place.index(bytes.len());
             bytes[place] ^= flip;

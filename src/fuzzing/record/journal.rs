@@ -1,7 +1,7 @@
 //! `log.jsonl`: what all modules log while a run goes on, as JSON lines.
 //!
-//! A process logs through one subscriber, which is set up before it knows of a run directory; so the subscriber writes
-//! to [`Journal`], and what comes before a journal is opened goes nowhere.
+//! A process logs through one subscriber, which is set up before it knows of a run directory; so
+//! the subscriber writes to [`Journal`], and what comes before a journal is opened goes nowhere.
 
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write};
@@ -25,7 +25,11 @@ impl Journal {
     /// [`RecordError::Write`].
     pub fn open(directory: &RunDirectory) -> Result<(), RecordError> {
         let path = directory.path(names::LOG);
-        let file = OpenOptions::new().create(true).append(true).open(&path).map_err(RecordError::write(&path))?;
+        let file = OpenOptions::new()
+            .create(true)
+            .append(true)
+            .open(&path)
+            .map_err(RecordError::write(&path))?;
         *FILE.lock().unwrap_or_else(PoisonError::into_inner) = Some(file);
         Ok(())
     }

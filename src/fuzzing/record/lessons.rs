@@ -1,5 +1,6 @@
-//! `known.jsonl`: what a run has learned of its candidates, one JSON object a line, each with the generation before which it was
-//! learned: what is bred depends on it, and so it is replayed like evaluations.
+//! `known.jsonl`: what a run has learned of its candidates, one JSON object a line, each with the
+//! generation before which it was learned: what is bred depends on it, and so it is replayed like
+//! evaluations.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,10 +17,11 @@ pub struct Lesson {
     pub generation: u32,
     /// The individual.
     pub id: u32,
-    /// The reduced script in the target's dialect; none if the candidate was not slow when it was looked at again.
+    /// The reduced script in the target's dialect; none if the candidate was not slow when it was
+    /// looked at again.
     pub core: Option<String>,
-    /// Whether the reduction was stopped before its end. Without a reduced script: whether it stays open that a candidate of the
-    /// ladder is slow, because the target did not answer it.
+    /// Whether the reduction was stopped before its end. Without a reduced script: whether it stays
+    /// open that a candidate of the ladder is slow, because the target did not answer it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unfinished: bool,
     /// The reduced script with wider bit-vectors, which is confirmed in its place.
@@ -60,7 +62,8 @@ impl LessonStore {
         self.write()
     }
 
-    /// Forgets what was learned before generations that come after this one: they are bred again, and perhaps otherwise.
+    /// Forgets what was learned before generations that come after this one: they are bred again,
+    /// and perhaps otherwise.
     pub(super) fn keep_until(&mut self, generation: Option<u32>) -> Result<(), RecordError> {
         let before = self.lessons.len();
         self.lessons.retain(|lesson| generation.is_some_and(|last| lesson.generation <= last));
@@ -70,7 +73,8 @@ impl LessonStore {
     fn write(&self) -> Result<(), RecordError> {
         let mut text = String::new();
         for lesson in &self.lessons {
-            text += &serde_json::to_string(lesson).map_err(|error| RecordError::damaged(&self.path, error))?;
+            text += &serde_json::to_string(lesson)
+                .map_err(|error| RecordError::damaged(&self.path, error))?;
             text.push('\n');
         }
         write_atomically(&self.path, text.as_bytes())
@@ -87,7 +91,9 @@ pub fn read_lessons(root: &Path) -> Result<Vec<Lesson>, RecordError> {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(Vec::new()),
         text => text.map_err(RecordError::read(&path))?,
     };
-    text.lines().map(|line| serde_json::from_str(line).map_err(|error| RecordError::damaged(&path, error))).collect()
+    text.lines()
+        .map(|line| serde_json::from_str(line).map_err(|error| RecordError::damaged(&path, error)))
+        .collect()
 }
 
 #[cfg(test)]

@@ -1,9 +1,10 @@
-//! The observation log: every evaluation and every generation of a run, in the order in which they ended.
+//! The observation log: every evaluation and every generation of a run, in the order in which they
+//! ended.
 //!
-//! Evaluations are found by fingerprint, so that each stands for itself: where bytes are damaged, the frames before and
-//! behind them are used. Similarities and the sizes of generations speak of individuals by number. They are of use only
-//! while the run breeds what it bred before; where it does not any more, it says so ([`ObservationLog::agrees`]), and they
-//! are forgotten.
+//! Evaluations are found by fingerprint, so that each stands for itself: where bytes are damaged,
+//! the frames before and behind them are used. Similarities and the sizes of generations speak of
+//! individuals by number. They are of use only while the run breeds what it bred before; where it
+//! does not any more, it says so ([`ObservationLog::agrees`]), and they are forgotten.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -51,7 +52,8 @@ pub struct StoppedWithin {
 #[derive(Debug)]
 pub struct ObservationLog {
     file: AppendFile,
-    /// By fingerprint: the individual's number ([`UNNUMBERED`] if another has it now), and where its frame is.
+    /// By fingerprint: the individual's number ([`UNNUMBERED`] if another has it now), and where
+    /// its frame is.
     evaluations: FxHashMap<u128, (u32, Place)>,
     /// The fingerprints of the individuals, by number.
     numbers: FxHashMap<u32, u128>,
@@ -68,8 +70,9 @@ pub struct ObservationLog {
 const UNNUMBERED: u32 = u32::MAX;
 
 impl ObservationLog {
-    /// Opens a log to go on with it, or makes one. What stands behind the last sound frame is cut off and kept in a file
-    /// beside the log; damage before that is left as it is. [`ObservationLog::notes`] are for the user to be told of both.
+    /// Opens a log to go on with it, or makes one. What stands behind the last sound frame is cut
+    /// off and kept in a file beside the log; damage before that is left as it is.
+    /// [`ObservationLog::notes`] are for the user to be told of both.
     ///
     /// # Errors
     /// [`RecordError`] if it cannot be read or written.
@@ -125,8 +128,10 @@ impl ObservationLog {
         self.stopped = None;
         match head {
             FrameHead::Observation { observation, .. } => {
-                let key = key(observation).ok_or_else(|| self.damaged("a fingerprint is not a hexadecimal number"))?;
-                if let Some(before) = self.numbers.insert(observation.id, key).filter(|before| *before != key)
+                let key = key(observation)
+                    .ok_or_else(|| self.damaged("a fingerprint is not a hexadecimal number"))?;
+                if let Some(before) =
+                    self.numbers.insert(observation.id, key).filter(|before| *before != key)
                     && let Some((number, _)) = self.evaluations.get_mut(&before)
                 {
                     *number = UNNUMBERED;
@@ -134,7 +139,9 @@ impl ObservationLog {
                 self.evaluations.insert(key, (observation.id, place));
                 self.highest = self.highest.max(Some(observation.id));
             }
-            FrameHead::Rebred { generation, first_id, .. } => self.forget_from(*generation, *first_id),
+            FrameHead::Rebred { generation, first_id, .. } => {
+                self.forget_from(*generation, *first_id)
+            }
             FrameHead::Generation { generation, offspring, .. } => {
                 self.generations.insert(*generation, *offspring);
                 self.note_similarities(body)?;
@@ -148,7 +155,8 @@ impl ObservationLog {
         Ok(())
     }
 
-    /// Forgets what was recorded by numbers: of individuals from one on, and of generations from one on.
+    /// Forgets what was recorded by numbers: of individuals from one on, and of generations from
+    /// one on.
     fn forget_from(&mut self, generation: u32, first_id: u32) {
         self.numbers.retain(|id, _| *id < first_id);
         self.highest = self.highest.min(first_id.checked_sub(1));
@@ -160,7 +168,8 @@ impl ObservationLog {
     }
 
     fn note_similarities(&mut self, body: &[u8]) -> Result<(), RecordError> {
-        let pairs = similarities::decode(body).ok_or_else(|| self.damaged("similarities cannot be read"))?;
+        let pairs = similarities::decode(body)
+            .ok_or_else(|| self.damaged("similarities cannot be read"))?;
         self.similarities.extend(pairs);
         Ok(())
     }
@@ -189,12 +198,13 @@ impl ObservationLog {
         self.damage.notes(self.file.path())
     }
 
-    /// Whether what is recorded of these individuals' numbers is of these individuals: false if the run that is recorded
-    /// bred others at this place.
+    /// Whether what is recorded of these individuals' numbers is of these individuals: false if the
+    /// run that is recorded bred others at this place.
     pub fn agrees(&self, individuals: impl IntoIterator<Item = (u32, u128)>) -> bool {
         individuals.into_iter().all(|(id, fingerprint)| {
             let same_number = self.numbers.get(&id).is_none_or(|&other| other == fingerprint);
-            let number = self.evaluations.get(&fingerprint).map_or(UNNUMBERED, |&(number, _)| number);
+            let number =
+                self.evaluations.get(&fingerprint).map_or(UNNUMBERED, |&(number, _)| number);
             same_number && (number == id || number == UNNUMBERED)
         })
     }
@@ -209,14 +219,19 @@ impl ObservationLog {
         self.evaluations.contains_key(&fingerprint)
     }
 
-    /// The fingerprints of all evaluated individuals with numbers below `id`, in no particular order.
+    /// The fingerprints of all evaluated individuals with numbers below `id`, in no particular
+    /// order.
     pub fn fingerprints_before(&self, id: u32) -> impl Iterator<Item = u128> + '_ {
-        self.evaluations.iter().filter(move |(_, (other, _))| *other < id).map(|(&fingerprint, _)| fingerprint)
+        self.evaluations
+            .iter()
+            .filter(move |(_, (other, _))| *other < id)
+            .map(|(&fingerprint, _)| fingerprint)
     }
 
     /// Whether an individual with this number or a later one was evaluated.
     pub fn has_from(&self, id: u32) -> bool {
-        self.highest >= Some(id) && self.evaluations.values().any(|(other, _)| (id..UNNUMBERED).contains(other))
+        self.highest >= Some(id)
+            && self.evaluations.values().any(|(other, _)| (id..UNNUMBERED).contains(other))
     }
 
     /// The recorded evaluation of the individual with this fingerprint.
@@ -228,16 +243,21 @@ impl ObservationLog {
     }
 
     /// The same, with what the ladder added to it.
-    pub(crate) fn find_climbed(&self, fingerprint: u128) -> Result<Option<(Recorded, Climbed)>, RecordError> {
+    pub(crate) fn find_climbed(
+        &self,
+        fingerprint: u128,
+    ) -> Result<Option<(Recorded, Climbed)>, RecordError> {
         let Some((_, place)) = self.evaluations.get(&fingerprint) else { return Ok(None) };
         let bytes = self.file.read_at(place.offset, place.length)?;
-        let (head, body, _) = frame::decode(&bytes).ok_or_else(|| self.damaged("a record has a wrong checksum"))?;
+        let (head, body, _) =
+            frame::decode(&bytes).ok_or_else(|| self.damaged("a record has a wrong checksum"))?;
         let (FrameHead::Observation { observation: head, .. }, climbed) =
             compact::decode(head).map_err(|error| self.damaged(error))?
         else {
             return Err(self.damaged("a record is not an evaluation"));
         };
-        let coverage = head.has_coverage.then(|| LineCounts::decode(body).map(Arc::new)).transpose();
+        let coverage =
+            head.has_coverage.then(|| LineCounts::decode(body).map(Arc::new)).transpose();
         let observation = Observation {
             target: head.target.into(),
             reference: head.reference.into(),
@@ -288,11 +308,20 @@ impl ObservationLog {
         spent: Spent,
     ) -> Result<(), RecordError> {
         let individual = &evaluated.individual;
-        if self.evaluations.get(&individual.fingerprint).is_some_and(|(id, _)| *id == individual.id.0) {
+        if self
+            .evaluations
+            .get(&individual.fingerprint)
+            .is_some_and(|(id, _)| *id == individual.id.0)
+        {
             return Ok(());
         }
         let observation = Box::new(ObservationHead::new(evaluated, trace_lines));
-        let counts = evaluated.observation.coverage.as_ref().map(|counts| counts.encode()).unwrap_or_default();
+        let counts = evaluated
+            .observation
+            .coverage
+            .as_ref()
+            .map(|counts| counts.encode())
+            .unwrap_or_default();
         let Some(climbed) = climbed else {
             return self.append(&FrameHead::Observation { spent, observation }, &counts);
         };
@@ -302,7 +331,12 @@ impl ObservationLog {
     }
 
     /// Appends that from here on the run breeds others than it bred before.
-    pub(super) fn append_rebred(&mut self, generation: u32, first_id: u32, spent: Spent) -> Result<(), RecordError> {
+    pub(super) fn append_rebred(
+        &mut self,
+        generation: u32,
+        first_id: u32,
+        spent: Spent,
+    ) -> Result<(), RecordError> {
         self.append(&FrameHead::Rebred { spent, generation, first_id }, &[])
     }
 
@@ -356,7 +390,12 @@ impl ObservationLog {
         self.append_encoded(head, &json, body)
     }
 
-    fn append_encoded(&mut self, head: &FrameHead, encoded: &[u8], body: &[u8]) -> Result<(), RecordError> {
+    fn append_encoded(
+        &mut self,
+        head: &FrameHead,
+        encoded: &[u8],
+        body: &[u8],
+    ) -> Result<(), RecordError> {
         let (offset, bytes) = (self.file.length(), frame::encode(encoded, body));
         self.file.append(&bytes)?;
         self.note(head, body, Place { offset, length: bytes.len() })

@@ -1,8 +1,9 @@
 //! The run directory: the only place that writes results.
 //!
-//! Truth is the *observation log* (`observations/log`): one checksummed frame per evaluation, appended as it happens,
-//! and one per finished generation. Everything else can be made again from it and the configuration; the CSV files and
-//! the checkpoint are there for people and for speed. Rows are flushed one by one, whole files are replaced atomically.
+//! Truth is the *observation log* (`observations/log`): one checksummed frame per evaluation,
+//! appended as it happens, and one per finished generation. Everything else can be made again from
+//! it and the configuration; the CSV files and the checkpoint are there for people and for speed.
+//! Rows are flushed one by one, whole files are replaced atomically.
 
 mod beginning;
 pub(crate) mod blocks;
@@ -32,7 +33,9 @@ pub use lessons::{Lesson, read_lessons};
 pub(crate) use log::Climbed;
 pub use log::{Damage, ObservationLog, Recorded, Similarities, StoppedWithin};
 pub(crate) use reader::read_records;
-pub use reader::{DefectRun, RecordedDefect, read_defects, read_members, read_population, read_summary};
+pub use reader::{
+    DefectRun, RecordedDefect, read_defects, read_members, read_population, read_summary,
+};
 pub use recorder::{OBSERVATION_LOG, Recorder};
 pub use result_set::ResultSet;
 pub(crate) use scripts::ScriptLog;

@@ -28,13 +28,15 @@ pub fn read_population(root: &Path) -> Result<BTreeMap<u32, PathBuf>, RecordErro
     let mut scripts = BTreeMap::new();
     for entry in fs::read_dir(&folder).map_err(RecordError::read(&folder))? {
         let path = entry.map_err(RecordError::read(&folder))?.path();
-        let number = path.file_stem().and_then(|stem| stem.to_str()).and_then(|stem| stem.parse().ok());
+        let number =
+            path.file_stem().and_then(|stem| stem.to_str()).and_then(|stem| stem.parse().ok());
         scripts.extend(number.map(|number| (number, path)));
     }
     Ok(scripts)
 }
 
-/// The numbers of the individuals in the population: of the final one if the run `is_over`, else of the last checkpoint.
+/// The numbers of the individuals in the population: of the final one if the run `is_over`, else of
+/// the last checkpoint.
 ///
 /// # Errors
 /// [`RecordError::Read`], [`RecordError::Damaged`].
@@ -43,7 +45,9 @@ pub fn read_members(root: &Path, is_over: bool) -> Result<Vec<u32>, RecordError>
         return Ok(read_population(root)?.into_keys().collect());
     }
     let checkpoint = Checkpoint::read(&root.join(names::CHECKPOINT))?;
-    Ok(checkpoint.map_or_else(Vec::new, |state| state.record.population.iter().map(|member| member.id).collect()))
+    Ok(checkpoint.map_or_else(Vec::new, |state| {
+        state.record.population.iter().map(|member| member.id).collect()
+    }))
 }
 
 /// A suspicion with what its folder holds.
@@ -57,13 +61,17 @@ pub struct RecordedDefect {
     pub instance: String,
     /// Its reduced form, if that is what was confirmed.
     pub reduced: Option<String>,
-    /// All runs: of the script as it was found those of the search, and those that confirm of the reduced form if there is one.
+    /// All runs: of the script as it was found those of the search, and those that confirm of the
+    /// reduced form if there is one.
     pub runs: Vec<DefectRun>,
 }
 
 /// A row of a suspicion's `runs.csv`, as far as readers need it. Times are CPU seconds.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-#[expect(missing_docs, reason = "the columns are described in docs/reference/run-directory.md, with units")]
+#[expect(
+    missing_docs,
+    reason = "the columns are described in docs/reference/run-directory.md, with units"
+)]
 pub struct DefectRun {
     pub purpose: String,
     pub solver: String,
@@ -72,7 +80,8 @@ pub struct DefectRun {
     pub cpu_seconds: f64,
 }
 
-/// All suspicions, by number. Nothing is changed, so that another process may still work in the directory.
+/// All suspicions, by number. Nothing is changed, so that another process may still work in the
+/// directory.
 ///
 /// # Errors
 /// [`RecordError::Read`], [`RecordError::Damaged`].
@@ -106,14 +115,19 @@ impl RecordedDefect {
 /// The folders of a run's defects and candidates with their records, by number.
 pub(crate) fn read_records(root: &Path) -> Result<Vec<(PathBuf, DefectRecord)>, RecordError> {
     let mut records = Vec::new();
-    for home in [names::DEFECTS, names::CANDIDATES].map(|name| root.join(name)).iter().filter(|home| home.is_dir()) {
+    for home in [names::DEFECTS, names::CANDIDATES]
+        .map(|name| root.join(name))
+        .iter()
+        .filter(|home| home.is_dir())
+    {
         for entry in fs::read_dir(home).map_err(RecordError::read(home))? {
             let folder = entry.map_err(RecordError::read(home))?.path();
             let path = folder.join(RECORD);
-            // A folder without a record is the user's, or was left by a killed run of an older release.
+            // A folder without a record is the user's, or was left by a killed run of an older
+            // release.
             let Ok(json) = fs::read(&path) else { continue };
-            let record: DefectRecord =
-                serde_json::from_slice(&json).map_err(|error| RecordError::damaged(&path, error))?;
+            let record: DefectRecord = serde_json::from_slice(&json)
+                .map_err(|error| RecordError::damaged(&path, error))?;
             records.push((folder, record));
         }
     }
@@ -127,8 +141,8 @@ mod tests {
     use crate::fuzzing::record::format::ResultRow;
     use crate::support::storage::{read_last_row, read_rows};
 
-    const HEADER: &str = "id,limit_seconds,target_result,target_seconds,target_memory_bytes,reference_result,\
-                          reference_seconds,reference_memory_bytes\n";
+    const HEADER: &str = "id,limit_seconds,target_result,target_seconds,target_memory_bytes,\
+                          reference_result,reference_seconds,reference_memory_bytes\n";
 
     #[test]
     fn a_row_that_is_being_written_is_left_out_and_one_that_is_wrong_is_an_error() {
@@ -139,7 +153,12 @@ mod tests {
         let rows: Vec<ResultRow> = read_rows(&path).unwrap();
         assert_eq!((rows.len(), rows[0].id, rows[0].target_seconds), (1, 7, 10.01));
         fs::write(&path, format!("{HEADER}seven,10,timeout,10.01,5,unsat,0.02,6\n")).unwrap();
-        assert!(read_rows::<ResultRow>(&path).unwrap_err().to_string().contains("result_set.csv is damaged"));
+        assert!(
+            read_rows::<ResultRow>(&path)
+                .unwrap_err()
+                .to_string()
+                .contains("result_set.csv is damaged")
+        );
     }
 
     #[test]
@@ -151,7 +170,8 @@ mod tests {
         fs::write(&path, HEADER).unwrap();
         assert_eq!(last(), None);
         for count in [1, 3, 2_000, 10_000] {
-            let rows: Vec<String> = (1..=count).map(|id| format!("{id},10,timeout,10.01,5,unsat,0.02,6\n")).collect();
+            let rows: Vec<String> =
+                (1..=count).map(|id| format!("{id},10,timeout,10.01,5,unsat,0.02,6\n")).collect();
             fs::write(&path, format!("{HEADER}{}99999,10,tim", rows.concat())).unwrap();
             assert_eq!(last(), Some(count), "{count} rows");
         }

@@ -1,4 +1,5 @@
-//! What a campaign writes, in the order in which it has to be written to survive a kill at any moment.
+//! What a campaign writes, in the order in which it has to be written to survive a kill at any
+//! moment.
 
 mod evaluations;
 mod generations;
@@ -11,8 +12,8 @@ use super::Climbed;
 use super::beginning;
 use super::checkpoint::Checkpoint;
 use super::format::{
-    Aftermath, CoverageRow, Environment, EvaluationRow, FrontRow, GenerationRow, LineTable, PopulationRow, Spent,
-    Summary, SuspectRow,
+    Aftermath, CoverageRow, Environment, EvaluationRow, FrontRow, GenerationRow, LineTable,
+    PopulationRow, Spent, Summary, SuspectRow,
 };
 use super::lessons::{Lesson, LessonStore};
 use super::log::ObservationLog;
@@ -42,7 +43,8 @@ pub struct Recorder {
     /// A run with a ladder has none, because it ends many generations a second.
     populations: Option<Table<PopulationRow>>,
     traces: TraceStore,
-    /// Only for the released methods that return or change the folders of candidates. A campaign never opens it.
+    /// Only for the released methods that return or change the folders of candidates. A campaign
+    /// never opens it.
     pub(crate) folders: OnceLock<DefectStore>,
     suspects: SuspectStore,
     lessons: LessonStore,
@@ -58,8 +60,8 @@ pub struct Recorder {
 }
 
 impl Recorder {
-    /// Begins a record in a new directory. `seeds` are the names and texts of the seeds that were admitted: the user's
-    /// folder may be another one when the run is resumed or replayed.
+    /// Begins a record in a new directory. `seeds` are the names and texts of the seeds that were
+    /// admitted: the user's folder may be another one when the run is resumed or replayed.
     ///
     /// # Errors
     /// [`RecordError::Write`].
@@ -74,8 +76,9 @@ impl Recorder {
         Self::open(directory, config)
     }
 
-    /// Goes on in the directory of an earlier run. The checkpoint is `None` if there is none or it is of no use (then
-    /// the reason is given); the run then begins anew on the recorded evaluations.
+    /// Goes on in the directory of an earlier run. The checkpoint is `None` if there is none or it
+    /// is of no use (then the reason is given); the run then begins anew on the recorded
+    /// evaluations.
     ///
     /// # Errors
     /// [`RecordError`].
@@ -91,16 +94,22 @@ impl Recorder {
         if let Ok(Some(Checkpoint { record, .. })) = &checkpoint {
             let generation = record.generation;
             let rows = recorder.evaluations.keep_while(|row| row.generation <= generation)?;
-            let generations = recorder.generations.keep_while(|row| row.generation <= generation)?;
+            let generations =
+                recorder.generations.keep_while(|row| row.generation <= generation)?;
             if rows != record.evaluations || generations != u64::from(generation) + 1 {
                 let path = recorder.directory.path(names::EVALUATIONS);
-                checkpoint = Err(RecordError::damaged(&path, "it lacks rows of finished generations"));
+                checkpoint =
+                    Err(RecordError::damaged(&path, "it lacks rows of finished generations"));
             }
         }
         if !matches!(checkpoint, Ok(Some(_))) {
             recorder.begin_anew()?;
         }
-        let last = checkpoint.as_ref().ok().and_then(Option::as_ref).map(|checkpoint| checkpoint.record.generation);
+        let last = checkpoint
+            .as_ref()
+            .ok()
+            .and_then(Option::as_ref)
+            .map(|checkpoint| checkpoint.record.generation);
         recorder.suspects.keep_until(last)?;
         recorder.keep_populations_until(last)?;
         // What was learned after the last recorded generation is known from the next one on.
@@ -126,7 +135,9 @@ impl Recorder {
             checkpointed: None,
             log: ObservationLog::open(&observations.join(OBSERVATION_LOG))?,
             generations: Table::open(&directory.path(names::GENERATIONS))?,
-            populations: (!config.ladder).then(|| Table::open(&directory.path(names::POPULATIONS))).transpose()?,
+            populations: (!config.ladder)
+                .then(|| Table::open(&directory.path(names::POPULATIONS)))
+                .transpose()?,
             traces: TraceStore::open(&observations.join(TRACES))?,
             folders: OnceLock::new(),
             suspects: SuspectStore::open(directory.root())?,
@@ -158,7 +169,8 @@ impl Recorder {
         self.log.notes()
     }
 
-    /// Forgets the checkpoint that [`Recorder::resume`] gave: the run begins anew on the recorded evaluations.
+    /// Forgets the checkpoint that [`Recorder::resume`] gave: the run begins anew on the recorded
+    /// evaluations.
     ///
     /// # Errors
     /// [`RecordError::Write`].
@@ -171,11 +183,17 @@ impl Recorder {
         Ok(())
     }
 
-    /// Records that the run breeds others than it bred before, from this generation and this individual on.
+    /// Records that the run breeds others than it bred before, from this generation and this
+    /// individual on.
     ///
     /// # Errors
     /// [`RecordError::Write`].
-    pub fn rebred(&mut self, generation: u32, first_id: u32, spent: Spent) -> Result<(), RecordError> {
+    pub fn rebred(
+        &mut self,
+        generation: u32,
+        first_id: u32,
+        spent: Spent,
+    ) -> Result<(), RecordError> {
         self.log.append_rebred(generation, first_id, spent)?;
         self.traces.keep_only(|id| id < first_id)
     }
@@ -217,15 +235,15 @@ impl Recorder {
         internal_errors::count(&self.directory.path(names::INTERNAL_ERRORS))
     }
 
-    /// What came after the search when this run stopped last, and the wall seconds of it; nothing of a new run, or of one
-    /// whose summary cannot be read.
+    /// What came after the search when this run stopped last, and the wall seconds of it; nothing
+    /// of a new run, or of one whose summary cannot be read.
     pub fn afterwards(&self) -> (Aftermath, f64) {
         let summary = read_summary(self.directory.root()).ok().flatten();
         summary.map(|summary| (summary.aftermath, summary.afterwards_seconds)).unwrap_or_default()
     }
 
-    /// What the run had used when it stopped last: the log does not have what was confirmed after its last record, but the
-    /// summary has, where there is one.
+    /// What the run had used when it stopped last: the log does not have what was confirmed after
+    /// its last record, but the summary has, where there is one.
     pub fn spent(&self) -> Spent {
         let logged = self.log.spent();
         let Ok(Some(summary)) = read_summary(self.directory.root()) else { return logged };
@@ -250,8 +268,8 @@ impl Recorder {
         self.lessons.add(lesson)
     }
 
-    /// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV has it (not where no lines
-    /// were counted), the summary (last: where it is, all is).
+    /// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV
+    /// has it (not where no lines were counted), the summary (last: where it is, all is).
     ///
     /// # Errors
     /// [`RecordError::Write`].

@@ -1,4 +1,5 @@
-//! What a run ends with: its population as scripts, the front, the coverage of the archive, the summary.
+//! What a run ends with: its population as scripts, the front, the coverage of the archive, the
+//! summary.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -12,8 +13,8 @@ use crate::support::storage::{RecordError, RunDirectory, names, table};
 /// Where scripts are put until they all are there.
 const NEW_POPULATION: &str = "population.new";
 
-/// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV has it (not where no lines
-/// were counted), the summary (last: where it is, all is).
+/// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV has
+/// it (not where no lines were counted), the summary (last: where it is, all is).
 ///
 /// # Errors
 /// [`RecordError::Write`].
@@ -35,7 +36,10 @@ pub(super) fn write(
 }
 
 /// Replaces the folder of the population as a whole.
-fn replace_population(directory: &RunDirectory, population: &BTreeMap<String, String>) -> Result<(), RecordError> {
+fn replace_population(
+    directory: &RunDirectory,
+    population: &BTreeMap<String, String>,
+) -> Result<(), RecordError> {
     let folder = directory.path(names::POPULATION);
     let new = directory.path(NEW_POPULATION);
     let remove = |path: &Path| match fs::remove_dir_all(path) {

@@ -1,4 +1,5 @@
-//! `result_set.csv`: the final population at a higher limit, one row after the other, so that a stop loses only the runs under way.
+//! `result_set.csv`: the final population at a higher limit, one row after the other, so that a
+//! stop loses only the runs under way.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +15,8 @@ pub struct ResultSet {
 }
 
 impl ResultSet {
-    /// Opens the table of a run, or makes it. Rows that were measured at another limit are dropped: they do not compare.
+    /// Opens the table of a run, or makes it. Rows that were measured at another limit are dropped:
+    /// they do not compare.
     ///
     /// # Errors
     /// [`RecordError`].
@@ -74,7 +76,10 @@ mod tests {
         }
         std::fs::write(root.join(names::CONFIG), "").unwrap();
         let directory = RunDirectory::open(&root).unwrap();
-        assert_eq!(ResultSet::open(&directory, 10.0).unwrap().rows().keys().copied().collect::<Vec<_>>(), [1, 3]);
+        assert_eq!(
+            ResultSet::open(&directory, 10.0).unwrap().rows().keys().copied().collect::<Vec<_>>(),
+            [1, 3]
+        );
         assert!(ResultSet::open(&directory, 20.0).unwrap().rows().is_empty());
     }
 }

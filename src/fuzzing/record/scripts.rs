@@ -1,5 +1,6 @@
-//! `observations/scripts`: every script that a run bred, one frame for each generation. With them a replay and a resumed run
-//! do not depend on the generators and mutations of the program that reads them.
+//! `observations/scripts`: every script that a run bred, one frame for each generation. With them a
+//! replay and a resumed run do not depend on the generators and mutations of the program that reads
+//! them.
 
 use std::collections::BTreeMap;
 use std::io::Read;
@@ -63,7 +64,8 @@ impl ScriptLog {
         path.is_file().then(|| Self::index(AppendFile::read_only(&path)?)).transpose()
     }
 
-    /// Damage, and what a killed process left of a frame, are passed over: that generation is bred again.
+    /// Damage, and what a killed process left of a frame, are passed over: that generation is bred
+    /// again.
     fn index(file: AppendFile) -> Result<Self, RecordError> {
         let mut log = ScriptLog { file, places: BTreeMap::new() };
         let mut next = Some(0);
@@ -93,8 +95,12 @@ impl ScriptLog {
         self.places.contains_key(&generation)
     }
 
-    /// The individuals of a generation; none if it is not recorded, or a script of it cannot be read.
-    pub(crate) fn generation(&self, generation: u32) -> Result<Option<Vec<Arc<Individual>>>, RecordError> {
+    /// The individuals of a generation; none if it is not recorded, or a script of it cannot be
+    /// read.
+    pub(crate) fn generation(
+        &self,
+        generation: u32,
+    ) -> Result<Option<Vec<Arc<Individual>>>, RecordError> {
         let Some(place) = self.places.get(&generation) else { return Ok(None) };
         let bytes = self.file.read_at(place.offset, place.length)?;
         let records = frame::decode(&bytes).and_then(|(_, body, _)| {
@@ -102,16 +108,24 @@ impl ScriptLog {
             zstd::Decoder::new(body).ok()?.take(LARGEST_GENERATION).read_to_end(&mut json).ok()?;
             serde_json::from_slice::<Vec<Record>>(&json).ok()
         });
-        Ok(records.and_then(|records| records.into_iter().map(|record| record.individual(generation)).collect()))
+        Ok(records.and_then(|records| {
+            records.into_iter().map(|record| record.individual(generation)).collect()
+        }))
     }
 
     /// Records a generation, before any of it is evaluated.
-    pub(super) fn append(&mut self, generation: u32, individuals: &[Arc<Individual>]) -> Result<(), RecordError> {
-        let records: Vec<Record> = individuals.iter().map(|individual| Record::of(individual)).collect();
+    pub(super) fn append(
+        &mut self,
+        generation: u32,
+        individuals: &[Arc<Individual>],
+    ) -> Result<(), RecordError> {
+        let records: Vec<Record> =
+            individuals.iter().map(|individual| Record::of(individual)).collect();
         let damaged = |error| RecordError::damaged(self.file.path(), error);
         let head = serde_json::to_vec(&Head { generation }).map_err(damaged)?;
         let json = serde_json::to_vec(&records).map_err(damaged)?;
-        let body = zstd::bulk::compress(&json, COMPRESSION_LEVEL).map_err(RecordError::write(self.file.path()))?;
+        let body = zstd::bulk::compress(&json, COMPRESSION_LEVEL)
+            .map_err(RecordError::write(self.file.path()))?;
         let (offset, bytes) = (self.file.length(), frame::encode(&head, &body));
         self.file.append(&bytes)?;
         self.note(generation, Place { offset, length: bytes.len() });
@@ -134,14 +148,25 @@ impl Record {
             parents: individual.parents.clone(),
             fingerprint: format!("{:032x}", individual.fingerprint),
             // One that cannot be printed leaves a text that cannot be read.
-            script: print(&individual.script, DIALECT, &PrintOptions::default()).unwrap_or_else(|_| "(".to_owned()),
+            script: print(&individual.script, DIALECT, &PrintOptions::default())
+                .unwrap_or_else(|_| "(".to_owned()),
         }
     }
 
     fn individual(self, generation: u32) -> Option<Arc<Individual>> {
         let Record { id, slot, origin, operator, parents, fingerprint, script } = self;
-        let script = parse(&script, FILE, &ParseOptions { dialect: Some(DIALECT) }).ok()?.compacted();
+        let script =
+            parse(&script, FILE, &ParseOptions { dialect: Some(DIALECT) }).ok()?.compacted();
         let fingerprint = u128::from_str_radix(&fingerprint, 16).ok()?;
-        Some(Arc::new(Individual { id, generation, slot, script, origin, operator, parents, fingerprint }))
+        Some(Arc::new(Individual {
+            id,
+            generation,
+            slot,
+            script,
+            origin,
+            operator,
+            parents,
+            fingerprint,
+        }))
     }
 }

@@ -1,4 +1,5 @@
-//! `suspects.csv` and `suspects/`: scripts on which a solver may be wrong, one of each structural class, for a hunt to judge.
+//! `suspects.csv` and `suspects/`: scripts on which a solver may be wrong, one of each structural
+//! class, for a hunt to judge.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -40,11 +41,12 @@ impl SuspectStore {
         Ok(())
     }
 
-    /// Forgets suspects of later generations, which are evaluated again: which script of a class is kept must not depend on
-    /// where a run was interrupted.
+    /// Forgets suspects of later generations, which are evaluated again: which script of a class is
+    /// kept must not depend on where a run was interrupted.
     pub(super) fn keep_until(&mut self, generation: Option<u32>) -> Result<(), RecordError> {
         let is_kept = |row: &SuspectRow| generation.is_some_and(|last| row.generation <= last);
-        let forgotten: Vec<SuspectRow> = read_suspects(&self.root)?.into_iter().filter(|row| !is_kept(row)).collect();
+        let forgotten: Vec<SuspectRow> =
+            read_suspects(&self.root)?.into_iter().filter(|row| !is_kept(row)).collect();
         // Scripts first: a row without its script would be worse than the other way round.
         for row in &forgotten {
             let path = path_of(&self.root, row.id);
@@ -64,9 +66,12 @@ impl SuspectStore {
         self.classes.is_empty()
     }
 
-    /// Whether a script of this class would be another suspect: the first of its class, and not one of too many.
+    /// Whether a script of this class would be another suspect: the first of its class, and not one
+    /// of too many.
     pub(super) fn wants(&self, suspicion: Suspicion, class: &str) -> bool {
-        self.classes.get(&suspicion).is_none_or(|known| known.len() < MOST && !known.contains(class))
+        self.classes
+            .get(&suspicion)
+            .is_none_or(|known| known.len() < MOST && !known.contains(class))
     }
 
     /// Adds a suspect that is wanted.
@@ -83,7 +88,8 @@ pub fn path_of(root: &Path, id: u32) -> PathBuf {
     root.join(names::SUSPECTS).join(format!("{id:06}.smt2"))
 }
 
-/// The suspects of the run in `root`, in the order in which they were found; none of a run that kept none.
+/// The suspects of the run in `root`, in the order in which they were found; none of a run that
+/// kept none.
 ///
 /// # Errors
 /// [`RecordError::Read`], [`RecordError::Damaged`].
@@ -114,7 +120,10 @@ mod tests {
         store.add(&row(7, 0, "a"), "(check-sat)\n").unwrap();
         assert!(!store.wants(Suspicion::Contradiction, "a") && store.wants(Suspicion::Crash, "a"));
         let again = SuspectStore::open(folder.path()).unwrap();
-        assert!(!again.wants(Suspicion::Contradiction, "a") && again.wants(Suspicion::Contradiction, "b"));
+        assert!(
+            !again.wants(Suspicion::Contradiction, "a")
+                && again.wants(Suspicion::Contradiction, "b")
+        );
         assert_eq!(fs::read_to_string(path_of(folder.path(), 7)).unwrap(), "(check-sat)\n");
     }
 

@@ -23,8 +23,9 @@ impl TraceStore {
         self.folder.join(id.to_string())
     }
 
-    /// Keeps an individual's trace, so that it survives a power cut. On a local disk that takes 0.4 to 0.9 ms more than
-    /// a plain write (traces of 4 KB to 2 MB), and the evaluation before it seconds.
+    /// Keeps an individual's trace, so that it survives a power cut. On a local disk that takes 0.4
+    /// to 0.9 ms more than a plain write (traces of 4 KB to 2 MB), and the evaluation before it
+    /// seconds.
     ///
     /// # Errors
     /// [`RecordError::Write`].
@@ -32,11 +33,13 @@ impl TraceStore {
         write_atomically(&self.path(id), &trace.encode())
     }
 
-    /// An individual's trace, which has so many lines; `None` if it was not kept, or is damaged: it can be made again.
+    /// An individual's trace, which has so many lines; `None` if it was not kept, or is damaged: it
+    /// can be made again.
     pub fn load(&self, id: u32, lines: u64) -> Option<Trace> {
         let path = self.path(id);
         let trace = match std::fs::read(&path) {
-            Ok(bytes) => Trace::decode_of_length(&bytes, lines).map_err(|error| RecordError::damaged(&path, error)),
+            Ok(bytes) => Trace::decode_of_length(&bytes, lines)
+                .map_err(|error| RecordError::damaged(&path, error)),
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return None,
             Err(source) => Err(RecordError::Read { path, source }),
         };
@@ -48,7 +51,8 @@ impl TraceStore {
         let content = std::fs::read_dir(&self.folder).map_err(RecordError::read(&self.folder))?;
         for entry in content {
             let path = entry.map_err(RecordError::read(&self.folder))?.path();
-            let id = path.file_name().and_then(|name| name.to_str()).and_then(|name| name.parse().ok());
+            let id =
+                path.file_name().and_then(|name| name.to_str()).and_then(|name| name.parse().ok());
             if !id.is_some_and(&is_alive) {
                 std::fs::remove_file(&path).map_err(RecordError::write(&path))?;
             }

@@ -14,11 +14,13 @@ use crate::solvers::evaluate::EvaluateError;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 
-/// The last limit is the run's divided by this. `results/speed/README.md` says how well that predicts the whole limit.
+/// The last limit is the run's divided by this. `results/speed/README.md` says how well that
+/// predicts the whole limit.
 const LAST_SHARE: u32 = 8;
 /// The shortest last limit, unless the run's is shorter.
 const SHORTEST_LAST: Duration = Duration::from_millis(125);
-/// The first limit is this many times the target's median run, and the last one at least twice that.
+/// The first limit is this many times the target's median run, and the last one at least twice
+/// that.
 const FACTOR: f64 = 3.0;
 /// About what a reference costs: below that, it is cheaper to let the target go on.
 const SHORTEST_FIRST: Duration = Duration::from_millis(25);
@@ -26,7 +28,8 @@ const SHORTEST_FIRST: Duration = Duration::from_millis(25);
 const SHORT_REFERENCE_SHARE: u32 = 40;
 /// The longest run of the calibration.
 const LONGEST_CALIBRATION: Duration = Duration::from_millis(250);
-/// Runs of a trivial script of which the quickest is a solver's start. The first ones are new processes.
+/// Runs of a trivial script of which the quickest is a solver's start. The first ones are new
+/// processes.
 const TRIVIAL_RUNS: usize = 6;
 /// A run that did less work than this says little about the solver's rate.
 const LEAST_WORK: u64 = 2000;
@@ -47,12 +50,14 @@ pub(crate) struct Rungs {
     /// Of the target's whole run. A script that uses it up is a candidate.
     #[serde(with = "seconds")]
     pub(crate) last: Duration,
-    /// The same in the target's own units, if it counts its work. Some loops never look at it, so both limits hold.
+    /// The same in the target's own units, if it counts its work. Some loops never look at it, so
+    /// both limits hold.
     pub(crate) last_work: Option<u64>,
 }
 
 impl Rungs {
-    /// Those of a run with this `limit`, from the solvers' runs on a trivial script and the target's on a few of the run's.
+    /// Those of a run with this `limit`, from the solvers' runs on a trivial script and the
+    /// target's on a few of the run's.
     pub(crate) fn calibrated(
         solver: &Solver,
         references: &References,
@@ -61,15 +66,23 @@ impl Rungs {
         interrupt: &Interrupt,
     ) -> Result<Self, EvaluateError> {
         let run = |script: &Script, limit| {
-            target::run(solver, script, target::Step { limit, ..target::Step::default() }, interrupt)
+            target::run(
+                solver,
+                script,
+                target::Step { limit, ..target::Step::default() },
+                interrupt,
+            )
         };
         let longest = (limit / 4).min(LONGEST_CALIBRATION);
-        let trivial = parse(solver.profile.self_test.script(), "", &ParseOptions::default()).unwrap_or_default();
-        let question = Question { script: &trivial, seed: None, limit: longest, check_model: false };
+        let trivial = parse(solver.profile.self_test.script(), "", &ParseOptions::default())
+            .unwrap_or_default();
+        let question =
+            Question { script: &trivial, seed: None, limit: longest, check_model: false };
         let (mut start, mut of_references) = (f64::INFINITY, f64::INFINITY);
         for _ in 0..TRIVIAL_RUNS {
             start = start.min(run(&trivial, longest)?.timed.cpu_seconds);
-            of_references = of_references.min(references.slowest(&question, interrupt).map_err(failure)?);
+            of_references =
+                of_references.min(references.slowest(&question, interrupt).map_err(failure)?);
         }
         // Only the median counts, so a run far above a trivial one need not end.
         let patience = milliseconds(2.0 * FACTOR * start).max(SHORTEST_LAST / 2).min(longest);
@@ -82,15 +95,20 @@ impl Rungs {
         Ok(Rungs::fitted(runs, milliseconds(of_references), limit))
     }
 
-    /// The rungs for these CPU seconds and counts of work of the target, and this quickest run of the references.
+    /// The rungs for these CPU seconds and counts of work of the target, and this quickest run of
+    /// the references.
     fn fitted(mut runs: Vec<(f64, Option<u64>)>, of_references: Duration, limit: Duration) -> Self {
         runs.sort_by(|one, other| one.0.total_cmp(&other.0));
-        let [start, median] = [0, runs.len() / 2].map(|place| runs.get(place).map_or(0.0, |(seconds, _)| *seconds));
+        let [start, median] =
+            [0, runs.len() / 2].map(|place| runs.get(place).map_or(0.0, |(seconds, _)| *seconds));
         let first = milliseconds(FACTOR * median).max(SHORTEST_FIRST);
         // A solver that is slow to start must not seem slow on every script.
         let last = (limit / LAST_SHARE).max(SHORTEST_LAST).max(2 * first).min(limit);
         let rate = |&(seconds, work): &(f64, Option<u64>)| {
-            Some(work.filter(|work| *work >= LEAST_WORK)? as f64 / (seconds - start).max(seconds / 2.0))
+            Some(
+                work.filter(|work| *work >= LEAST_WORK)? as f64
+                    / (seconds - start).max(seconds / 2.0),
+            )
         };
         let fastest = runs.iter().filter_map(rate).reduce(f64::max);
         let reference_long = limit / REFERENCE_SHARE;
@@ -99,7 +117,9 @@ impl Rungs {
             reference_short: (of_references + limit / SHORT_REFERENCE_SHARE).min(reference_long),
             reference_long,
             last,
-            last_work: fastest.map(|rate| ((rate * last.as_secs_f64()) as u64).clamp(LEAST_WORK, u32::MAX.into())),
+            last_work: fastest.map(|rate| {
+                ((rate * last.as_secs_f64()) as u64).clamp(LEAST_WORK, u32::MAX.into())
+            }),
         }
     }
 }
@@ -115,13 +135,19 @@ mod seconds {
 
     use serde::{Deserialize, Deserializer, Serializer};
 
-    pub(super) fn serialize<S: Serializer>(time: &Duration, serializer: S) -> Result<S::Ok, S::Error> {
+    pub(super) fn serialize<S: Serializer>(
+        time: &Duration,
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
         serializer.serialize_f64(time.as_secs_f64())
     }
 
-    pub(super) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Duration, D::Error> {
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Duration, D::Error> {
         let time = Duration::try_from_secs_f64(f64::deserialize(deserializer)?).ok();
-        time.filter(|time| !time.is_zero()).ok_or_else(|| serde::de::Error::custom("expected seconds above 0"))
+        time.filter(|time| !time.is_zero())
+            .ok_or_else(|| serde::de::Error::custom("expected seconds above 0"))
     }
 }
 
@@ -131,7 +157,10 @@ mod tests {
 
     fn fitted(runs: &[(f64, Option<u64>)]) -> (u128, u128, Option<u64>) {
         let rungs = Rungs::fitted(runs.to_vec(), Duration::from_millis(3), Duration::from_secs(1));
-        assert_eq!([rungs.reference_short, rungs.reference_long], [28, 100].map(Duration::from_millis));
+        assert_eq!(
+            [rungs.reference_short, rungs.reference_long],
+            [28, 100].map(Duration::from_millis)
+        );
         (rungs.first.as_millis(), rungs.last.as_millis(), rungs.last_work)
     }
 

@@ -19,7 +19,8 @@ use crate::solvers::solver::statistics::statistics;
 
 /// What the run showed.
 pub(super) struct TargetRun {
-    /// Reaching the limit of work is a timeout, and a `sat` whose model our evaluator refutes is an invalid model.
+    /// Reaching the limit of work is a timeout, and a `sat` whose model our evaluator refutes is an
+    /// invalid model.
     pub(super) timed: Timed,
     /// Its count of work, if the solver has one and came to print it.
     pub(super) work: Option<u64>,
@@ -64,8 +65,11 @@ pub(super) fn run(
 ) -> Result<TargetRun, EvaluateError> {
     let Step { limit, most_work, pause, counts, breakpoints } = step;
     let asking = asking_as(script, &target.profile.model);
-    let unsupported = undecided_operator(script, target).map(|operator| Answer::Unsupported(operator.to_owned()));
-    let text = match unsupported.map_or_else(|| text_for(asking.as_ref().unwrap_or(script), target), Err) {
+    let unsupported =
+        undecided_operator(script, target).map(|operator| Answer::Unsupported(operator.to_owned()));
+    let text = match unsupported
+        .map_or_else(|| text_for(asking.as_ref().unwrap_or(script), target), Err)
+    {
         Ok(text) => {
             text + target.work_question().unwrap_or_default()
                 + target.statistics_question().filter(|_| counts).unwrap_or_default()
@@ -80,28 +84,61 @@ pub(super) fn run(
             });
         }
     };
-    let options = RunOptions { model: asking.is_some(), soft_limit: most_work, ..RunOptions::default() };
+    let options =
+        RunOptions { model: asking.is_some(), soft_limit: most_work, ..RunOptions::default() };
     let hit = Cell::default();
-    let watching = Watching { pause, covering: breakpoints.map(|breakpoints| Covering { breakpoints, hit: &hit }) };
-    let (answer, run) =
-        target.solve_watching(&text, &Limits::cpu(limit.as_secs_f64()), watching, interrupt, options)?;
+    let watching = Watching {
+        pause,
+        covering: breakpoints.map(|breakpoints| Covering { breakpoints, hit: &hit }),
+    };
+    let (answer, run) = target.solve_watching(
+        &text,
+        &Limits::cpu(limit.as_secs_f64()),
+        watching,
+        interrupt,
+        options,
+    )?;
     let output = run.stdout_text();
-    let work = output.lines().rev().find_map(|line| line.strip_prefix("(:rlimit ")?.strip_suffix(')')?.parse().ok());
-    let counters = output.find("\n(:").filter(|_| counts).map(|at| statistics(&output[at..])).unwrap_or_default();
+    let work = output
+        .lines()
+        .rev()
+        .find_map(|line| line.strip_prefix("(:rlimit ")?.strip_suffix(')')?.parse().ok());
+    let counters = output
+        .find("\n(:")
+        .filter(|_| counts)
+        .map(|at| statistics(&output[at..]))
+        .unwrap_or_default();
     let has_used_up = work.zip(most_work).is_some_and(|(work, most)| work >= most);
-    let answer = if asking.is_some() && answer.is_refusal() { without_model(target, &run, &output) } else { answer };
+    let answer = if asking.is_some() && answer.is_refusal() {
+        without_model(target, &run, &output)
+    } else {
+        answer
+    };
     let (answer, model_holds) = match answer {
         Answer::Interrupted => return Err(EvaluateError::Interrupted),
         Answer::Unknown(_) | Answer::Rejected(_) if has_used_up => (Answer::Timeout, false),
         Answer::Sat if asking.is_some() => {
-            match verdict_within(model_in(&output), script, target.profile.dialect, evaluate::Limits::SMALL) {
-                ModelVerdict::Refuted(why) => (Answer::InvalidModel(why.into_iter().next().unwrap_or_default()), false),
+            match verdict_within(
+                model_in(&output),
+                script,
+                target.profile.dialect,
+                evaluate::Limits::SMALL,
+            ) {
+                ModelVerdict::Refuted(why) => {
+                    (Answer::InvalidModel(why.into_iter().next().unwrap_or_default()), false)
+                }
                 verdict => (Answer::Sat, verdict == ModelVerdict::Satisfies),
             }
         }
         answer => (answer, false),
     };
-    Ok(TargetRun { timed: Timed::of(answer, &run), work, model_holds, counters, blocks: hit.take() })
+    Ok(TargetRun {
+        timed: Timed::of(answer, &run),
+        work,
+        model_holds,
+        counters,
+        blocks: hit.take(),
+    })
 }
 
 /// The answer without the errors behind it: a solver has no model to print after `unsat`.
@@ -111,5 +148,8 @@ fn without_model(target: &Solver, run: &Run, output: &str) -> Answer {
         has_answered |= Answer::said(line).is_some();
         !(has_answered && line.starts_with("(error"))
     });
-    Answer::with_crashes(&Run { stdout: kept.collect::<String>().into_bytes(), ..run.clone() }, &target.profile.crashes)
+    Answer::with_crashes(
+        &Run { stdout: kept.collect::<String>().into_bytes(), ..run.clone() },
+        &target.profile.crashes,
+    )
 }

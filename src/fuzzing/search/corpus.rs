@@ -1,4 +1,5 @@
-//! The corpus: for each block, the simplest script that reached it while it was rare. Scripts are known by their numbers.
+//! The corpus: for each block, the simplest script that reached it while it was rare. Scripts are
+//! known by their numbers.
 
 use std::collections::BTreeMap;
 
@@ -10,9 +11,11 @@ use crate::support::random::FuzzRng;
 
 /// No script counts as cheaper than so many CPU seconds.
 const LEAST_SECONDS: f64 = 0.01;
-/// What a script has beside its rare blocks, so that there are parents when no block is rare any more.
+/// What a script has beside its rare blocks, so that there are parents when no block is rare any
+/// more.
 const LEAST_WEIGHT: f64 = 0.1;
-/// A script's chance falls with the root of its age in so many scripts: a late find lies beside code that little else reaches.
+/// A script's chance falls with the root of its age in so many scripts: a late find lies beside
+/// code that little else reaches.
 const AGEING: f64 = 300.0;
 
 #[derive(Debug, Default)]
@@ -33,7 +36,8 @@ struct Entry {
 }
 
 impl Corpus {
-    /// Gives a script those of its rare blocks that no simpler or equally simple one holds. One without blocks leaves the corpus.
+    /// Gives a script those of its rare blocks that no simpler or equally simple one holds. One
+    /// without blocks leaves the corpus.
     pub(crate) fn offer(
         &mut self,
         id: u32,
@@ -44,7 +48,8 @@ impl Corpus {
     ) {
         let mut held = 0;
         for &block in blocks {
-            if let Some((holder, entry)) = self.holders.get(&block).and_then(|it| Some((it, self.entries.get_mut(it)?)))
+            if let Some((holder, entry)) =
+                self.holders.get(&block).and_then(|it| Some((it, self.entries.get_mut(it)?)))
             {
                 if entry.complexity <= complexity {
                     continue;
@@ -64,7 +69,9 @@ impl Corpus {
 
     /// Takes in that a block of this weight is no longer rare.
     pub(crate) fn note_common(&mut self, block: u32, weight: u64) {
-        if let Some(entry) = self.holders.get(&block).and_then(|holder| self.entries.get_mut(holder)) {
+        if let Some(entry) =
+            self.holders.get(&block).and_then(|holder| self.entries.get_mut(holder))
+        {
             entry.rare -= weight;
         }
     }
@@ -74,16 +81,21 @@ impl Corpus {
         self.entries.entry(id).and_modify(|entry| entry.seconds += seconds);
     }
 
-    /// So many parents. A script's chance is its rare blocks per second of solver time: where few scripts have been, most is
-    /// left to find. Its offspring make those blocks common, so the search moves on to what they have found. The chance falls
-    /// with the root of its complexity, because large offspring are seldom candidates, and take long to reduce.
+    /// So many parents. A script's chance is its rare blocks per second of solver time: where few
+    /// scripts have been, most is left to find. Its offspring make those blocks common, so the
+    /// search moves on to what they have found. The chance falls with the root of its complexity,
+    /// because large offspring are seldom candidates, and take long to reduce.
     pub(crate) fn parents(&self, count: usize, rng: &mut FuzzRng) -> Vec<u32> {
         let newest = self.entries.keys().next_back().copied().unwrap_or(0);
         let weight = |(&id, it): (&u32, &Entry)| {
             let age = 1.0 + f64::from(newest - id) / AGEING;
-            (it.rare as f64 + LEAST_WEIGHT) / it.seconds / (age * it.complexity.max(1) as f64).sqrt()
+            (it.rare as f64 + LEAST_WEIGHT)
+                / it.seconds
+                / (age * it.complexity.max(1) as f64).sqrt()
         };
-        let Ok(distribution) = WeightedIndex::new(self.entries.iter().map(weight)) else { return Vec::new() };
+        let Ok(distribution) = WeightedIndex::new(self.entries.iter().map(weight)) else {
+            return Vec::new();
+        };
         let ids: Vec<u32> = self.entries.keys().copied().collect();
         (0..count).map(|_| ids[distribution.sample(rng)]).collect()
     }
@@ -105,7 +117,9 @@ mod tests {
     #[test]
     fn a_script_stays_while_it_is_the_simplest_for_some_block() {
         let mut corpus = Corpus::default();
-        for (id, complexity, blocks) in [(0, 9, &[1, 2][..]), (1, 5, &[1]), (2, 5, &[1]), (3, 7, &[1, 2])] {
+        for (id, complexity, blocks) in
+            [(0, 9, &[1, 2][..]), (1, 5, &[1]), (2, 5, &[1]), (3, 7, &[1, 2])]
+        {
             corpus.offer(id, complexity, 0.0, blocks, |_| 1);
         }
         assert_eq!([0, 1, 2, 3].map(|id| corpus.contains(id)), [false, true, false, true]);
@@ -140,7 +154,9 @@ mod tests {
     fn parents_hold_many_rare_blocks_and_have_cost_little() {
         let mut corpus = Corpus::default();
         assert!(corpus.parents(3, &mut rng_for(0, 0, 0)).is_empty());
-        (0..4).for_each(|id| corpus.offer(id, 1, 0.0, &[id], |block| if block == 1 { 1 } else { 10 }));
+        (0..4).for_each(|id| {
+            corpus.offer(id, 1, 0.0, &[id], |block| if block == 1 { 1 } else { 10 })
+        });
         corpus.charge(2, 1.0);
         corpus.note_common(3, 10);
         let parents = corpus.parents(1000, &mut rng_for(0, 0, 0));

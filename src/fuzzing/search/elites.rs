@@ -1,8 +1,10 @@
-//! The quality-diversity archive: of each kind of script the best one, so that no kind crowds out another.
+//! The quality-diversity archive: of each kind of script the best one, so that no kind crowds out
+//! another.
 //!
-//! After Mouret and Clune: *Illuminating search spaces by mapping elites*, 2015, with the power schedule of `AFLFast`
-//! (Böhme, Pham, Roychoudhury, CCS 2016) for who has offspring. A population in which scripts compete with each other
-//! ends as relatives of the first slow one. Here a script competes only within its *cell*, which the caller names.
+//! After Mouret and Clune: *Illuminating search spaces by mapping elites*, 2015, with the power
+//! schedule of `AFLFast` (Böhme, Pham, Roychoudhury, CCS 2016) for who has offspring. A population
+//! in which scripts compete with each other ends as relatives of the first slow one. Here a script
+//! competes only within its *cell*, which the caller names.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -26,12 +28,14 @@ pub struct Quality {
 const STEPS: f64 = 32.0;
 
 impl Quality {
-    /// `Greater` if this one is the better. A slow script is better than any quick one. Of slow ones the less complex is
-    /// better; of quick ones the one with the longer lead, then the one that covers what is rarer.
+    /// `Greater` if this one is the better. A slow script is better than any quick one. Of slow
+    /// ones the less complex is better; of quick ones the one with the longer lead, then the one
+    /// that covers what is rarer.
     fn compare(&self, other: &Self) -> Ordering {
         let of_slow = || other.complexity.cmp(&self.complexity);
         let step = |each: &Self| (each.lead * STEPS).floor();
-        let of_quick = || step(self).total_cmp(&step(other)).then(self.rarity.total_cmp(&other.rarity));
+        let of_quick =
+            || step(self).total_cmp(&step(other)).then(self.rarity.total_cmp(&other.rarity));
         self.slow.cmp(&other.slow).then_with(|| if self.slow { of_slow() } else { of_quick() })
     }
 }
@@ -58,16 +62,18 @@ pub struct Elite {
     pub fruitless: u32,
 }
 
-/// The elites of the next generation, ascending by position; a tie goes to the lower position, that is the older. The
-/// first `elites` of `candidates` are those of this one.
+/// The elites of the next generation, ascending by position; a tie goes to the lower position, that
+/// is the older. The first `elites` of `candidates` are those of this one.
 ///
-/// A newcomer leads somewhere if its cell was empty, or was a quick one's and it is slow; each other one is charged to
-/// its parents' cells. To become simpler leads nowhere: that is what reduction is for. A cell keeps its charge when its
-/// elite is replaced, but for a quick one by a slow one. Of more than `most` cells those stay that are slow, then those
-/// whose offspring led nowhere the fewest times, then the newer.
+/// A newcomer leads somewhere if its cell was empty, or was a quick one's and it is slow; each
+/// other one is charged to its parents' cells. To become simpler leads nowhere: that is what
+/// reduction is for. A cell keeps its charge when its elite is replaced, but for a quick one by a
+/// slow one. Of more than `most` cells those stay that are slow, then those whose offspring led
+/// nowhere the fewest times, then the newer.
 pub fn survivors<C: Ord>(candidates: &[Candidate<C>], elites: usize, most: usize) -> Vec<Elite> {
     let (incumbents, newcomers) = candidates.split_at(elites.min(candidates.len()));
-    let holders: BTreeMap<&C, usize> = incumbents.iter().zip(0..).map(|(each, index)| (&each.cell, index)).collect();
+    let holders: BTreeMap<&C, usize> =
+        incumbents.iter().zip(0..).map(|(each, index)| (&each.cell, index)).collect();
     let mut fruitless: Vec<u32> = incumbents.iter().map(|each| each.fruitless).collect();
     for newcomer in newcomers {
         let holder = holders.get(&newcomer.cell).map(|&index| &incumbents[index].quality);
@@ -88,24 +94,29 @@ pub fn survivors<C: Ord>(candidates: &[Candidate<C>], elites: usize, most: usize
     let mut kept: Vec<Elite> = best
         .into_iter()
         .map(|(cell, index)| {
-            let same_kind = |holder: &&usize| candidates[**holder].quality.slow == candidates[index].quality.slow;
+            let same_kind = |holder: &&usize| {
+                candidates[**holder].quality.slow == candidates[index].quality.slow
+            };
             let holder = holders.get(cell).filter(same_kind);
             Elite { index, fruitless: holder.map_or(0, |&holder| fruitless[holder]) }
         })
         .collect();
-    kept.sort_by_key(|each| (!candidates[each.index].quality.slow, each.fruitless, std::cmp::Reverse(each.index)));
+    kept.sort_by_key(|each| {
+        (!candidates[each.index].quality.slow, each.fruitless, std::cmp::Reverse(each.index))
+    });
     kept.truncate(most);
     kept.sort_unstable_by_key(|each| each.index);
     kept
 }
 
-/// Chooses `count` parents among elites whose cells have had so many fruitless offspring: each with a probability in
-/// proportion to 1 ⁄ (1 + them).
+/// Chooses `count` parents among elites whose cells have had so many fruitless offspring: each with
+/// a probability in proportion to 1 ⁄ (1 + them).
 pub fn parents(fruitless: &[u32], count: usize, rng: &mut FuzzRng) -> Vec<usize> {
     if fruitless.is_empty() {
         return Vec::new();
     }
-    // Draws uniformly, and accepts with the weight. Weights are made relative to the largest, so that the wait is short.
+    // Draws uniformly, and accepts with the weight. Weights are made relative to the largest, so
+    // that the wait is short.
     let least = fruitless.iter().copied().min().unwrap_or(0);
     let weight = |each: u32| (f64::from(least) + 1.0) / (f64::from(each) + 1.0);
     let draw = |_| loop {
@@ -133,7 +144,10 @@ mod tests {
     }
 
     fn kept(candidates: &[Candidate<String>], incumbents: usize, most: usize) -> Vec<(usize, u32)> {
-        survivors(candidates, incumbents, most).into_iter().map(|each| (each.index, each.fruitless)).collect()
+        survivors(candidates, incumbents, most)
+            .into_iter()
+            .map(|each| (each.index, each.fruitless))
+            .collect()
     }
 
     #[test]
@@ -143,11 +157,11 @@ mod tests {
             quick("len", 0.5, 0.0, &[]),
             slow("substr", 20, &[]),
             // Offspring.
-            slow("at", 30, &[0, 2]),      // the first slow one of its cell: leads somewhere
-            slow("substr", 12, &[2]),     // simpler, and so the elite, but leads nowhere
+            slow("at", 30, &[0, 2]), // the first slow one of its cell: leads somewhere
+            slow("substr", 12, &[2]), // simpler, and so the elite, but leads nowhere
             quick("len", 0.4, 9.0, &[1]), // worse: leads nowhere
-            quick("++", 0.0, 0.0, &[0]),  // a new cell
-            slow("at", 40, &[1, 2]),      // slow in a cell that was a quick one's, but not the simplest
+            quick("++", 0.0, 0.0, &[0]), // a new cell
+            slow("at", 40, &[1, 2]), // slow in a cell that was a quick one's, but not the simplest
         ];
         candidates[0].fruitless = 7;
         candidates[2].fruitless = 4;
@@ -162,7 +176,8 @@ mod tests {
         let leads = [quick("a", 0.2, 5.0, &[]), quick("a", 0.4, 0.0, &[])];
         assert_eq!(kept(&leads, 0, 9), [(1, 0)]);
         // Both are quick to within the jitter.
-        let rare = [quick("a", 0.011, 5.0, &[]), quick("a", 0.013, 0.0, &[]), quick("a", 0.012, 6.0, &[])];
+        let rare =
+            [quick("a", 0.011, 5.0, &[]), quick("a", 0.013, 0.0, &[]), quick("a", 0.012, 6.0, &[])];
         assert_eq!(kept(&rare, 0, 9), [(2, 0)]);
         assert_eq!(kept(&[quick("a", 0.1, 1.0, &[]), quick("a", 0.1, 1.0, &[])], 0, 9), [(0, 0)]);
         assert_eq!(kept(&[quick("a", 0.9, 9.0, &[]), slow("a", 90, &[])], 0, 9), [(1, 0)]);
@@ -171,13 +186,17 @@ mod tests {
     #[test]
     fn generation_0_has_no_elites_before() {
         assert_eq!(kept(&[], 0, 9), []);
-        assert_eq!(kept(&[quick("a", 0.0, 0.0, &[]), quick("b", 0.0, 0.0, &[])], 0, 9), [(0, 0), (1, 0)]);
+        assert_eq!(
+            kept(&[quick("a", 0.0, 0.0, &[]), quick("b", 0.0, 0.0, &[])], 0, 9),
+            [(0, 0), (1, 0)]
+        );
     }
 
     #[test]
     fn cells_whose_offspring_lead_nowhere_have_fewer() {
         let chosen = parents(&[3, 0, 1, 999], 30_000, &mut rng_for(1, 0, 0));
-        let share = |index: usize| chosen.iter().filter(|each| **each == index).count() as f64 / 30_000.0;
+        let share =
+            |index: usize| chosen.iter().filter(|each| **each == index).count() as f64 / 30_000.0;
         // Weights 1/4, 1, 1/2 and 1/1000.
         let sum = 1.751;
         for (index, weight) in [0.25, 1.0, 0.5, 0.001].into_iter().enumerate() {

@@ -1,12 +1,13 @@
-//! The exact hypervolume of a set of points in three dimensions: one number for how far a front has come.
+//! The exact hypervolume of a set of points in three dimensions: one number for how far a front has
+//! come.
 
 use super::Objectives;
 
-/// The volume that `points` dominate above `reference`, all objectives maximised. Points that do not exceed the
-/// reference everywhere add nothing. Zero for no points.
+/// The volume that `points` dominate above `reference`, all objectives maximised. Points that do
+/// not exceed the reference everywhere add nothing. Zero for no points.
 ///
-/// Sweeps the third objective downwards: between two heights, the volume is the height times the area that the points
-/// above dominate in the other two. Cubic at worst; fronts are small.
+/// Sweeps the third objective downwards: between two heights, the volume is the height times the
+/// area that the points above dominate in the other two. Cubic at worst; fronts are small.
 pub fn hypervolume(points: &[Objectives], reference: Objectives) -> f64 {
     let mut above: Vec<[f64; 3]> = points
         .iter()
@@ -50,7 +51,10 @@ mod tests {
     #[test]
     fn one_point_is_a_box() {
         assert_eq!(hypervolume(&[Objectives([2.0, 3.0, 4.0])], ORIGIN), 24.0);
-        assert_eq!(hypervolume(&[Objectives([2.0, 3.0, -7.0])], Objectives([0.0, 0.0, -10.0])), 18.0);
+        assert_eq!(
+            hypervolume(&[Objectives([2.0, 3.0, -7.0])], Objectives([0.0, 0.0, -10.0])),
+            18.0
+        );
     }
 
     #[test]
@@ -63,19 +67,23 @@ mod tests {
     #[test]
     fn points_below_the_reference_add_nothing() {
         assert_eq!(hypervolume(&[], ORIGIN), 0.0);
-        assert_eq!(hypervolume(&[Objectives([5.0, 0.0, 5.0]), Objectives([5.0, -1.0, 5.0])], ORIGIN), 0.0);
+        assert_eq!(
+            hypervolume(&[Objectives([5.0, 0.0, 5.0]), Objectives([5.0, -1.0, 5.0])], ORIGIN),
+            0.0
+        );
     }
 
     proptest! {
         #[test]
         fn it_counts_the_unit_cubes_that_are_dominated(
-            points in proptest::collection::vec(proptest::array::uniform3(0_u8..6), 0..12)
+            points in proptest::collection::vec(proptest::array::uniform3(0_u8..6), 0..12),
         ) {
             let cubes = (0..216_u32).filter(|cube| {
                 let corner = [cube % 6, cube / 6 % 6, cube / 36];
                 points.iter().any(|point| (0..3).all(|axis| u32::from(point[axis]) > corner[axis]))
             });
-            let points: Vec<Objectives> = points.iter().map(|point| Objectives(point.map(f64::from))).collect();
+            let points: Vec<Objectives> =
+                points.iter().map(|point| Objectives(point.map(f64::from))).collect();
             prop_assert_eq!(hypervolume(&points, ORIGIN), cubes.count() as f64);
         }
     }

@@ -1,14 +1,19 @@
-//! Niches, which keep one kind of timeout from filling the population. Crowding cannot: it only breaks ties within a front, and
-//! the cause with the smallest scripts dominates all others.
+//! Niches, which keep one kind of timeout from filling the population. Crowding cannot: it only
+//! breaks ties within a front, and the cause with the smallest scripts dominates all others.
 
 use super::nsga2::crowding::distances;
 use super::nsga2::survival;
 
-/// The first script, and then always the one that is farthest from all before it, with that distance. Ties keep their order.
-fn farthest_first(scripts: &[usize], distance: impl Fn(usize, usize) -> f64) -> impl Iterator<Item = (usize, f64)> {
+/// The first script, and then always the one that is farthest from all before it, with that
+/// distance. Ties keep their order.
+fn farthest_first(
+    scripts: &[usize],
+    distance: impl Fn(usize, usize) -> f64,
+) -> impl Iterator<Item = (usize, f64)> {
     let mut rest: Vec<(usize, f64)> = scripts.iter().map(|&it| (it, f64::INFINITY)).collect();
     std::iter::from_fn(move || {
-        let farthest = (0..rest.len()).min_by(|&one, &other| rest[other].1.total_cmp(&rest[one].1))?;
+        let farthest =
+            (0..rest.len()).min_by(|&one, &other| rest[other].1.total_cmp(&rest[one].1))?;
         let next = rest.remove(farthest);
         for (script, nearest) in &mut rest {
             *nearest = nearest.min(distance(*script, next.0));
@@ -17,13 +22,21 @@ fn farthest_first(scripts: &[usize], distance: impl Fn(usize, usize) -> f64) -> 
     })
 }
 
-/// Divides scripts into at most `most` niches. The simplest comes first, and founds one. The script that lacks most of every
-/// founder founds the next, and each other script joins the founder of which it lacks least.
+/// Divides scripts into at most `most` niches. The simplest comes first, and founds one. The script
+/// that lacks most of every founder founds the next, and each other script joins the founder of
+/// which it lacks least.
 ///
-/// `lacking(script, founder)` ignores what the script has besides, because most of a large script is not why it is slow.
-pub(crate) fn divide(scripts: &[usize], most: usize, lacking: impl Fn(usize, usize) -> u64) -> Vec<Vec<usize>> {
-    let apart = farthest_first(scripts, |script, founder| lacking(script, founder) as f64).take(most);
-    let founders: Vec<usize> = apart.take_while(|(_, distance)| *distance > 0.0).map(|(script, _)| script).collect();
+/// `lacking(script, founder)` ignores what the script has besides, because most of a large script
+/// is not why it is slow.
+pub(crate) fn divide(
+    scripts: &[usize],
+    most: usize,
+    lacking: impl Fn(usize, usize) -> u64,
+) -> Vec<Vec<usize>> {
+    let apart =
+        farthest_first(scripts, |script, founder| lacking(script, founder) as f64).take(most);
+    let founders: Vec<usize> =
+        apart.take_while(|(_, distance)| *distance > 0.0).map(|(script, _)| script).collect();
     let mut niches: Vec<Vec<usize>> = founders.iter().map(|&it| vec![it]).collect();
     for &script in scripts.iter().filter(|it| !founders.contains(it)) {
         if let Some(nearest) = niches.iter_mut().min_by_key(|niche| lacking(script, niche[0])) {
@@ -33,8 +46,9 @@ pub(crate) fn divide(scripts: &[usize], most: usize, lacking: impl Fn(usize, usi
     niches
 }
 
-/// The niches and the `others` take the `size` places in turn. NSGA-II chooses among the others. A niche keeps its founder and
-/// then the scripts that differ most, because a rare cause mostly occurs in a large script beside a common one.
+/// The niches and the `others` take the `size` places in turn. NSGA-II chooses among the others. A
+/// niche keeps its founder and then the scripts that differ most, because a rare cause mostly
+/// occurs in a large script beside a common one.
 pub(crate) fn survivors(
     niches: &[Vec<usize>],
     similarity: impl Fn(usize, usize) -> f64,
@@ -48,10 +62,15 @@ pub(crate) fn survivors(
     turns.take(size).for_each(|group| places[group] += 1);
     let mut all = Vec::new();
     for (niche, &places) in niches.iter().zip(&places) {
-        all.extend(farthest_first(niche, |one, other| 1.0 - similarity(one, other)).take(places).map(|(it, _)| it));
+        all.extend(
+            farthest_first(niche, |one, other| 1.0 - similarity(one, other))
+                .take(places)
+                .map(|(it, _)| it),
+        );
     }
     let points: Vec<&Vec<f64>> = others.iter().map(|&it| &objectives[it]).collect();
-    let ranked = survival::survivors(&points, places[niches.len()], |front| distances(front, &points));
+    let ranked =
+        survival::survivors(&points, places[niches.len()], |front| distances(front, &points));
     all.extend(ranked.iter().filter(|it| it.survives).map(|it| others[it.index]));
     all
 }
@@ -75,10 +94,15 @@ mod tests {
     fn a_dominated_niche_keeps_its_share_and_a_large_one_its_most_different_scripts() {
         let objectives = [6.0, 9.0, 8.0, 7.0, 1.0, 2.0, 3.0].map(|it| vec![it]);
         let similarity = |one: usize, other: usize| 1.0 - one.abs_diff(other) as f64 / 10.0;
-        let kept = |size| survivors(&[vec![0, 1, 2, 3], vec![4]], similarity, &[5, 6], &objectives, size);
+        let kept =
+            |size| survivors(&[vec![0, 1, 2, 3], vec![4]], similarity, &[5, 6], &objectives, size);
         assert_eq!(kept(2), [0, 4]);
         assert_eq!(kept(4), [0, 3, 4, 6]);
-        assert_eq!(kept(5).len(), 5, "a niche that has no more scripts leaves its turn to the next");
+        assert_eq!(
+            kept(5).len(),
+            5,
+            "a niche that has no more scripts leaves its turn to the next"
+        );
         assert_eq!(kept(9).len(), 7);
     }
 }

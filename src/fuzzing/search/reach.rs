@@ -13,7 +13,8 @@ const RARE_BLOCK: u64 = 1;
 /// Code that differs from the reference's counts so many times: a regression lies there.
 const CHANGED: u64 = 10;
 
-/// What a search knows of its target's machine code. It is recorded, so that a replay needs no solver.
+/// What a search knows of its target's machine code. It is recorded, so that a replay needs no
+/// solver.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct CodeMap {
     /// The name of the program or library.
@@ -22,7 +23,8 @@ pub(crate) struct CodeMap {
     pub(crate) blocks: u64,
     /// The addresses of its functions, sorted.
     pub(crate) functions: Vec<Range<u32>>,
-    /// The names of those that the reference lacks, by address; `None` if the two were not compared.
+    /// The names of those that the reference lacks, by address; `None` if the two were not
+    /// compared.
     pub(crate) changed: Option<BTreeMap<u32, String>>,
 }
 
@@ -55,7 +57,12 @@ pub(crate) struct Reach {
 
 impl Reach {
     pub(crate) fn new(rare: u8) -> Self {
-        Reach { rare, scripts: FxHashMap::default(), functions: FxHashSet::default(), changed_functions: 0 }
+        Reach {
+            rare,
+            scripts: FxHashMap::default(),
+            functions: FxHashSet::default(),
+            changed_functions: 0,
+        }
     }
 
     /// The reward of a script that reaches these sorted blocks.
@@ -66,8 +73,10 @@ impl Reach {
                 Some(&scripts) if scripts >= self.rare => continue,
                 Some(_) => RARE_BLOCK,
                 None => {
-                    let function = code.function_of(block).filter(|it| !self.functions.contains(it));
-                    let is_first = function.is_some() && std::mem::replace(&mut last_function, function) != function;
+                    let function =
+                        code.function_of(block).filter(|it| !self.functions.contains(it));
+                    let is_first = function.is_some()
+                        && std::mem::replace(&mut last_function, function) != function;
                     NEW_BLOCK + if is_first { NEW_FUNCTION } else { 0 }
                 }
             };
@@ -86,7 +95,8 @@ impl Reach {
             let scripts = self.scripts.entry(block).or_default();
             *scripts = scripts.saturating_add(1);
             if *scripts == 1
-                && let Some(function) = code.function_of(block).filter(|&it| self.functions.insert(it))
+                && let Some(function) =
+                    code.function_of(block).filter(|&it| self.functions.insert(it))
             {
                 self.changed_functions += u64::from(code.is_changed(function));
             }

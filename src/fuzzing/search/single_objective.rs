@@ -1,8 +1,10 @@
-//! The genetic search of `StringFuzz`'s `stringbreak`, the paper's baseline: mutation only, the slowest survive.
+//! The genetic search of `StringFuzz`'s `stringbreak`, the paper's baseline: mutation only, the
+//! slowest survive.
 //!
-//! `stringbreak` begins with one script and keeps a *world* of constant size: three survivors, and mutated copies of them.
-//! The slowest three of a world survive; it has no crossover. It scores every timeout as the limit and prefers the older script,
-//! so a world of three timeouts never changes again. Unless a run has the paper's generator, chance decides among them here.
+//! `stringbreak` begins with one script and keeps a *world* of constant size: three survivors, and
+//! mutated copies of them. The slowest three of a world survive; it has no crossover. It scores
+//! every timeout as the limit and prefers the older script, so a world of three timeouts never
+//! changes again. Unless a run has the paper's generator, chance decides among them here.
 
 use rand::seq::SliceRandom;
 use rand::{Rng, RngExt};
@@ -13,7 +15,8 @@ pub const WORLD: usize = 10;
 /// How many of a world survive (`stringbreak`).
 pub const SURVIVORS: usize = 3;
 
-/// How often a child is mutated before it is tried (`stringbreak`: four rounds, each with a random mutator).
+/// How often a child is mutated before it is tried (`stringbreak`: four rounds, each with a random
+/// mutator).
 pub const MUTATION_ROUNDS: usize = 4;
 
 /// How often `stringbreak` times a script, of which the median counts.
@@ -32,8 +35,8 @@ pub fn uniform_parents(size: usize, count: usize, rng: &mut impl Rng) -> Vec<usi
     (0..count).map(|_| rng.random_range(0..size)).collect()
 }
 
-/// The members of a world that survive (their positions, ascending): the slowest, by their times in seconds. Chance decides
-/// among equally slow ones.
+/// The members of a world that survive (their positions, ascending): the slowest, by their times in
+/// seconds. Chance decides among equally slow ones.
 pub fn survivors(world: &[(usize, f64)], rng: &mut impl Rng) -> Vec<usize> {
     let mut order = world.to_vec();
     order.shuffle(rng);
@@ -43,13 +46,15 @@ pub fn survivors(world: &[(usize, f64)], rng: &mut impl Rng) -> Vec<usize> {
 /// The same, but the earlier of two equally slow ones survives.
 pub(crate) fn first_survivors(mut order: Vec<(usize, f64)>) -> Vec<usize> {
     order.sort_by(|(_, one), (_, other)| other.total_cmp(one));
-    let mut survivors: Vec<usize> = order.into_iter().take(SURVIVORS).map(|(index, _)| index).collect();
+    let mut survivors: Vec<usize> =
+        order.into_iter().take(SURVIVORS).map(|(index, _)| index).collect();
     survivors.sort_unstable();
     survivors
 }
 
-/// The `size` slowest of all (their positions, ascending), by their times in seconds: the result of the search so far. Who
-/// is in `always` is among them, and a tie goes to the lower position, that is the older.
+/// The `size` slowest of all (their positions, ascending), by their times in seconds: the result of
+/// the search so far. Who is in `always` is among them, and a tie goes to the lower position, that
+/// is the older.
 pub fn slowest(times: &[f64], always: &[usize], size: usize) -> Vec<usize> {
     let mut order: Vec<usize> = (0..times.len()).collect();
     order.sort_by(|&one, &other| {
@@ -70,7 +75,10 @@ mod tests {
     #[test]
     fn the_slowest_of_a_world_survive_and_chance_decides_among_equals() {
         let mut rng = Xoshiro256PlusPlus::seed_from_u64(1);
-        assert_eq!(survivors(&[(0, 0.1), (4, 5.0), (5, 0.3), (7, 4.0), (9, 0.2)], &mut rng), [4, 5, 7]);
+        assert_eq!(
+            survivors(&[(0, 0.1), (4, 5.0), (5, 0.3), (7, 4.0), (9, 0.2)], &mut rng),
+            [4, 5, 7]
+        );
         assert_eq!(survivors(&[(3, 0.1)], &mut rng), [3]);
         let equal: Vec<(usize, f64)> = (0..10).map(|index| (index, 5.0)).collect();
         assert_eq!(first_survivors(equal.clone()), [0, 1, 2]);

@@ -1,4 +1,5 @@
-//! The variants of the search: those that the paper compares (IV.B), and our own. `campaign/preset.rs` has their parts.
+//! The variants of the search: those that the paper compares (IV.B), and our own.
+//! `campaign/preset.rs` has their parts.
 
 use std::fmt;
 use std::str::FromStr;
@@ -20,7 +21,8 @@ pub(crate) enum Variant {
     NoComplexity,
     /// NSGA-II's own crowding distance replaces trace crowding.
     DefaultCrowding,
-    /// StringFuzz's `stringbreak`: the target's time is the only objective, and there is no crossover.
+    /// StringFuzz's `stringbreak`: the target's time is the only objective, and there is no
+    /// crossover.
     StringFuzz,
     StringFuzzRuntimeDifference,
     /// The paper's survival among fresh scripts.
@@ -40,7 +42,8 @@ pub(crate) enum Variant {
     WorkNoComplexity,
     WorkNoCrowding,
     WorkNoProbes,
-    /// A control without feedback: fresh scripts, and with the general generator or seeds also their mutants.
+    /// A control without feedback: fresh scripts, and with the general generator or seeds also
+    /// their mutants.
     Fresh,
     /// A control: only small scripts, the smallest first.
     Smallest,
@@ -77,15 +80,25 @@ impl Variant {
         NAMES.iter().find(|(variant, _)| *variant == self).expect("every variant has a name").1
     }
 
-    /// The name that people read. The recorded name of the paper's search would say that it is the default.
+    /// The name that people read. The recorded name of the paper's search would say that it is the
+    /// default.
     pub(crate) fn label(self) -> &'static str {
         if self == Variant::Paper { "paper" } else { self.name() }
     }
 
     /// Whether it is `work`, or `work` without one part.
     pub(crate) fn is_work(self) -> bool {
-        use Variant::{Work, WorkNoComplexity, WorkNoCoverage, WorkNoCrowding, WorkNoDifference, WorkNoProbes};
-        matches!(self, Work | WorkNoDifference | WorkNoCoverage | WorkNoComplexity | WorkNoCrowding | WorkNoProbes)
+        use Variant::{
+            Work, WorkNoComplexity, WorkNoCoverage, WorkNoCrowding, WorkNoDifference, WorkNoProbes,
+        };
+        matches!(
+            self,
+            Work | WorkNoDifference
+                | WorkNoCoverage
+                | WorkNoComplexity
+                | WorkNoCrowding
+                | WorkNoProbes
+        )
     }
 
     /// Whether it is `corpus`, or one of those that add NSGA-II to it.
@@ -117,19 +130,20 @@ impl Variant {
         self.takes_any_theory() || self == Variant::Smallest
     }
 
-    /// Whether it gives most scripts up early: by the ladder, or else when the reference is slow. The others rank by Eq. 1,
-    /// which needs both times in full.
+    /// Whether it gives most scripts up early: by the ladder, or else when the reference is slow.
+    /// The others rank by Eq. 1, which needs both times in full.
     pub(crate) fn screens(self) -> bool {
         self.needs_ladder() || self == Variant::Diverse
     }
 
-    /// Whether its scripts are not the paper's. The fresh ones then come from a swarm, and StringFuzz's transformers are among its
-    /// mutations.
+    /// Whether its scripts are not the paper's. The fresh ones then come from a swarm, and
+    /// StringFuzz's transformers are among its mutations.
     pub(crate) fn is_ours(self) -> bool {
         self.screens() || self == Variant::Swarm
     }
 
-    /// Whether all timeouts beside a quick reference are equal. The reference's milliseconds vary from run to run.
+    /// Whether all timeouts beside a quick reference are equal. The reference's milliseconds vary
+    /// from run to run.
     pub(crate) fn ties_timeouts(self) -> bool {
         self.is_ours() || self == Variant::Niches
     }
@@ -161,10 +175,14 @@ impl Variant {
 
     /// The runs that it looks at, and is charged for.
     pub(crate) fn needs(self) -> Needs {
-        Needs { reference: !self.ignores_reference(), observed: self.uses_lines() || self.uses_traces() }
+        Needs {
+            reference: !self.ignores_reference(),
+            observed: self.uses_lines() || self.uses_traces(),
+        }
     }
 
-    /// How often it times the target on each script, unless the user says otherwise. The median counts.
+    /// How often it times the target on each script, unless the user says otherwise. The median
+    /// counts.
     pub(crate) fn timings(self) -> u32 {
         if self.is_stringfuzz() { TIMINGS } else { 1 }
     }
@@ -181,7 +199,9 @@ impl FromStr for Variant {
 
     fn from_str(name: &str) -> Result<Self, String> {
         let found = NAMES.iter().find(|(_, it)| *it == name).map(|(variant, _)| *variant);
-        found.ok_or_else(|| format!("`{name}` is no variant; choose one of {}", NAMES.map(|(_, it)| it).join(", ")))
+        found.ok_or_else(|| {
+            format!("`{name}` is no variant; choose one of {}", NAMES.map(|(_, it)| it).join(", "))
+        })
     }
 }
 
@@ -214,8 +234,12 @@ mod tests {
 
     #[test]
     fn what_is_ours_is_in_none_of_the_papers_variants() {
-        let ours = NAMES.into_iter().filter(|(variant, _)| variant.is_ours() && !variant.is_guided());
-        assert_eq!(ours.map(|(_, name)| name).collect::<Vec<_>>(), ["swarm", "diverse", "fresh", "smallest"]);
+        let ours =
+            NAMES.into_iter().filter(|(variant, _)| variant.is_ours() && !variant.is_guided());
+        assert_eq!(
+            ours.map(|(_, name)| name).collect::<Vec<_>>(),
+            ["swarm", "diverse", "fresh", "smallest"]
+        );
     }
 
     #[test]
@@ -231,7 +255,15 @@ mod tests {
         let others = NAMES.into_iter().filter(|(variant, _)| !variant.breeds_by_objectives());
         assert_eq!(
             others.map(|(_, name)| name).collect::<Vec<_>>(),
-            ["stringfuzz", "stringfuzz-runtime-difference", "random", "diverse", "corpus", "fresh", "smallest"]
+            [
+                "stringfuzz",
+                "stringfuzz-runtime-difference",
+                "random",
+                "diverse",
+                "corpus",
+                "fresh",
+                "smallest"
+            ]
         );
     }
 }

@@ -14,8 +14,8 @@ pub(super) fn is_hunt(folder: &Path) -> bool {
     [hunts::CONFIG, hunts::HUNT].iter().any(|name| folder.join(name).is_file())
 }
 
-/// The runs and hunts in a folder, in the order of their names: the folder itself, or those below it. The hunt of a run, which
-/// lies in the run's folder, is a part of the run.
+/// The runs and hunts in a folder, in the order of their names: the folder itself, or those below
+/// it. The hunt of a run, which lies in the run's folder, is a part of the run.
 ///
 /// # Errors
 /// [`RecordError::Read`] if `folder` cannot be read.

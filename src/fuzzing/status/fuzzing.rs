@@ -32,7 +32,8 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
         confirmed: count(DefectState::Confirmed),
         candidates: count(DefectState::Candidate),
         refuted: count(DefectState::Refuted),
-        patterns: read_lessons(folder)?.iter().filter(|lesson| lesson.pattern.is_some()).count() as u64,
+        patterns: read_lessons(folder)?.iter().filter(|lesson| lesson.pattern.is_some()).count()
+            as u64,
         wrong_answers: summary.as_ref().and_then(|summary| summary.aftermath.wrong_answers),
         ..Fuzzing::default()
     };
@@ -44,7 +45,10 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
         told.solver_seconds = last.solver_seconds;
         told.lines = Some(last.total_lines).filter(|lines| *lines > 0);
         let before = generations.iter().rev().nth(RECENT).map_or(0, |row| row.total_lines);
-        told.new_lines = told.lines.filter(|_| generations.len() > RECENT).map(|lines| lines.saturating_sub(before));
+        told.new_lines = told
+            .lines
+            .filter(|_| generations.len() > RECENT)
+            .map(|lines| lines.saturating_sub(before));
     }
     if let Some(summary) = &summary {
         told.evaluations = summary.evaluations;
@@ -61,7 +65,8 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
     })
 }
 
-/// Elapsed seconds: what the summary says, or between the run's first file and its last sign of life.
+/// Elapsed seconds: what the summary says, or between the run's first file and its last sign of
+/// life.
 fn elapsed(folder: &Path, phase: Phase, summary: Option<&Summary>) -> f64 {
     if let Some(summary) = summary.filter(|_| phase != Phase::Running) {
         return summary.wall_seconds;
@@ -69,6 +74,10 @@ fn elapsed(folder: &Path, phase: Phase, summary: Option<&Summary>) -> f64 {
     let Some(begun) = written(&folder.join(names::CONFIG)) else { return 0.0 };
     let signs = [names::GENERATIONS, names::EVALUATIONS, names::KNOWN];
     let last = signs.iter().filter_map(|name| written(&folder.join(name))).max();
-    let idle = if phase == Phase::Running { 0.0 } else { last.map_or(0.0, |last| since(last).as_secs_f64()) };
+    let idle = if phase == Phase::Running {
+        0.0
+    } else {
+        last.map_or(0.0, |last| since(last).as_secs_f64())
+    };
     (since(begun).as_secs_f64() - idle).max(0.0)
 }

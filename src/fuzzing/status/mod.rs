@@ -1,4 +1,5 @@
-//! Where runs and hunts stand, read of their folders while others work in them, or after they are over.
+//! Where runs and hunts stand, read of their folders while others work in them, or after they are
+//! over.
 
 mod folders;
 mod fuzzing;
@@ -120,7 +121,8 @@ pub struct Fuzzing {
     pub refuted: u64,
     /// Patterns that were learned.
     pub patterns: u64,
-    /// Wrong answers, wrong models and crashes, of whatever solver, that the hunt found after the search.
+    /// Wrong answers, wrong models and crashes, of whatever solver, that the hunt found after the
+    /// search.
     pub wrong_answers: Option<u64>,
 }
 

@@ -45,7 +45,8 @@ pub fn page_of(folders: &[PathBuf], json: bool) -> anyhow::Result<String> {
     }
     let running = standings.iter().filter(|standing| standing.phase == Phase::Running).count();
     let (confirmed, findings) = found_in(&standings);
-    Ok(serde_json::to_string_pretty(&Report { runs: &standings, running, confirmed, findings })? + "\n")
+    Ok(serde_json::to_string_pretty(&Report { runs: &standings, running, confirmed, findings })?
+        + "\n")
 }
 
 /// Confirmed performance defects with each cause once, and findings of hunts, over all.
@@ -90,13 +91,17 @@ fn block(standing: &Standing) -> String {
     let Standing { folder, phase, elapsed_seconds, budget_seconds, .. } = standing;
     let seconds = |seconds: f64| format_duration(Duration::from_secs(seconds as u64));
     let of = budget_seconds.map_or_else(String::new, |budget| format!(" of {}", seconds(budget)));
-    let mut lines = vec![format!("{}  {}, {}{of}", folder.display(), phase.name(), seconds(*elapsed_seconds))];
+    let mut lines =
+        vec![format!("{}  {}, {}{of}", folder.display(), phase.name(), seconds(*elapsed_seconds))];
     match &standing.kind {
         Kind::Fuzz(run) => fuzzing(run, *elapsed_seconds, &mut lines),
         Kind::Hunt(hunt) => hunting(hunt, *elapsed_seconds, &mut lines),
     }
     if let Some(Newest { assertion, file, seconds_ago }) = &standing.newest {
-        lines.push(shortened(format!("  newest, {} ago: {assertion}", seconds(*seconds_ago as f64))));
+        lines.push(shortened(format!(
+            "  newest, {} ago: {assertion}",
+            seconds(*seconds_ago as f64)
+        )));
         lines.push(format!("  {}", file.display()));
     }
     let folder = quote(&folder.display().to_string());
@@ -117,7 +122,9 @@ fn fuzzing(run: &Fuzzing, elapsed: f64, lines: &mut Vec<String>) {
         format!("best t-score {:.2}", run.best_t_score),
     ];
     if let Some(covered) = run.lines {
-        let new = run.new_lines.map_or_else(String::new, |new| format!(" ({new} in the last 10 generations)"));
+        let new = run
+            .new_lines
+            .map_or_else(String::new, |new| format!(" ({new} in the last 10 generations)"));
         done.push(format!("{}{new}", tallied(covered, "line")));
     }
     lines.extend(wrapped(&done));
@@ -127,7 +134,9 @@ fn fuzzing(run: &Fuzzing, elapsed: f64, lines: &mut Vec<String>) {
         format!("{} refuted", run.refuted),
         format!("{} learned", tallied(run.patterns, "pattern")),
     ];
-    found.extend(run.wrong_answers.map(|count| format!("{} of its hunt", tallied(count, "finding"))));
+    found.extend(
+        run.wrong_answers.map(|count| format!("{} of its hunt", tallied(count, "finding"))),
+    );
     lines.extend(wrapped(&found));
 }
 
@@ -144,7 +153,11 @@ fn hunting(hunt: &Hunting, elapsed: f64, lines: &mut Vec<String>) {
 
 /// So many a minute, behind the number.
 fn rate(count: u64, elapsed: f64) -> String {
-    if elapsed < 1.0 { String::new() } else { format!(" ({:.0}/min)", count as f64 * 60.0 / elapsed) }
+    if elapsed < 1.0 {
+        String::new()
+    } else {
+        format!(" ({:.0}/min)", count as f64 * 60.0 / elapsed)
+    }
 }
 
 /// The parts in lines of the terminal's width, with commas between them.
@@ -203,7 +216,9 @@ mod tests {
                 wrong_answers: None,
             }),
             newest: Some(Newest {
-                assertion: "(assert (str.in.re \"wwwwSSSS---\" (re.+ (str.to.re (str.++ a a a a a a a a)))))".into(),
+                assertion: "(assert (str.in.re \"wwwwSSSS---\" (re.+ (str.to.re (str.++ a a a a a \
+                            a a a)))))"
+                    .into(),
                 file: "runs/first/defects/012/reduced.smt2".into(),
                 seconds_ago: 61,
             }),
@@ -248,7 +263,8 @@ mod tests {
     fn lines_fit_a_terminal() {
         let mut wide = fuzz();
         let Kind::Fuzz(run) = &mut wide.kind else { unreachable!("it is a run") };
-        (run.evaluations, run.candidates, run.lines) = (u64::MAX / 2, 12_345_678, Some(1_234_567_890));
+        (run.evaluations, run.candidates, run.lines) =
+            (u64::MAX / 2, 12_345_678, Some(1_234_567_890));
         let page = block(&wide);
         assert!(page.lines().all(|line| line.chars().count() <= WIDTH), "{page}");
     }

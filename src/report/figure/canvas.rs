@@ -1,16 +1,20 @@
-//! A drawing in progress: `plotters` draws on it in tenths of figure units, and what it draws is kept as marks, which the
-//! writers of SVG and PNG read. Places are in figure units, from the upper left corner.
+//! A drawing in progress: `plotters` draws on it in tenths of figure units, and what it draws is
+//! kept as marks, which the writers of SVG and PNG read. Places are in figure units, from the upper
+//! left corner.
 
 use std::cell::RefCell;
 use std::convert::Infallible;
 use std::rc::Rc;
 
 use plotters::coord::{CoordTranslate, Shift};
-use plotters::element::{Circle, DashedPathElement, Drawable, PathElement, PointCollection, Polygon, Text};
+use plotters::element::{
+    Circle, DashedPathElement, Drawable, PathElement, PointCollection, Polygon, Text,
+};
 use plotters::prelude::{Color, DrawingArea, IntoDrawingArea, TRANSPARENT, TextStyle};
 use plotters::style::text_anchor::{HPos, Pos, VPos};
 use plotters_backend::{
-    BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingBackend, DrawingErrorKind, FontTransform,
+    BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingBackend, DrawingErrorKind,
+    FontTransform,
 };
 
 use super::letters::letters;
@@ -124,7 +128,11 @@ impl DrawingBackend for Recorder {
         Ok(())
     }
 
-    fn draw_pixel(&mut self, at: BackendCoord, colour: BackendColor) -> Result<(), DrawingErrorKind<Infallible>> {
+    fn draw_pixel(
+        &mut self,
+        at: BackendCoord,
+        colour: BackendColor,
+    ) -> Result<(), DrawingErrorKind<Infallible>> {
         self.keep(What::Disc { centre: at, radius: 1 }, colour);
         Ok(())
     }
@@ -195,7 +203,10 @@ impl DrawingBackend for Recorder {
         } as i32;
         let upwards = matches!(style.transform(), FontTransform::Rotate270);
         let at = if upwards { (x + down, y) } else { (x, y + down) };
-        self.keep(What::Text { at, text: text.to_owned(), size: size / STEPS, align, upwards }, style.color());
+        self.keep(
+            What::Text { at, text: text.to_owned(), size: size / STEPS, align, upwards },
+            style.color(),
+        );
         Ok(())
     }
 }
@@ -214,7 +225,10 @@ pub struct Canvas {
 
 impl std::fmt::Debug for Canvas {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Canvas").field("width", &self.width).field("height", &self.height).finish_non_exhaustive()
+        f.debug_struct("Canvas")
+            .field("width", &self.width)
+            .field("height", &self.height)
+            .finish_non_exhaustive()
     }
 }
 
@@ -229,15 +243,20 @@ where
 }
 
 /// Draws a line on an area.
-pub(super) fn draw_line<C: CoordTranslate>(area: &DrawingArea<Recorder, C>, points: Vec<C::From>, stroke: Stroke)
-where
+pub(super) fn draw_line<C: CoordTranslate>(
+    area: &DrawingArea<Recorder, C>,
+    points: Vec<C::From>,
+    stroke: Stroke,
+) where
     C::From: Clone + 'static,
 {
-    let style = Color::stroke_width(&stroke.ink.colour().mix(stroke.opacity), steps(stroke.width) as u32);
+    let style =
+        Color::stroke_width(&stroke.ink.colour().mix(stroke.opacity), steps(stroke.width) as u32);
     match stroke.dash {
         None => draw(area, &PathElement::new(points, style)),
         Some((dash, gap)) => {
-            area.draw(&DashedPathElement::new(points, steps(dash), steps(gap), style)).unwrap_or_default();
+            area.draw(&DashedPathElement::new(points, steps(dash), steps(gap), style))
+                .unwrap_or_default();
         }
     }
 }
@@ -251,7 +270,8 @@ impl Canvas {
         Canvas { width, height, area: recorder.into_drawing_area(), marks }
     }
 
-    /// An empty canvas whose height is to be set when it is known: `plotters` moves what lies outside an area to its edge.
+    /// An empty canvas whose height is to be set when it is known: `plotters` moves what lies
+    /// outside an area to its edge.
     pub fn of_width(width: f64) -> Self {
         Canvas { height: 0.0, ..Self::new(width, HIGHEST) }
     }
@@ -286,7 +306,10 @@ impl Canvas {
 
     /// Draws a round dot.
     pub fn dot(&self, centre: Point, radius: f64, ink: Ink, opacity: f64) {
-        draw(&self.area, &Circle::new(at(centre), steps(radius), ink.colour().mix(opacity).filled()));
+        draw(
+            &self.area,
+            &Circle::new(at(centre), steps(radius), ink.colour().mix(opacity).filled()),
+        );
     }
 
     /// Draws a marker, and says what a reader who points at it is told.
@@ -294,7 +317,10 @@ impl Canvas {
         if shape == Shape::Circle {
             self.dot(centre, radius, ink, 1.0);
         } else {
-            let corners = shape.corners().into_iter().map(|(x, y)| (centre.0 + radius * x, centre.1 + radius * y));
+            let corners = shape
+                .corners()
+                .into_iter()
+                .map(|(x, y)| (centre.0 + radius * x, centre.1 + radius * y));
             self.fill(corners.collect(), ink, 1.0);
         }
         if !title.is_empty() {
@@ -312,7 +338,15 @@ impl Canvas {
         self.write(place, text.into(), size, Align::Middle, ink, FontTransform::Rotate270);
     }
 
-    fn write(&self, place: Point, text: String, size: f64, align: Align, ink: Ink, transform: FontTransform) {
+    fn write(
+        &self,
+        place: Point,
+        text: String,
+        size: f64,
+        align: Align,
+        ink: Ink,
+        transform: FontTransform,
+    ) {
         let anchor = match align {
             Align::Start => HPos::Left,
             Align::Middle => HPos::Center,

@@ -97,13 +97,18 @@ impl Chart {
 
     /// A chart that fills a canvas.
     pub fn on(canvas: Canvas, x: &Axis, y: &Axis, legend: &[Entry]) -> Self {
-        let widest = y.scale.ticks(5).iter().map(|tick| text_width(&tick.label, LETTER)).fold(0.0, f64::max);
+        let widest =
+            y.scale.ticks(5).iter().map(|tick| text_width(&tick.label, LETTER)).fold(0.0, f64::max);
         let left = 34.0 + widest;
         let top = draw_legend(&canvas, legend, left) + 12.0;
         let ink = Ink::Text.colour();
         let text = TextStyle::from(letters(LETTER)).color(&ink);
         let mut builder = ChartBuilder::on(&canvas.area);
-        builder.margin_top(steps(top)).margin_right(steps(30.0)).margin_bottom(steps(8.0)).margin_left(steps(5.0));
+        builder
+            .margin_top(steps(top))
+            .margin_right(steps(30.0))
+            .margin_bottom(steps(8.0))
+            .margin_left(steps(5.0));
         builder.x_label_area_size(steps(38.0)).y_label_area_size(steps(left - 5.0));
         let ranges = (x.scale, y.scale);
         // It fails only where the backend does, and a recorder takes everything.
@@ -165,7 +170,8 @@ impl Chart {
         let stroke = Stroke::solid(Ink::Text, 1.2).dashed(Some((5.0, 3.0)));
         self.line(&[(x, self.y.high), (x, self.y.low)], stroke);
         let (place, top) = self.at((x, self.y.high));
-        let (shift, align) = if self.x.share(x) > 0.5 { (-5.0, Align::End) } else { (5.0, Align::Start) };
+        let (shift, align) =
+            if self.x.share(x) > 0.5 { (-5.0, Align::End) } else { (5.0, Align::Start) };
         self.canvas.text((place + shift, top + 12.0), label, SMALL, align, Ink::Muted);
     }
 
@@ -193,9 +199,17 @@ pub fn draw_legend(canvas: &Canvas, entries: &[Entry], left: f64) -> f64 {
             Swatch::Line(stroke) => canvas.path(vec![(x, y), (x + SWATCH, y)], *stroke),
             Swatch::Marker(shape, ink) => canvas.marker(middle, *shape, 5.0, *ink, ""),
             Swatch::Dot(ink) => canvas.dot(middle, 2.5, *ink, 0.8),
-            Swatch::Bar(ink, opacity) => canvas.bar((x + 6.0, y - 5.0), (x + SWATCH, y + 5.0), *ink, *opacity),
+            Swatch::Bar(ink, opacity) => {
+                canvas.bar((x + 6.0, y - 5.0), (x + SWATCH, y + 5.0), *ink, *opacity)
+            }
         }
-        canvas.text((x + SWATCH + 6.0, y + 4.0), entry.label.clone(), LETTER, Align::Start, Ink::Text);
+        canvas.text(
+            (x + SWATCH + 6.0, y + 4.0),
+            entry.label.clone(),
+            LETTER,
+            Align::Start,
+            Ink::Text,
+        );
         x += width;
     }
     if entries.is_empty() { 0.0 } else { y + 8.0 }

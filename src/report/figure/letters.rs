@@ -1,4 +1,5 @@
-//! The font: it comes with the program, so that text can be measured and drawn on a machine without fonts.
+//! The font: it comes with the program, so that text can be measured and drawn on a machine without
+//! fonts.
 
 use std::sync::OnceLock;
 
@@ -7,7 +8,8 @@ use plotters::style::{FontDesc, FontFamily, FontStyle, register_font};
 use super::canvas::STEPS;
 
 const NAME: &str = "Ubuntu";
-/// Height of the font's line over its em: `plotters` takes the one for the size, style sheets the other.
+/// Height of the font's line over its em: `plotters` takes the one for the size, style sheets the
+/// other.
 pub(super) const LINE: f64 = 1.121;
 
 /// The font at a size in figure units.

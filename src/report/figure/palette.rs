@@ -1,4 +1,5 @@
-//! The look of plots: what a mark means decides its ink, and the theme decides the ink's colour; lines and markers.
+//! The look of plots: what a mark means decides its ink, and the theme decides the ink's colour;
+//! lines and markers.
 
 use plotters::style::RGBColor;
 
@@ -17,13 +18,14 @@ pub enum Ink {
     Paper,
     /// What must not be overlooked.
     Alarm,
-    /// The series of this number; beyond the last colour they begin again, with other lines and markers.
+    /// The series of this number; beyond the last colour they begin again, with other lines and
+    /// markers.
     Series(usize),
 }
 
-/// The series' colours in light and dark themes: Okabe and Ito's, which the colour-blind can tell apart. Yellow is
-/// darkened on white, their black is grey, so that neither vanishes in its theme, and a violet is added. Vermilion stays
-/// free for [`Ink::Alarm`].
+/// The series' colours in light and dark themes: Okabe and Ito's, which the colour-blind can tell
+/// apart. Yellow is darkened on white, their black is grey, so that neither vanishes in its theme,
+/// and a violet is added. Vermilion stays free for [`Ink::Alarm`].
 const SERIES: [(u32, u32); SERIES_COLOURS] = [
     (0x00_72b2, 0x56_b4e9),
     (0xe6_9f00, 0xf2_b134),
@@ -125,7 +127,8 @@ pub fn dash(series: usize) -> Option<(f64, f64)> {
         Some((4.0, 8.0)),
         Some((1.5, 4.0)),
     ];
-    // Where the colours begin again, the dashes shift by one, so that no two of the first 64 series look alike.
+    // Where the colours begin again, the dashes shift by one, so that no two of the first 64 series
+    // look alike.
     DASHES[(series - series / SERIES_COLOURS) % DASHES.len()]
 }
 
@@ -144,7 +147,8 @@ pub enum Shape {
 impl Shape {
     /// The shape of the series of this number.
     pub fn of_series(series: usize) -> Self {
-        const SHAPES: [Shape; 5] = [Shape::Circle, Shape::Square, Shape::Triangle, Shape::Diamond, Shape::Pentagon];
+        const SHAPES: [Shape; 5] =
+            [Shape::Circle, Shape::Square, Shape::Triangle, Shape::Diamond, Shape::Pentagon];
         SHAPES[series % SHAPES.len()]
     }
 
@@ -167,8 +171,11 @@ impl Shape {
             Shape::Cross => (0..4)
                 .flat_map(|arm| {
                     let angle = std::f64::consts::TAU * (0.125 + 0.25 * f64::from(arm));
-                    [(1.48, -0.17), (1.48, 0.17), (0.35, std::f64::consts::FRAC_PI_4)]
-                        .map(|(radius, turn)| (radius * (angle + turn).sin(), -radius * (angle + turn).cos()))
+                    [(1.48, -0.17), (1.48, 0.17), (0.35, std::f64::consts::FRAC_PI_4)].map(
+                        |(radius, turn)| {
+                            (radius * (angle + turn).sin(), -radius * (angle + turn).cos())
+                        },
+                    )
                 })
                 .collect(),
         }
@@ -184,7 +191,10 @@ mod tests {
     #[test]
     fn colours_are_read_from_their_hexadecimal_digits() {
         assert_eq!(Ink::Alarm.colour(), RGBColor(0xd5, 0x5e, 0x00));
-        assert!(Ink::all().all(|ink| Ink::of(ink.colour().rgb()) == ink), "no two inks have one colour");
+        assert!(
+            Ink::all().all(|ink| Ink::of(ink.colour().rgb()) == ink),
+            "no two inks have one colour"
+        );
         assert_eq!(Ink::Series(8).hex(), Ink::Series(0).hex());
         assert_eq!(Ink::Paper.hex().0, "#ffffff");
     }

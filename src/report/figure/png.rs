@@ -10,8 +10,8 @@ use super::letters::{LINE, letters};
 
 /// Pixels per figure unit.
 const SCALE: usize = 2;
-/// How many times as large everything is drawn in each direction before it is averaged: the backend puts lines and
-/// letters on whole pixels.
+/// How many times as large everything is drawn in each direction before it is averaged: the backend
+/// puts lines and letters on whole pixels.
 const FINER: usize = 2;
 
 /// Why a drawing cannot be made into a picture.
@@ -63,7 +63,11 @@ pub fn write(drawing: &Drawing) -> Result<Vec<u8>, PngError> {
     let mut fine = vec![u8::MAX; 3 * wide * high];
     {
         let mut backend = BitMapBackend::with_buffer(&mut fine, (wide as u32, high as u32));
-        drawing.marks.iter().try_for_each(|mark| draw(&mut backend, mark)).map_err(|error| told(&error))?;
+        drawing
+            .marks
+            .iter()
+            .try_for_each(|mark| draw(&mut backend, mark))
+            .map_err(|error| told(&error))?;
     }
     let mut pixels = Vec::with_capacity(3 * width * height);
     for row in 0..height {
@@ -96,17 +100,28 @@ fn scaled(steps: f64) -> f64 {
     steps * (SCALE * FINER) as f64 / STEPS
 }
 
-fn draw<B: DrawingBackend>(backend: &mut B, mark: &Mark) -> Result<(), DrawingErrorKind<B::ErrorType>> {
-    let place = |(x, y): BackendCoord| (scaled(f64::from(x)).round() as i32, scaled(f64::from(y)).round() as i32);
+fn draw<B: DrawingBackend>(
+    backend: &mut B,
+    mark: &Mark,
+) -> Result<(), DrawingErrorKind<B::ErrorType>> {
+    let place = |(x, y): BackendCoord| {
+        (scaled(f64::from(x)).round() as i32, scaled(f64::from(y)).round() as i32)
+    };
     let colour = mark.ink.colour().mix(mark.opacity);
     match &mark.what {
         What::Line { points, width } => {
             let width = scaled(f64::from(*width)).round().max(1.0) as u32;
             let mut points: Vec<BackendCoord> = points.iter().map(|point| place(*point)).collect();
             points.dedup();
-            if points.len() < 2 { Ok(()) } else { backend.draw_path(points, &colour.stroke_width(width)) }
+            if points.len() < 2 {
+                Ok(())
+            } else {
+                backend.draw_path(points, &colour.stroke_width(width))
+            }
         }
-        What::Area { corners } => backend.fill_polygon(corners.iter().map(|corner| place(*corner)), &colour.filled()),
+        What::Area { corners } => {
+            backend.fill_polygon(corners.iter().map(|corner| place(*corner)), &colour.filled())
+        }
         What::Disc { centre, radius } => {
             let radius = scaled(f64::from(*radius)).round() as u32;
             backend.draw_circle(place(*centre), radius, &colour.filled(), true)
@@ -146,11 +161,12 @@ mod tests {
             assert_eq!((info.width, info.height), (120, 40));
             pixels
         };
-        let dark = |pixels: &[u8], rows: std::ops::Range<usize>, columns: std::ops::Range<usize>| {
-            rows.flat_map(|row| columns.clone().map(move |column| 3 * (120 * row + column)))
-                .filter(|place| pixels[*place] < 128)
-                .count()
-        };
+        let dark =
+            |pixels: &[u8], rows: std::ops::Range<usize>, columns: std::ops::Range<usize>| {
+                rows.flat_map(|row| columns.clone().map(move |column| 3 * (120 * row + column)))
+                    .filter(|place| pixels[*place] < 128)
+                    .count()
+            };
         let canvas = Canvas::new(60.0, 20.0);
         canvas.path(vec![(1.0, 5.0), (9.0, 5.0)], Stroke::solid(Ink::Text, 1.0));
         let line = pixels(canvas);

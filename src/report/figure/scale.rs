@@ -39,9 +39,14 @@ impl Scale {
     /// A linear axis that holds all finite `values`, from a round number to a round number.
     pub fn linear(values: impl IntoIterator<Item = f64>) -> Self {
         let (low, high) = extent(values).unwrap_or((0.0, 1.0));
-        let (low, high) = if low < high { (low, high) } else { (low.min(0.0), low.max(0.0).max(low + 1.0)) };
+        let (low, high) =
+            if low < high { (low, high) } else { (low.min(0.0), low.max(0.0).max(low + 1.0)) };
         let step = step(high - low, 5.0);
-        Scale { layout: Layout::Linear, low: (low / step).floor() * step, high: (high / step).ceil() * step }
+        Scale {
+            layout: Layout::Linear,
+            low: (low / step).floor() * step,
+            high: (high / step).ceil() * step,
+        }
     }
 
     /// The same, from 0.
@@ -57,8 +62,10 @@ impl Scale {
 
     /// A logarithmic axis that holds all positive `values`, with a little room at both ends.
     pub fn logarithmic(values: impl IntoIterator<Item = f64>) -> Self {
-        let (low, high) = extent(values.into_iter().filter(|value| *value > 0.0)).unwrap_or((0.1, 1.0));
-        let (low, high) = if high / low < 4.0 { (low / 2.0, high * 2.0) } else { (low / 1.3, high * 1.3) };
+        let (low, high) =
+            extent(values.into_iter().filter(|value| *value > 0.0)).unwrap_or((0.1, 1.0));
+        let (low, high) =
+            if high / low < 4.0 { (low / 2.0, high * 2.0) } else { (low / 1.3, high * 1.3) };
         Scale { layout: Layout::Logarithmic, low, high }
     }
 
@@ -66,11 +73,14 @@ impl Scale {
     pub fn share(self, value: f64) -> f64 {
         match self.layout {
             Layout::Linear => (value - self.low) / (self.high - self.low),
-            Layout::Logarithmic => (value.max(self.low / 10.0) / self.low).ln() / (self.high / self.low).ln(),
+            Layout::Logarithmic => {
+                (value.max(self.low / 10.0) / self.low).ln() / (self.high / self.low).ln()
+            }
         }
     }
 
-    /// The ticks within the range; some `count` with labels on a linear axis, one per power of ten on a logarithmic one.
+    /// The ticks within the range; some `count` with labels on a linear axis, one per power of ten
+    /// on a logarithmic one.
     pub fn ticks(self, count: usize) -> Vec<Tick> {
         match self.layout {
             Layout::Linear => {
@@ -91,8 +101,9 @@ impl Scale {
     pub fn labels(self, count: usize) -> impl Fn(&f64) -> String {
         let ticks = self.ticks(count);
         move |value| {
-            let nearest =
-                ticks.iter().min_by(|one, other| (one.value - value).abs().total_cmp(&(other.value - value).abs()));
+            let nearest = ticks.iter().min_by(|one, other| {
+                (one.value - value).abs().total_cmp(&(other.value - value).abs())
+            });
             nearest.map(|tick| tick.label.clone()).unwrap_or_default()
         }
     }
@@ -107,7 +118,8 @@ impl Scale {
             for digit in 1..10_u32 {
                 let value = f64::from(digit) * 10_f64.powi(power);
                 if (self.low * 0.999..=self.high * 1.001).contains(&value) {
-                    let label = if labelled.contains(&digit) { short(value) } else { String::new() };
+                    let label =
+                        if labelled.contains(&digit) { short(value) } else { String::new() };
                     ticks.push(Tick { value, label });
                 }
             }
@@ -150,11 +162,13 @@ fn extent(values: impl IntoIterator<Item = f64>) -> Option<(f64, f64)> {
 fn step(range: f64, count: f64) -> f64 {
     let rough = range / count;
     let power = 10_f64.powf(rough.log10().floor());
-    let factor = [1.0, 2.0, 5.0].into_iter().find(|factor| rough <= factor * power * 1.0001).unwrap_or(10.0);
+    let factor =
+        [1.0, 2.0, 5.0].into_iter().find(|factor| rough <= factor * power * 1.0001).unwrap_or(10.0);
     factor * power
 }
 
-/// A number with so many decimal places and no-break spaces between groups of three digits, if there are five or more.
+/// A number with so many decimal places and no-break spaces between groups of three digits, if
+/// there are five or more.
 pub fn grouped(value: f64, places: usize) -> String {
     let text = format!("{:.places$}", value.abs());
     let is_zero = text.chars().all(|c| matches!(c, '0' | '.'));
@@ -170,7 +184,11 @@ pub fn short(value: f64) -> String {
     }
     let places = (2 - value.abs().log10().floor() as i32).max(0) as usize;
     let text = grouped(value, places);
-    if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
+    if text.contains('.') {
+        text.trim_end_matches('0').trim_end_matches('.').to_owned()
+    } else {
+        text
+    }
 }
 
 #[cfg(test)]
@@ -178,7 +196,12 @@ mod tests {
     use super::*;
 
     fn labels(scale: Scale) -> Vec<String> {
-        scale.ticks(5).into_iter().map(|tick| tick.label).filter(|label| !label.is_empty()).collect()
+        scale
+            .ticks(5)
+            .into_iter()
+            .map(|tick| tick.label)
+            .filter(|label| !label.is_empty())
+            .collect()
     }
 
     #[test]
@@ -202,7 +225,10 @@ mod tests {
 
     #[test]
     fn numbers_are_short_and_grouped() {
-        assert_eq!([short(0.004_436), short(12.345), short(28_315.2)], ["0.00444", "12.3", "28\u{a0}315"]);
+        assert_eq!(
+            [short(0.004_436), short(12.345), short(28_315.2)],
+            ["0.00444", "12.3", "28\u{a0}315"]
+        );
         assert_eq!([grouped(-1234.5, 1), grouped(-0.01, 1)], ["\u{2212}1234.5", "0.0"]);
     }
 }

@@ -1,4 +1,5 @@
-//! A box in three dimensions, by `plotters`, seen from the front, above and a little from the side, with points in it.
+//! A box in three dimensions, by `plotters`, seen from the front, above and a little from the side,
+//! with points in it.
 
 use plotters::chart::ChartBuilder;
 use plotters::prelude::Color;
@@ -10,7 +11,8 @@ use super::letters::letters;
 use super::palette::{Ink, Shape, Stroke};
 use super::scale::{Layout, Scale};
 
-/// The angle by which the box is turned about its vertical axis, and the one from which it is seen, radians.
+/// The angle by which the box is turned about its vertical axis, and the one from which it is seen,
+/// radians.
 const YAW: f64 = 0.6;
 const PITCH: f64 = 0.35;
 /// All axes run from 0 to 1.
@@ -26,14 +28,22 @@ pub struct SpacePoint {
     pub title: String,
 }
 
-/// Draws the box with the titles of its axes and the points, the far ones first, each on a stem from the floor.
-pub fn draw(size: (f64, f64), titles: [&str; 3], mut points: Vec<SpacePoint>, legend: &[Entry]) -> Drawing {
+/// Draws the box with the titles of its axes and the points, the far ones first, each on a stem
+/// from the floor.
+pub fn draw(
+    size: (f64, f64),
+    titles: [&str; 3],
+    mut points: Vec<SpacePoint>,
+    legend: &[Entry],
+) -> Drawing {
     let canvas = Canvas::new(size.0, size.1);
     let top = draw_legend(&canvas, legend, 40.0);
     let mut builder = ChartBuilder::on(&canvas.area);
     builder.margin_top(steps(top)).margin_bottom(steps(26.0));
     // It fails only where the backend does, and a recorder takes everything.
-    let Ok(mut chart) = builder.build_cartesian_3d(UNIT, UNIT, UNIT) else { unreachable!("a recorder never fails") };
+    let Ok(mut chart) = builder.build_cartesian_3d(UNIT, UNIT, UNIT) else {
+        unreachable!("a recorder never fails")
+    };
     chart.with_projection(|mut view| {
         (view.yaw, view.pitch, view.scale) = (YAW, PITCH, 0.84);
         view.into_matrix()
@@ -50,14 +60,17 @@ pub fn draw(size: (f64, f64), titles: [&str; 3], mut points: Vec<SpacePoint>, le
         .x_labels(5)
         .y_labels(5)
         .z_labels(5)
-        .x_formatter(&|value| if *value == 1.0 { "1.0\u{a0}\u{a0}\u{a0}0.0".into() } else { label(value) })
+        .x_formatter(&|value| {
+            if *value == 1.0 { "1.0\u{a0}\u{a0}\u{a0}0.0".into() } else { label(value) }
+        })
         .y_formatter(&label)
         .z_formatter(&|value| if *value == 1.0 { String::new() } else { label(&(1.0 - value)) })
         .label_style(TextStyle::from(letters(LETTER)).color(&Ink::Text.colour()))
         .draw()
         .unwrap_or_default();
     let plot = chart.plotting_area();
-    // The second coordinate of `plotters` is the height, and the third one comes towards the reader.
+    // The second coordinate of `plotters` is the height, and the third one comes towards the
+    // reader.
     let place = |[x, y, z]: [f64; 3]| (x, z, 1.0 - y);
     let seen = |at: [f64; 3]| -> Point {
         let (right, down) = plot.map_coordinate(&place(at));

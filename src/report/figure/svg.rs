@@ -1,4 +1,5 @@
-//! Drawing → SVG. Inks are classes, so that a page's theme colours an inlined plot; a file of its own brings its styles.
+//! Drawing → SVG. Inks are classes, so that a page's theme colours an inlined plot; a file of its
+//! own brings its styles.
 
 use std::fmt::Write;
 
@@ -32,7 +33,13 @@ pub fn style_sheet(styles: Styles) -> String {
 }
 
 /// The drawing as SVG. `title` and `description` are for those who do not see it.
-pub fn write(drawing: &Drawing, name: &str, title: &str, description: &str, styles: Styles) -> String {
+pub fn write(
+    drawing: &Drawing,
+    name: &str,
+    title: &str,
+    description: &str,
+    styles: Styles,
+) -> String {
     let mut out = String::new();
     let (width, height) = (drawing.width, drawing.height);
     let _ = write!(
@@ -45,7 +52,8 @@ pub fn write(drawing: &Drawing, name: &str, title: &str, description: &str, styl
             let _ = write!(
                 out,
                 " xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
-                 font-family=\"Ubuntu, 'DejaVu Sans', Helvetica, Arial, sans-serif\">\n<style>{}</style>\n",
+                 font-family=\"Ubuntu, 'DejaVu Sans', Helvetica, Arial, sans-serif\">\n\
+                 <style>{}</style>\n",
                 style_sheet(styles)
             );
         }
@@ -70,10 +78,16 @@ fn is_one_path(one: &Mark, other: &Mark) -> bool {
         | (What::Disc { radius: one, .. }, What::Disc { radius: other, .. }) => one == other,
         _ => false,
     };
-    same && (one.ink, one.opacity) == (other.ink, other.opacity) && one.title.is_empty() && other.title.is_empty()
+    same && (one.ink, one.opacity) == (other.ink, other.opacity)
+        && one.title.is_empty()
+        && other.title.is_empty()
 }
 
-fn write_group(out: &mut String, Mark { what, ink, opacity, title }: &Mark, group: &[Mark]) -> std::fmt::Result {
+fn write_group(
+    out: &mut String,
+    Mark { what, ink, opacity, title }: &Mark,
+    group: &[Mark],
+) -> std::fmt::Result {
     let name = ink.name();
     let opacity = if *opacity < 1.0 { format!(" opacity=\"{opacity}\"") } else { String::new() };
     let end = |element: &str| match title.as_str() {
@@ -85,22 +99,30 @@ fn write_group(out: &mut String, Mark { what, ink, opacity, title }: &Mark, grou
             let width = number(f64::from(*width));
             writeln!(
                 out,
-                "<path class=\"k-{name}\" stroke-width=\"{width}\"{opacity} stroke-linejoin=\"round\" d=\"{}\"/>",
+                "<path class=\"k-{name}\" stroke-width=\"{width}\"{opacity} \
+                 stroke-linejoin=\"round\" d=\"{}\"/>",
                 data(group)
             )
         }
-        What::Area { .. } => writeln!(out, "<path class=\"f-{name}\"{opacity} d=\"{}z\"{}", data(group), end("path")),
+        What::Area { .. } => {
+            writeln!(out, "<path class=\"f-{name}\"{opacity} d=\"{}z\"{}", data(group), end("path"))
+        }
         What::Disc { radius, .. } if group.len() > 1 => {
             let width = number(2.0 * f64::from(*radius));
             writeln!(
                 out,
-                "<path class=\"k-{name}\" stroke-linecap=\"round\" stroke-width=\"{width}\"{opacity} d=\"{}\"/>",
+                "<path class=\"k-{name}\" stroke-linecap=\"round\" \
+                 stroke-width=\"{width}\"{opacity} d=\"{}\"/>",
                 data(group)
             )
         }
         What::Disc { centre: (x, y), radius } => {
             let [x, y, radius] = [f64::from(*x), f64::from(*y), f64::from(*radius)].map(number);
-            writeln!(out, "<circle class=\"f-{name}\"{opacity} cx=\"{x}\" cy=\"{y}\" r=\"{radius}\"{}", end("circle"))
+            writeln!(
+                out,
+                "<circle class=\"f-{name}\"{opacity} cx=\"{x}\" cy=\"{y}\" r=\"{radius}\"{}",
+                end("circle")
+            )
         }
         What::Text { at: (x, y), text, size, align, upwards } => {
             let anchor = match align {
@@ -109,11 +131,16 @@ fn write_group(out: &mut String, Mark { what, ink, opacity, title }: &Mark, grou
                 Align::End => "end",
             };
             let (x, y) = (number(f64::from(*x)), number(f64::from(*y)));
-            let turn = if *upwards { format!(" transform=\"rotate(-90 {x} {y})\"") } else { String::new() };
+            let turn = if *upwards {
+                format!(" transform=\"rotate(-90 {x} {y})\"")
+            } else {
+                String::new()
+            };
             let text = escape(text);
             writeln!(
                 out,
-                "<text class=\"f-{name}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\" text-anchor=\"{anchor}\"{turn}>{text}</text>"
+                "<text class=\"f-{name}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\" \
+                 text-anchor=\"{anchor}\"{turn}>{text}</text>"
             )
         }
     }
@@ -161,14 +188,26 @@ mod tests {
     #[test]
     fn steps_are_written_short_and_text_is_escaped() {
         let canvas = Canvas::new(100.0, 50.0);
-        canvas.path(vec![(0.0, 0.0), (10.04, 0.0), (10.04, 5.0), (20.0, 7.5)], Stroke::solid(Ink::Series(0), 1.5));
-        canvas.path(vec![(0.0, 9.0), (5.0, 9.0)], Stroke::solid(Ink::Series(0), 1.5).dashed(Some((2.0, 1.0))));
+        canvas.path(
+            vec![(0.0, 0.0), (10.04, 0.0), (10.04, 5.0), (20.0, 7.5)],
+            Stroke::solid(Ink::Series(0), 1.5),
+        );
+        canvas.path(
+            vec![(0.0, 9.0), (5.0, 9.0)],
+            Stroke::solid(Ink::Series(0), 1.5).dashed(Some((2.0, 1.0))),
+        );
         canvas.marker((30.0, 30.0), Shape::Diamond, 10.0, Ink::Alarm, "a & b");
         canvas.text((1.0, 2.0), "<a> & b", 12.0, Align::End, Ink::Text);
         let drawing = canvas.finish();
         let svg = write(&drawing, "p", "t", "d", Styles::Own);
-        assert!(svg.contains("stroke-linejoin=\"round\" d=\"M0 0H10V5L20 7.5M0 9H2M3 9H5\""), "{svg}");
-        assert!(svg.contains("d=\"M30 17L43 30L30 43L17 30z\"><title>a &amp; b</title></path>"), "{svg}");
+        assert!(
+            svg.contains("stroke-linejoin=\"round\" d=\"M0 0H10V5L20 7.5M0 9H2M3 9H5\""),
+            "{svg}"
+        );
+        assert!(
+            svg.contains("d=\"M30 17L43 30L30 43L17 30z\"><title>a &amp; b</title></path>"),
+            "{svg}"
+        );
         assert!(svg.contains(">&lt;a&gt; &amp; b</text>"), "{svg}");
         roxmltree::Document::parse(&svg).unwrap();
         assert!(!write(&drawing, "p", "t", "d", Styles::OfThePage).contains("<style>"));

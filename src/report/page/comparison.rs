@@ -9,7 +9,8 @@ use crate::report::error::ReportError;
 use crate::report::escape::escape;
 use crate::report::study::Study;
 
-/// Writes the tables of all experiments that the study is about, the first of each open and the others folded.
+/// Writes the tables of all experiments that the study is about, the first of each open and the
+/// others folded.
 ///
 /// # Errors
 /// [`ReportError::Experiment`] if a finished run cannot be read.
@@ -19,17 +20,24 @@ pub(super) fn write(out: &mut String, study: &Study) -> Result<(), ReportError> 
             Err(ExperimentError::NothingFinished { .. }) => {
                 // A string cannot fail to be written to; so below.
                 let title = escape(&experiment.folder.plan.title);
-                let _ = writeln!(out, "<p class=\"missing\">{title}: no run is finished, so there are no tables.</p>");
+                let _ = writeln!(
+                    out,
+                    "<p class=\"missing\">{title}: no run is finished, so there are no tables.</p>"
+                );
                 continue;
             }
             tables => tables?.all,
         };
         for (index, table) in tables.iter().enumerate() {
-            let (tag, title) = if index == 0 { ("div", "h3") } else { ("details class=\"fold\"", "summary") };
+            let (tag, title) =
+                if index == 0 { ("div", "h3") } else { ("details class=\"fold\"", "summary") };
             let _ = writeln!(out, "<{tag}><{title}>{}</{title}>", escape(&table.title));
             write_table(out, table);
-            let _ =
-                writeln!(out, "<details><summary>How it is measured</summary><p>{}</p></details>", escape(&table.note));
+            let _ = writeln!(
+                out,
+                "<details><summary>How it is measured</summary><p>{}</p></details>",
+                escape(&table.note)
+            );
             let _ = writeln!(out, "</{}>", tag.split(' ').next().unwrap_or_default());
         }
     }
@@ -39,13 +47,19 @@ pub(super) fn write(out: &mut String, study: &Study) -> Result<(), ReportError> 
 fn write_table(out: &mut String, own: &Table) {
     let headings: Vec<&str> = own.headings.iter().map(String::as_str).collect();
     let cell = |(column, text): (usize, &String)| {
-        // What people read begins with the number; grouping and what stands behind it do not count for sorting.
-        let number: String = text.chars().take_while(|c| !" (".contains(*c)).filter(|c| *c != ',').collect();
+        // What people read begins with the number; grouping and what stands behind it do not count
+        // for sorting.
+        let number: String =
+            text.chars().take_while(|c| !" (".contains(*c)).filter(|c| *c != ',').collect();
         match number.parse() {
             Ok(key) if column > 0 => Cell::number(text, key),
             _ if column > 0 && !text.chars().any(char::is_alphabetic) => Cell::number(text, -1.0),
             _ => Cell::text(text),
         }
     };
-    table(out, &headings, own.rows.iter().map(|row| (row.iter().enumerate().map(cell).collect(), None)));
+    table(
+        out,
+        &headings,
+        own.rows.iter().map(|row| (row.iter().enumerate().map(cell).collect(), None)),
+    );
 }

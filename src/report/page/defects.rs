@@ -14,7 +14,8 @@ use crate::report::study::{Arm, Run, Study};
 use crate::support::shell::quote;
 use crate::support::storage::names;
 
-/// Candidates that a page shows of a single arm, and of each of several: the whole list is in the table beside it.
+/// Candidates that a page shows of a single arm, and of each of several: the whole list is in the
+/// table beside it.
 const SHOWN: (usize, usize) = (60, 15);
 /// Confirmed defects that a page shows of an arm.
 const CONFIRMED_SHOWN: usize = 100;
@@ -38,19 +39,28 @@ const HEADINGS: [&str; 11] = [
 /// Writes all candidates of the runs, folded by arm.
 pub(super) fn write(out: &mut String, study: &Study) {
     out.push_str(
-        "<p>A <em>candidate</em> is a script that the target did not answer within the limit, while the reference needed \
-         less than a tenth of it. These are the scripts as the search found them, the most severe first; \
-         <a href=\"plots/defects.csv\">defects.csv</a> has all.</p>\n",
+        "<p>A <em>candidate</em> is a script that the target did not answer within the limit, \
+         while the reference needed less than a tenth of it. These are the scripts as the search \
+         found them, the most severe first; <a href=\"plots/defects.csv\">defects.csv</a> has \
+         all.</p>\n",
     );
     let triaged = study.runs().any(|run| run.triaged.is_some());
     for arm in &study.arms {
         let (found, refuted) = of_runs(&arm.runs);
         let confirmed = found.iter().filter(|one| one.is_confirmed()).count();
         let others = format!("{}, {refuted} refuted", count(found.len() - confirmed, "candidate"));
-        // An experiment's triage confirms in its own folder, so "0 confirmed" would contradict the list above.
-        let summary = if triaged && confirmed == 0 { others } else { format!("{confirmed} confirmed, {others}") };
-        let _ =
-            writeln!(out, "<details class=\"fold\"><summary><b>{}</b>: {summary}</summary>", escape(study.label(arm)));
+        // An experiment's triage confirms in its own folder, so "0 confirmed" would contradict the
+        // list above.
+        let summary = if triaged && confirmed == 0 {
+            others
+        } else {
+            format!("{confirmed} confirmed, {others}")
+        };
+        let _ = writeln!(
+            out,
+            "<details class=\"fold\"><summary><b>{}</b>: {summary}</summary>",
+            escape(study.label(arm))
+        );
         write_arm(out, arm, &found, if study.compares() { SHOWN.1 } else { SHOWN.0 });
         out.push_str("</details>\n");
     }
@@ -59,12 +69,19 @@ pub(super) fn write(out: &mut String, study: &Study) {
 fn write_arm(out: &mut String, arm: &Arm, found: &[Suspicion<'_>], most: usize) {
     if found.is_empty() {
         let evaluations: usize = arm.runs.iter().map(|run| run.sums.count).sum();
-        let _ = writeln!(out, "<p class=\"missing\">None of {evaluations} scripts became a candidate.</p>");
+        let _ = writeln!(
+            out,
+            "<p class=\"missing\">None of {evaluations} scripts became a candidate.</p>"
+        );
         return;
     }
-    let (confirmed, candidates): (Vec<_>, Vec<_>) = found.iter().partition(|one| one.is_confirmed());
-    let shown: Vec<&Suspicion<'_>> =
-        confirmed.into_iter().take(CONFIRMED_SHOWN).chain(candidates.into_iter().take(most)).collect();
+    let (confirmed, candidates): (Vec<_>, Vec<_>) =
+        found.iter().partition(|one| one.is_confirmed());
+    let shown: Vec<&Suspicion<'_>> = confirmed
+        .into_iter()
+        .take(CONFIRMED_SHOWN)
+        .chain(candidates.into_iter().take(most))
+        .collect();
     if shown.len() < found.len() {
         let _ = writeln!(out, "<p>The first {} of {} are shown.</p>", shown.len(), found.len());
     }
@@ -73,8 +90,14 @@ fn write_arm(out: &mut String, arm: &Arm, found: &[Suspicion<'_>], most: usize) 
 
 fn cells(one: &Suspicion<'_>) -> Vec<Cell> {
     let record = &one.defect.record;
-    let measure = |of: fn(&EvaluationRow) -> u64| one.evaluation.map_or(Cell::text(""), |row| Cell::count(of(row)));
-    let state = if one.is_confirmed() { "<span class=\"badge\">confirmed</span>".into() } else { "candidate".into() };
+    let measure = |of: fn(&EvaluationRow) -> u64| {
+        one.evaluation.map_or(Cell::text(""), |row| Cell::count(of(row)))
+    };
+    let state = if one.is_confirmed() {
+        "<span class=\"badge\">confirmed</span>".into()
+    } else {
+        "candidate".into()
+    };
     let bound = if is_timeout(&one.target) { "\u{2265}\u{202f}" } else { "" };
     vec![
         Cell::html(state),
@@ -100,7 +123,8 @@ fn time(timing: &Timing<'_>) -> String {
     format!("{bound}{}", short(if is_timeout(timing) { timing.limit } else { timing.seconds }))
 }
 
-/// How an individual came to be: the operators from its first ancestor on, along the parent with the highest t-score.
+/// How an individual came to be: the operators from its first ancestor on, along the parent with
+/// the highest t-score.
 fn lineage(run: &Run, id: u32) -> String {
     let mut steps: Vec<String> = Vec::new();
     let mut next = run.evaluation(id);
@@ -111,7 +135,8 @@ fn lineage(run: &Run, id: u32) -> String {
         }
         steps.push(if row.operator.is_empty() { row.origin.clone() } else { row.operator.clone() });
         // Parents are older; a record that says otherwise must not lead us round in circles.
-        let parents = row.parents.split(' ').filter_map(|parent| run.evaluation(parent.parse().ok()?));
+        let parents =
+            row.parents.split(' ').filter_map(|parent| run.evaluation(parent.parse().ok()?));
         let older = parents.filter(|parent| parent.id < row.id);
         next = older.max_by(|one, other| one.t_score.total_cmp(&other.t_score));
     }
@@ -147,8 +172,8 @@ fn below(one: &Suspicion<'_>) -> String {
 pub(super) fn copyable(out: &mut String, class: &str, html: &str) {
     let _ = write!(
         out,
-        "<div class=\"copyable\"><button type=\"button\" class=\"copy\">copy</button><pre class=\"{class}\" \
-         tabindex=\"0\">{}</pre></div>",
+        "<div class=\"copyable\"><button type=\"button\" class=\"copy\">copy</button><pre \
+         class=\"{class}\" tabindex=\"0\">{}</pre></div>",
         html.trim_end()
     );
 }
@@ -159,14 +184,20 @@ fn commands(one: &Suspicion<'_>) -> String {
     let config = &one.run.description;
     let mut out = String::new();
     let solvers = one.run.environment.as_ref().map(|environment| &environment.solvers);
-    let dialects = config.resolved.as_ref().map(|resolved| (resolved.target_dialect, resolved.reference_dialect));
+    let dialects = config
+        .resolved
+        .as_ref()
+        .map(|resolved| (resolved.target_dialect, resolved.reference_dialect));
     let mut read = instance.clone();
-    // The record has the dialect of the first reference only, so `evaluate` is the command for any of several.
+    // The record has the dialect of the first reference only, so `evaluate` is the command for any
+    // of several.
     let has_several = !one.run.description.further_references.is_empty();
     let only_reference = (!has_several).then_some(("reference", &one.reference));
     for (role, timing) in std::iter::once(("target", &one.target)).chain(only_reference) {
         let Some(solver) = solvers.and_then(|solvers| solvers.get(role)) else { continue };
-        if let Some((own, other)) = dialects.filter(|(own, other)| role == "reference" && own != other) {
+        if let Some((own, other)) =
+            dialects.filter(|(own, other)| role == "reference" && own != other)
+        {
             read = "reference.smt2".into();
             let _ = writeln!(out, "# the reference reads {other}, the instance is in {own}");
             let _ = writeln!(out, "mulstringfuzz convert --dialect {other} {instance} > {read}");
@@ -179,12 +210,21 @@ fn commands(one: &Suspicion<'_>) -> String {
             timing.answer,
             short(timing.seconds)
         );
-        let _ = writeln!(out, "(ulimit -t {}; {} {read})", timing.limit.ceil() + 1.0, invocation(solver));
+        let _ = writeln!(
+            out,
+            "(ulimit -t {}; {} {read})",
+            timing.limit.ceil() + 1.0,
+            invocation(solver)
+        );
     }
     let reference = if has_several { one.reference.solver } else { &config.reference };
     if has_several {
         let Timing { answer, seconds, .. } = one.reference;
-        let _ = writeln!(out, "# reference, {reference}: {answer} after {} s of CPU time", short(seconds));
+        let _ = writeln!(
+            out,
+            "# reference, {reference}: {answer} after {} s of CPU time",
+            short(seconds)
+        );
     }
     if reference == model_search::NAME {
         let _ = writeln!(out, "mulstringfuzz eval --search {instance}");

@@ -1,4 +1,5 @@
-//! The defects of all runs, each cause once: the reduced script, its releases, and links to its files.
+//! The defects of all runs, each cause once: the reduced script, its releases, and links to its
+//! files.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -20,9 +21,11 @@ const SHOWN: usize = 100;
 /// The others are folded, so that the plots follow soon.
 const UNFOLDED: usize = 3;
 
-const FILES: [(&str, &str); 3] = [(REPORT, "report"), (FLAME_GRAPH, "flame graph"), (ISSUE, "issue text")];
+const FILES: [(&str, &str); 3] =
+    [(REPORT, "report"), (FLAME_GRAPH, "flame graph"), (ISSUE, "issue text")];
 
-/// Writes the defects, the worst first. `page` is the folder of the page, to which links are relative.
+/// Writes the defects, the worst first. `page` is the folder of the page, to which links are
+/// relative.
 pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
     let found = causes::of(study);
     let articles = |out: &mut String, causes: &[Vec<Reported<'_>>]| {
@@ -46,15 +49,22 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
     let (worst, rest) = found.split_at(found.len().min(UNFOLDED));
     if found.is_empty() {
         out.push_str(
-            "<p>No slow script is confirmed. <a href=\"#candidates\">Candidates</a> lists those that seem slow.</p>\n",
+            "<p>No slow script is confirmed. <a href=\"#candidates\">Candidates</a> lists those \
+             that seem slow.</p>\n",
         );
     } else {
         articles(out, worst);
     }
     folded(out, &format!("<b>{}</b>", count(rest.len(), "more defect")), rest);
     let open: Vec<_> = causes::unconfirmed(study).map(|it| vec![it]).collect();
-    folded(out, &format!("Not confirmed, and not counted: {}", count(open.len(), "possible cause")), &open);
-    let stopped = study.runs().filter(|run| run.triaged.as_ref().is_some_and(|triaged| triaged.stopped.is_some()));
+    folded(
+        out,
+        &format!("Not confirmed, and not counted: {}", count(open.len(), "possible cause")),
+        &open,
+    );
+    let stopped = study
+        .runs()
+        .filter(|run| run.triaged.as_ref().is_some_and(|triaged| triaged.stopped.is_some()));
     let stopped: Vec<&str> = stopped.map(|run| run.name.as_str()).collect();
     if !stopped.is_empty() {
         let _ = writeln!(
@@ -81,7 +91,11 @@ fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &
     }
     write_links(out, defect, page);
     if !others.is_empty() {
-        let _ = write!(out, "<details><summary>{} with this cause</summary>", count(others.len(), "more defect"));
+        let _ = write!(
+            out,
+            "<details><summary>{} with this cause</summary>",
+            count(others.len(), "more defect")
+        );
         for other in others {
             let _ = write!(out, "<p>Defect {}:</p>", name(other));
             copyable(out, "smt", &smt::highlight(other.script));
@@ -98,31 +112,43 @@ fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &
 /// Sentences in HTML.
 fn facts(cause: &[Reported<'_>]) -> Vec<String> {
     let Reported { triaged, cause: report, .. } = cause[0];
-    let members = |it: &Reported<'_>| it.cause.map(|it| it.joined.len()).or(it.triaged.map(|it| it.members.len()));
+    let members = |it: &Reported<'_>| {
+        it.cause.map(|it| it.joined.len()).or(it.triaged.map(|it| it.members.len()))
+    };
     let scripts: usize = cause.iter().map(|it| members(it).unwrap_or(1)).sum();
     let stuck = report.and_then(|it| it.function.as_ref());
-    let behaviour = triaged.map(|it| match (it.is_confirmed(), it.severity.class, it.severity.ratio) {
-        (false, ..) => format!("Its state is: {}.", it.label()),
-        (_, 1, _) => "The target answers <code>unknown</code>.".to_owned(),
-        (_, 2, _) => "Some random seeds avoid it.".to_owned(),
-        (_, _, ratio @ 2.0..) => format!("The reference is over {} times as fast.", grouped(ratio, 0)),
-        _ => String::new(),
-    });
+    let behaviour =
+        triaged.map(|it| match (it.is_confirmed(), it.severity.class, it.severity.ratio) {
+            (false, ..) => format!("Its state is: {}.", it.label()),
+            (_, 1, _) => "The target answers <code>unknown</code>.".to_owned(),
+            (_, 2, _) => "Some random seeds avoid it.".to_owned(),
+            (_, _, ratio @ 2.0..) => {
+                format!("The reference is over {} times as fast.", grouped(ratio, 0))
+            }
+            _ => String::new(),
+        });
     let like = triaged.and_then(|it| it.like.as_ref());
     [
         stuck.map(|name| format!("The target is stuck in <code>{}</code>.", escape(name))),
         behaviour,
         Some(format!("Seen in {}.", count(scripts, "script"))),
-        like.map(|like| format!("Probably the same as {:03}: {}.", like.number, prose(&like.because))),
+        like.map(|like| {
+            format!("Probably the same as {:03}: {}.", like.number, prose(&like.because))
+        }),
     ]
     .into_iter()
     .flatten()
     .collect()
 }
 
-fn write_releases(out: &mut String, Releases { affected, unaffected, lucky }: &Releases, study: &Study) {
-    let list =
-        |names: &[String]| escape(&names.iter().map(|it| study.short(it)).collect::<Vec<_>>().join(", ")).into_owned();
+fn write_releases(
+    out: &mut String,
+    Releases { affected, unaffected, lucky }: &Releases,
+    study: &Study,
+) {
+    let list = |names: &[String]| {
+        escape(&names.iter().map(|it| study.short(it)).collect::<Vec<_>>().join(", ")).into_owned()
+    };
     let _ = write!(out, "<p><b>Affected:</b> {}.", list(affected));
     if !unaffected.is_empty() {
         let _ = write!(out, " <b>Not affected:</b> {}.", list(unaffected));
@@ -142,8 +168,13 @@ fn write_links(out: &mut String, defect: &Reported<'_>, page: &Path) {
 }
 
 fn write_as_found(out: &mut String, defect: &Distinct) {
-    let names: Vec<&str> = defect.members.iter().take(SHOWN).map(|member| member.name.as_str()).collect();
-    let _ = write!(out, "<details><summary>as it was found</summary><p>Found as {}.</p>", escape(&names.join(", ")));
+    let names: Vec<&str> =
+        defect.members.iter().take(SHOWN).map(|member| member.name.as_str()).collect();
+    let _ = write!(
+        out,
+        "<details><summary>as it was found</summary><p>Found as {}.</p>",
+        escape(&names.join(", "))
+    );
     match &defect.found {
         Some(found) => copyable(out, "smt", &smt::highlight(found)),
         None => out.push_str("<p class=\"missing\">Its file no longer exists.</p>"),

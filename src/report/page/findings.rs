@@ -14,34 +14,42 @@ const SHOWN: usize = 100;
 
 const HEADINGS: [&str; 7] = ["kind", "run", "like", "solver at fault", "why", "times", "size [B]"];
 
-/// The wrong answers, wrong models and crashes, each once: several runs may have reduced one to the same script.
+/// The wrong answers, wrong models and crashes, each once: several runs may have reduced one to the
+/// same script.
 pub(super) fn distinct_wrong(study: &Study) -> Vec<&crate::defects::hunt::outcome::Defect> {
-    let findings = study.runs().flat_map(|run| run.findings.iter().flatten()).map(|finding| &finding.defect);
+    let findings =
+        study.runs().flat_map(|run| run.findings.iter().flatten()).map(|finding| &finding.defect);
     let wrong = findings.filter(|it| it.like.is_none() && it.kind.is_wrong());
     // Format 1 has no shapes.
     let mut seen = std::collections::BTreeSet::new();
-    wrong.filter(|it| it.shape.is_empty() || seen.insert((it.kind, &it.solvers, &it.shape))).collect()
+    wrong
+        .filter(|it| it.shape.is_empty() || seen.insert((it.kind, &it.solvers, &it.shape)))
+        .collect()
 }
 
 /// Writes what the hunts of all runs found; nothing if they found nothing.
 pub(super) fn write(out: &mut String, study: &Study) {
-    let found: Vec<(&Run, &Finding)> =
-        study.runs().flat_map(|run| run.findings.iter().flatten().map(move |finding| (run, finding))).collect();
+    let found: Vec<(&Run, &Finding)> = study
+        .runs()
+        .flat_map(|run| run.findings.iter().flatten().map(move |finding| (run, finding)))
+        .collect();
     if found.is_empty() {
         return;
     }
     let _ = writeln!(
         out,
-        "<details class=\"fold\"><summary><b>Wrong answers, invalid models and crashes</b>: {}</summary>\n\
-         <p>They were checked and reduced after the search. <code>hunt/findings</code> in a run's directory has the \
-         evidence.</p>",
+        "<details class=\"fold\"><summary><b>Wrong answers, invalid models and crashes</b>: \
+         {}</summary>\n\
+         <p>They were checked and reduced after the search. <code>hunt/findings</code> in a run's \
+         directory has the evidence.</p>",
         count(found.len(), "finding")
     );
     let distinct = distinct_wrong(study).len();
     if distinct < found.len() {
         let _ = writeln!(
             out,
-            "<p>The top of the page counts {distinct}: the others are duplicates, or prove no particular solver wrong.</p>"
+            "<p>The top of the page counts {distinct}: the others are duplicates, or prove no \
+             particular solver wrong.</p>"
         );
     }
     if found.len() > SHOWN {
@@ -50,7 +58,10 @@ pub(super) fn write(out: &mut String, study: &Study) {
     table(
         out,
         &HEADINGS,
-        found.into_iter().take(SHOWN).map(|(run, finding)| (cells(run, finding), Some(below(finding)))),
+        found
+            .into_iter()
+            .take(SHOWN)
+            .map(|(run, finding)| (cells(run, finding), Some(below(finding)))),
     );
     out.push_str("</details>\n");
 }

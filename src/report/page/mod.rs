@@ -29,9 +29,11 @@ use table::{Cell, table};
 const STYLE: &str = include_str!("report.css");
 const SCRIPT: &str = include_str!("report.js");
 /// Runs first, so that it sees every error of what follows.
-const WATCH: &str = "window.reportErrors=[];addEventListener('error',e=>reportErrors.push(String(e.message)));";
+const WATCH: &str =
+    "window.reportErrors=[];addEventListener('error',e=>reportErrors.push(String(e.message)));";
 /// Nothing is loaded from anywhere.
-const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:";
+const POLICY: &str =
+    "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:";
 
 /// Contradictions that are listed.
 const CONTRADICTIONS: usize = 100;
@@ -102,7 +104,8 @@ fn title(study: &Study) -> String {
 fn themes() -> String {
     let theme = |dark: bool| {
         let pick = |ink: Ink| if dark { ink.hex().1 } else { ink.hex().0 };
-        let variables = Ink::all().fold(String::new(), |all, ink| all + "--" + &ink.name() + ":" + &pick(ink) + ";");
+        let variables = Ink::all()
+            .fold(String::new(), |all, ink| all + "--" + &ink.name() + ":" + &pick(ink) + ";");
         format!("color-scheme:{};{variables}", if dark { "dark" } else { "light" })
     };
     format!(
@@ -113,7 +116,13 @@ fn themes() -> String {
     )
 }
 
-fn write_section(out: &mut String, name: &str, study: &Study, plots: &Plots, folder: &Path) -> Result<(), ReportError> {
+fn write_section(
+    out: &mut String,
+    name: &str,
+    study: &Study,
+    plots: &Plots,
+    folder: &Path,
+) -> Result<(), ReportError> {
     match name {
         "defects" => {
             verdict::write(out, study);
@@ -134,7 +143,9 @@ fn write_section(out: &mut String, name: &str, study: &Study, plots: &Plots, fol
         }
         "convergence" => {
             write_figures(out, &plots.convergence);
-            for figures in [&plots.causes, &plots.population].into_iter().filter(|it| !it.is_empty()) {
+            for figures in
+                [&plots.causes, &plots.population].into_iter().filter(|it| !it.is_empty())
+            {
                 write_figures(out, figures);
             }
         }
@@ -175,14 +186,19 @@ fn write_figures(out: &mut String, figures: &[Figure]) {
         out.push_str(&svg::write(canvas, name, figure.title, &figure.caption, Styles::OfThePage));
         let _ = writeln!(
             out,
-            "<figcaption>{} <span class=\"files\"><a href=\"plots/{name}.svg\">SVG</a> \
-                     <a href=\"plots/{name}.png\">PNG</a> <a href=\"plots/{name}.csv\">CSV</a></span></figcaption>",
+            "<figcaption>{} <span class=\"files\"><a href=\"plots/{name}.svg\">SVG</a> <a \
+             href=\"plots/{name}.png\">PNG</a> <a \
+             href=\"plots/{name}.csv\">CSV</a></span></figcaption>",
             escape(&figure.caption)
         );
         out.push_str("</figure>\n");
     }
     out.push_str("</div>\n");
-    for reason in figures.iter().filter_map(|it| it.drawing.as_ref().err()).collect::<std::collections::BTreeSet<_>>() {
+    for reason in figures
+        .iter()
+        .filter_map(|it| it.drawing.as_ref().err())
+        .collect::<std::collections::BTreeSet<_>>()
+    {
         write_note(out, reason);
     }
 }
@@ -196,8 +212,8 @@ fn write_contradictions(out: &mut String, study: &Study) {
     let open = if found.len() <= CONTRADICTIONS_OPEN { " open" } else { "" };
     let _ = write!(
         out,
-        "<details class=\"fold\"{open}><summary><b class=\"alarm\">{} have contradicting answers</b>: at least one \
-         solver is wrong about each</summary><ul>",
+        "<details class=\"fold\"{open}><summary><b class=\"alarm\">{} have contradicting \
+         answers</b>: at least one solver is wrong about each</summary><ul>",
         count(found.len(), "script")
     );
     for one in found.iter().take(CONTRADICTIONS) {
@@ -210,12 +226,22 @@ fn write_contradictions(out: &mut String, study: &Study) {
 }
 
 fn write_operators(out: &mut String, study: &Study) {
-    let headings =
-        ["arm", "origin and operator", "offspring", "valid", "survived", "beat its parents", "became candidate"];
+    let headings = [
+        "arm",
+        "origin and operator",
+        "offspring",
+        "valid",
+        "survived",
+        "beat its parents",
+        "became candidate",
+    ];
     let rows = study.arms.iter().flat_map(|arm| {
         operator_yields(arm.runs.iter()).into_iter().map(|row| {
-            let mut cells =
-                vec![Cell::text(study.label(arm)), Cell::text(&row.name), Cell::count(row.offspring as u64)];
+            let mut cells = vec![
+                Cell::text(study.label(arm)),
+                Cell::text(&row.name),
+                Cell::count(row.offspring as u64),
+            ];
             cells.extend(SHARES.iter().map(|share| match percent(share, &row) {
                 Some((key, text)) => Cell::number(&text, key),
                 None => Cell::missing(),
@@ -224,11 +250,15 @@ fn write_operators(out: &mut String, study: &Study) {
         })
     });
     out.push_str(
-        "<p>Each cell gives the count, and in parentheses the share of the offspring and its 95 % interval (Wilson) \
-         in percent.</p>",
+        "<p>Each cell gives the count, and in parentheses the share of the offspring and its 95 % \
+         interval (Wilson) in percent.</p>",
     );
     let folded = study.compares();
-    out.push_str(if folded { "<details class=\"fold\"><summary>All operators of all arms</summary>" } else { "" });
+    out.push_str(if folded {
+        "<details class=\"fold\"><summary>All operators of all arms</summary>"
+    } else {
+        ""
+    });
     table(out, &headings, rows.collect::<Vec<_>>().into_iter());
     out.push_str(if folded { "</details>\n" } else { "" });
 }
@@ -248,7 +278,10 @@ fn write_runs(out: &mut String, study: &Study) {
         "solver CPU [s]",
         "solver share [%]",
     ];
-    let rows = study.arms.iter().flat_map(|arm| arm.runs.iter().map(|run| (run_cells(study.label(arm), run), None)));
+    let rows = study
+        .arms
+        .iter()
+        .flat_map(|arm| arm.runs.iter().map(|run| (run_cells(study.label(arm), run), None)));
     table(out, &headings, rows);
 }
 

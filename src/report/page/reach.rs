@@ -21,7 +21,8 @@ pub(super) fn write(out: &mut String, run: &Run) {
     let unreached = run.changed.iter().filter(|it| !it.reached);
     let scopes = largest_scopes(unreached.clone().map(|it| it.function.as_str()));
     if !scopes.is_empty() {
-        let _ = write!(out, "<p>The namespaces and classes with the most: {}.</p>", scopes.join(", "));
+        let _ =
+            write!(out, "<p>The namespaces and classes with the most: {}.</p>", scopes.join(", "));
     }
     out.push_str("<ul>");
     for row in unreached.take(MOST_LISTED) {
@@ -35,7 +36,8 @@ pub(super) fn write(out: &mut String, run: &Run) {
     );
 }
 
-/// The outermost namespaces and classes of these functions as HTML, each with its count, the largest first.
+/// The outermost namespaces and classes of these functions as HTML, each with its count, the
+/// largest first.
 fn largest_scopes<'a>(functions: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for scope in functions.filter_map(scope) {
@@ -43,7 +45,11 @@ fn largest_scopes<'a>(functions: impl Iterator<Item = &'a str>) -> Vec<String> {
     }
     let mut counts: Vec<_> = counts.into_iter().collect();
     counts.sort_by_key(|&(_, count)| Reverse(count));
-    counts.iter().take(MOST_SCOPES).map(|(scope, count)| format!("<code>{}</code> {count}", escape(scope))).collect()
+    counts
+        .iter()
+        .take(MOST_SCOPES)
+        .map(|(scope, count)| format!("<code>{}</code> {count}", escape(scope)))
+        .collect()
 }
 
 fn scope(function: &str) -> Option<&str> {
@@ -66,6 +72,9 @@ mod tests {
             "f(smt::enode)",
             "",
         ];
-        assert_eq!(largest_scopes(functions.into_iter()), ["<code>smt</code> 2", "<code>hashtable</code> 1"]);
+        assert_eq!(
+            largest_scopes(functions.into_iter()),
+            ["<code>smt</code> 2", "<code>hashtable</code> 1"]
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Everything that is needed to run it again: commands, configurations, versions, seeds, and where the raw files are.
+//! Everything that is needed to run it again: commands, configurations, versions, seeds, and where
+//! the raw files are.
 
 use std::fmt::Write;
 use std::path::{Component, Path, PathBuf};
@@ -34,7 +35,8 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
         copyable(out, "toml", &escape(text));
     }
     for run in study.runs() {
-        let state = run.summary.as_ref().map_or("not finished", |summary| summary.stop_reason.as_str());
+        let state =
+            run.summary.as_ref().map_or("not finished", |summary| summary.stop_reason.as_str());
         let _ = writeln!(
             out,
             "<details class=\"fold\"><summary><b>{}</b>: {}, seed {}, stopped by: {}</summary>",
@@ -43,7 +45,8 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
             run.description.seed,
             escape(state)
         );
-        let files: Vec<String> = FILES.iter().filter_map(|name| link_to(page, &run.root, name, name)).collect();
+        let files: Vec<String> =
+            FILES.iter().filter_map(|name| link_to(page, &run.root, name, name)).collect();
         let _ = write!(out, "<p>Files: {} </p><p>Command line:</p>", files.join(" "));
         if let Some(environment) = &run.environment {
             let words: Vec<String> = environment.command.iter().map(|word| quote(word)).collect();
@@ -53,11 +56,13 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
             copyable(out, "json", &escape(&json));
         } else {
             out.push_str(
-                "<p class=\"missing\">It was not recorded: the run was killed before it wrote environment.json.</p>",
+                "<p class=\"missing\">It was not recorded: the run was killed before it wrote \
+                 environment.json.</p>",
             );
         }
         out.push_str(
-            "<p>Configuration; saved as config.toml, <code>mulstringfuzz fuzz --config config.toml --out NEW</code> runs it again:</p>",
+            "<p>Configuration; saved as config.toml, <code>mulstringfuzz fuzz --config \
+             config.toml --out NEW</code> runs it again:</p>",
         );
         // The file of an earlier format may lack the variant and the further references.
         let whole = run.description.screening.and_then(|_| run.description.to_toml().ok());
@@ -72,10 +77,12 @@ pub(super) fn link_to(page: &Path, folder: &Path, file: &str, text: &str) -> Opt
     folder.join(file).exists().then(|| format!("<a href=\"{}\">{text}</a>", target()))
 }
 
-/// The path from one folder to another; both are made absolute first. If that fails, the other as it is.
+/// The path from one folder to another; both are made absolute first. If that fails, the other as
+/// it is.
 fn relative(from: &Path, to: &Path) -> PathBuf {
     let (Ok(from), Ok(to)) = (from.canonicalize(), to.canonicalize()) else { return to.to_owned() };
-    let shared = from.components().zip(to.components()).take_while(|(one, other)| one == other).count();
+    let shared =
+        from.components().zip(to.components()).take_while(|(one, other)| one == other).count();
     let up = from.components().skip(shared).map(|_| Component::ParentDir);
     up.chain(to.components().skip(shared)).collect()
 }

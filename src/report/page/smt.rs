@@ -14,8 +14,8 @@ enum Expression<'a> {
     List(Vec<Expression<'a>>, usize),
 }
 
-/// The script as HTML for a `<pre>`: each command on a line of its own, long ones broken and indented, words marked up
-/// by what they are. Text that is no script is only escaped.
+/// The script as HTML for a `<pre>`: each command on a line of its own, long ones broken and
+/// indented, words marked up by what they are. Text that is no script is only escaped.
 pub(super) fn highlight(text: &str) -> String {
     let Some(commands) = parse(text) else { return escape(text).into_owned() };
     let mut out = String::with_capacity(3 * text.len());
@@ -28,7 +28,12 @@ pub(super) fn highlight(text: &str) -> String {
 
 /// How many assertions a script has; those of text that is no script do not count.
 pub(super) fn assertions(text: &str) -> usize {
-    let is_assertion = |command: &&Expression<'_>| matches!(command, Expression::List(parts, _) if matches!(parts.first(), Some(Expression::Atom(_, "assert"))));
+    let is_assertion = |command: &&Expression<'_>| {
+        matches!(
+            command,
+            Expression::List(parts, _) if matches!(parts.first(), Some(Expression::Atom(_, "assert")))
+        )
+    };
     parse(text).map_or(0, |commands| commands.iter().filter(is_assertion).count())
 }
 
@@ -88,9 +93,11 @@ fn write(out: &mut String, expression: &Expression<'_>, indent: usize, is_comman
 fn write_word(out: &mut String, kind: TokenKind, word: &str, is_head: bool, is_command: bool) {
     let class = match kind {
         TokenKind::String => "y-string",
-        TokenKind::Numeral | TokenKind::Decimal | TokenKind::Rational | TokenKind::Hexadecimal | TokenKind::Binary => {
-            "y-number"
-        }
+        TokenKind::Numeral
+        | TokenKind::Decimal
+        | TokenKind::Rational
+        | TokenKind::Hexadecimal
+        | TokenKind::Binary => "y-number",
         TokenKind::Symbol if is_command => "y-command",
         TokenKind::Symbol if is_head => "y-operator",
         TokenKind::Keyword => "y-command",
@@ -125,7 +132,10 @@ mod tests {
         let script = format!("(declare-fun x () String)\n{long}\n(check-sat)\n");
         let shown = text_of(&highlight(&script));
         assert!(shown.lines().all(|line| line.chars().count() <= WIDTH), "{shown}");
-        assert!(shown.starts_with("(declare-fun x () String)\n(assert\n  (=\n    (str.++"), "{shown}");
+        assert!(
+            shown.starts_with("(declare-fun x () String)\n(assert\n  (=\n    (str.++"),
+            "{shown}"
+        );
         let squeeze = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(squeeze(&shown), squeeze(&script));
         assert_eq!(assertions(&script), 1);
@@ -133,7 +143,10 @@ mod tests {
 
     #[test]
     fn hostile_text_stays_text() {
-        assert_eq!(highlight("</pre><b>x"), "<span class=\"y-command\">&lt;/pre&gt;&lt;b&gt;x</span>\n");
+        assert_eq!(
+            highlight("</pre><b>x"),
+            "<span class=\"y-command\">&lt;/pre&gt;&lt;b&gt;x</span>\n"
+        );
         let unfinished = "(assert \"<img>";
         assert_eq!(highlight(unfinished), escape(unfinished));
         let quoted = highlight("(assert |<img src=x onerror=y>|)");

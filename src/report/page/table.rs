@@ -30,7 +30,11 @@ impl Cell {
 
     /// A number with what is said of it on the line below; nothing if that is empty.
     pub(super) fn noted(text: &str, note: &str, key: f64) -> Self {
-        let note = if note.is_empty() { String::new() } else { format!("<small>{}</small>", escape(note)) };
+        let note = if note.is_empty() {
+            String::new()
+        } else {
+            format!("<small>{}</small>", escape(note))
+        };
         Cell { key: Some(key), ..Cell::html(format!("{}{note}", escape(text))) }
     }
 
@@ -52,19 +56,22 @@ impl Cell {
 
 type Row = (Vec<Cell>, Option<String>);
 
-/// A table. Each row is a body of its own, so that what `below` says of it moves with it. A column that is the same in all rows
-/// becomes a note below the table.
+/// A table. Each row is a body of its own, so that what `below` says of it moves with it. A column
+/// that is the same in all rows becomes a note below the table.
 pub(super) fn table(out: &mut String, headings: &[&str], rows: impl Iterator<Item = Row>) {
     let rows: Vec<Row> = rows.collect();
     let first = |column: usize| rows.first().and_then(|(cells, _)| cells.get(column));
-    let (mut same, mut columns): (Vec<usize>, Vec<usize>) = (0..headings.len())
-        .partition(|&column| rows.len() > 1 && rows.iter().all(|(cells, _)| cells.get(column) == first(column)));
+    let (mut same, mut columns): (Vec<usize>, Vec<usize>) =
+        (0..headings.len()).partition(|&column| {
+            rows.len() > 1 && rows.iter().all(|(cells, _)| cells.get(column) == first(column))
+        });
     if columns.is_empty() {
         std::mem::swap(&mut same, &mut columns);
     }
     out.push_str("<div class=\"wide\"><table class=\"sortable\"><thead><tr>");
     for &column in &columns {
-        let class = if first(column).is_some_and(|cell| cell.key.is_some()) { " class=\"n\"" } else { "" };
+        let class =
+            if first(column).is_some_and(|cell| cell.key.is_some()) { " class=\"n\"" } else { "" };
         // A string cannot fail to be written to; so below.
         let _ = write!(out, "<th scope=\"col\"{class}>{}</th>", escape(headings[column]));
     }
@@ -80,18 +87,27 @@ pub(super) fn table(out: &mut String, headings: &[&str], rows: impl Iterator<Ite
         }
         out.push_str("</tr>");
         if let Some(below) = below {
-            let _ = write!(out, "<tr class=\"below\"><td colspan=\"{}\">{below}</td></tr>", columns.len());
+            let _ = write!(
+                out,
+                "<tr class=\"below\"><td colspan=\"{}\">{below}</td></tr>",
+                columns.len()
+            );
         }
         out.push_str("</tbody>\n");
     }
     out.push_str("</table></div>\n");
     let note = |column: usize| {
-        let cell = first(column).filter(|cell| !cell.html.is_empty() && **cell != Cell::missing())?;
+        let cell =
+            first(column).filter(|cell| !cell.html.is_empty() && **cell != Cell::missing())?;
         Some(format!("{}: {}", escape(headings[column]), cell.html))
     };
     let notes: Vec<String> = same.into_iter().filter_map(note).collect();
     if !notes.is_empty() {
-        let _ = writeln!(out, "<p class=\"quiet\">The same in all rows \u{2014} {}.</p>", notes.join("; "));
+        let _ = writeln!(
+            out,
+            "<p class=\"quiet\">The same in all rows \u{2014} {}.</p>",
+            notes.join("; ")
+        );
     }
 }
 
@@ -101,14 +117,22 @@ mod tests {
 
     fn html(rows: &[[&str; 3]]) -> String {
         let mut out = String::new();
-        table(&mut out, &["a", "b", "c"], rows.iter().map(|row| (row.map(Cell::text).into(), None)));
+        table(
+            &mut out,
+            &["a", "b", "c"],
+            rows.iter().map(|row| (row.map(Cell::text).into(), None)),
+        );
         out
     }
 
     #[test]
     fn a_column_that_is_the_same_in_all_rows_becomes_a_note() {
         let table = html(&[["<x>", "1", ""], ["<x>", "2", ""]]);
-        assert_eq!((table.matches("<th ").count(), table.matches("<td>").count()), (1, 2), "{table}");
+        assert_eq!(
+            (table.matches("<th ").count(), table.matches("<td>").count()),
+            (1, 2),
+            "{table}"
+        );
         assert!(table.ends_with("rows \u{2014} a: &lt;x&gt;.</p>\n"), "{table}");
     }
 

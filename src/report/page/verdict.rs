@@ -16,7 +16,8 @@ use crate::solvers::solver::answer::Answer;
 const MANY_INVALID: f64 = 0.1;
 /// A smaller share of the CPU time in the solvers is worth a warning.
 const LOW_SOLVER_SHARE: f64 = 0.8;
-/// Runs whose charged solver times differ by at most this share are comparable, whatever stopped them.
+/// Runs whose charged solver times differ by at most this share are comparable, whatever stopped
+/// them.
 const CHARGED_TOLERANCE: f64 = 0.05;
 
 /// More warnings than these are folded, so that the defects follow soon.
@@ -31,7 +32,10 @@ pub(super) fn write(out: &mut String, study: &Study) {
     }
     let open = if warnings.len() <= WARNINGS_OPEN { " open" } else { "" };
     let summary = format!("{} {}", warnings.len(), plural(warnings.len(), "warning"));
-    let _ = write!(out, "<details{open}><summary class=\"alarm\">{summary}</summary><ul class=\"warnings\">");
+    let _ = write!(
+        out,
+        "<details{open}><summary class=\"alarm\">{summary}</summary><ul class=\"warnings\">"
+    );
     for warning in warnings {
         let _ = write!(out, "<li>{}</li>", escape(&warning));
     }
@@ -87,10 +91,18 @@ fn numbers(study: &Study) -> Vec<(String, String, String)> {
             plural(runs, "run"),
             if unfinished == 0 { "finished".into() } else { format!("{unfinished} not finished") },
         ),
-        (whole(evaluations), plural(evaluations, "evaluation"), format!("{} invalid", whole(invalid))),
+        (
+            whole(evaluations),
+            plural(evaluations, "evaluation"),
+            format!("{} invalid", whole(invalid)),
+        ),
     ];
     cards.extend([
-        (whole(confirmed), plural(confirmed, "confirmed defect"), format!("{} refuted", whole(refuted))),
+        (
+            whole(confirmed),
+            plural(confirmed, "confirmed defect"),
+            format!("{} refuted", whole(refuted)),
+        ),
         (whole(candidates), plural(candidates, "candidate"), "duplicates, or not confirmed".into()),
         (
             format!("{timeouts}/{}", results.len()),
@@ -100,7 +112,8 @@ fn numbers(study: &Study) -> Vec<(String, String, String)> {
     ]);
     if let Some(most) = lines.iter().max() {
         let whose = if runs > 1 { "by the run that covered most" } else { "by the whole run" };
-        let label = if *most == 1 { "line of the target covered" } else { "lines of the target covered" };
+        let label =
+            if *most == 1 { "line of the target covered" } else { "lines of the target covered" };
         cards.push((grouped(*most as f64, 0), label.into(), whose.into()));
     }
     let note = if duration(charged) == duration(solver) {
@@ -119,15 +132,21 @@ fn sentence(study: &Study) -> String {
         count => format!("{count} confirmed {}", plural(count, "performance defect")),
     };
     let wrong = super::findings::distinct_wrong(study);
-    let whose =
-        Vec::from_iter(wrong.iter().flat_map(|it| it.solvers.iter().cloned()).collect::<BTreeSet<_>>()).join(", ");
+    let whose = Vec::from_iter(
+        wrong.iter().flat_map(|it| it.solvers.iter().cloned()).collect::<BTreeSet<_>>(),
+    )
+    .join(", ");
     let wrong = match wrong.len() {
         0 => "no wrong answer was confirmed".to_owned(),
         1 => format!("1 wrong answer, model or crash was found, in {whose}"),
         count => format!("{count} wrong answers, models or crashes were found, in {whose}"),
     };
     let targets = study.distinct(|run| study.short(&run.description.target).to_owned());
-    format!("{} {} {slow}; {wrong}.", targets.join(" and "), if targets.len() == 1 { "has" } else { "have" })
+    format!(
+        "{} {} {slow}; {wrong}.",
+        targets.join(" and "),
+        if targets.len() == 1 { "has" } else { "have" }
+    )
 }
 
 fn plural(count: usize, noun: &str) -> String {
@@ -157,20 +176,29 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
             )
         })
     };
-    let machine = |run: &Run| run.environment.as_ref().map_or("unknown".into(), |known| known.machine.to_string());
+    let machine = |run: &Run| {
+        run.environment.as_ref().map_or("unknown".into(), |known| known.machine.to_string())
+    };
     let mut references = solver("reference", |run| run.description.reference.clone());
     references.extend(study.distinct(|run| run.description.further_references.clone()).concat());
     let mut facts = vec![
         ("target", solver("target", |run| run.description.target.clone())),
         ("reference", references),
-        ("instrumented", solver("instrumented", |run| run.description.instrumented.clone().unwrap_or("none".into()))),
+        (
+            "instrumented",
+            solver("instrumented", |run| {
+                run.description.instrumented.clone().unwrap_or("none".into())
+            }),
+        ),
         ("variants", study.distinct(|run| run.variant().to_owned())),
         ("search limit", study.distinct(limits)),
         ("machine", study.distinct(machine)),
         (
             "program",
             study.distinct(|run| {
-                run.environment.as_ref().map_or("unknown".into(), |known| format!("mulstringfuzz {}", known.version))
+                run.environment
+                    .as_ref()
+                    .map_or("unknown".into(), |known| format!("mulstringfuzz {}", known.version))
             }),
         ),
     ];
@@ -179,12 +207,17 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
 }
 
 fn limits(run: &Run) -> String {
-    format!("{} s of CPU time, {} scripts per generation", short(run.limit_seconds()), run.description.population)
+    format!(
+        "{} s of CPU time, {} scripts per generation",
+        short(run.limit_seconds()),
+        run.description.population
+    )
 }
 
 fn warnings(study: &Study) -> Vec<String> {
     let mut warnings = Vec::new();
-    let labels = |runs: Vec<&Run>| runs.iter().map(|run| run.name.as_str()).collect::<Vec<_>>().join(", ");
+    let labels =
+        |runs: Vec<&Run>| runs.iter().map(|run| run.name.as_str()).collect::<Vec<_>>().join(", ");
     let unfinished: Vec<&Run> = study.runs().filter(|run| run.summary.is_none()).collect();
     if !unfinished.is_empty() {
         warnings.push(format!("Not finished; shown as far as recorded: {}.", labels(unfinished)));
@@ -192,14 +225,20 @@ fn warnings(study: &Study) -> Vec<String> {
     for root in &study.not_begun {
         warnings.push(format!("Nothing was evaluated yet in {}; it is left out.", root.display()));
     }
-    let stopped: Vec<&Run> = study.runs().filter(|run| run.summary.is_some() && !run.is_finished()).collect();
+    let stopped: Vec<&Run> =
+        study.runs().filter(|run| run.summary.is_some() && !run.is_finished()).collect();
     if !stopped.is_empty() {
-        warnings.push(format!("Interrupted or failed before their budget was used: {}.", labels(stopped)));
+        warnings.push(format!(
+            "Interrupted or failed before their budget was used: {}.",
+            labels(stopped)
+        ));
     }
-    let measuring: Vec<&Run> = study.runs().filter(|run| !run.result_set.is_empty() && !run.is_measured()).collect();
+    let measuring: Vec<&Run> =
+        study.runs().filter(|run| !run.result_set.is_empty() && !run.is_measured()).collect();
     if !measuring.is_empty() {
         warnings.push(format!(
-            "The final measurement of the result set did not finish, so the times come from the search: {}.",
+            "The final measurement of the result set did not finish, so the times come from the \
+             search: {}.",
             labels(measuring)
         ));
     }
@@ -207,7 +246,8 @@ fn warnings(study: &Study) -> Vec<String> {
         if run.stride > 1 {
             let (label, stride) = (&run.name, run.stride);
             warnings.push(format!(
-                "{label} is long: the scatter plot and the operators show one generation of {stride}. Totals count all."
+                "{label} is long: the scatter plot and the operators show one generation of \
+                 {stride}. Totals count all."
             ));
         }
         let killed = Answer::Killed.name();
@@ -222,17 +262,29 @@ fn warnings(study: &Study) -> Vec<String> {
             (share(&|_, result| result == crashed), "the target crashed in"),
         ] {
             if share > MANY_INVALID {
-                warnings.push(format!("{}: {what} {} % of the evaluations.", run.name, short(100.0 * share)));
+                warnings.push(format!(
+                    "{}: {what} {} % of the evaluations.",
+                    run.name,
+                    short(100.0 * share)
+                ));
             }
         }
-        if let Some(summary) = run.summary.as_ref().filter(|all| all.solver_share < LOW_SOLVER_SHARE) {
+        if let Some(summary) =
+            run.summary.as_ref().filter(|all| all.solver_share < LOW_SOLVER_SHARE)
+        {
             let share = short(100.0 * summary.solver_share);
-            warnings.push(format!("{}: only {share} % of the CPU time went into the solvers.", run.name));
+            warnings.push(format!(
+                "{}: only {share} % of the CPU time went into the solvers.",
+                run.name
+            ));
         }
     }
     let mut differ = |what: &str, values: Vec<String>| {
         if values.len() > 1 {
-            warnings.push(format!("Runs differ in {what}, so they are not comparable: {}.", values.join("; ")));
+            warnings.push(format!(
+                "Runs differ in {what}, so they are not comparable: {}.",
+                values.join("; ")
+            ));
         }
     };
     differ("the target", study.distinct(|run| run.description.target.clone()));
@@ -247,15 +299,19 @@ fn warnings(study: &Study) -> Vec<String> {
     }
     differ(
         "the machine",
-        study.distinct(|run| run.environment.as_ref().map_or("unknown".into(), |known| known.machine.to_string())),
+        study.distinct(|run| {
+            run.environment.as_ref().map_or("unknown".into(), |known| known.machine.to_string())
+        }),
     );
-    let twice = study
-        .arms
-        .iter()
-        .filter(|arm| arm.runs.iter().map(|run| run.description.seed).collect::<BTreeSet<_>>().len() < arm.runs.len());
+    let twice = study.arms.iter().filter(|arm| {
+        arm.runs.iter().map(|run| run.description.seed).collect::<BTreeSet<_>>().len()
+            < arm.runs.len()
+    });
     for arm in twice {
         let label = study.label(arm);
-        warnings.push(format!("{label}: several runs have the same seed, so they are not independent repeats."));
+        warnings.push(format!(
+            "{label}: several runs have the same seed, so they are not independent repeats."
+        ));
     }
     warnings
 }
@@ -273,8 +329,13 @@ fn are_charged_alike(study: &Study) -> bool {
 fn budget(run: &Run) -> String {
     let stop = &run.description.stop;
     let mut parts = Vec::new();
-    parts.extend(stop.solver_budget.map(|budget| format!("{} s of solver CPU time", short(budget.as_secs_f64()))));
-    parts.extend(stop.budget.map(|budget| format!("{} s by the clock", short(budget.as_secs_f64()))));
+    parts.extend(
+        stop.solver_budget
+            .map(|budget| format!("{} s of solver CPU time", short(budget.as_secs_f64()))),
+    );
+    parts.extend(
+        stop.budget.map(|budget| format!("{} s by the clock", short(budget.as_secs_f64()))),
+    );
     parts.extend(stop.generations.map(|count| format!("{count} generations")));
     parts.extend(stop.evaluations.map(|count| format!("{count} evaluations")));
     if parts.is_empty() { "none".into() } else { parts.join(", ") }
@@ -283,34 +344,52 @@ fn budget(run: &Run) -> String {
 /// What the paper's Table I compares, arm by arm.
 fn write_arms(out: &mut String, study: &Study) {
     out.push_str(
-        "<h3>Arms compared</h3><p>As in the paper's Table I, over each arm's runs: the median, with the minimum and \
-         maximum below it. Means are over a run's population; timeouts are the target's in the result set.</p>",
+        "<h3>Arms compared</h3><p>As in the paper's Table I, over each arm's runs: the median, \
+         with the minimum and maximum below it. Means are over a run's population; timeouts are \
+         the target's in the result set.</p>",
     );
     let counts_lines = study.runs().any(|run| run.total_lines().is_some());
     let headings = ["arm", "runs", "evaluations"].into_iter();
-    let headings = headings.chain(["lines covered", "mean lines"].into_iter().filter(|_| counts_lines));
+    let headings =
+        headings.chain(["lines covered", "mean lines"].into_iter().filter(|_| counts_lines));
     let rest = ["mean t-score [s]", "timeouts", "mean complexity", "hypervolume", "candidates"];
     let headings: Vec<&str> = headings.chain(rest).collect();
-    table(out, &headings, study.arms.iter().map(|arm| (arm_cells(study.label(arm), arm, counts_lines), None)));
+    table(
+        out,
+        &headings,
+        study.arms.iter().map(|arm| (arm_cells(study.label(arm), arm, counts_lines), None)),
+    );
 }
 
 fn arm_cells(label: &str, arm: &Arm, counts_lines: bool) -> Vec<Cell> {
     let spread = |of: &dyn Fn(&Run) -> Option<f64>, places: usize| {
         let mut values: Vec<f64> = arm.runs.iter().filter_map(of).collect();
         values.sort_by(f64::total_cmp);
-        let (Some(low), Some(high)) = (values.first(), values.last()) else { return Cell::missing() };
+        let (Some(low), Some(high)) = (values.first(), values.last()) else {
+            return Cell::missing();
+        };
         let Some(median) = median(&values) else { return Cell::missing() };
         let number = |value: f64| grouped(value, places);
-        let range = if low < high { format!("{}\u{2013}{}", number(*low), number(*high)) } else { String::new() };
+        let range = if low < high {
+            format!("{}\u{2013}{}", number(*low), number(*high))
+        } else {
+            String::new()
+        };
         Cell::noted(&number(median), &range, median)
     };
-    let mean = |run: &Run, of: &dyn Fn(&crate::fuzzing::record::format::EvaluationRow) -> Option<f64>| {
-        let values: Vec<f64> = run.members.iter().filter_map(|id| of(run.evaluation(*id)?)).collect();
-        (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
-    };
-    let timeouts = |run: &Run| run.results().iter().filter(|member| member.target_ran_out()).count() as f64;
-    let mut cells =
-        vec![Cell::text(label), Cell::count(arm.runs.len() as u64), spread(&|run| Some(run.sums.count as f64), 0)];
+    let mean =
+        |run: &Run, of: &dyn Fn(&crate::fuzzing::record::format::EvaluationRow) -> Option<f64>| {
+            let values: Vec<f64> =
+                run.members.iter().filter_map(|id| of(run.evaluation(*id)?)).collect();
+            (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
+        };
+    let timeouts =
+        |run: &Run| run.results().iter().filter(|member| member.target_ran_out()).count() as f64;
+    let mut cells = vec![
+        Cell::text(label),
+        Cell::count(arm.runs.len() as u64),
+        spread(&|run| Some(run.sums.count as f64), 0),
+    ];
     if counts_lines {
         cells.push(spread(&|run| run.total_lines().map(|lines| lines as f64), 0));
         cells.push(spread(&|run| mean(run, &|row| row.lines_covered.map(|lines| lines as f64)), 0));

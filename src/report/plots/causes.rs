@@ -1,5 +1,5 @@
-//! Each cause's share of the population over the generations. Runs converge on different causes, which a mean would hide, so
-//! each has its own panel.
+//! Each cause's share of the population over the generations. Runs converge on different causes,
+//! which a mean would hide, so each has its own panel.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,8 @@ const MOST_PANELS: usize = 5;
 const MOST_STEPS: usize = 100;
 /// The rarer causes share the last colour.
 const MOST_NAMED: usize = SERIES_COLOURS - 1;
-/// Figure units: the height of a panel, that of its row, the room left of the first panel, and that between two.
+/// Figure units: the height of a panel, that of its row, the room left of the first panel, and that
+/// between two.
 const PANEL: f64 = 64.0;
 const ROW: f64 = 106.0;
 const LEFT: f64 = 56.0;
@@ -31,8 +32,9 @@ pub(super) fn figure(study: &Study) -> Option<Figure> {
         name: "causes",
         title: "Causes in the population",
         caption: format!(
-            "Each panel is a run, up to {MOST_PANELS} for each search, and a script with several causes is divided \
-             among them. The blank part is answered, is slow for the reference too, or has no confirmed cause."
+            "Each panel is a run, up to {MOST_PANELS} for each search, and a script with several \
+             causes is divided among them. The blank part is answered, is slow for the reference \
+             too, or has no confirmed cause."
         ),
         drawing: Ok(draw(study, &arms)),
         data: data(&arms),
@@ -74,7 +76,12 @@ fn draw(study: &Study, arms: &[&Arm]) -> Drawing {
         canvas.text((LEFT - 5.0, top + PANEL), "0", LETTER, Align::End, Ink::Muted);
         for (column, run) in counted(arm).take(columns).enumerate() {
             let left = LEFT + width * column as f64;
-            panel(&canvas, Frame { left, top, right: left + width - GAP, bottom: top + PANEL }, &run.shares, &names);
+            panel(
+                &canvas,
+                Frame { left, top, right: left + width - GAP, bottom: top + PANEL },
+                &run.shares,
+                &names,
+            );
         }
     }
     let below = (f64::midpoint(LEFT, WIDE.0), start + ROW * arms.len() as f64 - 8.0);
@@ -84,15 +91,23 @@ fn draw(study: &Study, arms: &[&Arm]) -> Drawing {
 }
 
 /// Stacks the causes of one run.
-fn panel(canvas: &Canvas, Frame { left, top, right, bottom }: Frame, shares: &Shares, names: &[&str]) {
+fn panel(
+    canvas: &Canvas,
+    Frame { left, top, right, bottom }: Frame,
+    shares: &Shares,
+    names: &[&str],
+) {
     // From the end, so that the result set is among them.
-    let shown: Vec<_> = shares.values().rev().step_by(shares.len().div_ceil(MOST_STEPS)).rev().collect();
+    let shown: Vec<_> =
+        shares.values().rev().step_by(shares.len().div_ceil(MOST_STEPS)).rev().collect();
     let x = |step: usize| left + (right - left) * step as f64 / shown.len() as f64;
     let outline = |levels: &[f64]| -> Vec<_> {
         levels.iter().enumerate().flat_map(|(step, &y)| [(x(step), y), (x(step + 1), y)]).collect()
     };
     let mut levels = vec![bottom; shown.len()];
-    for (rank, &name) in names.iter().enumerate().filter(|(_, name)| shown.iter().any(|it| it.contains_key(**name))) {
+    for (rank, &name) in
+        names.iter().enumerate().filter(|(_, name)| shown.iter().any(|it| it.contains_key(**name)))
+    {
         let mut corners = outline(&levels);
         for (level, generation) in levels.iter_mut().zip(&shown) {
             *level -= PANEL * generation.get(name).unwrap_or(&0.0) / 100.0;
@@ -105,7 +120,13 @@ fn panel(canvas: &Canvas, Frame { left, top, right, bottom }: Frame, shares: &Sh
     for (generation, x, align) in
         [(shares.keys().next(), left, Align::Start), (shares.keys().next_back(), right, Align::End)]
     {
-        canvas.text((x, bottom + 14.0), generation.unwrap_or(&0).to_string(), LETTER, align, Ink::Muted);
+        canvas.text(
+            (x, bottom + 14.0),
+            generation.unwrap_or(&0).to_string(),
+            LETTER,
+            align,
+            Ink::Muted,
+        );
     }
 }
 

@@ -52,7 +52,8 @@ const QUANTITIES: [Quantity; 5] = [
         name: "convergence-t-score",
         title: "Mean t-score of the population",
         axis: "mean t-score [s]",
-        meaning: "The t-score grows with the target's time beyond the reference's, up to twice the limit (Eq. 1).",
+        meaning: "The t-score grows with the target's time beyond the reference's, up to twice \
+                  the limit (Eq. 1).",
         of: Of::Generation(|row| row.mean_t_score),
         by_generation: false,
         from_zero: true,
@@ -70,7 +71,8 @@ const QUANTITIES: [Quantity; 5] = [
         name: "convergence-hypervolume",
         title: "Hypervolume of the population",
         axis: "hypervolume [1000 lines]",
-        meaning: "The volume that the population dominates in the three objectives; a larger one means a better front.",
+        meaning: "The volume that the population dominates in the three objectives; a larger one \
+                  means a better front.",
         of: Of::Generation(|row| row.hypervolume),
         by_generation: false,
         from_zero: false,
@@ -79,7 +81,8 @@ const QUANTITIES: [Quantity; 5] = [
         name: "convergence-timeouts",
         title: "Timeouts in the population",
         axis: "members that time out [count]",
-        meaning: "Members of the population that the target did not answer within the search limit.",
+        meaning: "Members of the population that the target did not answer within the search \
+                  limit.",
         of: Of::Generation(|row| row.timeouts as f64),
         by_generation: false,
         from_zero: true,
@@ -88,7 +91,8 @@ const QUANTITIES: [Quantity; 5] = [
         name: "convergence-generations",
         title: "Mean t-score against generations",
         axis: "mean t-score [s]",
-        meaning: "The population's mean t-score by generation, as in the paper's Fig. 4; generations differ in cost.",
+        meaning: "The population's mean t-score by generation, as in the paper's Fig. 4; \
+                  generations differ in cost.",
         of: Of::Generation(|row| row.mean_t_score),
         by_generation: true,
         from_zero: true,
@@ -99,7 +103,8 @@ const RATE: Quantity = Quantity {
     name: "evaluations",
     title: "Evaluations against solver time",
     axis: "evaluations [count]",
-    meaning: "The slope is the rate of evaluations, which falls as the search breeds slower scripts.",
+    meaning: "The slope is the rate of evaluations, which falls as the search breeds slower \
+              scripts.",
     of: Of::Generation(|row| row.total_evaluations as f64),
     by_generation: false,
     from_zero: true,
@@ -109,7 +114,8 @@ const DISCOVERY: Quantity = Quantity {
     name: "discovery",
     title: "Distinct confirmed defects",
     axis: "distinct confirmed defects [count]",
-    meaning: "Each defect that the triage confirmed counts from the evaluation of its first script.",
+    meaning: "Each defect that the triage confirmed counts from the evaluation of its first \
+              script.",
     of: Of::Run(|run| run.discovery.as_ref().map_or_else(Steps::new, steps_of)),
     by_generation: false,
     from_zero: true,
@@ -120,29 +126,42 @@ const REACH: [Quantity; 3] = [
     reach("convergence-blocks", "Blocks of the target reached so far", "blocks [count]", |run| {
         reached(run, |row| Some(row.blocks))
     }),
-    reach("convergence-functions", "Functions of the target reached so far", "functions [count]", |run| {
-        reached(run, |row| Some(row.functions))
-    }),
-    reach("convergence-changed", "Changed functions reached so far", "changed functions reached [count]", |run| {
-        reached(run, |row| row.changed_functions)
-    }),
+    reach(
+        "convergence-functions",
+        "Functions of the target reached so far",
+        "functions [count]",
+        |run| reached(run, |row| Some(row.functions)),
+    ),
+    reach(
+        "convergence-changed",
+        "Changed functions reached so far",
+        "changed functions reached [count]",
+        |run| reached(run, |row| row.changed_functions),
+    ),
 ];
 
-const fn reach(name: &'static str, title: &'static str, axis: &'static str, of: fn(&Run) -> Steps) -> Quantity {
-    let meaning =
-        "Machine code that any script of the run executed; while the curve rises, a longer run would test more.";
+const fn reach(
+    name: &'static str,
+    title: &'static str,
+    axis: &'static str,
+    of: fn(&Run) -> Steps,
+) -> Quantity {
+    let meaning = "Machine code that any script of the run executed; while the curve rises, a \
+                   longer run would test more.";
     Quantity { name, title, axis, meaning, of: Of::Run(of), by_generation: false, from_zero: true }
 }
 
 fn reached(run: &Run, count: fn(&BlocksRow) -> Option<u64>) -> Steps {
-    let step =
-        |row: &BlocksRow| Some((run.generations.get(row.generation as usize)?.charged_seconds, count(row)? as f64));
+    let step = |row: &BlocksRow| {
+        Some((run.generations.get(row.generation as usize)?.charged_seconds, count(row)? as f64))
+    };
     run.blocks.iter().filter_map(step).collect()
 }
 
 /// One more with each defect, from nothing at the beginning to all at the end.
 fn steps_of(discovery: &Discovery) -> Steps {
-    let found = discovery.found.iter().enumerate().map(|(index, moment)| (*moment, index as f64 + 1.0));
+    let found =
+        discovery.found.iter().enumerate().map(|(index, moment)| (*moment, index as f64 + 1.0));
     let end = (discovery.end, discovery.found.len() as f64);
     std::iter::once((0.0, 0.0)).chain(found).chain([end]).collect()
 }
@@ -158,9 +177,20 @@ pub(super) fn figures(study: &Study) -> Vec<Figure> {
     // Where nothing counted lines there is nothing to say of them.
     let is_told = |quantity: &&Quantity| counts || !quantity.needs_coverage();
     let discovery = study.runs().any(|run| run.discovery.is_some()).then_some(&DISCOVERY);
-    let is_measured = |it: &&Quantity| matches!(it.of, Of::Run(of) if study.runs().any(|run| !of(run).is_empty()));
+    let is_measured = |it: &&Quantity| {
+        matches!(
+            it.of,
+            Of::Run(of) if study.runs().any(|run| !of(run).is_empty())
+        )
+    };
     let reach = REACH.iter().filter(is_measured);
-    QUANTITIES.iter().filter(is_told).chain(reach).chain(discovery).map(|quantity| figure(study, quantity)).collect()
+    QUANTITIES
+        .iter()
+        .filter(is_told)
+        .chain(reach)
+        .chain(discovery)
+        .map(|quantity| figure(study, quantity))
+        .collect()
 }
 
 fn figure(study: &Study, quantity: &Quantity) -> Figure {
@@ -171,7 +201,8 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
         (2..4, _) => "Lines are medians over repeats, bands run from the minimum to the maximum",
         (_, false) => "Lines are medians over repeats, bands are interquartile ranges",
         (_, true) => {
-            "Lines are medians over repeats, bands are interquartile ranges (of four and more runs) or whole ranges"
+            "Lines are medians over repeats, bands are interquartile ranges (of four and more \
+             runs) or whole ranges"
         }
     };
     let curves = curves(study, quantity);
@@ -181,7 +212,8 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
         title: quantity.title,
         caption: format!("{} {what}.", quantity.meaning),
         drawing: if empty {
-            Err("No generation is complete yet: the first is recorded when generation 0 ends.".into())
+            Err("No generation is complete yet: the first is recorded when generation 0 ends."
+                .into())
         } else {
             Ok(draw(study, quantity, &curves))
         },
@@ -204,9 +236,15 @@ fn of_each_run(arm: &Arm, quantity: &Quantity) -> Vec<Steps> {
 
 fn curves(study: &Study, quantity: &Quantity) -> Vec<Vec<Band>> {
     let curves: Vec<Vec<Steps>> = study.arms.iter().map(|arm| of_each_run(arm, quantity)).collect();
-    let end = curves.iter().flatten().filter_map(|curve| curve.last()).map(|last| last.0).fold(0.0, f64::max);
+    let end = curves
+        .iter()
+        .flatten()
+        .filter_map(|curve| curve.last())
+        .map(|last| last.0)
+        .fold(0.0, f64::max);
     let steps = if quantity.by_generation { end as u32 } else { GRID };
-    let mut grid: Vec<f64> = (0..=steps).map(|step| end * f64::from(step) / f64::from(steps.max(1))).collect();
+    let mut grid: Vec<f64> =
+        (0..=steps).map(|step| end * f64::from(step) / f64::from(steps.max(1))).collect();
     // A single run's own steps are exact.
     if !quantity.by_generation && curves.iter().all(|arm| arm.len() == 1) {
         grid.extend(curves.iter().flatten().flatten().map(|(place, _)| *place));
@@ -217,14 +255,16 @@ fn curves(study: &Study, quantity: &Quantity) -> Vec<Vec<Band>> {
     if quantity.by_generation { bands.map(until_a_run_ends).collect() } else { bands.collect() }
 }
 
-/// The runs with the slowest scripts have the fewest generations, so the median of the remaining runs would show a false decline.
+/// The runs with the slowest scripts have the fewest generations, so the median of the remaining
+/// runs would show a false decline.
 fn until_a_run_ends(bands: Vec<Band>) -> Vec<Band> {
     let all = bands.first().map_or(0, |band| band.runs);
     bands.into_iter().take_while(|band| band.runs == all).collect()
 }
 
-/// The title and scale of the horizontal axis, and what it adds to each place. StringFuzz can have a hundred times the
-/// generations of other searches. The axis is then logarithmic, and counts from 1 because it has no 0.
+/// The title and scale of the horizontal axis, and what it adds to each place. StringFuzz can have
+/// a hundred times the generations of other searches. The axis is then logarithmic, and counts from
+/// 1 because it has no 0.
 fn horizontal(by_generation: bool, ends: &[f64]) -> (&'static str, Scale, f64) {
     let last = ends.iter().copied().fold(0.0, f64::max);
     if !by_generation {
@@ -237,11 +277,15 @@ fn horizontal(by_generation: bool, ends: &[f64]) -> (&'static str, Scale, f64) {
 }
 
 fn draw(study: &Study, quantity: &Quantity, curves: &[Vec<Band>]) -> Drawing {
-    let ends: Vec<f64> = curves.iter().filter_map(|curve| curve.last()).map(|band| band.place).collect();
+    let ends: Vec<f64> =
+        curves.iter().filter_map(|curve| curve.last()).map(|band| band.place).collect();
     let (x_title, x_scale, offset) = horizontal(quantity.by_generation, &ends);
     let x = Axis::new(x_title, x_scale);
     let points = |curve: &[Band], of: fn(&Band) -> f64| -> Vec<(f64, f64)> {
-        steps(curve, of, quantity.by_generation).into_iter().map(|(place, value)| (place + offset, value)).collect()
+        steps(curve, of, quantity.by_generation)
+            .into_iter()
+            .map(|(place, value)| (place + offset, value))
+            .collect()
     };
     let values = curves.iter().flatten().flat_map(|band| [band.low, band.high]);
     let y = Axis::new(
@@ -249,7 +293,8 @@ fn draw(study: &Study, quantity: &Quantity, curves: &[Vec<Band>]) -> Drawing {
         if quantity.from_zero { Scale::linear_from_zero(values) } else { Scale::linear(values) },
     );
     let drawn = || curves.iter().enumerate().filter(|(_, curve)| !curve.is_empty());
-    let legend: Vec<Entry> = drawn().map(|(arm, _)| line_entry(arm, study.label(&study.arms[arm]))).collect();
+    let legend: Vec<Entry> =
+        drawn().map(|(arm, _)| line_entry(arm, study.label(&study.arms[arm]))).collect();
     let size = if quantity.by_generation { WIDE } else { HALF };
     let chart = Chart::new(size, &x, &y, &legend);
     for (arm, curve) in drawn().filter(|(arm, _)| study.arms[*arm].runs.len() > 1) {
@@ -268,7 +313,9 @@ fn steps(curve: &[Band], of: impl Fn(&Band) -> f64, straight: bool) -> Vec<(f64,
     let mut points: Vec<(f64, f64)> = Vec::new();
     for band in curve {
         let value = of(band);
-        if let Some(before) = points.last().map(|last| last.1).filter(|before| !straight && *before != value) {
+        if let Some(before) =
+            points.last().map(|last| last.1).filter(|before| !straight && *before != value)
+        {
             points.push((band.place, before));
         }
         points.push((band.place, value));
@@ -296,13 +343,17 @@ mod tests {
         let (_, scale, offset) = horizontal(true, &[12.0, 1600.0]);
         let [first, short, long] = [0.0, 12.0, 1600.0].map(|place| scale.share(place + offset));
         assert!(first >= 0.0 && short - first > 0.3 && long <= 1.0, "{first} {short} {long}");
-        assert_eq!(horizontal(true, &[12.0, 60.0]), ("generation [count]", Scale::linear_up_to([60.0]), 0.0));
+        assert_eq!(
+            horizontal(true, &[12.0, 60.0]),
+            ("generation [count]", Scale::linear_up_to([60.0]), 0.0)
+        );
         assert_eq!(horizontal(false, &[12.0, 1600.0]), (COST, Scale::linear_up_to([1600.0]), 0.0));
     }
 
     #[test]
     fn the_median_does_not_fall_when_the_best_run_ends() {
-        let runs = [(1.0, 2.0), (3.0, 1.0), (3.0, 0.0)].map(|(end, score)| vec![(0.0, score), (end, score)]);
+        let runs = [(1.0, 2.0), (3.0, 1.0), (3.0, 0.0)]
+            .map(|(end, score)| vec![(0.0, score), (end, score)]);
         let bands = until_a_run_ends(band(&runs, &[0.0, 1.0, 2.0, 3.0]));
         let line: Vec<_> = bands.iter().map(|band| (band.place, band.median)).collect();
         assert_eq!(line, [(0.0, 1.0), (1.0, 1.0)]);
@@ -311,6 +362,9 @@ mod tests {
     #[test]
     fn each_defect_is_one_step() {
         let discovery = Discovery { found: vec![2.0, 2.0, 5.0], end: 9.0 };
-        assert_eq!(steps_of(&discovery), [(0.0, 0.0), (2.0, 1.0), (2.0, 2.0), (5.0, 3.0), (9.0, 3.0)]);
+        assert_eq!(
+            steps_of(&discovery),
+            [(0.0, 0.0), (2.0, 1.0), (2.0, 2.0), (5.0, 3.0), (9.0, 3.0)]
+        );
     }
 }

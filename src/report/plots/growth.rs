@@ -19,7 +19,8 @@ const HOLE: f64 = 2.6;
 
 /// The figure: panels two in a row.
 pub(in crate::report) fn figure(growth: &Growth) -> Figure {
-    let panels: Vec<&Along> = growth.dimensions.iter().filter(|along| !along.points.is_empty()).collect();
+    let panels: Vec<&Along> =
+        growth.dimensions.iter().filter(|along| !along.points.is_empty()).collect();
     let solvers = [growth.target.as_str(), growth.reference.as_str()];
     let [target, reference] = solvers.map(|name| with_short_names(name, &solvers));
     let growth = &Growth { target, reference, ..growth.clone() };
@@ -28,8 +29,9 @@ pub(in crate::report) fn figure(growth: &Growth) -> Figure {
         name: "growth",
         title: "Growth of time with size",
         caption: format!(
-            "CPU time of {target} and {reference} on copies of one script that are scaled along one dimension; the dashed \
-             line marks the script itself. Open symbols ran out of time or memory at the dotted limit of {} s.",
+            "CPU time of {target} and {reference} on copies of one script that are scaled along \
+             one dimension; the dashed line marks the script itself. Open symbols ran out of time \
+             or memory at the dotted limit of {} s.",
             short(*limit_seconds)
         ),
         drawing: if panels.is_empty() {
@@ -49,7 +51,13 @@ fn draw(growth: &Growth, panels: &[&Along]) -> Drawing {
     for (number, along) in panels.iter().enumerate() {
         let at = (PANEL.0 * (number % columns) as f64, height * (number / columns) as f64);
         let title = format!("By {}", along.dimension.title());
-        canvas.text((at.0 + PANEL.0 / 2.0, at.1 + 20.0), title, LETTER + 2.0, Align::Middle, Ink::Text);
+        canvas.text(
+            (at.0 + PANEL.0 / 2.0, at.1 + 20.0),
+            title,
+            LETTER + 2.0,
+            Align::Middle,
+            Ink::Text,
+        );
         draw_panel(canvas.part((at.0, at.1 + TITLE), PANEL), growth, along);
     }
     canvas.finish()
@@ -67,10 +75,14 @@ fn draw_panel(canvas: Canvas, growth: &Growth, along: &Along) {
     let edge = if smallest.is_finite() { smallest / 2.0 } else { 1.0 };
     let x_of = |point: &Point| if point.size > 0.0 { point.size } else { edge };
     let seconds_of = |measured: &Measured| measured.seconds.max(LEAST);
-    let times = along.points.iter().flat_map(|point| [seconds_of(&point.target), seconds_of(&point.reference)]);
+    let times = along
+        .points
+        .iter()
+        .flat_map(|point| [seconds_of(&point.target), seconds_of(&point.reference)]);
     let x = Axis::new(along.dimension.title(), Scale::logarithmic(along.points.iter().map(x_of)));
     // Room above the limit, for the label of the dashed line.
-    let y = Axis::new("CPU time [s]", Scale::logarithmic(times.chain([2.0 * growth.limit_seconds])));
+    let y =
+        Axis::new("CPU time [s]", Scale::logarithmic(times.chain([2.0 * growth.limit_seconds])));
     let legend = solvers.iter().enumerate().map(|(number, (name, _))| Entry {
         swatch: Swatch::Marker(Shape::of_series(number), Ink::Series(number)),
         label: (*name).to_owned(),
@@ -92,9 +104,20 @@ fn draw_panel(canvas: Canvas, growth: &Growth, along: &Along) {
             let bound = if run.ran_out { "more than " } else { "" };
             if point.size == 0.0 {
                 let (left, middle) = chart.at(*at);
-                chart.canvas.text((left, middle - 9.0), "size 0", LETTER - 2.0, Align::Middle, Ink::Muted);
+                chart.canvas.text(
+                    (left, middle - 9.0),
+                    "size 0",
+                    LETTER - 2.0,
+                    Align::Middle,
+                    Ink::Muted,
+                );
             }
-            let title = format!("{name}, size {}: {} after {bound}{} s", point.size, run.result, short(run.seconds));
+            let title = format!(
+                "{name}, size {}: {} after {bound}{} s",
+                point.size,
+                run.result,
+                short(run.seconds)
+            );
             chart.marker(*at, shape, RADIUS, ink, &title);
             if run.ran_out {
                 chart.marker(*at, shape, HOLE, Ink::Paper, "");
@@ -104,8 +127,15 @@ fn draw_panel(canvas: Canvas, growth: &Growth, along: &Along) {
 }
 
 fn data(growth: &Growth) -> Data {
-    let columns =
-        ["dimension", "factor", "size", "target_result", "target_seconds", "reference_result", "reference_seconds"];
+    let columns = [
+        "dimension",
+        "factor",
+        "size",
+        "target_result",
+        "target_seconds",
+        "reference_result",
+        "reference_seconds",
+    ];
     let mut data = Data::new(&columns);
     for along in &growth.dimensions {
         for Point { factor, size, target, reference } in &along.points {
@@ -131,17 +161,34 @@ mod tests {
 
     #[test]
     fn a_bound_is_an_open_symbol_and_every_dimension_a_panel() {
-        let run = |seconds, ran_out: bool| Measured { result: "sat".into(), seconds, ran_out, solved: !ran_out };
-        let point = |factor, target| Point { factor, size: 4.0 * factor, target, reference: run(0.01, false) };
-        let points = vec![point(0.0, run(0.1, false)), point(1.0, run(2.0, false)), point(2.0, run(5.0, true))];
+        let run = |seconds, ran_out: bool| Measured {
+            result: "sat".into(),
+            seconds,
+            ran_out,
+            solved: !ran_out,
+        };
+        let point = |factor, target| Point {
+            factor,
+            size: 4.0 * factor,
+            target,
+            reference: run(0.01, false),
+        };
+        let points = vec![
+            point(0.0, run(0.1, false)),
+            point(1.0, run(2.0, false)),
+            point(2.0, run(5.0, true)),
+        ];
         let along = |dimension| Along {
             dimension,
             points: points.clone(),
             budget_ended: false,
             law: Law::TooFewPoints { usable: 2 },
         };
-        let dimensions =
-            vec![along(Dimension::StringLengths), along(Dimension::Integers), along(Dimension::Assertions)];
+        let dimensions = vec![
+            along(Dimension::StringLengths),
+            along(Dimension::Integers),
+            along(Dimension::Assertions),
+        ];
         let growth = Growth {
             target: "slow".into(),
             reference: "fast".into(),

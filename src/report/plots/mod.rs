@@ -66,8 +66,19 @@ impl Plots {
 
     /// All of them, in order.
     pub(super) fn all(&self) -> impl Iterator<Item = &Figure> {
-        let Plots { leading, projections, convergence, causes, population, scatter, operators, cost } = self;
-        [leading, projections, convergence, causes, population, scatter, operators, cost].into_iter().flatten()
+        let Plots {
+            leading,
+            projections,
+            convergence,
+            causes,
+            population,
+            scatter,
+            operators,
+            cost,
+        } = self;
+        [leading, projections, convergence, causes, population, scatter, operators, cost]
+            .into_iter()
+            .flatten()
     }
 }
 
@@ -78,7 +89,10 @@ fn line_entry(arm: usize, name: &str) -> Entry {
 
 /// The legend of an arm's marker.
 fn marker_entry(arm: usize, name: &str) -> Entry {
-    Entry { swatch: Swatch::Marker(Shape::of_series(arm), Ink::Series(arm)), label: name.to_owned() }
+    Entry {
+        swatch: Swatch::Marker(Shape::of_series(arm), Ink::Series(arm)),
+        label: name.to_owned(),
+    }
 }
 
 fn arm_stroke(arm: usize) -> Stroke {
@@ -87,8 +101,11 @@ fn arm_stroke(arm: usize) -> Stroke {
 
 /// `3 runs of A; 3 runs of B`. Labels may contain commas.
 fn pooled(study: &Study) -> String {
-    let arms: Vec<String> =
-        study.arms.iter().map(|arm| format!("{} of {}", count(arm.runs.len(), "run"), study.label(arm))).collect();
+    let arms: Vec<String> = study
+        .arms
+        .iter()
+        .map(|arm| format!("{} of {}", count(arm.runs.len(), "run"), study.label(arm)))
+        .collect();
     arms.join("; ")
 }
 

@@ -28,8 +28,16 @@ pub(in crate::report) struct Share {
 pub(in crate::report) const SHARES: [Share; 4] = [
     Share { title: "valid", successes: |row| row.valid, trials: |row| row.offspring },
     Share { title: "survived", successes: |row| row.survived, trials: |row| row.offspring },
-    Share { title: "beat its parents", successes: |row| row.better, trials: |row| row.with_parents },
-    Share { title: "became candidate", successes: |row| row.candidates, trials: |row| row.offspring },
+    Share {
+        title: "beat its parents",
+        successes: |row| row.better,
+        trials: |row| row.with_parents,
+    },
+    Share {
+        title: "became candidate",
+        successes: |row| row.candidates,
+        trials: |row| row.offspring,
+    },
 ];
 
 /// The yields of each arm.
@@ -46,8 +54,9 @@ pub(super) fn figure(study: &Study) -> Figure {
         name: "operators",
         title: "Outcomes of each operator's offspring",
         caption: format!(
-            "The shares of each operator's offspring that the target accepts, that enter the next population, that have a \
-             higher t-score than their parents, and that become candidates. The lines are Wilson's 95 % intervals, over {}.",
+            "The shares of each operator's offspring that the target accepts, that enter the next \
+             population, that have a higher t-score than their parents, and that become \
+             candidates. The lines are Wilson's 95 % intervals, over {}.",
             count(evaluations, "script")
         ),
         drawing: if rows.is_empty() {
@@ -65,7 +74,12 @@ fn draw(study: &Study, rows: &[OperatorYield], yields: &[Vec<OperatorYield>]) ->
     let labels = rows.iter().map(|row| text_width(&row.name, LETTER)).fold(0.0, f64::max) + 16.0;
     let mut canvas = Canvas::of_width(WIDTH);
     let legend: Vec<Entry> = if study.compares() {
-        study.arms.iter().enumerate().map(|(number, arm)| marker_entry(number, study.label(arm))).collect()
+        study
+            .arms
+            .iter()
+            .enumerate()
+            .map(|(number, arm)| marker_entry(number, study.label(arm)))
+            .collect()
     } else {
         Vec::new()
     };
@@ -76,7 +90,10 @@ fn draw(study: &Study, rows: &[OperatorYield], yields: &[Vec<OperatorYield>]) ->
     for (number, row) in rows.iter().enumerate() {
         let y = top + height * (number as f64 + 0.5);
         let edge = top + height * number as f64;
-        canvas.path(vec![(8.0, edge), (WIDTH - 18.0, edge)], Stroke { opacity: 0.6, ..Stroke::solid(Ink::Grid, 1.0) });
+        canvas.path(
+            vec![(8.0, edge), (WIDTH - 18.0, edge)],
+            Stroke { opacity: 0.6, ..Stroke::solid(Ink::Grid, 1.0) },
+        );
         canvas.text((labels - 10.0, y + 4.0), row.name.clone(), LETTER, Align::End, Ink::Text);
     }
     for (number, share) in SHARES.iter().enumerate() {
@@ -102,17 +119,30 @@ fn draw_panel(
             [successes as f64 / trials as f64, low, high].map(|share| 100.0 * share)
         })
     };
-    let most = yields.iter().flatten().filter_map(part).map(|[share, ..]| share).fold(1.0, f64::max);
+    let most =
+        yields.iter().flatten().filter_map(part).map(|[share, ..]| share).fold(1.0, f64::max);
     let scale = Scale::linear([0.0, (1.6 * most).min(100.0)]);
     let place = |percent: f64| left + scale.share(percent.min(scale.high)) * (right - left);
-    canvas.text((f64::midpoint(left, right), top - 10.0), share.title, LETTER + 1.0, Align::Middle, Ink::Text);
+    canvas.text(
+        (f64::midpoint(left, right), top - 10.0),
+        share.title,
+        LETTER + 1.0,
+        Align::Middle,
+        Ink::Text,
+    );
     for tick in scale.ticks(3) {
         let x = place(tick.value);
         canvas.path(vec![(x, top), (x, bottom)], Stroke::solid(Ink::Grid, 1.0));
         canvas.text((x, bottom + 16.0), tick.label, LETTER, Align::Middle, Ink::Text);
     }
     canvas.path(vec![(left, top), (left, bottom), (right, bottom)], Stroke::solid(Ink::Text, 1.2));
-    canvas.text((f64::midpoint(left, right), bottom + 36.0), "of offspring [%]", LETTER, Align::Middle, Ink::Text);
+    canvas.text(
+        (f64::midpoint(left, right), bottom + 36.0),
+        "of offspring [%]",
+        LETTER,
+        Align::Middle,
+        Ink::Text,
+    );
     let height = (bottom - top) / rows.len() as f64;
     let arms = yields.len() as f64;
     for (number, row) in rows.iter().enumerate() {
@@ -121,15 +151,31 @@ fn draw_panel(
             let Some(own) = yields.iter().find(|own| own.name == row.name) else { continue };
             let Some([percent, low, high]) = part(own) else { continue };
             let y = middle + 10.0 * (arm as f64 - (arms - 1.0) / 2.0);
-            let title = format!("{}: {} of {}", own.name, (share.successes)(own), (share.trials)(own));
+            let title =
+                format!("{}: {} of {}", own.name, (share.successes)(own), (share.trials)(own));
             if arms > 1.0 {
-                canvas.path(vec![(place(low), y), (place(high), y)], Stroke::solid(Ink::Series(arm), 1.4));
-                canvas.marker((place(percent), y), Shape::of_series(arm), 3.6, Ink::Series(arm), &title);
+                canvas.path(
+                    vec![(place(low), y), (place(high), y)],
+                    Stroke::solid(Ink::Series(arm), 1.4),
+                );
+                canvas.marker(
+                    (place(percent), y),
+                    Shape::of_series(arm),
+                    3.6,
+                    Ink::Series(arm),
+                    &title,
+                );
             } else {
-                canvas.bar((place(0.0), y - 6.0), (place(percent), y + 6.0), Ink::Series(arm), 0.75);
+                canvas.bar(
+                    (place(0.0), y - 6.0),
+                    (place(percent), y + 6.0),
+                    Ink::Series(arm),
+                    0.75,
+                );
                 canvas.path(vec![(place(low), y), (place(high), y)], Stroke::solid(Ink::Text, 1.2));
                 for tip in [place(low), place(high)] {
-                    canvas.path(vec![(tip, y - 3.0), (tip, y + 3.0)], Stroke::solid(Ink::Text, 1.2));
+                    canvas
+                        .path(vec![(tip, y - 3.0), (tip, y + 3.0)], Stroke::solid(Ink::Text, 1.2));
                 }
             }
         }
@@ -137,13 +183,39 @@ fn draw_panel(
 }
 
 fn data(study: &Study, yields: &[Vec<OperatorYield>]) -> Data {
-    let columns = ["arm", "operator", "offspring", "valid", "survived", "with_parents", "beat_parents", "candidates"];
+    let columns = [
+        "arm",
+        "operator",
+        "offspring",
+        "valid",
+        "survived",
+        "with_parents",
+        "beat_parents",
+        "candidates",
+    ];
     let mut data = Data::new(&columns);
     for (arm, yields) in study.arms.iter().zip(yields) {
         for row in yields {
-            let counts = [row.offspring, row.valid, row.survived, row.with_parents, row.better, row.candidates];
-            let [offspring, valid, survived, parents, better, candidates] = counts.map(|count| count.to_string());
-            data.push([arm.name.clone(), row.name.clone(), offspring, valid, survived, parents, better, candidates]);
+            let counts = [
+                row.offspring,
+                row.valid,
+                row.survived,
+                row.with_parents,
+                row.better,
+                row.candidates,
+            ];
+            let [offspring, valid, survived, parents, better, candidates] =
+                counts.map(|count| count.to_string());
+            data.push([
+                arm.name.clone(),
+                row.name.clone(),
+                offspring,
+                valid,
+                survived,
+                parents,
+                better,
+                candidates,
+            ]);
         }
     }
     data

@@ -42,10 +42,14 @@ impl Axes {
     fn of(study: &Study) -> Self {
         use Axes::{TimeAndBlocks, TimeAndLines, WorkAndBlocks, WorkAndCounters};
         let begun = || study.runs().filter(|run| !run.members.is_empty());
-        let preferred = || [TimeAndLines, WorkAndBlocks, TimeAndBlocks, WorkAndCounters].into_iter();
+        let preferred =
+            || [TimeAndLines, WorkAndBlocks, TimeAndBlocks, WorkAndCounters].into_iter();
         let of_all = preferred().find(|axes| begun().all(|run| axes.are_measured_by(run)));
         // Not the work, because the other runs share the plot of time against complexity.
-        let of_some = || preferred().find(|axes| !axes.has_work() && begun().any(|run| axes.are_measured_by(run)));
+        let of_some = || {
+            preferred()
+                .find(|axes| !axes.has_work() && begun().any(|run| axes.are_measured_by(run)))
+        };
         of_all.or_else(of_some).unwrap_or(Axes::Time)
     }
 
@@ -89,11 +93,12 @@ pub(super) fn figures(study: &Study) -> [Figure; 4] {
         let has_coverage = axes != Some((0, 2));
         let points = if has_coverage { &whole } else { &all };
         let drawing = match axes {
-            _ if points.is_empty() => {
-                Err("No population is complete yet: a run writes its first one at the end of generation 0.".into())
-            }
+            _ if points.is_empty() => Err("No population is complete yet: a run writes its first \
+                                           one at the end of generation 0."
+                .into()),
             _ if has_coverage && measured == Axes::Time => {
-                Err("The runs have no common measure of coverage, so the front has two objectives.".into())
+                Err("The runs have no common measure of coverage, so the front has two objectives."
+                    .into())
             }
             None => Ok(in_space(study, points)),
             Some((x, y)) => Ok(projection(study, points, x, y)),
@@ -105,8 +110,8 @@ pub(super) fn figures(study: &Study) -> [Figure; 4] {
             "pareto-space",
             "Pareto front in the three objectives",
             format!(
-                "Each marker is a script that no other of its final population beats in all three objectives, as in the \
-                 paper's Fig. 5. Each axis is scaled so that 1 is best: {}.",
+                "Each marker is a script that no other of its final population beats in all three \
+                 objectives, as in the paper's Fig. 5. Each axis is scaled so that 1 is best: {}.",
                 ranges(&whole)
             ),
             None,
@@ -119,8 +124,13 @@ pub(super) fn figures(study: &Study) -> [Figure; 4] {
         ),
         figure(
             "pareto-time-complexity",
-            if by_work { "Front: work against complexity" } else { "Front: time against complexity" },
-            "Lower right is best: the target is slow, and the script is small enough to read.".into(),
+            if by_work {
+                "Front: work against complexity"
+            } else {
+                "Front: time against complexity"
+            },
+            "Lower right is best: the target is slow, and the script is small enough to read."
+                .into(),
             Some((0, 2)),
         ),
         figure(
@@ -141,15 +151,20 @@ pub(in crate::report) fn source(study: &Study) -> String {
         "The t-score grows with the target's time beyond the reference's (Eq. 1)."
     };
     let coverage = match measured {
-        Axes::TimeAndBlocks | Axes::WorkAndBlocks => " The coverage reward counts rarely reached code (Algorithm 2).",
+        Axes::TimeAndBlocks | Axes::WorkAndBlocks => {
+            " The coverage reward counts rarely reached code (Algorithm 2)."
+        }
         Axes::WorkAndCounters => " Counters are the target's statistics that are not zero.",
         Axes::TimeAndLines => " Lines are those of the target's source that a script runs.",
         Axes::Time => "",
     };
-    let lacking = study.runs().filter(|run| !run.members.is_empty() && !measured.are_measured_by(run));
+    let lacking =
+        study.runs().filter(|run| !run.members.is_empty() && !measured.are_measured_by(run));
     let lacking = match lacking.map(|run| run.name.as_str()).collect::<Vec<_>>().join(", ") {
         none if none.is_empty() => none,
-        runs => format!(" The plots with coverage leave out the runs that did not measure it this way: {runs}."),
+        runs => format!(
+            " The plots with coverage leave out the runs that did not measure it this way: {runs}."
+        ),
     };
     format!("{time}{coverage} Complexity is a script's size, weighted by depth (Eq. 2).{lacking}")
 }
@@ -160,9 +175,13 @@ fn points(study: &Study, measured: Axes) -> Vec<Point> {
     for (arm, runs) in study.arms.iter().enumerate() {
         for run in &runs.runs {
             let axes = if measured.are_measured_by(run) { measured } else { Axes::Time };
-            let members: Vec<Point> = run.members.iter().filter_map(|id| member(arm, run, *id, axes)).collect();
+            let members: Vec<Point> =
+                run.members.iter().filter_map(|id| member(arm, run, *id, axes)).collect();
             let front = front(run, &members);
-            let kept = members.into_iter().zip(front).map(|(member, on_front)| Point { on_front, ..member });
+            let kept = members
+                .into_iter()
+                .zip(front)
+                .map(|(member, on_front)| Point { on_front, ..member });
             points.extend(kept.filter(|member| member.on_front || !study.compares()));
         }
     }
@@ -194,12 +213,16 @@ fn member(arm: usize, run: &Run, id: u32, axes: Axes) -> Option<Point> {
     })
 }
 
-/// Which members are on the front: as `front.csv` says, or, in a run that is not finished or counts no lines, those that no other
-/// dominates in the three objectives that are drawn.
+/// Which members are on the front: as `front.csv` says, or, in a run that is not finished or counts
+/// no lines, those that no other dominates in the three objectives that are drawn.
 fn front(run: &Run, members: &[Point]) -> Vec<bool> {
     let recorded = |member: &Point| run.front.iter().any(|row| row.id == member.id);
-    let maximised = |&Point { objectives: [time, coverage, complexity], .. }: &Point| [time, coverage, -complexity];
-    let dominated = |member: &Point| members.iter().any(|other| dominates(&maximised(other), &maximised(member)));
+    let maximised = |&Point { objectives: [time, coverage, complexity], .. }: &Point| {
+        [time, coverage, -complexity]
+    };
+    let dominated = |member: &Point| {
+        members.iter().any(|other| dominates(&maximised(other), &maximised(member)))
+    };
     members
         .iter()
         .map(|member| {
@@ -213,7 +236,8 @@ fn front(run: &Run, members: &[Point]) -> Vec<bool> {
 }
 
 fn extent(points: &[Point], objective: usize) -> (f64, f64) {
-    let values = || points.iter().filter(|point| point.on_front).map(|point| point.objectives[objective]);
+    let values =
+        || points.iter().filter(|point| point.on_front).map(|point| point.objectives[objective]);
     (values().fold(f64::INFINITY, f64::min), values().fold(f64::NEG_INFINITY, f64::max))
 }
 
@@ -222,24 +246,39 @@ fn ranges(points: &[Point]) -> String {
         let (low, high) = extent(points, objective);
         format!("{name} {} to {}", short(low), short(high))
     };
-    points.iter().take(1).flat_map(|it| it.axes.names()).enumerate().map(range).collect::<Vec<_>>().join(", ")
+    points
+        .iter()
+        .take(1)
+        .flat_map(|it| it.axes.names())
+        .enumerate()
+        .map(range)
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 fn tooltip(point: &Point) -> String {
     let each = (0..3).filter(|&it| it != 1 || point.axes != Axes::Time);
-    let values: Vec<String> =
-        each.map(|it| format!("{} {}", point.axes.names()[it].0, short(point.objectives[it]))).collect();
+    let values: Vec<String> = each
+        .map(|it| format!("{} {}", point.axes.names()[it].0, short(point.objectives[it])))
+        .collect();
     format!("{}, individual {} ({}): {}", point.run, point.id, point.result, values.join(", "))
 }
 
 fn legend(study: &Study, points: &[Point], with_rest: bool) -> Vec<Entry> {
     if study.compares() {
-        let shown = study.arms.iter().enumerate().filter(|(number, _)| points.iter().any(|point| point.arm == *number));
+        let shown = study
+            .arms
+            .iter()
+            .enumerate()
+            .filter(|(number, _)| points.iter().any(|point| point.arm == *number));
         return shown.map(|(number, arm)| marker_entry(number, study.label(arm))).collect();
     }
     let mut entries = vec![marker_entry(0, "Pareto front")];
     if with_rest {
-        entries.push(Entry { swatch: Swatch::Dot(Ink::Muted), label: "rest of the population".into() });
+        entries.push(Entry {
+            swatch: Swatch::Dot(Ink::Muted),
+            label: "rest of the population".into(),
+        });
     }
     entries
 }
@@ -248,7 +287,8 @@ fn in_space(study: &Study, points: &[Point]) -> Drawing {
     let ranges = [0, 1, 2].map(|objective| extent(points, objective));
     let share = |point: &Point, objective: usize| {
         let (low, high) = ranges[objective];
-        let share = if high > low { (point.objectives[objective] - low) / (high - low) } else { 0.5 };
+        let share =
+            if high > low { (point.objectives[objective] - low) / (high - low) } else { 0.5 };
         if objective == 2 { 1.0 - share } else { share }
     };
     let placed = points.iter().filter(|point| point.on_front).map(|point| SpacePoint {
@@ -257,7 +297,8 @@ fn in_space(study: &Study, points: &[Point]) -> Drawing {
         ink: Ink::Series(point.arm),
         title: tooltip(point),
     });
-    let [time, coverage, _] = points[0].axes.names().map(|(name, _)| format!("{name} [normalised]"));
+    let [time, coverage, _] =
+        points[0].axes.names().map(|(name, _)| format!("{name} [normalised]"));
     let titles = ["simplicity [1 = least complex]", &coverage, &time];
     space::draw((WIDE.0, 500.0), titles, placed.collect(), &legend(study, points, false))
 }
@@ -265,11 +306,19 @@ fn in_space(study: &Study, points: &[Point]) -> Drawing {
 fn projection(study: &Study, points: &[Point], x: usize, y: usize) -> Drawing {
     let axis = |objective: usize| {
         let (name, unit) = points[0].axes.names()[objective];
-        Axis::new(format!("{name} [{unit}]"), Scale::linear(points.iter().map(|point| point.objectives[objective])))
+        Axis::new(
+            format!("{name} [{unit}]"),
+            Scale::linear(points.iter().map(|point| point.objectives[objective])),
+        )
     };
     let chart = Chart::new(THIRD, &axis(x), &axis(y), &legend(study, points, true));
     for point in points.iter().filter(|point| !point.on_front) {
-        chart.canvas.dot(chart.at((point.objectives[x], point.objectives[y])), 2.0, Ink::Muted, 0.7);
+        chart.canvas.dot(
+            chart.at((point.objectives[x], point.objectives[y])),
+            2.0,
+            Ink::Muted,
+            0.7,
+        );
     }
     for point in points.iter().filter(|point| point.on_front) {
         let at = (point.objectives[x], point.objectives[y]);
@@ -300,9 +349,12 @@ fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
     let mut data = Data::new(&COLUMNS[..width]);
     for point in points {
         let [_, coverage, complexity] = point.objectives.map(|value| value.to_string());
-        let [work, counters] = point.work.map(|it| it.map(|value| value.to_string())).unwrap_or_default();
-        let (arm, lines) =
-            (study.arms[point.arm].name.clone(), point.lines.map(|it| it.to_string()).unwrap_or_default());
+        let [work, counters] =
+            point.work.map(|it| it.map(|value| value.to_string())).unwrap_or_default();
+        let (arm, lines) = (
+            study.arms[point.arm].name.clone(),
+            point.lines.map(|it| it.to_string()).unwrap_or_default(),
+        );
         let row = [
             arm,
             point.run.clone(),

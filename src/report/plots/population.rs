@@ -1,5 +1,5 @@
-//! Timeouts and convergence time against population size, relative to the baseline (the paper's Fig. 6). Only where arms
-//! differ in their population.
+//! Timeouts and convergence time against population size, relative to the baseline (the paper's
+//! Fig. 6). Only where arms differ in their population.
 
 use super::HALF;
 use crate::experiments::statistics::{convergence, mean, median};
@@ -27,17 +27,19 @@ const QUANTITIES: [Quantity; 2] = [
         name: "population-timeouts",
         title: "Timeouts against population size",
         axis: "timeouts, relative [1]",
-        meaning: "Members of the result set on which the target ran out of time or memory, at the highest limit at \
-                  which they were run.",
+        meaning: "Members of the result set on which the target ran out of time or memory, at the \
+                  highest limit at which they were run.",
         of: |run| Some(run.results().iter().filter(|member| member.target_ran_out()).count() as f64),
     },
     Quantity {
         name: "population-convergence",
         title: "Convergence time against population size",
         axis: "convergence time, relative [1]",
-        meaning: "Solver CPU time charged to the search until the mean t-score stayed within 5 % of its final value.",
+        meaning: "Solver CPU time charged to the search until the mean t-score stayed within 5 % \
+                  of its final value.",
         of: |run| {
-            let points: Vec<_> = run.generations.iter().map(|row| (row.charged_seconds, row.mean_t_score)).collect();
+            let points: Vec<_> =
+                run.generations.iter().map(|row| (row.charged_seconds, row.mean_t_score)).collect();
             convergence(&points)
         },
     },
@@ -66,7 +68,8 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
         name: quantity.name,
         title: quantity.title,
         caption: format!(
-            "{} As in the paper's Fig. 6, values are relative to {name}{}; the line joins medians, and crosses are runs.",
+            "{} As in the paper's Fig. 6, values are relative to {name}{}; the line joins \
+             medians, and crosses are runs.",
             quantity.meaning,
             unit.map_or_else(String::new, |unit| format!(", whose median is {}", short(unit))),
         ),
@@ -81,9 +84,12 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
 
 /// The experiment's baseline, or the arm with the paper's population, or the first.
 fn baseline(study: &Study) -> Option<&Arm> {
-    let planned = study.experiments.first().and_then(|experiment| experiment.folder.plan.kind.baseline());
+    let planned =
+        study.experiments.first().and_then(|experiment| experiment.folder.plan.kind.baseline());
     let named = study.arms.iter().find(|arm| Some(arm.name.as_str()) == planned);
-    let papers = || study.arms.iter().find(|arm| arm.runs.iter().all(|run| run.description.population == PAPER));
+    let papers = || {
+        study.arms.iter().find(|arm| arm.runs.iter().all(|run| run.description.population == PAPER))
+    };
     named.or_else(papers).or(study.arms.first())
 }
 
@@ -93,9 +99,12 @@ fn values(arm: &Arm, quantity: &Quantity) -> Vec<f64> {
 
 fn columns(study: &Study, quantity: &Quantity, unit: f64) -> Vec<Column> {
     let column = |arm: &Arm| {
-        let populations: Vec<f64> = arm.runs.iter().map(|run| f64::from(run.description.population)).collect();
-        let values: Vec<f64> = values(arm, quantity).into_iter().map(|value| value / unit).collect();
-        Some(Column { population: mean(&populations)?, values }).filter(|column| !column.values.is_empty())
+        let populations: Vec<f64> =
+            arm.runs.iter().map(|run| f64::from(run.description.population)).collect();
+        let values: Vec<f64> =
+            values(arm, quantity).into_iter().map(|value| value / unit).collect();
+        Some(Column { population: mean(&populations)?, values })
+            .filter(|column| !column.values.is_empty())
     };
     let mut columns: Vec<Column> = study.arms.iter().filter_map(column).collect();
     columns.sort_by(|one, other| one.population.total_cmp(&other.population));
@@ -103,18 +112,30 @@ fn columns(study: &Study, quantity: &Quantity, unit: f64) -> Vec<Column> {
 }
 
 fn draw(quantity: &Quantity, columns: &[Column]) -> Drawing {
-    let x = Axis::new("population [individuals]", Scale::linear_from_zero(columns.iter().map(|it| it.population)));
+    let x = Axis::new(
+        "population [individuals]",
+        Scale::linear_from_zero(columns.iter().map(|it| it.population)),
+    );
     let values = columns.iter().flat_map(|column| column.values.iter().copied());
-    let chart = Chart::new(HALF, &x, &Axis::new(quantity.axis, Scale::linear_from_zero(values.chain([1.0]))), &[]);
+    let chart = Chart::new(
+        HALF,
+        &x,
+        &Axis::new(quantity.axis, Scale::linear_from_zero(values.chain([1.0]))),
+        &[],
+    );
     chart.horizontal(1.0, "baseline");
-    let medians: Vec<(f64, f64)> =
-        columns.iter().filter_map(|column| Some((column.population, median(&column.values)?))).collect();
+    let medians: Vec<(f64, f64)> = columns
+        .iter()
+        .filter_map(|column| Some((column.population, median(&column.values)?)))
+        .collect();
     chart.line(&medians, Stroke::solid(Ink::Series(0), 2.0));
     for column in columns {
         for value in &column.values {
             let (x, y) = chart.at((column.population, *value));
             for (dx, dy) in [(4.0, 4.0), (4.0, -4.0)] {
-                chart.canvas.path(vec![(x - dx, y - dy), (x + dx, y + dy)], Stroke::solid(Ink::Muted, 1.2));
+                chart
+                    .canvas
+                    .path(vec![(x - dx, y - dy), (x + dx, y + dy)], Stroke::solid(Ink::Muted, 1.2));
             }
         }
     }

@@ -1,4 +1,5 @@
-//! How many of the defects each release has, and how many have shown themselves up to it (TypeFuzz's Fig. 6).
+//! How many of the defects each release has, and how many have shown themselves up to it
+//! (TypeFuzz's Fig. 6).
 
 use crate::defects::matrix::releases::Release;
 use crate::defects::matrix::{Matrix, Measure, Verdict, family};
@@ -9,7 +10,8 @@ use crate::report::figure::palette::{Ink, Shape, Stroke};
 use crate::report::figure::scale::Scale;
 use crate::report::figure::{Data, Figure};
 
-/// Width of a release's column and height of the plot without its legend and its names, figure units.
+/// Width of a release's column and height of the plot without its legend and its names, figure
+/// units.
 const COLUMN: f64 = 78.0;
 const HEIGHT: f64 = 220.0;
 /// The share of a column that its bar takes.
@@ -29,8 +31,9 @@ pub(in crate::report) fn figure(matrix: &Matrix) -> Figure {
         name: "releases",
         title: "Defects by release",
         caption: format!(
-            "A bar counts the scripts, of {}, on which a solver is bad: {bad} within {} s of CPU time. The line counts \
-             those on which it or an earlier version is bad, as in Fig. 6 of the TypeFuzz paper.",
+            "A bar counts the scripts, of {}, on which a solver is bad: {bad} within {} s of CPU \
+             time. The line counts those on which it or an earlier version is bad, as in Fig. 6 \
+             of the TypeFuzz paper.",
             matrix.rows.len(),
             matrix.limit_seconds
         ),
@@ -56,17 +59,23 @@ fn ink(verdict: Verdict) -> Ink {
 fn draw(matrix: &Matrix, releases: &[Release]) -> Drawing {
     let kinds = matrix.kinds_of_defect();
     let so_far = Stroke::solid(Ink::Text, 1.6);
-    let bars =
-        kinds.iter().map(|kind| Entry { swatch: Swatch::Bar(ink(*kind), OPACITY), label: kind.heading().to_owned() });
-    let legend: Vec<Entry> =
-        bars.chain([Entry { swatch: Swatch::Line(so_far), label: "up to this release".into() }]).collect();
+    let bars = kinds.iter().map(|kind| Entry {
+        swatch: Swatch::Bar(ink(*kind), OPACITY),
+        label: kind.heading().to_owned(),
+    });
+    let legend: Vec<Entry> = bars
+        .chain([Entry { swatch: Swatch::Line(so_far), label: "up to this release".into() }])
+        .collect();
     let widest = legend.iter().map(|entry| text_width(&entry.label, LETTER) + 48.0).sum::<f64>();
     let width = (LEFT + COLUMN * releases.len() as f64 + 20.0).max(LEFT + widest);
     let mut canvas = Canvas::of_width(width);
     let top = draw_legend(&canvas, &legend, LEFT) + 14.0;
     let bottom = top + HEIGHT;
     canvas.height = bottom + 42.0;
-    let scale = Scale::linear_from_zero([releases.iter().map(|each| each.so_far).max().unwrap_or(0) as f64]);
+    let scale =
+        Scale::linear_from_zero(
+            [releases.iter().map(|each| each.so_far).max().unwrap_or(0) as f64],
+        );
     let height = |count: f64| bottom - scale.share(count) * HEIGHT;
     let right = LEFT + COLUMN * releases.len() as f64;
     for tick in scale.ticks(5).into_iter().filter(|tick| tick.value.fract() == 0.0) {
@@ -81,7 +90,8 @@ fn draw(matrix: &Matrix, releases: &[Release]) -> Drawing {
             let count = release.defects.get(kind).copied().unwrap_or(0);
             let (low, high) = (height(f64::from(below)), height(f64::from(below + count as u32)));
             below += count as u32;
-            let (from, to) = (middle(column) - COLUMN * BAR / 2.0, middle(column) + COLUMN * BAR / 2.0);
+            let (from, to) =
+                (middle(column) - COLUMN * BAR / 2.0, middle(column) + COLUMN * BAR / 2.0);
             canvas.bar((from, high), (to, low), ink(*kind), OPACITY);
         }
         let (name, version) = release.solver.split_once('@').unwrap_or((&release.solver, ""));
@@ -89,7 +99,8 @@ fn draw(matrix: &Matrix, releases: &[Release]) -> Drawing {
         canvas.text((middle(column), bottom + 34.0), version, LETTER, Align::Middle, Ink::Text);
     }
     let mut column = 0;
-    for of_one_name in releases.chunk_by(|one, other| family(&one.solver) == family(&other.solver)) {
+    for of_one_name in releases.chunk_by(|one, other| family(&one.solver) == family(&other.solver))
+    {
         let places: Vec<(f64, f64)> = of_one_name
             .iter()
             .enumerate()
@@ -102,17 +113,24 @@ fn draw(matrix: &Matrix, releases: &[Release]) -> Drawing {
         column += of_one_name.len();
     }
     canvas.path(vec![(LEFT, top), (LEFT, bottom), (right, bottom)], Stroke::solid(Ink::Text, 1.2));
-    canvas.text_upwards((15.0, f64::midpoint(top, bottom)), "defects [count]", LETTER + 1.0, Ink::Text);
+    canvas.text_upwards(
+        (15.0, f64::midpoint(top, bottom)),
+        "defects [count]",
+        LETTER + 1.0,
+        Ink::Text,
+    );
     canvas.finish()
 }
 
 fn data(releases: &[Release]) -> Data {
-    let mut data = Data::new(&["solver", "wrong", "crashes", "slow", "gives_up", "defects", "new", "so_far"]);
+    let mut data =
+        Data::new(&["solver", "wrong", "crashes", "slow", "gives_up", "defects", "new", "so_far"]);
     for release in releases {
         let by_kind = [Verdict::Wrong, Verdict::Fails, Verdict::Slow, Verdict::GivesUp]
             .map(|kind| release.defects.get(&kind).copied().unwrap_or(0).to_string());
         let [wrong, crashes, slow, gives_up] = by_kind;
-        let [defects, new, so_far] = [release.total(), release.new, release.so_far].map(|count| count.to_string());
+        let [defects, new, so_far] =
+            [release.total(), release.new, release.so_far].map(|count| count.to_string());
         data.push([release.solver.clone(), wrong, crashes, slow, gives_up, defects, new, so_far]);
     }
     data

@@ -1,4 +1,5 @@
-//! Target against reference: every evaluation, the result sets, and answers that contradict each other.
+//! Target against reference: every evaluation, the result sets, and answers that contradict each
+//! other.
 
 use super::{LEAST, marker_entry, seconds_list};
 use crate::report::figure::canvas::{Align, Drawing};
@@ -18,7 +19,10 @@ const SIZE: (f64, f64) = (760.0, 560.0);
 
 /// All light points, as (target seconds, reference seconds).
 fn evaluations(study: &Study) -> Vec<(f64, f64)> {
-    let rows = study.runs().flat_map(Run::sample).filter(|row| row.valid && row.reference_result != SKIPPED);
+    let rows = study
+        .runs()
+        .flat_map(Run::sample)
+        .filter(|row| row.valid && row.reference_result != SKIPPED);
     rows.map(|row| (row.target_seconds.max(LEAST), row.reference_seconds.max(LEAST))).collect()
 }
 
@@ -44,9 +48,10 @@ pub(super) fn figure(study: &Study) -> Figure {
         name: "scatter",
         title: "Target against reference",
         caption: format!(
-            "Each light dot is a script that the search tried{thinned}; markers are the result sets, and crosses are \
-             contradicting answers. Below the solid line {target} is slower than {reference}, by 10 and 100 times at the \
-             dashed lines, and the dotted lines are the limits ({limits})."
+            "Each light dot is a script that the search tried{thinned}; markers are the result \
+             sets, and crosses are contradicting answers. Below the solid line {target} is slower \
+             than {reference}, by 10 and 100 times at the dashed lines, and the dotted lines are \
+             the limits ({limits})."
         ),
         drawing,
         data: data(study),
@@ -66,17 +71,22 @@ fn draw(study: &Study, points: &[(f64, f64)]) -> (Drawing, Thinned) {
     let (target, reference) = study.short_solvers();
     let results: Vec<_> = study.runs().flat_map(Run::results).collect();
     let times = points.iter().flat_map(|(x, y)| [*x, *y]);
-    let times = times.chain(results.iter().flat_map(|member| [member.target_seconds, member.reference_seconds]));
+    let times = times
+        .chain(results.iter().flat_map(|member| [member.target_seconds, member.reference_seconds]));
     let scale = Scale::logarithmic(times.chain(limits(study)).chain([LEAST]));
     let x = Axis::new(format!("CPU time of the target, {target} [s]"), scale);
     let y = Axis::new(format!("CPU time of the reference, {reference} [s]"), scale);
-    let mut legend = vec![Entry { swatch: Swatch::Dot(Ink::Muted), label: "all evaluations".into() }];
+    let mut legend =
+        vec![Entry { swatch: Swatch::Dot(Ink::Muted), label: "all evaluations".into() }];
     for (number, arm) in study.arms.iter().enumerate() {
         let label = if study.compares() { study.label(arm) } else { "result set" };
         legend.push(marker_entry(number, label));
     }
     if !contradictions(study).is_empty() {
-        legend.push(Entry { swatch: Swatch::Marker(Shape::Cross, Ink::Alarm), label: "answers disagree".into() });
+        legend.push(Entry {
+            swatch: Swatch::Marker(Shape::Cross, Ink::Alarm),
+            label: "answers disagree".into(),
+        });
     }
     let chart = Chart::new(SIZE, &x, &y, &legend);
     draw_guides(&chart, scale, study);
@@ -87,7 +97,9 @@ fn draw(study: &Study, points: &[(f64, f64)]) -> (Drawing, Thinned) {
     }
     for (number, arm) in study.arms.iter().enumerate() {
         for run in &arm.runs {
-            for member in run.results().into_iter().filter(|member| member.reference_result != SKIPPED) {
+            for member in
+                run.results().into_iter().filter(|member| member.reference_result != SKIPPED)
+            {
                 let at = (member.target_seconds.max(LEAST), member.reference_seconds.max(LEAST));
                 let title = format!(
                     "{}, individual {}: {} s {}, {} s {}",
@@ -129,10 +141,18 @@ fn draw_guides(chart: &Chart, scale: Scale, study: &Study) {
         }
         chart.line(&[(low, scale.low), (high, high / factor)], stroke);
         let at = chart.at((high, high / factor));
-        chart.canvas.text((at.0 + 3.0, at.1 + 4.0), format!("{factor}\u{d7}"), 11.0, Align::Start, Ink::Muted);
+        chart.canvas.text(
+            (at.0 + 3.0, at.1 + 4.0),
+            format!("{factor}\u{d7}"),
+            11.0,
+            Align::Start,
+            Ink::Muted,
+        );
     }
     for limit in limits(study) {
-        for line in [[(limit, scale.low), (limit, scale.high)], [(scale.low, limit), (scale.high, limit)]] {
+        for line in
+            [[(limit, scale.low), (limit, scale.high)], [(scale.low, limit), (scale.high, limit)]]
+        {
             chart.line(&line, Stroke::solid(Ink::Text, 1.0).dashed(Some((1.5, 3.0))));
         }
         let at = chart.at((scale.low, limit));
@@ -183,18 +203,36 @@ pub(in crate::report) fn contradictions(study: &Study) -> Vec<Contradiction> {
             }
         };
         for row in &run.evaluations {
-            add(row.id, &row.target_result, &row.reference_result, (row.target_seconds, row.reference_seconds));
+            add(
+                row.id,
+                &row.target_result,
+                &row.reference_result,
+                (row.target_seconds, row.reference_seconds),
+            );
         }
         for row in &run.result_set {
-            add(row.id, &row.target_result, &row.reference_result, (row.target_seconds, row.reference_seconds));
+            add(
+                row.id,
+                &row.target_result,
+                &row.reference_result,
+                (row.target_seconds, row.reference_seconds),
+            );
         }
     }
     found
 }
 
 fn data(study: &Study) -> Data {
-    let columns =
-        ["arm", "run", "id", "set", "target_result", "target_seconds", "reference_result", "reference_seconds"];
+    let columns = [
+        "arm",
+        "run",
+        "id",
+        "set",
+        "target_result",
+        "target_seconds",
+        "reference_result",
+        "reference_seconds",
+    ];
     let mut data = Data::new(&columns);
     for arm in &study.arms {
         for run in &arm.runs {
@@ -216,7 +254,12 @@ fn data(study: &Study) -> Data {
             }
             for member in run.results() {
                 let target = (member.target_result.as_str(), member.target_seconds);
-                push(member.id, "result", target, (&member.reference_result, member.reference_seconds));
+                push(
+                    member.id,
+                    "result",
+                    target,
+                    (&member.reference_result, member.reference_seconds),
+                );
             }
         }
     }

@@ -1,4 +1,5 @@
-//! How long the solvers take on the result sets: the distribution of times (the paper's Fig. 3) and the cactus plot.
+//! How long the solvers take on the result sets: the distribution of times (the paper's Fig. 3) and
+//! the cactus plot.
 
 use super::{LEAST, WIDE, arm_stroke, count, line_entry, pooled, seconds_list};
 use crate::report::figure::canvas::Drawing;
@@ -18,7 +19,8 @@ struct Pool {
 
 impl Pool {
     fn of(arm: &Arm) -> Self {
-        // Times at different limits do not pool: what is unsolved at the lower one might be solved at the higher.
+        // Times at different limits do not pool: what is unsolved at the lower one might be solved
+        // at the higher.
         let again = arm.runs.iter().any(|run| !run.result_set.is_empty());
         let runs = arm.runs.iter().filter(|run| !again || !run.result_set.is_empty());
         let members: Vec<Member> = runs.flat_map(Run::results).collect();
@@ -49,11 +51,11 @@ fn lack(pools: &[Pool]) -> Option<String> {
 /// What a reader must know of the times of a search that gives scripts up early.
 pub(in crate::report) fn given_up(study: &Study) -> &'static str {
     if study.runs().any(|run| run.description.ladder) {
-        "The search stops most solver runs early, and these count as unsolved. Its times may lack a solver's start, and \
-         plots of both solvers have only the scripts that both ran."
+        "The search stops most solver runs early, and these count as unsolved. Its times may lack \
+         a solver's start, and plots of both solvers have only the scripts that both ran."
     } else if study.runs().any(|run| run.description.variant.screens()) {
-        "The search stopped the reference after an eighth of the limit, and then the target too: such runs count as unsolved, \
-         although more time might have been enough."
+        "The search stopped the reference after an eighth of the limit, and then the target too: \
+         such runs count as unsolved, although more time might have been enough."
     } else {
         ""
     }
@@ -69,15 +71,17 @@ pub(in crate::report) fn source(study: &Study) -> String {
         "both solvers ran again on every member of the result sets".to_owned()
     } else {
         format!(
-            "both solvers ran again on the result sets of {}; arms without such a run use the times of the search, \
-             and the other arms use only such runs",
+            "both solvers ran again on the result sets of {}; arms without such a run use the \
+             times of the search, and the other arms use only such runs",
             count(measured, "run")
         )
     };
-    let is_cut = study.runs().any(|run| run.result_set.is_empty() && run.description.variant.screens());
+    let is_cut =
+        study.runs().any(|run| run.result_set.is_empty() && run.description.variant.screens());
     let cut = if is_cut { given_up(study) } else { "" };
     format!(
-        "The result sets are the final populations of {}. The limit is {limits} of CPU time, and {whence}. {cut}",
+        "The result sets are the final populations of {}. The limit is {limits} of CPU time, and \
+         {whence}. {cut}",
         pooled(study)
     )
 }
@@ -94,8 +98,9 @@ pub(super) fn cdf_figure(study: &Study) -> Figure {
         name: "cdf",
         title: "Distribution of the target's solving times",
         caption: format!(
-            "The share of the result set that {target} answers within a given time, as in the paper's Fig. 3. A lower \
-             curve means harder scripts, and what it lacks at the dashed line is not answered within the limit."
+            "The share of the result set that {target} answers within a given time, as in the \
+             paper's Fig. 3. A lower curve means harder scripts, and what it lacks at the dashed \
+             line is not answered within the limit."
         ),
         drawing: lack(&pools).map_or_else(|| Ok(draw_cdf(study, &pools)), Err),
         data: data(study, &pools),
@@ -105,9 +110,16 @@ pub(super) fn cdf_figure(study: &Study) -> Figure {
 fn draw_cdf(study: &Study, pools: &[Pool]) -> Drawing {
     let times = pools.iter().flat_map(|pool| pool.target().into_iter().chain([pool.limit]));
     let x = Axis::new("CPU time of the target [s]", Scale::logarithmic(times));
-    let y = Axis::new("share of the result set solved [1]", Scale { layout: Layout::Linear, low: 0.0, high: 1.0 });
-    let legend: Vec<Entry> =
-        study.arms.iter().enumerate().map(|(number, arm)| line_entry(number, study.label(arm))).collect();
+    let y = Axis::new(
+        "share of the result set solved [1]",
+        Scale { layout: Layout::Linear, low: 0.0, high: 1.0 },
+    );
+    let legend: Vec<Entry> = study
+        .arms
+        .iter()
+        .enumerate()
+        .map(|(number, arm)| line_entry(number, study.label(arm)))
+        .collect();
     let start = x.scale.low;
     let chart = Chart::new(WIDE, &x, &y, &legend);
     for (limit, label) in limits(pools) {
@@ -147,8 +159,9 @@ pub(super) fn cactus_figure(study: &Study) -> Figure {
         name: "cactus",
         title: "Instances solved by target and reference",
         caption: format!(
-            "A point at n gives the time within which a solver answers each of its n easiest scripts of the result set. \
-             Thick lines are {target} and thin lines {reference}; a line that ends early leaves more scripts unsolved."
+            "A point at n gives the time within which a solver answers each of its n easiest \
+             scripts of the result set. Thick lines are {target} and thin lines {reference}; a \
+             line that ends early leaves more scripts unsolved."
         ),
         drawing: lack.map_or_else(|| Ok(draw_cactus(study, &pools)), Err),
         data: data(study, &pools),
@@ -156,14 +169,17 @@ pub(super) fn cactus_figure(study: &Study) -> Figure {
 }
 
 fn draw_cactus(study: &Study, pools: &[Pool]) -> Drawing {
-    let times = pools.iter().flat_map(|pool| pool.target().into_iter().chain(pool.reference()).chain([pool.limit]));
+    let times = pools
+        .iter()
+        .flat_map(|pool| pool.target().into_iter().chain(pool.reference()).chain([pool.limit]));
     let y = Axis::new("CPU time per instance [s]", Scale::logarithmic(times));
     let counts = pools.iter().map(|pool| pool.members.len() as f64);
     let x = Axis::new("instances solved [count]", Scale::linear_up_to(counts));
     let mut legend = Vec::new();
     for (number, arm) in study.arms.iter().enumerate() {
         let (target, reference) = study.short_solvers();
-        let prefix = if study.compares() { format!("{}: ", study.label(arm)) } else { String::new() };
+        let prefix =
+            if study.compares() { format!("{}: ", study.label(arm)) } else { String::new() };
         legend.push(line_entry(number, &format!("{prefix}{target}")));
         let swatch = Swatch::Line(reference_stroke(number));
         legend.push(Entry { swatch, label: format!("{prefix}{reference}") });
@@ -180,8 +196,15 @@ fn draw_cactus(study: &Study, pools: &[Pool]) -> Drawing {
 }
 
 fn data(study: &Study, pools: &[Pool]) -> Data {
-    let columns =
-        ["arm", "id", "limit_seconds", "target_result", "target_seconds", "reference_result", "reference_seconds"];
+    let columns = [
+        "arm",
+        "id",
+        "limit_seconds",
+        "target_result",
+        "target_seconds",
+        "reference_result",
+        "reference_seconds",
+    ];
     let mut data = Data::new(&columns);
     for (arm, pool) in study.arms.iter().zip(pools) {
         for member in &pool.members {

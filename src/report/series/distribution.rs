@@ -1,8 +1,9 @@
 //! Distributions of solving times, in which an instance that was not solved counts too.
 
-/// The cumulative distribution of solving times, as in the paper's Fig. 3: the share of all `count` instances that were
-/// solved within a time. `solved` are the times of those that were; the rest makes the curve end below 1. A step function:
-/// (time, the share from there on), with one corner for each time.
+/// The cumulative distribution of solving times, as in the paper's Fig. 3: the share of all `count`
+/// instances that were solved within a time. `solved` are the times of those that were; the rest
+/// makes the curve end below 1. A step function: (time, the share from there on), with one corner
+/// for each time.
 pub fn cdf(solved: &[f64], count: usize) -> Vec<(f64, f64)> {
     let mut times = solved.to_vec();
     times.sort_by(f64::total_cmp);

@@ -27,7 +27,8 @@ pub struct OperatorYield {
 pub fn operator_yields<'a>(runs: impl Iterator<Item = &'a Run>) -> Vec<OperatorYield> {
     let mut yields: BTreeMap<(bool, String), OperatorYield> = BTreeMap::new();
     for run in runs {
-        let suspected: std::collections::BTreeSet<u32> = run.defects.iter().map(|defect| defect.record.id).collect();
+        let suspected: std::collections::BTreeSet<u32> =
+            run.defects.iter().map(|defect| defect.record.id).collect();
         for row in run.sample() {
             let name = name(&row.origin, &row.operator);
             let entry = yields.entry((!row.parents.is_empty(), name.clone())).or_default();
@@ -37,9 +38,10 @@ pub fn operator_yields<'a>(runs: impl Iterator<Item = &'a Run>) -> Vec<OperatorY
             entry.survived += usize::from(row.survives == Some(true));
             entry.candidates += usize::from(suspected.contains(&row.id));
             let parents = row.parents.split(' ').filter_map(|id| run.evaluation(id.parse().ok()?));
-            let best = parents
-                .map(|parent| parent.t_score)
-                .fold(None, |best: Option<f64>, score| Some(best.map_or(score, |best| best.max(score))));
+            let best =
+                parents.map(|parent| parent.t_score).fold(None, |best: Option<f64>, score| {
+                    Some(best.map_or(score, |best| best.max(score)))
+                });
             if let Some(best) = best {
                 entry.with_parents += 1;
                 entry.better += usize::from(row.valid && row.t_score > best);

@@ -14,9 +14,11 @@ pub(in crate::report) fn shares(populations: &[PopulationRow], causes: &[Counted
     for members in populations.chunk_by(|one, next| one.generation == next.generation) {
         let shares = all.entry(members[0].generation).or_default();
         for member in members {
-            let own: Vec<_> = causes.iter().filter(|cause| cause.individuals.contains(&member.id)).collect();
+            let own: Vec<_> =
+                causes.iter().filter(|cause| cause.individuals.contains(&member.id)).collect();
             for cause in &own {
-                *shares.entry(cause.name.clone()).or_default() += 100.0 / (members.len() * own.len()) as f64;
+                *shares.entry(cause.name.clone()).or_default() +=
+                    100.0 / (members.len() * own.len()) as f64;
             }
         }
     }
@@ -34,7 +36,8 @@ mod tests {
             witness: String::new(),
             individuals: ids.into(),
         };
-        let rows = [(0, 0), (0, 1), (1, 2), (1, 3)].map(|(generation, id)| PopulationRow { generation, id });
+        let rows = [(0, 0), (0, 1), (1, 2), (1, 3)]
+            .map(|(generation, id)| PopulationRow { generation, id });
         let all = shares(&rows, &[cause("a", [2, 3]), cause("b", [3, 9])]);
         assert!(all[&0].is_empty());
         assert_eq!(all[&1], [("a".into(), 75.0), ("b".into(), 25.0)].into());

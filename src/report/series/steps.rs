@@ -1,9 +1,10 @@
-//! Growth curves of several runs: step functions, resampled on one grid, and what is in the middle of them.
+//! Growth curves of several runs: step functions, resampled on one grid, and what is in the middle
+//! of them.
 
 use crate::experiments::statistics::quantile;
 
-/// One run's curve: (place, value), places ascending. It has each value from its place on, up to the last place; before
-/// the first and after the last it has none.
+/// One run's curve: (place, value), places ascending. It has each value from its place on, up to
+/// the last place; before the first and after the last it has none.
 pub type Steps = Vec<(f64, f64)>;
 
 /// The middle of several runs at one place.
@@ -21,14 +22,21 @@ pub struct Band {
 /// From so many runs on, the band is the interquartile range; with fewer it is the whole range.
 const QUARTILES_FROM: usize = 4;
 
-/// The median of the curves at each place of the grid, with a band: minimum to maximum of up to three curves, the
-/// quartiles of four and more. Only where more than half of the curves have a value.
+/// The median of the curves at each place of the grid, with a band: minimum to maximum of up to
+/// three curves, the quartiles of four and more. Only where more than half of the curves have a
+/// value.
 pub fn band(curves: &[Steps], grid: &[f64]) -> Vec<Band> {
     let at = |place: f64| {
         let values: Vec<f64> = curves.iter().filter_map(|curve| value_at(curve, place)).collect();
         let tail = if curves.len() >= QUARTILES_FROM { 0.25 } else { 0.0 };
         let part = |share| quantile(&values, share);
-        let band = Band { place, low: part(tail)?, median: part(0.5)?, high: part(1.0 - tail)?, runs: values.len() };
+        let band = Band {
+            place,
+            low: part(tail)?,
+            median: part(0.5)?,
+            high: part(1.0 - tail)?,
+            runs: values.len(),
+        };
         (2 * values.len() > curves.len()).then_some(band)
     };
     grid.iter().filter_map(|place| at(*place)).collect()
@@ -59,9 +67,16 @@ mod tests {
 
     #[test]
     fn the_band_of_three_runs_is_their_range_where_most_of_them_are() {
-        let curves = [vec![(0.0, 1.0), (4.0, 3.0)], vec![(0.0, 2.0), (2.0, 8.0)], vec![(1.0, 5.0), (4.0, 6.0)]];
+        let curves = [
+            vec![(0.0, 1.0), (4.0, 3.0)],
+            vec![(0.0, 2.0), (2.0, 8.0)],
+            vec![(1.0, 5.0), (4.0, 6.0)],
+        ];
         let bands = band(&curves, &[0.0, 1.0, 2.0, 3.0, 4.0]);
-        let rows: Vec<_> = bands.iter().map(|band| (band.place, band.low, band.median, band.high, band.runs)).collect();
+        let rows: Vec<_> = bands
+            .iter()
+            .map(|band| (band.place, band.low, band.median, band.high, band.runs))
+            .collect();
         assert_eq!(
             rows,
             [

@@ -35,8 +35,8 @@ pub struct Experiment {
 /// All that a report is about.
 #[derive(Clone, Debug, Default)]
 pub struct Study {
-    /// The arms, at least one, in the order of the experiment's plan; without a plan, in that of their names; those of
-    /// single runs in the order in which they were given.
+    /// The arms, at least one, in the order of the experiment's plan; without a plan, in that of
+    /// their names; those of single runs in the order in which they were given.
     pub arms: Vec<Arm>,
     /// The experiments that have a plan.
     pub experiments: Vec<Experiment>,
@@ -54,9 +54,10 @@ impl Study {
         for folder in folders {
             version::check(folder)?;
             if RunDirectory::has_run(folder) {
-                let name = folder
-                    .file_name()
-                    .map_or_else(|| folder.display().to_string(), |name| name.to_string_lossy().into_owned());
+                let name = folder.file_name().map_or_else(
+                    || folder.display().to_string(),
+                    |name| name.to_string_lossy().into_owned(),
+                );
                 let run = Run::read(folder, name)?;
                 let arm = run.description.variant.name().to_owned();
                 study.add(arm, run);
@@ -73,13 +74,17 @@ impl Study {
         let path = folder.join(layout::PLAN);
         let mut arms = folders(&folder.join(layout::RUNS))?;
         if path.is_file() {
-            let text =
-                std::fs::read_to_string(&path).map_err(|source| ReportError::Read { path: path.clone(), source })?;
+            let text = std::fs::read_to_string(&path)
+                .map_err(|source| ReportError::Read { path: path.clone(), source })?;
             let planned = ExperimentFolder::read(folder)?;
             if planned.plan.kind.baseline().is_none() {
-                return Err(ReportError::NoPlots { path: folder.to_owned(), what: planned.plan.kind.name() });
+                return Err(ReportError::NoPlots {
+                    path: folder.to_owned(),
+                    what: planned.plan.kind.name(),
+                });
             }
-            let place = |arm: &PathBuf| planned.plan.arms.iter().position(|own| own.name == name(arm));
+            let place =
+                |arm: &PathBuf| planned.plan.arms.iter().position(|own| own.name == name(arm));
             arms.sort_by_key(|arm| place(arm).unwrap_or(usize::MAX));
             self.experiments.push(Experiment { folder: planned, path, text });
         }
@@ -111,19 +116,26 @@ impl Study {
         self.arms.iter().flat_map(|arm| &arm.runs)
     }
 
-    /// What readers see for an arm: its label in the plan, or its name if a plot could not tell it apart by that.
+    /// What readers see for an arm: its label in the plan, or its name if a plot could not tell it
+    /// apart by that.
     pub(crate) fn label<'a>(&'a self, arm: &'a Arm) -> &'a str {
         let wanted = |arm: &'a Arm| {
             let arms = self.experiments.iter().flat_map(|experiment| &experiment.folder.plan.arms);
             let mut labels = arms.filter(|own| own.name == arm.name).map(|own| own.label().trim());
             // Arms of one name are pooled, even if their experiments label them differently.
-            let label = labels.next().filter(|first| labels.all(|label| label == *first)).unwrap_or(&arm.name);
-            let named_by_variant = arm.runs.first().filter(|run| run.description.variant.name() == label);
+            let label = labels
+                .next()
+                .filter(|first| labels.all(|label| label == *first))
+                .unwrap_or(&arm.name);
+            let named_by_variant =
+                arm.runs.first().filter(|run| run.description.variant.name() == label);
             named_by_variant.map_or(label, Run::variant)
         };
         let label = wanted(arm);
-        let is_shared =
-            self.arms.iter().any(|other| other.name != arm.name && (other.name == label || wanted(other) == label));
+        let is_shared = self
+            .arms
+            .iter()
+            .any(|other| other.name != arm.name && (other.name == label || wanted(other) == label));
         let is_legible = (1..=LONGEST_LABEL).contains(&label.chars().count())
             && Letters::built_in().is_ok_and(|font| font.can_draw(label));
         if is_legible && !is_shared { label } else { &arm.name }
@@ -142,7 +154,11 @@ impl Study {
             if names.all(|name| name == first) { first } else { role }
         };
         let has_several = self.runs().any(|run| !run.description.further_references.is_empty());
-        let reference = if has_several { "references" } else { one(|run| &run.description.reference, "reference") };
+        let reference = if has_several {
+            "references"
+        } else {
+            one(|run| &run.description.reference, "reference")
+        };
         (one(|run| &run.description.target, "target"), reference)
     }
 
@@ -154,7 +170,9 @@ impl Study {
 
     /// A solver's name. A build has only as much of its path as tells it from the others.
     pub(crate) fn short<'a>(&self, solver: &'a str) -> &'a str {
-        let all = self.runs().flat_map(|run| [run.description.target.as_str(), &run.description.reference]);
+        let all = self
+            .runs()
+            .flat_map(|run| [run.description.target.as_str(), &run.description.reference]);
         short_name(solver, &all.collect::<Vec<_>>())
     }
 

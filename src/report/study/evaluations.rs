@@ -1,4 +1,5 @@
-//! A run's evaluations as far as a report needs them. A night has millions, so a long run gives sums and a sample.
+//! A run's evaluations as far as a report needs them. A night has millions, so a long run gives
+//! sums and a sample.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -27,7 +28,8 @@ pub(super) struct Evaluations {
     pub(super) sums: Sums,
     /// One row of so many is in the sample; 1 if all are.
     pub(super) stride: u32,
-    /// The sample, the wanted rows and those whose answers contradict each other, in the order of the table.
+    /// The sample, the wanted rows and those whose answers contradict each other, in the order of
+    /// the table.
     pub(super) rows: Vec<EvaluationRow>,
 }
 
@@ -44,7 +46,9 @@ impl Evaluations {
     ) -> Result<Self, E> {
         let mut read = Evaluations { stride: 1, ..Evaluations::default() };
         let is_kept = |row: &EvaluationRow, stride| {
-            is_sampled(row, stride) || wanted.contains(&row.id) || disagree(&row.target_result, &row.reference_result)
+            is_sampled(row, stride)
+                || wanted.contains(&row.id)
+                || disagree(&row.target_result, &row.reference_result)
         };
         for row in rows {
             let (row, sums) = (row?, &mut read.sums);
@@ -66,7 +70,8 @@ impl Evaluations {
     }
 }
 
-/// Whether a row is in the sample of this stride. Whole generations are, because a slot decides where a script comes from.
+/// Whether a row is in the sample of this stride. Whole generations are, because a slot decides
+/// where a script comes from.
 pub(super) fn is_sampled(row: &EvaluationRow, stride: u32) -> bool {
     row.generation.is_multiple_of(stride)
 }
@@ -82,12 +87,21 @@ mod tests {
             let reference = if id == 77 { "unsat" } else { "skipped" };
             format!("{id},{},0,generated,,,sat,0.5,{reference},0,0,,,1,1,,,,true,,2,0,,1\n", id / 2)
         };
-        let table = EvaluationRow::COLUMNS.join(",") + "\n" + &(0..1000).map(line).collect::<String>();
+        let table =
+            EvaluationRow::COLUMNS.join(",") + "\n" + &(0..1000).map(line).collect::<String>();
         let rows = csv::Reader::from_reader(table.as_bytes()).into_deserialize();
         let read = Evaluations::of(rows, &BTreeSet::from([999]), 100).expect("rows");
         let Sums { count, target_seconds, solver_seconds, charged_seconds, .. } = read.sums;
-        assert_eq!((count, target_seconds, solver_seconds, charged_seconds), (1000, 500.0, 2000.0, 1000.0));
-        let others: Vec<u32> = read.rows.iter().filter(|row| !is_sampled(row, read.stride)).map(|row| row.id).collect();
+        assert_eq!(
+            (count, target_seconds, solver_seconds, charged_seconds),
+            (1000, 500.0, 2000.0, 1000.0)
+        );
+        let others: Vec<u32> = read
+            .rows
+            .iter()
+            .filter(|row| !is_sampled(row, read.stride))
+            .map(|row| row.id)
+            .collect();
         assert_eq!((read.stride, read.rows.len(), others), (16, 66, vec![77, 999]));
     }
 }

@@ -14,10 +14,12 @@ use crate::experiments::{Census, Discovery};
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::{
-    BlocksRow, ChangedRow, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary,
+    BlocksRow, ChangedRow, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow,
+    ResultRow, Summary,
 };
 use crate::fuzzing::record::{
-    RecordedDefect, check_ladder, config_of_run, read_defects, read_environment, read_members, read_summary,
+    RecordedDefect, check_ladder, config_of_run, read_defects, read_environment, read_members,
+    read_summary,
 };
 use crate::report::error::ReportError;
 use crate::report::series::shares::{Shares, shares};
@@ -40,13 +42,15 @@ pub struct Run {
     pub environment: Option<Environment>,
     /// What it came to when it stopped; none while it goes on.
     pub summary: Option<Summary>,
-    /// The evaluations, in the order in which they ended. Of more than 100,000: a sample, the members and the suspicions.
+    /// The evaluations, in the order in which they ended. Of more than 100,000: a sample, the
+    /// members and the suspicions.
     pub evaluations: Vec<EvaluationRow>,
     /// All generations.
     pub generations: Vec<GenerationRow>,
     /// The Pareto front of the final population; empty while the run is not finished.
     pub front: Vec<FrontRow>,
-    /// The population's individuals (the last recorded one while the run is not finished), by number.
+    /// The population's individuals (the last recorded one while the run is not finished), by
+    /// number.
     pub members: Vec<u32>,
     /// Members of the final population, run again at a higher limit; empty if nobody did.
     pub result_set: Vec<ResultRow>,
@@ -67,7 +71,8 @@ pub struct Run {
     pub(in crate::report) stride: u32,
     /// The work ratio and the number of counters of each member; 0 for what was not measured.
     pub(in crate::report) work: BTreeMap<u32, [f64; 2]>,
-    /// What it had reached of the target's code after each generation; empty without block coverage.
+    /// What it had reached of the target's code after each generation; empty without block
+    /// coverage.
     pub(in crate::report) blocks: Vec<BlocksRow>,
     pub(in crate::report) reached: Option<Reached>,
     /// The changed functions, first those that no script has reached.
@@ -76,7 +81,8 @@ pub struct Run {
     pub(in crate::report) shares: Shares,
     /// All that decided it.
     pub(in crate::report) description: RunConfig,
-    /// Whether its defects are those of its triage and not of `defects/`: in experiments, and in formats 1 and 2.
+    /// Whether its defects are those of its triage and not of `defects/`: in experiments, and in
+    /// formats 1 and 2.
     pub(in crate::report) counts_by_triage: bool,
     /// The folder in which its triage or census has a folder for each defect.
     pub(in crate::report) clusters: PathBuf,
@@ -119,9 +125,10 @@ impl Run {
         let config_path = root.join(names::CONFIG);
         let description = config_of_run(RunOptions::read(&config_path)?, root)?;
         check_ladder(&description, root)?;
-        let config_text =
-            std::fs::read_to_string(&config_path).map_err(|source| ReportError::Read { path: config_path, source })?;
-        let environment = root.join(names::ENVIRONMENT).is_file().then(|| read_environment(root)).transpose()?;
+        let config_text = std::fs::read_to_string(&config_path)
+            .map_err(|source| ReportError::Read { path: config_path, source })?;
+        let environment =
+            root.join(names::ENVIRONMENT).is_file().then(|| read_environment(root)).transpose()?;
         let (summary, defects) = (read_summary(root)?, read_defects(root)?);
         // Which of the two populations counts is known only when the rows are counted.
         let (of_the_end, of_checkpoint) = (read_members(root, true), read_members(root, false));
@@ -130,18 +137,31 @@ impl Run {
         let Evaluations { sums, stride, rows: evaluations } =
             Evaluations::read(&root.join(names::EVALUATIONS), &wanted)?;
         let by_id = evaluations.iter().enumerate().map(|(index, row)| (row.id, index)).collect();
-        // A run that goes on keeps the results of its last stop until it ends; they are not those of its evaluations.
+        // A run that goes on keeps the results of its last stop until it ends; they are not those
+        // of its evaluations.
         let summary = summary.filter(|summary| summary.evaluations == sums.count as u64);
         let is_over = summary.is_some();
-        let triage = root.join(if root.join(names::TRIAGE).is_dir() { names::TRIAGE } else { names::CENSUS_STORE });
+        let triage = root.join(if root.join(names::TRIAGE).is_dir() {
+            names::TRIAGE
+        } else {
+            names::CENSUS_STORE
+        });
         let triaged = Triaged::read(&triage)?;
         let has_defects = defects.iter().any(|it| it.record.state == DefectState::Confirmed);
-        let counts_by_triage = triaged.is_some() && !(has_defects && root.join(names::STORE).is_file());
-        let work =
-            if description.compares_work() { work_in(root, |id| wanted.contains(&id))? } else { BTreeMap::new() };
-        let repeat = label.strip_prefix(description.variant.name()).filter(|rest| rest.starts_with('/'));
+        let counts_by_triage =
+            triaged.is_some() && !(has_defects && root.join(names::STORE).is_file());
+        let work = if description.compares_work() {
+            work_in(root, |id| wanted.contains(&id))?
+        } else {
+            BTreeMap::new()
+        };
+        let repeat =
+            label.strip_prefix(description.variant.name()).filter(|rest| rest.starts_with('/'));
         Ok(Run {
-            name: repeat.map_or_else(|| label.clone(), |repeat| format!("{}{repeat}", description.variant.label())),
+            name: repeat.map_or_else(
+                || label.clone(),
+                |repeat| format!("{}{repeat}", description.variant.label()),
+            ),
             work,
             shares: match Census::read(root)? {
                 Some(census) => shares(&read_rows(&root.join(names::POPULATIONS))?, &census.causes),
@@ -151,7 +171,11 @@ impl Run {
             reached: Reached::read(root),
             changed: read_rows(&root.join(names::CHANGED))?,
             counts_by_triage,
-            causes: causes_in(&if counts_by_triage { triage.join(CLUSTERS) } else { root.join(names::DEFECTS) }),
+            causes: causes_in(&if counts_by_triage {
+                triage.join(CLUSTERS)
+            } else {
+                root.join(names::DEFECTS)
+            }),
             clusters: triage.join(CLUSTERS),
             root: root.to_owned(),
             label,
@@ -171,7 +195,11 @@ impl Run {
             defects,
             findings: findings(&root.join(names::HUNT))?,
             triaged,
-            discovery: root.join(names::TRIAGED).is_file().then(|| Discovery::read(root)).transpose()?,
+            discovery: root
+                .join(names::TRIAGED)
+                .is_file()
+                .then(|| Discovery::read(root))
+                .transpose()?,
         })
     }
 
@@ -219,20 +247,27 @@ impl Run {
 
     /// Whether all members of its result set were measured at a higher limit.
     pub fn is_measured(&self) -> bool {
-        let measured: std::collections::BTreeSet<u32> = self.result_set.iter().map(|row| row.id).collect();
+        let measured: std::collections::BTreeSet<u32> =
+            self.result_set.iter().map(|row| row.id).collect();
         !measured.is_empty() && self.members.iter().all(|id| measured.contains(id))
     }
 
-    /// The result set: at the limit of `result_set.csv` if all of it was measured, else at the search limit.
+    /// The result set: at the limit of `result_set.csv` if all of it was measured, else at the
+    /// search limit.
     pub fn results(&self) -> Vec<Member> {
         if !self.is_measured() {
             let rows = self.members.iter().filter_map(|id| self.evaluation(*id));
             let member = |row: &EvaluationRow| {
                 // The ladder stops a run early by its limit of work, or where no reference answers.
-                let is_stopped = self.description.ladder && row.target_result == Answer::Timeout.name();
+                let is_stopped =
+                    self.description.ladder && row.target_result == Answer::Timeout.name();
                 Member::of_search(
                     row,
-                    self.limit_seconds().min(if is_stopped { row.target_seconds } else { f64::INFINITY }),
+                    self.limit_seconds().min(if is_stopped {
+                        row.target_seconds
+                    } else {
+                        f64::INFINITY
+                    }),
                 )
             };
             return rows.map(member).collect();
@@ -291,7 +326,9 @@ impl From<&ResultRow> for Member {
 
 /// What the hunt in `folder` found; none if there was no hunt.
 fn findings(folder: &Path) -> Result<Option<Vec<Finding>>, ReportError> {
-    let Some(outcome) = read_json::<Outcome>(&folder.join(hunt_names::HUNT))? else { return Ok(None) };
+    let Some(outcome) = read_json::<Outcome>(&folder.join(hunt_names::HUNT))? else {
+        return Ok(None);
+    };
     let read = |defect: Defect| {
         let instance = instance_in(&defect.folder(folder), hunt_names::REDUCED);
         Finding { defect, instance }
@@ -304,7 +341,10 @@ pub fn disagree(one: &str, other: &str) -> bool {
     is_solved_as_recorded(one) && is_solved_as_recorded(other) && one != other
 }
 
-fn work_in(root: &Path, is_wanted: impl Fn(u32) -> bool) -> Result<BTreeMap<u32, [f64; 2]>, ReportError> {
+fn work_in(
+    root: &Path,
+    is_wanted: impl Fn(u32) -> bool,
+) -> Result<BTreeMap<u32, [f64; 2]>, ReportError> {
     #[derive(serde::Deserialize)]
     struct Row {
         id: u32,
@@ -312,6 +352,7 @@ fn work_in(root: &Path, is_wanted: impl Fn(u32) -> bool) -> Result<BTreeMap<u32,
         counters: f64,
     }
     let table = root.join(names::EVALUATIONS);
-    let rows = crate::support::storage::each_row::<Row>(&table)?.flatten().filter(|row| is_wanted(row.id));
+    let rows =
+        crate::support::storage::each_row::<Row>(&table)?.flatten().filter(|row| is_wanted(row.id));
     Ok(rows.map(|row| (row.id, [row.work_ratio.unwrap_or(0.0), row.counters])).collect())
 }

@@ -1,5 +1,6 @@
-//! One generator for all that a solver reads. Sorts and operators come from the signature table, and the solvers say which of
-//! them they accept. Each script takes a few features at random, and most scripts are small.
+//! One generator for all that a solver reads. Sorts and operators come from the signature table,
+//! and the solvers say which of them they accept. Each script takes a few features at random, and
+//! most scripts are small.
 
 // A module uses only those above it.
 mod construct;
@@ -27,9 +28,11 @@ use draft::Draft;
 use examples::Subject;
 use parts::Part;
 
-/// Features that are drawn for one script, at most. Our reader refuses a few that solvers take, such as some lambdas.
+/// Features that are drawn for one script, at most. Our reader refuses a few that solvers take,
+/// such as some lambdas.
 const ATTEMPTS: usize = 16;
-/// Scripts with the same features among which one is chosen, because most random scripts are trivial.
+/// Scripts with the same features among which one is chosen, because most random scripts are
+/// trivial.
 const CHOICES: usize = 8;
 /// Examples of each operator. They differ in their sorts, and in the operators of their arguments.
 const EXAMPLES: usize = 8;
@@ -44,8 +47,13 @@ pub(crate) struct Family {
 }
 
 impl Family {
-    /// The first of a few scripts that is wanted, or else the last. They have the same features, so the choice favours none.
-    pub(crate) fn script(&self, is_wanted: impl FnMut(&Script) -> bool, rng: &mut FuzzRng) -> Script {
+    /// The first of a few scripts that is wanted, or else the last. They have the same features, so
+    /// the choice favours none.
+    pub(crate) fn script(
+        &self,
+        is_wanted: impl FnMut(&Script) -> bool,
+        rng: &mut FuzzRng,
+    ) -> Script {
         script_of(&self.vocabulary, is_wanted, rng)
     }
 }
@@ -61,7 +69,11 @@ pub(crate) struct General {
 }
 
 impl General {
-    pub(crate) fn new(vocabulary: &Vocabulary, parts: &[&'static Part], fragment: &Fragment) -> Self {
+    pub(crate) fn new(
+        vocabulary: &Vocabulary,
+        parts: &[&'static Part],
+        fragment: &Fragment,
+    ) -> Self {
         let mut families = Vec::new();
         for part in parts {
             let Some(vocabulary) = vocabulary.within(part, fragment) else { continue };
@@ -90,14 +102,18 @@ impl General {
     /// A few small applications of one operator. The numbers go round all operators.
     pub(crate) fn example(&self, number: usize, rng: &mut FuzzRng) -> Script {
         let subject = &self.subjects[number % self.subjects.len()];
-        (0..ATTEMPTS).find_map(|_| read(&subject.script(&self.plain[subject.vocabulary], rng)?)).unwrap_or_default()
+        (0..ATTEMPTS)
+            .find_map(|_| read(&subject.script(&self.plain[subject.vocabulary], rng)?))
+            .unwrap_or_default()
     }
 
     /// That of a generator's name, if no solver can be asked.
     pub(crate) fn unasked(generator: &str, fragment: &Fragment) -> Self {
         match &parts::of(generator)[..] {
             [] => General::default(),
-            parts => General::new(&Vocabulary::whole(fragment, Settings::default()), parts, fragment),
+            parts => {
+                General::new(&Vocabulary::whole(fragment, Settings::default()), parts, fragment)
+            }
         }
     }
 }
@@ -105,11 +121,17 @@ impl General {
 /// Its scripts have only declarations and assertions, so that several can be joined.
 impl Generator for General {
     fn generate_into(&self, script: &mut Script, rng: &mut FuzzRng) {
-        *script = pick(rng, &self.plain).map(|vocabulary| script_of(vocabulary, |_| true, rng)).unwrap_or_default();
+        *script = pick(rng, &self.plain)
+            .map(|vocabulary| script_of(vocabulary, |_| true, rng))
+            .unwrap_or_default();
     }
 }
 
-fn script_of(vocabulary: &Vocabulary, mut is_wanted: impl FnMut(&Script) -> bool, rng: &mut FuzzRng) -> Script {
+fn script_of(
+    vocabulary: &Vocabulary,
+    mut is_wanted: impl FnMut(&Script) -> bool,
+    rng: &mut FuzzRng,
+) -> Script {
     let attempt = |_| {
         let mut draft = Draft::new(vocabulary, rng);
         draft.draw_rules();

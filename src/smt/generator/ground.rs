@@ -40,9 +40,22 @@ pub const DOMAINS: [Domain; 7] = [
         name: "Core",
         theories: &["Core"],
         around: &[],
-        sorts: || vec![Sort::BOOL, Sort::INT, Sort::STRING, Sort::bit_vec(2), Sort::array(Sort::BOOL, Sort::INT)],
+        sorts: || {
+            vec![
+                Sort::BOOL,
+                Sort::INT,
+                Sort::STRING,
+                Sort::bit_vec(2),
+                Sort::array(Sort::BOOL, Sort::INT),
+            ]
+        },
     },
-    Domain { name: "Ints", theories: &["Ints"], around: &["Core"], sorts: || vec![Sort::BOOL, Sort::INT] },
+    Domain {
+        name: "Ints",
+        theories: &["Ints"],
+        around: &["Core"],
+        sorts: || vec![Sort::BOOL, Sort::INT],
+    },
     Domain {
         name: "Reals_Ints",
         theories: &["Reals", "Reals_Ints"],
@@ -61,7 +74,14 @@ pub const DOMAINS: [Domain; 7] = [
         around: &["Core"],
         sorts: || {
             let of = |item| Sort::new(Symbol::new("Seq"), &[], &[item]);
-            vec![Sort::BOOL, Sort::INT, Sort::bit_vec(2), of(Sort::BOOL), of(Sort::INT), of(Sort::bit_vec(2))]
+            vec![
+                Sort::BOOL,
+                Sort::INT,
+                Sort::bit_vec(2),
+                of(Sort::BOOL),
+                of(Sort::INT),
+                of(Sort::bit_vec(2)),
+            ]
         },
     },
     Domain {
@@ -79,8 +99,11 @@ pub const DOMAINS: [Domain; 7] = [
         around: &["Core"],
         sorts: || {
             let bits = Sort::bit_vec(2);
-            let plain =
-                [Sort::array(Sort::INT, Sort::INT), Sort::array(bits, bits), Sort::array(Sort::BOOL, Sort::INT)];
+            let plain = [
+                Sort::array(Sort::INT, Sort::INT),
+                Sort::array(bits, bits),
+                Sort::array(Sort::BOOL, Sort::INT),
+            ];
             let nested = Sort::array(Sort::INT, plain[1]);
             [Sort::BOOL, Sort::INT, bits, nested].into_iter().chain(plain).collect()
         },
@@ -105,8 +128,8 @@ pub struct GroundTerms {
 }
 
 impl GroundTerms {
-    /// The generator of a domain's terms. In their arguments are only operators of `inner`: those that enough solvers
-    /// read, so that one that few know does not spoil the terms about others.
+    /// The generator of a domain's terms. In their arguments are only operators of `inner`: those
+    /// that enough solvers read, so that one that few know does not spoil the terms about others.
     pub fn new(domain: &Domain, inner: &OperatorSet) -> GroundTerms {
         let sorts = (domain.sorts)();
         let mut makers: Vec<(Sort, Vec<Choice>)> = Vec::new();
@@ -128,18 +151,26 @@ impl GroundTerms {
             }
             makers.push((sort, choices));
         }
-        let operators: Vec<Op> =
-            table().operators().filter(|op| domain.theories.contains(&op.signature().theory.as_str())).collect();
+        let operators: Vec<Op> = table()
+            .operators()
+            .filter(|op| domain.theories.contains(&op.signature().theory.as_str()))
+            .collect();
         let every = |op: Op| -> Vec<Instance> {
             let choices = makers.iter().flat_map(|(_, choices)| choices);
-            choices.filter(|(maker, _)| *maker == op).flat_map(|(_, instances)| instances.clone()).collect()
+            choices
+                .filter(|(maker, _)| *maker == op)
+                .flat_map(|(_, instances)| instances.clone())
+                .collect()
         };
         let applications = operators.iter().map(|&op| every(op)).collect();
         for (_, choices) in &mut makers {
             choices.retain(|(op, _)| inner.contains(*op));
         }
-        let asks = |each: &&Instance| each.result != Sort::REGLAN && each.parameters.contains(&Sort::REGLAN);
-        let made = makers.iter().flat_map(|(_, choices)| choices).flat_map(|(_, instances)| instances);
+        let asks = |each: &&Instance| {
+            each.result != Sort::REGLAN && each.parameters.contains(&Sort::REGLAN)
+        };
+        let made =
+            makers.iter().flat_map(|(_, choices)| choices).flat_map(|(_, instances)| instances);
         let askers = made.filter(asks).cloned().collect();
         GroundTerms { operators, applications, makers, askers, fragment: Fragment::standard() }
     }
@@ -149,8 +180,9 @@ impl GroundTerms {
         &self.operators
     }
 
-    /// A term about the operator at a position of [`GroundTerms::operators`]: an application of it, or, where that is
-    /// a regular language, a term that asks about the language. None if nothing can be made of the operator here.
+    /// A term about the operator at a position of [`GroundTerms::operators`]: an application of it,
+    /// or, where that is a regular language, a term that asks about the language. None if nothing
+    /// can be made of the operator here.
     pub fn draw(&self, about: usize, terms: &mut Terms, rng: &mut FuzzRng) -> Option<TermId> {
         let depth = *pick(rng, &DEPTHS)?;
         let instance = pick(rng, self.applications.get(about)?)?;
@@ -174,7 +206,8 @@ impl GroundTerms {
         }
     }
 
-    /// An application whose arguments are less deep; `language` stands for the argument of that sort.
+    /// An application whose arguments are less deep; `language` stands for the argument of that
+    /// sort.
     fn apply(
         &self,
         instance: &Instance,
@@ -192,8 +225,10 @@ impl GroundTerms {
         let mut sorts = instance.parameters.clone();
         if instance.maximum.is_none() && self.fragment.may_chain(op) {
             let least = sorts.len().max(instance.minimum);
-            let count = least + repeats(rng, MORE_ARGUMENTS_PROBABILITY, MOST_ARGUMENTS.saturating_sub(least));
-            let longer: Vec<Sort> = (0..count).map(|position| instance.parameter(position, count)).collect();
+            let count = least
+                + repeats(rng, MORE_ARGUMENTS_PROBABILITY, MOST_ARGUMENTS.saturating_sub(least));
+            let longer: Vec<Sort> =
+                (0..count).map(|position| instance.parameter(position, count)).collect();
             // Not those whose width grows with each argument.
             if signature.apply(indices, &longer) == Some(instance.result) {
                 sorts = longer;

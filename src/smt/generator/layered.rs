@@ -1,8 +1,10 @@
-//! Formulas in layers, after FuzzSMT: inputs, terms over them, predicates over these, and connectives over those.
+//! Formulas in layers, after FuzzSMT: inputs, terms over them, predicates over these, and
+//! connectives over those.
 //!
-//! Brummayer and Biere: *Fuzzing and Delta-Debugging SMT Solvers*, SMT 2009, section 2. Each layer draws its operands
-//! from all nodes so far, and is complete when every node that it began with is used (`ref`). A theory brings its
-//! operators to the layers as a part; a logic is a row of [`PRESETS`].
+//! Brummayer and Biere: *Fuzzing and Delta-Debugging SMT Solvers*, SMT 2009, section 2. Each layer
+//! draws its operands from all nodes so far, and is complete when every node that it began with is
+//! used (`ref`). A theory brings its operators to the layers as a part; a logic is a row of
+//! [`PRESETS`].
 
 mod arrays;
 mod bit_vectors;
@@ -34,8 +36,8 @@ use build::{Build, operator};
 use parameters::Parameters;
 use part::Part;
 
-/// How many steps a layer takes for each node that it must use, at most: where no operator takes a node, it would never
-/// be complete.
+/// How many steps a layer takes for each node that it must use, at most: where no operator takes a
+/// node, it would never be complete.
 const STEPS: usize = 64;
 
 /// How often a fresh assertion is drawn again because it does not have what it should.
@@ -53,14 +55,22 @@ pub struct Layered {
 }
 
 impl Layered {
-    /// The generator of a logic's formulas, with the operators that a fragment admits in that logic.
+    /// The generator of a logic's formulas, with the operators that a fragment admits in that
+    /// logic.
     ///
     /// # Errors
     /// Parameters that do not fit together.
-    pub fn new(preset: &Preset, parameters: Parameters, fragment: &Fragment) -> Result<Layered, InvalidParameters> {
+    pub fn new(
+        preset: &Preset,
+        parameters: Parameters,
+        fragment: &Fragment,
+    ) -> Result<Layered, InvalidParameters> {
         parameters.check()?;
-        let fragment =
-            if fragment.logic.as_str() == preset.logic { fragment } else { &fragment.in_logic(preset.logic) };
+        let fragment = if fragment.logic.as_str() == preset.logic {
+            fragment
+        } else {
+            &fragment.in_logic(preset.logic)
+        };
         let parts = preset.parts.iter().map(|make| make(fragment, &parameters)).collect();
         Ok(Layered { logic: Symbol::new(preset.logic), parameters, parts })
     }
@@ -75,7 +85,11 @@ impl Layered {
             // What was read is used in operations, too.
             self.main_layer(build);
         }
-        self.layer(build, |part, build| part.predicate(build), |build, predicate| build.predicates.push(predicate));
+        self.layer(
+            build,
+            |part, build| part.predicate(build),
+            |build, predicate| build.predicates.push(predicate),
+        );
         self.parts.iter().for_each(|part| part.last_predicates(build));
         if build.predicates.is_empty() {
             let predicate = self.some_predicate(build);
@@ -115,19 +129,32 @@ impl Layered {
     /// A predicate of any part; `true` if none makes one.
     fn some_predicate(&self, build: &mut Build<'_>) -> TermId {
         for _ in 0..STEPS {
-            if let Some(predicate) = pick(build.rng, &self.parts).and_then(|part| part.predicate(build)) {
+            if let Some(predicate) =
+                pick(build.rng, &self.parts).and_then(|part| part.predicate(build))
+            {
                 return predicate;
             }
         }
         build.terms.apply(operator("true"), &[], Sort::BOOL)
     }
 
-    /// A small formula over the variables of a script: a few terms, and a predicate or two about them.
-    fn small(&self, terms: &mut Terms, scope: &Scope, wanted: Option<TermId>, rng: &mut FuzzRng) -> TermId {
+    /// A small formula over the variables of a script: a few terms, and a predicate or two about
+    /// them.
+    fn small(
+        &self,
+        terms: &mut Terms,
+        scope: &Scope,
+        wanted: Option<TermId>,
+        rng: &mut FuzzRng,
+    ) -> TermId {
         let mut build = Build::new(terms, rng, &self.parameters, &self.parts);
         let mut booleans = Vec::new();
         for (variable, sort) in scope.all() {
-            if sort == Sort::BOOL { booleans.push(variable) } else { build.nodes.add(variable, sort) }
+            if sort == Sort::BOOL {
+                booleans.push(variable)
+            } else {
+                build.nodes.add(variable, sort)
+            }
         }
         self.parts.iter().for_each(|part| part.constants(&mut build));
         // What is wanted is used at once, and so is what was made of it.
@@ -136,7 +163,8 @@ impl Layered {
             build.nodes.want(wanted);
         }
         for _ in 0..below(build.rng, 4) {
-            if let Some(term) = pick(build.rng, &self.parts).and_then(|part| part.term(&mut build)) {
+            if let Some(term) = pick(build.rng, &self.parts).and_then(|part| part.term(&mut build))
+            {
                 build.add(term);
                 build.nodes.want(term);
             }
@@ -161,7 +189,8 @@ fn add_node(build: &mut Build<'_>, term: TermId) {
 /// The one predicate that is left, with the guards of divisors.
 fn guarded(build: &mut Build<'_>) -> TermId {
     let all: Vec<TermId> = build.predicates.drain(..).chain(build.guards.drain(..)).collect();
-    connectives::joined(build, "and", &all).unwrap_or_else(|| build.terms.apply(operator("true"), &[], Sort::BOOL))
+    connectives::joined(build, "and", &all)
+        .unwrap_or_else(|| build.terms.apply(operator("true"), &[], Sort::BOOL))
 }
 
 impl Generator for Layered {
@@ -181,10 +210,14 @@ impl Generator for Layered {
         } else {
             predicates.extend(guards);
         }
-        let roots: Vec<TermId> =
-            predicates.into_iter().map(|root| sharing::with_names(&mut script.terms, root, most)).collect();
+        let roots: Vec<TermId> = predicates
+            .into_iter()
+            .map(|root| sharing::with_names(&mut script.terms, root, most))
+            .collect();
         script.commands.push(Command::SetLogic(self.logic));
-        let declared = sorts.iter().map(|sort| format!("(declare-sort {} 0)", sort.expression().name.as_str()));
+        let declared = sorts
+            .iter()
+            .map(|sort| format!("(declare-sort {} 0)", sort.expression().name.as_str()));
         script.commands.extend(declared.map(|text| Command::Other(Symbol::new(&text))));
         script.commands.extend(declarations.into_iter().map(Command::Declare));
         script.commands.extend(roots.into_iter().map(Command::Assert));
@@ -196,10 +229,12 @@ impl Generator for Layered {
 
 impl Grammar for Layered {
     fn variable_sort(&self, scope: &Scope, rng: &mut FuzzRng) -> Option<Sort> {
-        let known: Vec<Sort> = scope.all().map(|(_, sort)| sort).filter(|&sort| sort != Sort::BOOL).collect();
+        let known: Vec<Sort> =
+            scope.all().map(|(_, sort)| sort).filter(|&sort| sort != Sort::BOOL).collect();
         let mut terms = Terms::new();
         let mut build = Build::new(&mut terms, rng, &self.parameters, &self.parts);
-        let sorted: Vec<&Box<dyn Part>> = self.parts.iter().filter(|part| part.has_sorts()).collect();
+        let sorted: Vec<&Box<dyn Part>> =
+            self.parts.iter().filter(|part| part.has_sorts()).collect();
         let part = pick(build.rng, &sorted)?;
         // A sort that a script must declare is known to it, or of no use.
         if !known.is_empty() && (part.must_declare() || chance(build.rng, 0.5)) {
@@ -209,12 +244,19 @@ impl Grammar for Layered {
     }
 
     fn assertion(&self, terms: &mut Terms, scope: &Scope, rng: &mut FuzzRng) -> TermId {
-        let wanted: Vec<TermId> = scope.all().filter(|&(_, sort)| sort != Sort::BOOL).map(|(term, _)| term).collect();
+        let wanted: Vec<TermId> =
+            scope.all().filter(|&(_, sort)| sort != Sort::BOOL).map(|(term, _)| term).collect();
         let wanted = pick(rng, &wanted).copied();
         self.small(terms, scope, wanted, rng)
     }
 
-    fn assertion_using(&self, terms: &mut Terms, scope: &Scope, variable: TermId, rng: &mut FuzzRng) -> Option<TermId> {
+    fn assertion_using(
+        &self,
+        terms: &mut Terms,
+        scope: &Scope,
+        variable: TermId,
+        rng: &mut FuzzRng,
+    ) -> Option<TermId> {
         for _ in 0..MAXIMUM_ATTEMPTS {
             let root = self.small(terms, scope, Some(variable), rng);
             if terms.contains(root, variable) {
@@ -232,7 +274,14 @@ impl Grammar for Layered {
         build.named(relation, &[variable, other])
     }
 
-    fn term(&self, terms: &mut Terms, scope: &Scope, sort: Sort, depth: u32, rng: &mut FuzzRng) -> Option<TermId> {
+    fn term(
+        &self,
+        terms: &mut Terms,
+        scope: &Scope,
+        sort: Sort,
+        depth: u32,
+        rng: &mut FuzzRng,
+    ) -> Option<TermId> {
         let mut build = Build::new(terms, rng, &self.parameters, &self.parts);
         if sort == Sort::BOOL {
             let value = if chance(build.rng, 0.5) { "true" } else { "false" };
@@ -244,7 +293,8 @@ impl Grammar for Layered {
         scope.all().for_each(|(variable, sort)| build.nodes.add(variable, sort));
         self.parts.iter().for_each(|part| part.constants(&mut build));
         for _ in 0..depth {
-            if let Some(term) = pick(build.rng, &self.parts).and_then(|part| part.term(&mut build)) {
+            if let Some(term) = pick(build.rng, &self.parts).and_then(|part| part.term(&mut build))
+            {
                 build.add(term);
             }
         }

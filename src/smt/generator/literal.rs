@@ -6,8 +6,8 @@ use super::parameters::Parameters;
 use crate::smt::smtlib::term::{TermId, Terms};
 use crate::support::random::{FuzzRng, below, between, chance};
 
-/// The characters of random strings: printable ASCII without space, and without the backslash, which solvers read in
-/// five different ways.
+/// The characters of random strings: printable ASCII without space, and without the backslash,
+/// which solvers read in five different ways.
 const FIRST: u32 = 0x21;
 const BACKSLASH: u32 = 0x5C;
 const CHARACTERS: u64 = 0x7E - 0x21;
@@ -25,7 +25,8 @@ fn character_of(bits: u64) -> u32 {
     character + u32::from(character >= BACKSLASH)
 }
 
-/// How many characters [`text_character`] draws from: printable ASCII, and the five that C's `isspace` knows besides it.
+/// How many characters [`text_character`] draws from: printable ASCII, and the five that C's
+/// `isspace` knows besides it.
 const TEXT_CHARACTERS: usize = 100;
 
 /// A character of a text file in ASCII: printable or white space, the backslash included.
@@ -59,7 +60,8 @@ pub(super) fn characters(rng: &mut FuzzRng, text: &mut Vec<u32>, length: usize) 
     }
 }
 
-/// A random string literal. `previous` is the one drawn before, and becomes the new one; `text` is working memory.
+/// A random string literal. `previous` is the one drawn before, and becomes the new one; `text` is
+/// working memory.
 pub(super) fn string(
     parameters: &Parameters,
     terms: &mut Terms,
@@ -86,7 +88,8 @@ pub(super) fn string(
         // The longer one stays, so that pieces do not shrink to nothing.
         return terms.string(text);
     }
-    if parameters.short_string_probability > 0.0 && chance(rng, parameters.short_string_probability) {
+    if parameters.short_string_probability > 0.0 && chance(rng, parameters.short_string_probability)
+    {
         let length = below(rng, parameters.string_length as usize + 1);
         characters(rng, text, length);
         if chance(rng, 0.5) {
@@ -112,13 +115,22 @@ fn letter(alphabet: &[char], rng: &mut FuzzRng) -> u32 {
 }
 
 /// A random numeral.
-pub(super) fn numeral(parameters: &Parameters, terms: &mut Terms, smallest: u32, rng: &mut FuzzRng) -> TermId {
+pub(super) fn numeral(
+    parameters: &Parameters,
+    terms: &mut Terms,
+    smallest: u32,
+    rng: &mut FuzzRng,
+) -> TermId {
     let value = between(rng, smallest, parameters.maximum_integer.max(smallest));
     terms.numeral(u64::from(value))
 }
 
 /// Two literals of one [`letter`] each, in order.
-pub(super) fn character_range(alphabet: &[char], terms: &mut Terms, rng: &mut FuzzRng) -> [TermId; 2] {
+pub(super) fn character_range(
+    alphabet: &[char],
+    terms: &mut Terms,
+    rng: &mut FuzzRng,
+) -> [TermId; 2] {
     let mut bounds = [letter(alphabet, rng), letter(alphabet, rng)];
     bounds.sort_unstable();
     bounds.map(|bound| terms.string(&[bound]))
@@ -140,7 +152,9 @@ mod tests {
     fn characters_of_texts_are_those_that_c_can_print_or_calls_space() {
         let all: std::collections::BTreeSet<u32> = text_characters().collect();
         assert_eq!(all.len(), TEXT_CHARACTERS);
-        assert!(all.iter().all(|&each| (0x20..=0x7E).contains(&each) || (0x09..=0x0D).contains(&each)));
+        assert!(
+            all.iter().all(|&each| (0x20..=0x7E).contains(&each) || (0x09..=0x0D).contains(&each))
+        );
     }
 
     #[test]

@@ -54,26 +54,43 @@ pub trait Generator: Send + Sync + std::fmt::Debug {
 
 /// What makes fresh scripts of a logic, and fresh terms for the mutation of others.
 pub trait Grammar: Generator {
-    /// A random sort for a new variable of a script with these variables; `None` if the logic has none.
+    /// A random sort for a new variable of a script with these variables; `None` if the logic has
+    /// none.
     fn variable_sort(&self, scope: &Scope, rng: &mut FuzzRng) -> Option<Sort>;
 
     /// A fresh `Bool` term to assert, with a variable of `scope` in it if there is one.
     fn assertion(&self, terms: &mut Terms, scope: &Scope, rng: &mut FuzzRng) -> TermId;
 
-    /// A fresh `Bool` term to assert that has `variable` in it; `None` if no operator takes its sort.
-    fn assertion_using(&self, terms: &mut Terms, scope: &Scope, variable: TermId, rng: &mut FuzzRng) -> Option<TermId>;
+    /// A fresh `Bool` term to assert that has `variable` in it; `None` if no operator takes its
+    /// sort.
+    fn assertion_using(
+        &self,
+        terms: &mut Terms,
+        scope: &Scope,
+        variable: TermId,
+        rng: &mut FuzzRng,
+    ) -> Option<TermId>;
 
-    /// A fresh term of a sort that nests at most so many operators, 0 for a literal; `None` for a sort that is not the
-    /// logic's.
-    fn term(&self, terms: &mut Terms, scope: &Scope, sort: Sort, depth: u32, rng: &mut FuzzRng) -> Option<TermId>;
+    /// A fresh term of a sort that nests at most so many operators, 0 for a literal; `None` for a
+    /// sort that is not the logic's.
+    fn term(
+        &self,
+        terms: &mut Terms,
+        scope: &Scope,
+        sort: Sort,
+        depth: u32,
+        rng: &mut FuzzRng,
+    ) -> Option<TermId>;
 
     /// The largest numeral that mutation puts for 0.
     fn largest_numeral(&self) -> u32;
 }
 
-/// The name of the generator of scripts about strings, which a search has unless it is told another one.
+/// The name of the generator of scripts about strings, which a search has unless it is told another
+/// one.
 pub const STRINGS: &str = "strings";
-/// The name of `StringFuzz`'s generator. A search with it keeps to the operators that the paper had, in its mutations too.
+/// The name of `StringFuzz`'s generator. A search with it keeps to the operators that the paper
+/// had, in its mutations too.
 pub(crate) const PAPER: &str = "paper";
 
 /// The names of all generators that a search can begin with.
@@ -104,10 +121,11 @@ pub fn is_about_strings(fragment: &Fragment) -> bool {
     Preset::of_logic(fragment.logic.as_str()).is_none()
 }
 
-/// The grammar for the scripts of a fragment, as a search begins with: in layers for the logics of [`PRESETS`], otherwise
-/// that of strings.
+/// The grammar for the scripts of a fragment, as a search begins with: in layers for the logics of
+/// [`PRESETS`], otherwise that of strings.
 pub fn grammar(fragment: &Fragment) -> Box<dyn Grammar> {
-    let layered = |preset| Layered::new(preset, layered::parameters::Parameters::small(), fragment).ok();
+    let layered =
+        |preset| Layered::new(preset, layered::parameters::Parameters::small(), fragment).ok();
     match Preset::of_logic(fragment.logic.as_str()).and_then(layered) {
         Some(layered) => Box::new(layered),
         None => Box::new(StringGenerator::new(Parameters::default(), fragment)),

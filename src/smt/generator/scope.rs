@@ -37,12 +37,17 @@ impl Scope {
     /// The variables of a sort.
     #[inline]
     pub fn variables(&self, sort: Sort) -> &[TermId] {
-        self.variables.iter().find(|(known, _)| *known == sort).map_or(&[], |(_, variables)| variables)
+        self.variables
+            .iter()
+            .find(|(known, _)| *known == sort)
+            .map_or(&[], |(_, variables)| variables)
     }
 
     /// All variables, with their sorts.
     pub fn all(&self) -> impl Iterator<Item = (TermId, Sort)> + '_ {
-        self.variables.iter().flat_map(|(sort, variables)| variables.iter().map(move |&variable| (variable, *sort)))
+        self.variables
+            .iter()
+            .flat_map(|(sort, variables)| variables.iter().map(move |&variable| (variable, *sort)))
     }
 
     /// Whether there is no variable of any sort.

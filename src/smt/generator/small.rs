@@ -1,7 +1,9 @@
-//! All small scripts of a logic, those with the fewest symbols first. What they find is nearly reduced already.
+//! All small scripts of a logic, those with the fewest symbols first. What they find is nearly
+//! reduced already.
 //!
-//! No two are equal up to the names of variables and the order of assertions, and none applies an operator to constants alone,
-//! except to write a regular expression. The seed decides the order among scripts of one size.
+//! No two are equal up to the names of variables and the order of assertions, and none applies an
+//! operator to constants alone, except to write a regular expression. The seed decides the order
+//! among scripts of one size.
 
 mod ranking;
 mod vocabulary;
@@ -46,13 +48,22 @@ impl Small {
     pub(crate) fn new(fragment: &Fragment, seed: u64) -> Self {
         let ranking = Ranking::new(fragment);
         let walk = |size: usize| {
-            let count = u64::try_from(ranking.scripts(size)).ok().filter(|count| (1..u64::MAX / 2).contains(count))?;
+            let count = u64::try_from(ranking.scripts(size))
+                .ok()
+                .filter(|count| (1..u64::MAX / 2).contains(count))?;
             let rng = &mut rng_for(seed, ORDERING, size as u32);
-            let step = (rng.random_range(count / 3..=count / 2)..=count).find(|step| step.gcd(&count) == 1)?;
+            let step = (rng.random_range(count / 3..=count / 2)..=count)
+                .find(|step| step.gcd(&count) == 1)?;
             Some(Walk { size, count, step, next: rng.random_range(0..count), left: count })
         };
         let sizes = (1..=LARGEST).rev().filter_map(walk).collect();
-        Small { fragment: fragment.clone(), ranking, sizes, found: Vec::new(), fingerprints: FxHashSet::default() }
+        Small {
+            fragment: fragment.clone(),
+            ranking,
+            sizes,
+            found: Vec::new(),
+            fingerprints: FxHashSet::default(),
+        }
     }
 
     /// The literals of the logic's main sort, but the empty string and zero.
@@ -70,8 +81,12 @@ impl Small {
             if walk.left == 0 {
                 self.sizes.pop();
             }
-            let script = self.ranking.script(size, number.into()).filter(|script| self.fragment.admits(script).is_ok());
-            if script.is_some_and(|script| self.fingerprints.insert(canonical_hash(&script) as u64)) {
+            let script = self
+                .ranking
+                .script(size, number.into())
+                .filter(|script| self.fragment.admits(script).is_ok());
+            if script.is_some_and(|script| self.fingerprints.insert(canonical_hash(&script) as u64))
+            {
                 self.found.push((size as u8, number));
             }
         }
@@ -93,7 +108,8 @@ mod tests {
     use crate::smt::smtlib::term::{Head, TermId, Terms};
 
     fn has_variable(terms: &Terms, term: TermId) -> bool {
-        matches!(terms.head(term), Head::Constant(_)) || terms.arguments(term).iter().any(|it| has_variable(terms, *it))
+        matches!(terms.head(term), Head::Constant(_))
+            || terms.arguments(term).iter().any(|it| has_variable(terms, *it))
     }
 
     fn first(fragment: &Fragment, seed: u64, count: usize) -> Vec<Script> {
@@ -106,11 +122,15 @@ mod tests {
         for logic in names().filter_map(logic_of) {
             let (mut seen, mut largest) = (BTreeSet::new(), 0);
             for script in first(&Fragment::standard().in_logic(logic), 1, 600) {
-                let text = print(&script, Dialect::SmtLib26, &PrintOptions::default()).expect("it is printed");
-                let read = parse(&text, logic, &ParseOptions::default()).unwrap_or_else(|why| panic!("{why}: {text}"));
+                let text = print(&script, Dialect::SmtLib26, &PrintOptions::default())
+                    .expect("it is printed");
+                let read = parse(&text, logic, &ParseOptions::default())
+                    .unwrap_or_else(|why| panic!("{why}: {text}"));
                 assert!(seen.insert(canonical_hash(&read)), "{text}");
                 let terms = &script.terms;
-                let is_constant = |term: &TermId| !terms.arguments(*term).is_empty() && !has_variable(terms, *term);
+                let is_constant = |term: &TermId| {
+                    !terms.arguments(*term).is_empty() && !has_variable(terms, *term)
+                };
                 let mut constants = (0..terms.len() as u32).map(TermId).filter(is_constant);
                 assert!(constants.all(|term| terms.sort(term) == Sort::REGLAN), "{text}");
                 let size = script.assertions().map(|it| size_of(terms, it) + 2).sum::<usize>() - 2;
@@ -122,7 +142,10 @@ mod tests {
     }
 
     fn size_of(terms: &Terms, term: TermId) -> usize {
-        let is_free = matches!(terms.head(term), Head::Operator(op) if ["not", "str.to_re"].contains(&op.name()));
+        let is_free = matches!(
+            terms.head(term),
+            Head::Operator(op) if ["not", "str.to_re"].contains(&op.name())
+        );
         let own = if is_free { 0 } else { terms.arguments(term).len() };
         own + terms.arguments(term).iter().map(|argument| size_of(terms, *argument)).sum::<usize>()
     }
@@ -130,9 +153,11 @@ mod tests {
     #[test]
     fn seeds_give_the_same_scripts_of_a_size_in_other_orders() {
         let fragment = Fragment::standard().in_logic("QF_LIA");
-        // x = y, x = 0, x = 1; < and <= of x and x, y, 0, 1, and of 0, 1 and x; divisible of x, -x, |x|; and the negations.
+        // x = y, x = 0, x = 1; < and <= of x and x, y, 0, 1, and of 0, 1 and x; divisible of x, -x,
+        // |x|; and the negations.
         let count = 2 * (3 + 2 * 6 + 3);
-        let hashes = |seed| first(&fragment, seed, count).iter().map(canonical_hash).collect::<Vec<_>>();
+        let hashes =
+            |seed| first(&fragment, seed, count).iter().map(canonical_hash).collect::<Vec<_>>();
         let (one, other) = (hashes(1), hashes(2));
         assert_ne!(one, other);
         assert_eq!(BTreeSet::from_iter(one), BTreeSet::from_iter(other));

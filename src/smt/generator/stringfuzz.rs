@@ -1,8 +1,9 @@
-//! `StringFuzz`'s generators, each with its parameters (Blotsky, Mora, Berzish, Zheng, Kabir, Ganesh: *StringFuzz: A
-//! Fuzzer for String Solvers*, CAV 2018).
+//! `StringFuzz`'s generators, each with its parameters (Blotsky, Mora, Berzish, Zheng, Kabir,
+//! Ganesh: *StringFuzz: A Fuzzer for String Solvers*, CAV 2018).
 //!
-//! One file each. The parameters are `StringFuzz`'s, with its defaults, and they are the arguments of the verb
-//! `generate`. What `StringFuzz` evidently means but does not do is done here; the files say where.
+//! One file each. The parameters are `StringFuzz`'s, with its defaults, and they are the arguments
+//! of the verb `generate`. What `StringFuzz` evidently means but does not do is done here; the
+//! files say where.
 
 mod concats;
 mod equality;

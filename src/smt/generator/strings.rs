@@ -1,9 +1,12 @@
-//! Random scripts of the string theory, after `StringFuzz`'s generator `random-ast`, over all operators of a fragment.
+//! Random scripts of the string theory, after `StringFuzz`'s generator `random-ast`, over all
+//! operators of a fragment.
 
 use super::literal;
 use super::parameters::Parameters;
 use super::scope::Scope;
-use super::tables::{Application, MAXIMUM_ARGUMENTS, Restriction, SORTS, SortTable, index_of, tables};
+use super::tables::{
+    Application, MAXIMUM_ARGUMENTS, Restriction, SORTS, SortTable, index_of, tables,
+};
 use super::{Generator, Grammar};
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::{Command, Declaration, Script};
@@ -24,13 +27,15 @@ const MAXIMUM_ATTEMPTS: usize = 8;
 /// How many variables [`Draw::used`] can tell apart.
 const TRACKED: usize = u128::BITS as usize;
 
-/// Draws scripts and terms of the string theory that are well-sorted and in a fragment by construction.
+/// Draws scripts and terms of the string theory that are well-sorted and in a fragment by
+/// construction.
 #[derive(Debug)]
 pub struct StringGenerator {
     parameters: Parameters,
     logic: Symbol,
     tables: [SortTable; SORTS.len()],
-    /// The declarations of all variables, in order of their terms: a fresh arena starts with the variables.
+    /// The declarations of all variables, in order of their terms: a fresh arena starts with the
+    /// variables.
     declarations: Vec<Declaration>,
     scope: Scope,
 }
@@ -59,7 +64,11 @@ impl StringGenerator {
             for _ in 0..parameters.variables {
                 let number = declarations.len() as u32;
                 scope.add(TermId(number), sort);
-                declarations.push(Declaration { name: Symbol::new(&format!("var{number}")), parameters: vec![], sort });
+                declarations.push(Declaration {
+                    name: Symbol::new(&format!("var{number}")),
+                    parameters: vec![],
+                    sort,
+                });
             }
         }
         let tables = tables(fragment, &parameters);
@@ -71,16 +80,29 @@ impl StringGenerator {
         &self.parameters
     }
 
-    /// Drops the declarations of variables that no term uses, for more variables than [`Draw::used`] tracks.
+    /// Drops the declarations of variables that no term uses, for more variables than
+    /// [`Draw::used`] tracks.
     fn prune(&self, script: &mut Script) {
         let mut used = vec![false; script.terms.len()];
         script.terms.mark_used(script.assertions(), &mut used);
-        let names: rustc_hash::FxHashSet<Symbol> =
-            self.declarations.iter().zip(used).filter(|(_, used)| *used).map(|(each, _)| each.name).collect();
-        script.commands.retain(|command| !matches!(command, Command::Declare(each) if !names.contains(&each.name)));
+        let names: rustc_hash::FxHashSet<Symbol> = self
+            .declarations
+            .iter()
+            .zip(used)
+            .filter(|(_, used)| *used)
+            .map(|(each, _)| each.name)
+            .collect();
+        script.commands.retain(
+            |command| !matches!(command, Command::Declare(each) if !names.contains(&each.name)),
+        );
     }
 
-    fn draw<'a>(&'a self, terms: &'a mut Terms, scope: &'a Scope, rng: &'a mut FuzzRng) -> Draw<'a> {
+    fn draw<'a>(
+        &'a self,
+        terms: &'a mut Terms,
+        scope: &'a Scope,
+        rng: &'a mut FuzzRng,
+    ) -> Draw<'a> {
         let literal_probability = self.parameters.literal_probability;
         let text = Vec::with_capacity(self.parameters.string_length as usize);
         Draw {
@@ -98,8 +120,8 @@ impl StringGenerator {
 }
 
 impl Generator for StringGenerator {
-    /// The logic, the variables that are used, the assertions (at least one, and at least one variable in them if there
-    /// are any), `check-sat`.
+    /// The logic, the variables that are used, the assertions (at least one, and at least one
+    /// variable in them if there are any), `check-sat`.
     fn generate_into(&self, script: &mut Script, rng: &mut FuzzRng) {
         script.commands.clear();
         script.terms.clear();
@@ -138,7 +160,13 @@ impl Grammar for StringGenerator {
         self.draw(terms, scope, rng).assertion_with_variable()
     }
 
-    fn assertion_using(&self, terms: &mut Terms, scope: &Scope, variable: TermId, rng: &mut FuzzRng) -> Option<TermId> {
+    fn assertion_using(
+        &self,
+        terms: &mut Terms,
+        scope: &Scope,
+        variable: TermId,
+        rng: &mut FuzzRng,
+    ) -> Option<TermId> {
         for _ in 0..MAXIMUM_ATTEMPTS {
             let root = self.draw(terms, scope, rng).root();
             if terms.contains(root, variable) {
@@ -149,7 +177,14 @@ impl Grammar for StringGenerator {
         self.draw(terms, scope, rng).forced(sort, variable)
     }
 
-    fn term(&self, terms: &mut Terms, scope: &Scope, sort: Sort, depth: u32, rng: &mut FuzzRng) -> Option<TermId> {
+    fn term(
+        &self,
+        terms: &mut Terms,
+        scope: &Scope,
+        sort: Sort,
+        depth: u32,
+        rng: &mut FuzzRng,
+    ) -> Option<TermId> {
         let sort = index_of(sort)?;
         Some(self.draw(terms, scope, rng).term(sort, depth))
     }
@@ -165,7 +200,8 @@ impl Draw<'_> {
         let root = self.term(BOOL, depth.max(1));
         if negation_probability > 0.0
             && chance(self.rng, negation_probability)
-            && let Some(not) = self.generator.tables[BOOL].taking(BOOL).find(|each| each.op.name() == "not")
+            && let Some(not) =
+                self.generator.tables[BOOL].taking(BOOL).find(|each| each.op.name() == "not")
         {
             return self.terms.apply(not.op, &[root], Sort::BOOL);
         }
@@ -191,8 +227,9 @@ impl Draw<'_> {
     fn forced(&mut self, sort: usize, variable: TermId) -> Option<TermId> {
         let candidates: Vec<&Application> = self.generator.tables[BOOL].taking(sort).collect();
         let application = pick(self.rng, &candidates)?;
-        let places: Vec<usize> =
-            (0..application.parameters.len()).filter(|&place| application.parameters[place] == sort).collect();
+        let places: Vec<usize> = (0..application.parameters.len())
+            .filter(|&place| application.parameters[place] == sort)
+            .collect();
         let place = *pick(self.rng, &places)?;
         self.note(variable);
         let mut arguments = Vec::with_capacity(application.parameters.len());
@@ -221,7 +258,8 @@ impl Draw<'_> {
         let parameters = &application.parameters;
         let mut count = application.minimum;
         if application.variadic {
-            let Parameters { more_arguments_probability: more, maximum_arguments, .. } = self.generator.parameters;
+            let Parameters { more_arguments_probability: more, maximum_arguments, .. } =
+                self.generator.parameters;
             let most = MAXIMUM_ARGUMENTS.min(maximum_arguments as usize);
             if count < most && more > 0.0 {
                 count += repeats(self.rng, more, most - count);
@@ -229,7 +267,10 @@ impl Draw<'_> {
         }
         let mut arguments = [TermId(0); MAXIMUM_ARGUMENTS];
         match application.restriction {
-            Restriction::Free if self.generator.parameters.literal_regexes && application.op.name() == "str.to_re" => {
+            Restriction::Free
+                if self.generator.parameters.literal_regexes
+                    && application.op.name() == "str.to_re" =>
+            {
                 arguments[0] = self.literal(STRING);
             }
             Restriction::Free => {
@@ -245,7 +286,11 @@ impl Draw<'_> {
                 ));
             }
             Restriction::Product | Restriction::Quotient => {
-                let free = if application.restriction == Restriction::Product { below(self.rng, count) } else { 0 };
+                let free = if application.restriction == Restriction::Product {
+                    below(self.rng, count)
+                } else {
+                    0
+                };
                 for (position, argument) in arguments[..count].iter_mut().enumerate() {
                     *argument = if position == free {
                         self.term(INT, depth)
@@ -282,7 +327,13 @@ impl Draw<'_> {
     fn literal(&mut self, sort: usize) -> TermId {
         let parameters = &self.generator.parameters;
         match sort {
-            STRING => literal::string(parameters, self.terms, &mut self.previous_string, &mut self.text, self.rng),
+            STRING => literal::string(
+                parameters,
+                self.terms,
+                &mut self.previous_string,
+                &mut self.text,
+                self.rng,
+            ),
             INT => literal::numeral(parameters, self.terms, 0, self.rng),
             _ => self.constant(sort),
         }
@@ -295,7 +346,8 @@ impl Draw<'_> {
         self.terms.apply(op, &[], SORTS[sort])
     }
 
-    /// Regular expressions have no variables; their leaves are languages of one string more often than constants.
+    /// Regular expressions have no variables; their leaves are languages of one string more often
+    /// than constants.
     fn regex_leaf(&mut self) -> TermId {
         let generator = self.generator;
         let table = &generator.tables[REGLAN];

@@ -1,8 +1,10 @@
-//! Swarm generation: each fresh script is drawn by a configuration that leaves out operators at random.
+//! Swarm generation: each fresh script is drawn by a configuration that leaves out operators at
+//! random.
 //!
-//! After Groce, Zhang, Eide, Chen and Regehr: *Swarm Testing*, ISSTA 2012. A script that may hold every operator mostly
-//! holds the one that the solver is slowest on, and that hides all else: of 41 slow scripts that [`StringGenerator`] made
-//! of all operators for Z3str3 4.8.10, 33 held `str.substr`. A configuration without it shows what it hid.
+//! After Groce, Zhang, Eide, Chen and Regehr: *Swarm Testing*, ISSTA 2012. A script that may hold
+//! every operator mostly holds the one that the solver is slowest on, and that hides all else: of
+//! 41 slow scripts that [`StringGenerator`] made of all operators for Z3str3 4.8.10, 33 held
+//! `str.substr`. A configuration without it shows what it hid.
 
 mod recipe;
 mod topic;
@@ -16,7 +18,8 @@ use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::Op;
 use crate::support::random::{FuzzRng, below, between, chance, pick, rng_for};
 
-/// How many configurations a swarm has. Their tables are laid out once, because that costs more than many scripts.
+/// How many configurations a swarm has. Their tables are laid out once, because that costs more
+/// than many scripts.
 const CONFIGURATIONS: u32 = 64;
 /// The generation whose slots' generators draw the configurations: no run comes that far.
 const CONFIGURING: u32 = u32::MAX;
@@ -31,7 +34,8 @@ const GENERAL_ONE_IN: u32 = 4;
 /// One script of so many is one of `StringFuzz`'s.
 const RECIPE_ONE_IN: usize = 6;
 
-/// Parameters that are drawn for a script of a chosen generator of `StringFuzz`, until both solvers read it.
+/// Parameters that are drawn for a script of a chosen generator of `StringFuzz`, until both solvers
+/// read it.
 const RECIPE_ATTEMPTS: usize = 32;
 
 /// The name of the generator that gives every variant a swarm about strings.
@@ -66,15 +70,24 @@ impl Swarm {
             }
         };
         let configurations = (0..CONFIGURATIONS).map(configured).collect();
-        Swarm { fragment: fragment.clone(), configurations, has_recipes: preset.is_none(), only: None }
+        Swarm {
+            fragment: fragment.clone(),
+            configurations,
+            has_recipes: preset.is_none(),
+            only: None,
+        }
     }
 
     /// The same, narrowed to the generator of `StringFuzz` with this name, if there is one.
     pub(crate) fn narrowed_to(self, generator: &str) -> Self {
-        Swarm { only: recipe::KINDS.iter().find(|(name, _)| *name == generator).map(|(_, draw)| *draw), ..self }
+        Swarm {
+            only: recipe::KINDS.iter().find(|(name, _)| *name == generator).map(|(_, draw)| *draw),
+            ..self
+        }
     }
 
-    /// Makes `script` one of a recipe, and says whether the fragment admits it. Recipes may use operators that a solver lacks.
+    /// Makes `script` one of a recipe, and says whether the fragment admits it. Recipes may use
+    /// operators that a solver lacks.
     fn try_recipe(&self, draw: recipe::Draw, script: &mut Script, rng: &mut FuzzRng) -> bool {
         let Ok(generator) = draw(rng).prepare(&self.fragment) else { return false };
         generator.generate_into(script, rng);
@@ -87,7 +100,11 @@ impl Generator for Swarm {
         let configuration = &self.configurations[below(rng, self.configurations.len())];
         let has_script = match self.only {
             Some(draw) => (0..RECIPE_ATTEMPTS).any(|_| self.try_recipe(draw, script, rng)),
-            None => self.has_recipes && below(rng, RECIPE_ONE_IN) == 0 && self.try_recipe(recipe::drawn, script, rng),
+            None => {
+                self.has_recipes
+                    && below(rng, RECIPE_ONE_IN) == 0
+                    && self.try_recipe(recipe::drawn, script, rng)
+            }
         };
         if !has_script {
             configuration.generate_into(script, rng);
@@ -131,8 +148,8 @@ fn of_strings(fragment: &Fragment, rng: &mut FuzzRng) -> StringGenerator {
     StringGenerator::new(parameters, &fragment)
 }
 
-/// What one configuration keeps of a fragment's operators. Those of other theories all stay: connectives and sums carry
-/// what a solver of strings, or of bit-vectors, is tested on.
+/// What one configuration keeps of a fragment's operators. Those of other theories all stay:
+/// connectives and sums carry what a solver of strings, or of bit-vectors, is tested on.
 fn kept(fragment: &Fragment, rng: &mut FuzzRng) -> OperatorSet {
     let mut kept = fragment.operators.clone();
     for op in fragment.operators.iter() {
@@ -143,7 +160,8 @@ fn kept(fragment: &Fragment, rng: &mut FuzzRng) -> OperatorSet {
     kept
 }
 
-/// Whether a configuration may leave this operator out: it belongs to strings, bit-vectors or floating-point numbers.
+/// Whether a configuration may leave this operator out: it belongs to strings, bit-vectors or
+/// floating-point numbers.
 pub fn is_swarmed(op: Op) -> bool {
     SWARMED.contains(&op.signature().theory.as_str())
 }

@@ -92,11 +92,12 @@ impl SortTable {
         !self.constants.is_empty() || self.from_string.is_some()
     }
 
-    /// The applications that take an argument of this sort (a position in [`SORTS`]) without restriction.
+    /// The applications that take an argument of this sort (a position in [`SORTS`]) without
+    /// restriction.
     pub(super) fn taking(&self, sort: usize) -> impl Iterator<Item = &Application> {
-        self.applications
-            .iter()
-            .filter(move |each| each.restriction == Restriction::Free && each.parameters.contains(&sort))
+        self.applications.iter().filter(move |each| {
+            each.restriction == Restriction::Free && each.parameters.contains(&sort)
+        })
     }
 }
 
@@ -108,7 +109,12 @@ pub(super) fn tables(fragment: &Fragment, parameters: &Parameters) -> [SortTable
     SORTS.map(|sort| sort_table(sort, missing, fragment, parameters))
 }
 
-fn sort_table(sort: Sort, missing: &[Sort], fragment: &Fragment, parameters: &Parameters) -> SortTable {
+fn sort_table(
+    sort: Sort,
+    missing: &[Sort],
+    fragment: &Fragment,
+    parameters: &Parameters,
+) -> SortTable {
     // Values of `=`, `distinct` and `ite` are no regular expressions: no fragment has those.
     let values = [Sort::BOOL, Sort::INT, Sort::STRING];
     let admitted: Vec<Instance> = table()
@@ -143,7 +149,8 @@ fn is_truth_value(instance: &Instance) -> bool {
     instance.parameters.is_empty() && instance.result == Sort::BOOL
 }
 
-/// An operator's share of the wheel. Its overloads divide it, so that `=` at three sorts is one choice like `not`.
+/// An operator's share of the wheel. Its overloads divide it, so that `=` at three sorts is one
+/// choice like `not`.
 fn weight(instance: &Instance, overloads: usize, parameters: &Parameters) -> usize {
     // Divisible by the numbers of overloads that occur.
     const UNIT: usize = 12;
@@ -158,7 +165,8 @@ fn weight(instance: &Instance, overloads: usize, parameters: &Parameters) -> usi
 /// `None` if a parameter has a sort that the generator cannot make terms of.
 fn application(instance: &Instance, fragment: &Fragment) -> Option<Application> {
     let signature = instance.op.signature();
-    let parameters = instance.parameters.iter().map(|&sort| index_of(sort)).collect::<Option<Vec<usize>>>()?;
+    let parameters =
+        instance.parameters.iter().map(|&sort| index_of(sort)).collect::<Option<Vec<usize>>>()?;
     let restriction = match instance.op.name() {
         _ if !signature.literal_arguments.is_empty() => Restriction::Characters,
         "*" if signature.linear && fragment.linear => Restriction::Product,
@@ -166,7 +174,8 @@ fn application(instance: &Instance, fragment: &Fragment) -> Option<Application> 
         _ => Restriction::Free,
     };
     // The bounds of a loop are in order.
-    let indices: Vec<Vec<u32>> = instance.indices.iter().filter(|each| each.is_sorted()).cloned().collect();
+    let indices: Vec<Vec<u32>> =
+        instance.indices.iter().filter(|each| each.is_sorted()).cloned().collect();
     let minimum = instance.minimum.max(instance.parameters.len());
     let variadic = instance.maximum.is_none() && fragment.may_chain(instance.op);
     Some(Application { op: instance.op, parameters, minimum, variadic, restriction, indices })

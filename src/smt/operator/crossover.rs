@@ -3,7 +3,8 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::declarations::{
-    assertion_indices, assertion_point, fresh_name, renamed_words, symbols_under, tidy, used_symbols,
+    assertion_indices, assertion_point, fresh_name, renamed_words, symbols_under, tidy,
+    used_symbols,
 };
 use super::seed::{declares, insert_declarations, separate_bound_names};
 use crate::smt::smtlib::script::{Command, Declaration, Definition, Script};
@@ -15,23 +16,25 @@ use crate::support::random::{FuzzRng, choose_front};
 /// The share of both parents' assertions together that each gives away.
 const EXCHANGED_SHARE: f64 = 0.2;
 
-/// How many assertions each parent gives: 20 % of both parents' together, rounded, at least one; one if either parent
-/// has fewer.
+/// How many assertions each parent gives: 20 % of both parents' together, rounded, at least one;
+/// one if either parent has fewer.
 pub fn exchange_count(mother: usize, father: usize) -> usize {
     let count = ((EXCHANGED_SHARE * (mother + father) as f64).round() as usize).max(1);
     if mother.min(father) < count { 1 } else { count }
 }
 
-/// The parents' children: each is one parent with `exchange_count` randomly chosen assertions given away and as many
-/// of the other parent's received. Declarations and definitions travel with the assertions that need them; where the
-/// child has the name for something else already, they get another. Assertions that need declared sorts stay at home
-/// unless both parents declare the same. The children are well-sorted, and declare only what they use.
+/// The parents' children: each is one parent with `exchange_count` randomly chosen assertions given
+/// away and as many of the other parent's received. Declarations and definitions travel with the
+/// assertions that need them; where the child has the name for something else already, they get
+/// another. Assertions that need declared sorts stay at home unless both parents declare the same.
+/// The children are well-sorted, and declare only what they use.
 pub fn cross(mother: &Script, father: &Script, rng: &mut FuzzRng) -> (Script, Script) {
     let same_sorts = sort_declarations(mother).eq(sort_declarations(father));
     let mut of_mother = travellers(mother, same_sorts);
     let mut of_father = travellers(father, same_sorts);
     let (all_of_mother, all_of_father) = (mother.assertions().count(), father.assertions().count());
-    let count = exchange_count(all_of_mother, all_of_father).min(of_mother.len()).min(of_father.len());
+    let count =
+        exchange_count(all_of_mother, all_of_father).min(of_mother.len()).min(of_father.len());
     choose_front(rng, &mut of_mother, count);
     choose_front(rng, &mut of_father, count);
     let (of_mother, of_father) = (&of_mother[..count], &of_father[..count]);
@@ -55,7 +58,8 @@ fn sort_declarations(script: &Script) -> impl Iterator<Item = Symbol> + '_ {
 fn travellers(script: &Script, same_sorts: bool) -> Vec<usize> {
     let mut indices = assertion_indices(script);
     if !same_sorts {
-        let offered: FxHashSet<Symbol> = meanings(script).into_iter().map(|(name, _)| name).collect();
+        let offered: FxHashSet<Symbol> =
+            meanings(script).into_iter().map(|(name, _)| name).collect();
         indices.retain(|&index| match script.commands[index] {
             Command::Assert(root) => has_built_in_sorts(script, &offered, root),
             _ => false,
@@ -64,7 +68,8 @@ fn travellers(script: &Script, same_sorts: bool) -> Vec<usize> {
     indices
 }
 
-/// Whether every subterm has a sort that every script knows, and every symbol a declaration that can be given away.
+/// Whether every subterm has a sort that every script knows, and every symbol a declaration that
+/// can be given away.
 fn has_built_in_sorts(script: &Script, offered: &FxHashSet<Symbol>, root: TermId) -> bool {
     script.terms.subterms(std::iter::once(root)).all(|term| {
         let is_known = match script.terms.head(term) {
@@ -78,8 +83,11 @@ fn has_built_in_sorts(script: &Script, offered: &FxHashSet<Symbol>, root: TermId
 
 fn is_built_in(sort: Sort) -> bool {
     let expression = sort.expression();
-    let declared =
-        crate::smt::smtlib::signature::table().sort(expression.name, &expression.indices, &expression.arguments);
+    let declared = crate::smt::smtlib::signature::table().sort(
+        expression.name,
+        &expression.indices,
+        &expression.arguments,
+    );
     declared.is_ok() && expression.arguments.iter().all(|&argument| is_built_in(argument))
 }
 
@@ -123,8 +131,12 @@ fn meanings(script: &Script) -> Vec<(Symbol, Meaning<'_>)> {
     let mut meanings = Vec::new();
     for command in &script.commands {
         match command {
-            Command::Declare(declaration) => meanings.push((declaration.name, Meaning::Declared(declaration))),
-            Command::Define(definition) => meanings.push((definition.name, Meaning::Defined(definition))),
+            Command::Declare(declaration) => {
+                meanings.push((declaration.name, Meaning::Declared(declaration)))
+            }
+            Command::Define(definition) => {
+                meanings.push((definition.name, Meaning::Defined(definition)))
+            }
             Command::DefineRecursive(list) => {
                 meanings.extend(list.iter().map(|each| (each.name, Meaning::Recursive(list))));
             }
@@ -135,7 +147,11 @@ fn meanings(script: &Script) -> Vec<(Symbol, Meaning<'_>)> {
 }
 
 /// Adds to `child` what the assertions `roots` of `guest` need, and gives the names that changed.
-fn receive_declarations(child: &mut Script, guest: &Script, roots: &[TermId]) -> FxHashMap<Symbol, Symbol> {
+fn receive_declarations(
+    child: &mut Script,
+    guest: &Script,
+    roots: &[TermId],
+) -> FxHashMap<Symbol, Symbol> {
     let offered = meanings(guest);
     let needed = needed_names(guest, &offered, roots);
     let mut renamed: FxHashMap<Symbol, Symbol> = FxHashMap::default();
@@ -150,8 +166,8 @@ fn receive_declarations(child: &mut Script, guest: &Script, roots: &[TermId]) ->
         if is_shared {
             continue;
         }
-        // A definition is received under another name even if the child has an equal one: comparing bodies across
-        // arenas is not worth it for a duplicate that later crossovers prune.
+        // A definition is received under another name even if the child has an equal one: comparing
+        // bodies across arenas is not worth it for a duplicate that later crossovers prune.
         if own.is_some() || is_bound_name(child, *name) {
             let taken = |candidate: Symbol| {
                 taken_by_guest.contains(&candidate)
@@ -168,13 +184,19 @@ fn receive_declarations(child: &mut Script, guest: &Script, roots: &[TermId]) ->
 }
 
 /// The declared and defined names that assertions use, directly or through definitions.
-fn needed_names(guest: &Script, offered: &[(Symbol, Meaning<'_>)], roots: &[TermId]) -> Vec<Symbol> {
+fn needed_names(
+    guest: &Script,
+    offered: &[(Symbol, Meaning<'_>)],
+    roots: &[TermId],
+) -> Vec<Symbol> {
     let mut bodies = roots.to_vec();
     let mut needed: Vec<Symbol> = Vec::new();
     loop {
         let symbols = symbols_under(guest, bodies.iter().copied());
-        let fresh: Vec<&(Symbol, Meaning<'_>)> =
-            offered.iter().filter(|(name, _)| symbols.contains(name) && !needed.contains(name)).collect();
+        let fresh: Vec<&(Symbol, Meaning<'_>)> = offered
+            .iter()
+            .filter(|(name, _)| symbols.contains(name) && !needed.contains(name))
+            .collect();
         if fresh.is_empty() {
             return needed;
         }
@@ -196,7 +218,9 @@ fn needed_names(guest: &Script, offered: &[(Symbol, Meaning<'_>)], roots: &[Term
 
 /// Whether a binder of the script introduces the name.
 fn is_bound_name(script: &Script, name: Symbol) -> bool {
-    let binds = |index: u32| script.terms.parts(TermId(index)).binders.iter().any(|(bound, _)| *bound == name);
+    let binds = |index: u32| {
+        script.terms.parts(TermId(index)).binders.iter().any(|(bound, _)| *bound == name)
+    };
     (0..script.terms.len() as u32).any(binds)
 }
 
@@ -218,7 +242,10 @@ fn add_received(
         };
         match meaning {
             Meaning::Declared(declaration) => {
-                commands.push(Command::Declare(Declaration { name: new_name(*name), ..(*declaration).clone() }));
+                commands.push(Command::Declare(Declaration {
+                    name: new_name(*name),
+                    ..(*declaration).clone()
+                }));
             }
             Meaning::Defined(definition) => commands.push(Command::Define(copy(definition))),
             Meaning::Recursive(list) if !done.contains(name) => {
@@ -232,7 +259,12 @@ fn add_received(
 }
 
 /// Copies a term between arenas, with other names for some declared symbols.
-fn import_renamed(terms: &mut Terms, from: &Terms, root: TermId, names: &FxHashMap<Symbol, Symbol>) -> TermId {
+fn import_renamed(
+    terms: &mut Terms,
+    from: &Terms,
+    root: TermId,
+    names: &FxHashMap<Symbol, Symbol>,
+) -> TermId {
     if names.is_empty() {
         return terms.import(from, root);
     }
@@ -248,7 +280,8 @@ fn import_renamed(terms: &mut Terms, from: &Terms, root: TermId, names: &FxHashM
             Head::Verbatim(text) => Head::Verbatim(renamed_words(text, names)),
             head => head,
         };
-        let arguments: Vec<TermId> = parts.arguments.iter().map(|argument| copies[argument.0 as usize]).collect();
+        let arguments: Vec<TermId> =
+            parts.arguments.iter().map(|argument| copies[argument.0 as usize]).collect();
         copies[index] = terms.intern(Parts { head, arguments: &arguments, ..parts });
     }
     copies[root.0 as usize]

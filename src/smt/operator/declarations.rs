@@ -21,7 +21,8 @@ pub(super) fn widen_logic(commands: &mut [Command]) {
     }
 }
 
-/// The symbols at the heads of the terms of a script's commands: variables, functions, and unknown identifiers.
+/// The symbols at the heads of the terms of a script's commands: variables, functions, and unknown
+/// identifiers.
 pub fn used_symbols(script: &Script) -> FxHashSet<Symbol> {
     symbols_under(script, script.commands.iter().flat_map(Command::terms))
 }
@@ -50,7 +51,8 @@ pub fn symbols_under(script: &Script, roots: impl Iterator<Item = TermId>) -> Fx
     symbols
 }
 
-/// The symbols that stand without arguments in a script's terms: variables, and functions that are given as values.
+/// The symbols that stand without arguments in a script's terms: variables, and functions that are
+/// given as values.
 pub fn standing_alone(script: &Script) -> FxHashSet<Symbol> {
     let mut symbols = FxHashSet::default();
     for index in 0..script.terms.len() as u32 {
@@ -77,7 +79,10 @@ pub(super) fn words_of(text: Symbol) -> impl Iterator<Item = (Range<usize>, Symb
                 TokenKind::End => return None,
                 TokenKind::Symbol => return Some((place.clone(), Symbol::new(&text[place]))),
                 TokenKind::QuotedSymbol => {
-                    return Some((place.clone(), Symbol::new(&text[place.start + 1..place.end - 1])));
+                    return Some((
+                        place.clone(),
+                        Symbol::new(&text[place.start + 1..place.end - 1]),
+                    ));
                 }
                 _ => {}
             }
@@ -104,8 +109,8 @@ pub(crate) fn renamed_words(text: Symbol, names: &FxHashMap<Symbol, Symbol>) -> 
     Symbol::new(&renamed)
 }
 
-/// Drops the declarations and definitions that no assertion needs, and what the script said about its status, which a
-/// change makes a lie.
+/// Drops the declarations and definitions that no assertion needs, and what the script said about
+/// its status, which a change makes a lie.
 pub fn tidy(script: &mut Script) {
     drop_unused(script);
     script.commands.retain(|command| !matches!(command, Command::Other(text) if is_status(*text)));
@@ -119,23 +124,36 @@ pub fn drop_unused(script: &mut Script) {
     for command in &script.commands {
         match command {
             Command::Assert(term) => roots.push(*term),
-            Command::CheckSatAssuming(list) | Command::GetValue(list) => roots.extend_from_slice(list),
+            Command::CheckSatAssuming(list) | Command::GetValue(list) => {
+                roots.extend_from_slice(list)
+            }
             Command::Define(_) | Command::DefineRecursive(_) => defines = true,
             Command::Other(text) => verbatim.push(*text),
             _ => {}
         }
     }
     roots.extend(named_by_commands(script).map(|definition| definition.body));
-    let used = if defines { symbols_with_definitions(script, roots) } else { symbols_under(script, roots.into_iter()) };
+    let used = if defines {
+        symbols_with_definitions(script, roots)
+    } else {
+        symbols_under(script, roots.into_iter())
+    };
     // A command that is kept as text may name anything.
-    let named: FxHashSet<&str> = verbatim.iter().flat_map(|text| text.as_str().split(separates)).collect();
+    let named: FxHashSet<&str> =
+        verbatim.iter().flat_map(|text| text.as_str().split(separates)).collect();
     // A name that is no single word needs bars; it is looked for as it is.
-    let is_quoted = |name: &str| name.contains(separates) && verbatim.iter().any(|text| text.as_str().contains(name));
-    let is_used = |name: Symbol| used.contains(&name) || named.contains(name.as_str()) || is_quoted(name.as_str());
+    let is_quoted = |name: &str| {
+        name.contains(separates) && verbatim.iter().any(|text| text.as_str().contains(name))
+    };
+    let is_used = |name: Symbol| {
+        used.contains(&name) || named.contains(name.as_str()) || is_quoted(name.as_str())
+    };
     let script_terms = &script.terms;
     script.commands.retain(|command| match command {
         Command::Declare(declaration) => is_used(declaration.name),
-        Command::Define(definition) => is_used(definition.name) || names_one_of(script_terms, definition.body, &used),
+        Command::Define(definition) => {
+            is_used(definition.name) || names_one_of(script_terms, definition.body, &used)
+        }
         Command::DefineRecursive(list) => list.iter().any(|each| is_used(each.name)),
         _ => true,
     });
@@ -143,7 +161,10 @@ pub fn drop_unused(script: &mut Script) {
 
 /// The definitions that a command names which is kept as text, as in `(maximize cost)`.
 pub(crate) fn named_by_commands(script: &Script) -> impl Iterator<Item = &Definition> {
-    let texts = script.commands.iter().filter_map(|it| if let Command::Other(text) = it { Some(*text) } else { None });
+    let texts = script
+        .commands
+        .iter()
+        .filter_map(|it| if let Command::Other(text) = it { Some(*text) } else { None });
     let words: FxHashSet<Symbol> = texts.flat_map(words_of).map(|(_, word)| word).collect();
     script.commands.iter().filter_map(move |command| match command {
         Command::Define(definition) if words.contains(&definition.name) => Some(definition),
@@ -160,7 +181,8 @@ fn symbols_with_definitions(script: &Script, mut roots: Vec<TermId>) -> FxHashSe
         for command in &script.commands {
             match command {
                 Command::Define(each)
-                    if (symbols.contains(&each.name) || names_one_of(&script.terms, each.body, &symbols))
+                    if (symbols.contains(&each.name)
+                        || names_one_of(&script.terms, each.body, &symbols))
                         && expanded.insert(each.name) =>
                 {
                     roots.push(each.body);
@@ -185,9 +207,11 @@ fn names_one_of(terms: &Terms, body: TermId, symbols: &FxHashSet<Symbol>) -> boo
     let mut used = vec![false; body.0 as usize + 1];
     terms.mark_used(std::iter::once(body), &mut used);
     let annotations =
-        (0..).zip(used).filter(|(_, used)| *used).filter_map(|(index, _)| match terms.head(TermId(index)) {
-            Head::Annotation(text) => Some(text),
-            _ => None,
+        (0..).zip(used).filter(|(_, used)| *used).filter_map(|(index, _)| {
+            match terms.head(TermId(index)) {
+                Head::Annotation(text) => Some(text),
+                _ => None,
+            }
         });
     annotations.filter_map(|text| name_in(text.as_str())).any(|name| symbols.contains(&name))
 }
@@ -198,14 +222,20 @@ fn separates(character: char) -> bool {
 
 /// Whether a command is `(set-info :status …)`.
 pub fn is_status(command: Symbol) -> bool {
-    let mut words =
-        command.as_str().split(|c: char| c.is_whitespace() || c == '(' || c == ')').filter(|w| !w.is_empty());
+    let mut words = command
+        .as_str()
+        .split(|c: char| c.is_whitespace() || c == '(' || c == ')')
+        .filter(|w| !w.is_empty());
     words.next() == Some("set-info") && words.next() == Some(":status")
 }
 
 /// The declared variables of a script (declarations without parameters), in order.
 pub fn variables(script: &Script) -> Vec<(Symbol, Sort)> {
-    script.declarations().filter(|each| each.parameters.is_empty()).map(|each| (each.name, each.sort)).collect()
+    script
+        .declarations()
+        .filter(|each| each.parameters.is_empty())
+        .map(|each| (each.name, each.sort))
+        .collect()
 }
 
 /// A name `varN` that nothing in `script` has, nor `taken` refuses.
@@ -215,7 +245,11 @@ pub fn fresh_name(script: &Script, mut taken: impl FnMut(Symbol) -> bool) -> Sym
 }
 
 /// Declares a variable whose name is not among the `taken` ones, and adds it to them.
-pub(crate) fn fresh_variable(script: &mut Script, taken: &mut FxHashSet<Symbol>, sort: Sort) -> TermId {
+pub(crate) fn fresh_variable(
+    script: &mut Script,
+    taken: &mut FxHashSet<Symbol>,
+    sort: Sort,
+) -> TermId {
     let name = untaken_name(|name| taken.contains(&name));
     taken.insert(name);
     declare(script, name, sort);
@@ -252,7 +286,13 @@ pub fn taken_names(script: &Script) -> FxHashSet<Symbol> {
         let parts = script.terms.parts(TermId(index));
         names.extend(parts.binders.iter().map(|(name, _)| *name));
         if parts.head == Head::Match {
-            names.extend(parts.binders.iter().flat_map(|(pattern, _)| words_of(*pattern)).map(|(_, name)| name));
+            names.extend(
+                parts
+                    .binders
+                    .iter()
+                    .flat_map(|(pattern, _)| words_of(*pattern))
+                    .map(|(_, name)| name),
+            );
         }
     }
     names
@@ -281,16 +321,20 @@ pub fn declaration_point(script: &Script) -> usize {
 
 /// Where a new assertion goes: after the last one that the first check sees.
 pub fn assertion_point(script: &Script) -> usize {
-    let is_check = |command: &Command| matches!(command, Command::CheckSat | Command::CheckSatAssuming(_));
+    let is_check =
+        |command: &Command| matches!(command, Command::CheckSat | Command::CheckSatAssuming(_));
     let end = script.commands.iter().position(is_check).unwrap_or(script.commands.len());
-    let last = script.commands[..end].iter().rposition(|command| matches!(command, Command::Assert(_)));
+    let last =
+        script.commands[..end].iter().rposition(|command| matches!(command, Command::Assert(_)));
     last.map_or(end, |last| last + 1)
 }
 
 /// Adds the declaration of a variable.
 pub fn declare(script: &mut Script, name: Symbol, sort: Sort) {
     let at = declaration_point(script);
-    script.commands.insert(at, Command::Declare(Declaration { name, parameters: Vec::new(), sort }));
+    script
+        .commands
+        .insert(at, Command::Declare(Declaration { name, parameters: Vec::new(), sort }));
 }
 
 /// The indices of the `assert` commands.
@@ -306,7 +350,8 @@ mod tests {
 
     #[test]
     fn a_definition_that_only_an_objective_names_keeps_its_variables() {
-        let read = |text: &str| parse(text, "", &ParseOptions::default()).expect("a script").compacted();
+        let read =
+            |text: &str| parse(text, "", &ParseOptions::default()).expect("a script").compacted();
         let needed = "(declare-const a Int)(define-fun cost () Int (+ a 1))(maximize cost)";
         let mut script = read(&format!("(declare-const b Int)(define-fun other () Int b){needed}"));
         drop_unused(&mut script);

@@ -1,9 +1,11 @@
-//! Small changes that use only a script's own variables and literals. Fresh material mostly makes a script trivial or hard for
-//! both solvers; these keep what the solvers differ on.
+//! Small changes that use only a script's own variables and literals. Fresh material mostly makes a
+//! script trivial or hard for both solvers; these keep what the solvers differ on.
 
 use super::Context;
 use super::declarations::{assertion_indices, fresh_variable, taken_names, tidy};
-use super::mutation::{DeleteAssertion, MutationResult, Mutator, ReplaceOperator, is_free_place, is_movable};
+use super::mutation::{
+    DeleteAssertion, MutationResult, Mutator, ReplaceOperator, is_free_place, is_movable,
+};
 use super::position::Occurrences;
 use super::stringfuzz::DOUBLE;
 use crate::smt::smtlib::script::{Command, Script};
@@ -13,7 +15,9 @@ use crate::support::random::{FuzzRng, below, chance, pick};
 pub(crate) const LOCAL: [&dyn Mutator; 9] = [
     &Local("replace-leaf", replace_leaf),
     &Local("extend-leaf", extend_leaf),
-    &Local("extend-leaves", |script, rng| extend_leaf(script, rng).and_then(|()| extend_leaf(script, rng))),
+    &Local("extend-leaves", |script, rng| {
+        extend_leaf(script, rng).and_then(|()| extend_leaf(script, rng))
+    }),
     &Local("instantiate", instantiate),
     &Local("hoist", hoist),
     &Local("negate", negate),
@@ -51,8 +55,14 @@ fn extend_leaf(script: &mut Script, rng: &mut FuzzRng) -> Option<()> {
     replace_one(script, is_leaf, extended, rng)
 }
 
-/// Joins so many leaves of the sort of these literals with one of them or with a variable. `None` if there is no such leaf.
-pub(crate) fn extend_leaves(script: &mut Script, count: u32, literals: &[TermId], rng: &mut FuzzRng) -> Option<()> {
+/// Joins so many leaves of the sort of these literals with one of them or with a variable. `None`
+/// if there is no such leaf.
+pub(crate) fn extend_leaves(
+    script: &mut Script,
+    count: u32,
+    literals: &[TermId],
+    rng: &mut FuzzRng,
+) -> Option<()> {
     let sort = script.terms.sort(*literals.first()?);
     let new = fresh_variable(script, &mut taken_names(script), sort);
     let by = |script: &mut Script, term, rng: &mut FuzzRng| {
@@ -82,8 +92,15 @@ fn hoist(script: &mut Script, rng: &mut FuzzRng) -> Option<()> {
         let fits = |&it: &TermId| terms.sort(it) == terms.sort(term) && is_movable(terms, it);
         terms.arguments(term).iter().copied().filter(fits).collect()
     };
-    let has_one = |terms: &Terms, it| matches!(terms.head(it), Head::Operator(_)) && !fitting(terms, it).is_empty();
-    replace_one(script, has_one, |script, term, rng| pick(rng, &fitting(&script.terms, term)).copied(), rng)
+    let has_one = |terms: &Terms, it| {
+        matches!(terms.head(it), Head::Operator(_)) && !fitting(terms, it).is_empty()
+    };
+    replace_one(
+        script,
+        has_one,
+        |script, term, rng| pick(rng, &fitting(&script.terms, term)).copied(),
+        rng,
+    )
 }
 
 fn negate(script: &mut Script, rng: &mut FuzzRng) -> Option<()> {
@@ -105,7 +122,11 @@ fn is_leaf(terms: &Terms, term: TermId) -> bool {
 }
 
 /// A term that is the likelier the more often it occurs.
-fn drawn(script: &Script, select: impl Fn(&Terms, TermId) -> bool, rng: &mut FuzzRng) -> Option<TermId> {
+fn drawn(
+    script: &Script,
+    select: impl Fn(&Terms, TermId) -> bool,
+    rng: &mut FuzzRng,
+) -> Option<TermId> {
     Some(Occurrences::new(script, select, is_free_place).draw(script, is_free_place, rng)?.1)
 }
 
@@ -115,7 +136,8 @@ fn replace_one(
     by: impl Fn(&mut Script, TermId, &mut FuzzRng) -> Option<TermId>,
     rng: &mut FuzzRng,
 ) -> Option<()> {
-    let (position, term) = Occurrences::new(script, select, is_free_place).draw(script, is_free_place, rng)?;
+    let (position, term) =
+        Occurrences::new(script, select, is_free_place).draw(script, is_free_place, rng)?;
     let replacement = by(script, term, rng)?;
     position.replace(script, replacement);
     Some(())
@@ -133,7 +155,8 @@ fn extended(script: &mut Script, term: TermId, rng: &mut FuzzRng) -> Option<Term
 /// The concatenation, sum or product of two terms, in either order.
 fn joined(terms: &mut Terms, mut both: [TermId; 2], rng: &mut FuzzRng) -> Option<TermId> {
     both.rotate_left(below(rng, 2));
-    pick(rng, &JOINING.iter().filter_map(|name| terms.applied(name, &both)).collect::<Vec<_>>()).copied()
+    pick(rng, &JOINING.iter().filter_map(|name| terms.applied(name, &both)).collect::<Vec<_>>())
+        .copied()
 }
 
 #[cfg(test)]
@@ -151,8 +174,10 @@ mod tests {
     use crate::support::random::rng_for;
 
     fn assert_well_sorted(script: &Script) {
-        let text = print(script, Dialect::SmtLib26, &PrintOptions::default()).expect("it is printed");
-        parse(&text, "mutant", &ParseOptions::default()).unwrap_or_else(|why| panic!("{why}: {text}"));
+        let text =
+            print(script, Dialect::SmtLib26, &PrintOptions::default()).expect("it is printed");
+        parse(&text, "mutant", &ParseOptions::default())
+            .unwrap_or_else(|why| panic!("{why}: {text}"));
     }
 
     #[test]
@@ -179,7 +204,8 @@ mod tests {
     #[test]
     fn small_scripts_of_strings_bits_and_integers_are_extended() {
         for logic in ["QF_S", "QF_BV", "QF_NIA"] {
-            let (mut small, mut extended) = (Small::new(&Fragment::standard().in_logic(logic), 1), 0);
+            let (mut small, mut extended) =
+                (Small::new(&Fragment::standard().in_logic(logic), 1), 0);
             for place in 0..200 {
                 let mut script = small.nth(place as usize).expect("enough scripts");
                 let (before, literals) = (script.tokens(), small.literals(&mut script.terms));

@@ -1,4 +1,5 @@
-//! Mutation: the seven operators of the paper's section III.E, one file each, and the choice among them.
+//! Mutation: the seven operators of the paper's section III.E, one file each, and the choice among
+//! them.
 
 mod add_assertion;
 mod delete_assertion;
@@ -35,13 +36,19 @@ pub enum MutationResult {
     Skipped,
 }
 
-/// A mutation operator. It keeps the script well-sorted; whether the result is in the fragment is checked afterwards.
+/// A mutation operator. It keeps the script well-sorted; whether the result is in the fragment is
+/// checked afterwards.
 pub trait Mutator: Send + Sync + std::fmt::Debug {
     /// The operator's name in results: `new-variable`.
     fn name(&self) -> &'static str;
 
     /// Changes `script`, most operators in one random place.
-    fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, context: &Context<'_>) -> MutationResult;
+    fn mutate(
+        &self,
+        script: &mut Script,
+        rng: &mut FuzzRng,
+        context: &Context<'_>,
+    ) -> MutationResult;
 }
 
 /// The paper's seven operators.
@@ -55,13 +62,13 @@ pub const MUTATORS: [&dyn Mutator; 7] = [
     &ExchangeSubterms,
 ];
 
-/// How often one operator is tried on a script before another is drawn: most tries succeed, and those that do not
-/// gave the same script again or left the fragment.
+/// How often one operator is tried on a script before another is drawn: most tries succeed, and
+/// those that do not gave the same script again or left the fragment.
 const ATTEMPTS: usize = 16;
 
-/// Applies one operator, drawn uniformly from those of `mutators` that apply, and gives its name. The script has
-/// changed then, is in the fragment, and declares just what it uses. `None`, and the script as it was, if no operator
-/// applies.
+/// Applies one operator, drawn uniformly from those of `mutators` that apply, and gives its name.
+/// The script has changed then, is in the fragment, and declares just what it uses. `None`, and the
+/// script as it was, if no operator applies.
 pub fn mutate_once(
     script: &mut Script,
     mutators: &[&dyn Mutator],
@@ -78,8 +85,14 @@ pub fn mutate_once(
     None
 }
 
-/// Applies one operator until it changed the script within the fragment; otherwise leaves the script as it was.
-fn try_mutator(script: &mut Script, mutator: &dyn Mutator, rng: &mut FuzzRng, context: &Context<'_>) -> bool {
+/// Applies one operator until it changed the script within the fragment; otherwise leaves the
+/// script as it was.
+fn try_mutator(
+    script: &mut Script,
+    mutator: &dyn Mutator,
+    rng: &mut FuzzRng,
+    context: &Context<'_>,
+) -> bool {
     // The arena only grows, so the commands alone bring the old script back.
     let before = script.commands.clone();
     for _ in 0..ATTEMPTS {
@@ -100,8 +113,9 @@ fn try_mutator(script: &mut Script, mutator: &dyn Mutator, rng: &mut FuzzRng, co
     false
 }
 
-/// Whether the argument number `place` of a term may be replaced by any closed term of its sort. The function that an
-/// application of a function's value names may not: if a declared function came there, `(f x)` would be read otherwise.
+/// Whether the argument number `place` of a term may be replaced by any closed term of its sort.
+/// The function that an application of a function's value names may not: if a declared function
+/// came there, `(f x)` would be read otherwise.
 pub(super) fn is_free_place(parts: &Parts<'_>, place: usize) -> bool {
     match parts.head {
         Head::Operator(op) => !op.signature().literal_arguments.contains(&place),

@@ -1,4 +1,5 @@
-//! The normal form in which a reduction and STORM begin: no `let`, no definitions, no annotations, no conjunction on top.
+//! The normal form in which a reduction and STORM begin: no `let`, no definitions, no annotations,
+//! no conjunction on top.
 //!
 //! All of it together costs one look at the property, and opens what it hides to every later step.
 
@@ -19,15 +20,17 @@ pub enum Opening {
     Definitions,
     /// An asserted conjunction becomes assertions.
     Conjunctions,
-    /// What says something about the file and not to the solver is dropped: `set-info`, `exit`, `get-info`.
+    /// What says something about the file and not to the solver is dropped: `set-info`, `exit`,
+    /// `get-info`.
     Remarks,
 }
 
 /// All of it.
-pub const OPENINGS: [Opening; 4] = [Opening::Lets, Opening::Definitions, Opening::Conjunctions, Opening::Remarks];
+pub const OPENINGS: [Opening; 4] =
+    [Opening::Lets, Opening::Definitions, Opening::Conjunctions, Opening::Remarks];
 
-/// An expansion may not make the script larger than this many times its size, and this many symbols: what is shared in a
-/// `let` can be exponentially large without it.
+/// An expansion may not make the script larger than this many times its size, and this many
+/// symbols: what is shared in a `let` can be exponentially large without it.
 const MOST_GROWTH: u64 = 8;
 const SOME_TOKENS: u64 = 1000;
 /// Deeper `let`s in `let`s than this stay: each level keeps the names of all that are around it.
@@ -58,7 +61,10 @@ pub fn opened(script: &Script, openings: &[Opening]) -> Option<Script> {
 }
 
 /// Changes the terms of a script's commands, one after the other.
-fn each_term(script: &mut Script, mut change: impl FnMut(&mut Terms, TermId) -> Option<TermId>) -> Option<()> {
+fn each_term(
+    script: &mut Script,
+    mut change: impl FnMut(&mut Terms, TermId) -> Option<TermId>,
+) -> Option<()> {
     let Script { commands, terms } = script;
     for term in commands.iter_mut().flat_map(Command::terms_mut) {
         *term = change(terms, *term)?;
@@ -67,11 +73,13 @@ fn each_term(script: &mut Script, mut change: impl FnMut(&mut Terms, TermId) -> 
 }
 
 fn expand_lets(script: &mut Script, most: usize) -> Option<()> {
-    each_term(script, |terms, root| expanded(terms, root, &FxHashMap::default(), most, MOST_NESTING))
+    each_term(script, |terms, root| {
+        expanded(terms, root, &FxHashMap::default(), most, MOST_NESTING)
+    })
 }
 
-/// `term` with the variables of `scope` replaced and every `let` in it expanded; `None` if that makes too many terms, or
-/// a quantifier would capture a variable.
+/// `term` with the variables of `scope` replaced and every `let` in it expanded; `None` if that
+/// makes too many terms, or a quantifier would capture a variable.
 fn expanded(
     terms: &mut Terms,
     term: TermId,
@@ -81,8 +89,8 @@ fn expanded(
 ) -> Option<TermId> {
     let nesting = nesting.checked_sub(1)?;
     let mut done: FxHashMap<TermId, TermId> = FxHashMap::default();
-    // An explicit stack: a `let` in a body in a body may nest deeper than the thread's stack. Scopes differ only from
-    // one `let` body to the next, so a body is a call of its own.
+    // An explicit stack: a `let` in a body in a body may nest deeper than the thread's stack.
+    // Scopes differ only from one `let` body to the next, so a body is a call of its own.
     let mut stack = vec![(term, false)];
     while let Some((next, ready)) = stack.pop() {
         if terms.len() > most {
@@ -117,16 +125,21 @@ fn expanded(
             }
             Head::Annotation(_) => done[arguments.first()?],
             Head::Forall | Head::Exists | Head::Binder(_) | Head::Match => {
-                // Capture: a value that stands for a name must not hold a variable of the same name as a binder's.
+                // Capture: a value that stands for a name must not hold a variable of the same name
+                // as a binder's.
                 let free = |value: &TermId| !terms.is_closed(*value);
-                if scope.values().any(free) || parts.binders.iter().any(|(name, _)| scope.contains_key(name)) {
+                if scope.values().any(free)
+                    || parts.binders.iter().any(|(name, _)| scope.contains_key(name))
+                {
                     return None;
                 }
-                let changed: Vec<TermId> = arguments.iter().map(|argument| done[argument]).collect();
+                let changed: Vec<TermId> =
+                    arguments.iter().map(|argument| done[argument]).collect();
                 terms.with_arguments(next, &changed)
             }
             _ => {
-                let changed: Vec<TermId> = arguments.iter().map(|argument| done[argument]).collect();
+                let changed: Vec<TermId> =
+                    arguments.iter().map(|argument| done[argument]).collect();
                 if changed == arguments { next } else { terms.with_arguments(next, &changed) }
             }
         };
@@ -138,8 +151,11 @@ fn expanded(
 fn expand_definitions(script: &mut Script, most: usize) -> Option<()> {
     // A function that is given as an argument keeps its definition, and so does an objective.
     let alone = declarations::standing_alone(script);
-    let named: Vec<_> = declarations::named_by_commands(script).map(|definition| definition.name).collect();
-    let stays = |it: &Definition| (!it.parameters.is_empty() && alone.contains(&it.name)) || named.contains(&it.name);
+    let named: Vec<_> =
+        declarations::named_by_commands(script).map(|definition| definition.name).collect();
+    let stays = |it: &Definition| {
+        (!it.parameters.is_empty() && alone.contains(&it.name)) || named.contains(&it.name)
+    };
     let definitions: Vec<Definition> = script
         .commands
         .iter()
@@ -152,12 +168,19 @@ fn expand_definitions(script: &mut Script, most: usize) -> Option<()> {
     for definition in definitions.iter().rev() {
         each_term(script, |terms, root| inlined(terms, root, definition, most))?;
     }
-    script.commands.retain(|command| !matches!(command, Command::Define(definition) if !stays(definition)));
+    script
+        .commands
+        .retain(|command| !matches!(command, Command::Define(definition) if !stays(definition)));
     Some(())
 }
 
 /// `root` with every call of a defined function replaced by its body.
-fn inlined(terms: &mut Terms, root: TermId, definition: &Definition, most: usize) -> Option<TermId> {
+fn inlined(
+    terms: &mut Terms,
+    root: TermId,
+    definition: &Definition,
+    most: usize,
+) -> Option<TermId> {
     let mut used = vec![false; root.0 as usize + 1];
     terms.mark_used(std::iter::once(root), &mut used);
     let mut results: Vec<TermId> = (0..=root.0).map(TermId).collect();
@@ -170,7 +193,8 @@ fn inlined(terms: &mut Terms, root: TermId, definition: &Definition, most: usize
         }
         let term = TermId(index as u32);
         let Parts { head, arguments, .. } = terms.parts(term);
-        let arguments: Vec<TermId> = arguments.iter().map(|argument| results[argument.0 as usize]).collect();
+        let arguments: Vec<TermId> =
+            arguments.iter().map(|argument| results[argument.0 as usize]).collect();
         results[index] = match head {
             Head::Constant(name) | Head::Function(name) if name == definition.name => {
                 let names = definition.parameters.iter().map(|(name, _)| *name);
@@ -197,7 +221,9 @@ fn split_conjunctions(script: &mut Script, most: usize) -> Option<()> {
                 return None;
             }
             match script.terms.head(term) {
-                Head::Operator(op) if op.name() == "and" => stack.extend(script.terms.arguments(term).iter().rev()),
+                Head::Operator(op) if op.name() == "and" => {
+                    stack.extend(script.terms.arguments(term).iter().rev())
+                }
                 _ => commands.push(Command::Assert(term)),
             }
         }
@@ -207,6 +233,10 @@ fn split_conjunctions(script: &mut Script, most: usize) -> Option<()> {
 }
 
 fn drop_remarks(script: &mut Script) {
-    let is_remark = |text: &str| ["(set-info", "(exit", "(get-info", "(echo"].iter().any(|it| text.starts_with(it));
-    script.commands.retain(|command| !matches!(command, Command::Other(text) if is_remark(text.as_str())));
+    let is_remark = |text: &str| {
+        ["(set-info", "(exit", "(get-info", "(echo"].iter().any(|it| text.starts_with(it))
+    };
+    script
+        .commands
+        .retain(|command| !matches!(command, Command::Other(text) if is_remark(text.as_str())));
 }

@@ -7,7 +7,8 @@ use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
 use crate::support::random::{FuzzRng, chance, rng_for};
 
-/// How often a duplicate is mutated again, and then how many fresh scripts are tried, before a duplicate is accepted.
+/// How often a duplicate is mutated again, and then how many fresh scripts are tried, before a
+/// duplicate is accepted.
 const MAXIMUM_RETRIES: usize = 32;
 
 /// How likely offspring are crossed and mutated, and by what.
@@ -30,20 +31,23 @@ pub struct Offspring {
     pub script: Script,
     /// Its fingerprint.
     pub fingerprint: u128,
-    /// The positions of its parents among those that [`offspring`] was given: one, two if crossed, none if fresh.
+    /// The positions of its parents among those that [`offspring`] was given: one, two if crossed,
+    /// none if fresh.
     pub parents: Vec<usize>,
     /// Whether assertions were exchanged.
     pub crossed: bool,
-    /// The mutation operators that were applied, in order: at most one, but for children that were duplicates.
+    /// The mutation operators that were applied, in order: at most one, but for children that were
+    /// duplicates.
     pub mutations: Vec<&'static str>,
     /// Whether it is a script that was seen before: only if nothing new could be made.
     pub duplicate: bool,
 }
 
-/// One child per parent, in order. Parents 2i and 2i + 1 are crossed with the crossover probability; then each child
-/// is mutated with the mutation probability. A child that is a duplicate, of one that `seen` knows or of one of the
-/// same batch, is mutated until it is none; if that fails, a fresh script takes its place. Slot i draws from
-/// `rng_for(seed, generation, i)`, a pair from the generator of its first slot.
+/// One child per parent, in order. Parents 2i and 2i + 1 are crossed with the crossover
+/// probability; then each child is mutated with the mutation probability. A child that is a
+/// duplicate, of one that `seen` knows or of one of the same batch, is mutated until it is none; if
+/// that fails, a fresh script takes its place. Slot i draws from `rng_for(seed, generation, i)`, a
+/// pair from the generator of its first slot.
 pub fn offspring(
     parents: &[&Script],
     variation: &Variation<'_>,
@@ -53,7 +57,8 @@ pub fn offspring(
     seen: &dyn Fn(u128) -> bool,
 ) -> Vec<Offspring> {
     let mut children: Vec<(Script, bool)> = Vec::with_capacity(parents.len());
-    let mut generators: Vec<FuzzRng> = (0..parents.len()).map(|slot| rng_for(seed, generation, slot as u32)).collect();
+    let mut generators: Vec<FuzzRng> =
+        (0..parents.len()).map(|slot| rng_for(seed, generation, slot as u32)).collect();
     for couple in parents.chunks(2) {
         let rng = &mut generators[children.len()];
         let crossed = match *couple {
@@ -107,7 +112,9 @@ fn vary(
         if !known(fingerprint) {
             break;
         }
-        let Some(mutation) = mutate_once(&mut script, variation.mutators, rng, context) else { break };
+        let Some(mutation) = mutate_once(&mut script, variation.mutators, rng, context) else {
+            break;
+        };
         mutations.push(mutation);
         fingerprint = canonical_hash(&script);
     }
@@ -122,12 +129,17 @@ fn vary(
 }
 
 /// A new script without parents; `None` if the generator gave only known ones.
-fn fresh(rng: &mut FuzzRng, generator: &dyn Generator, known: &dyn Fn(u128) -> bool) -> Option<Offspring> {
+fn fresh(
+    rng: &mut FuzzRng,
+    generator: &dyn Generator,
+    known: &dyn Fn(u128) -> bool,
+) -> Option<Offspring> {
     (0..MAXIMUM_RETRIES).find_map(|_| {
         let script = generator.generate(rng);
         let fingerprint = canonical_hash(&script);
         let (parents, mutations) = (Vec::new(), Vec::new());
-        let offspring = Offspring { script, fingerprint, parents, crossed: false, mutations, duplicate: false };
+        let offspring =
+            Offspring { script, fingerprint, parents, crossed: false, mutations, duplicate: false };
         (!known(fingerprint)).then_some(offspring)
     })
 }

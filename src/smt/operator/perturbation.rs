@@ -19,18 +19,22 @@ use crate::support::random::{choose_front, mix, rng_for};
 /// Commands whose words are a solver's own, even if the script declares the same ones.
 const OF_OWN_WORDS: [&str; 5] = ["set-option", "set-info", "set-logic", "check-sat-using", "apply"];
 
-/// The script with other names for its declared and defined functions and constants. A new name depends only on the old one
-/// and the number, so it survives a reduction.
+/// The script with other names for its declared and defined functions and constants. A new name
+/// depends only on the old one and the number, so it survives a reduction.
 pub(crate) fn renamed(script: &Script, number: u32) -> Script {
     renamed_text(script, number)
-        .and_then(|text| parse_keeping(&text, "", ParseOptions { dialect: Some(Dialect::SmtLib26) }).ok())
+        .and_then(|text| {
+            parse_keeping(&text, "", ParseOptions { dialect: Some(Dialect::SmtLib26) }).ok()
+        })
         .map_or_else(|| script.clone(), |(renamed, _)| renamed)
 }
 
-/// The words of the text are replaced, because patterns, datatypes and unchecked commands are text too.
+/// The words of the text are replaced, because patterns, datatypes and unchecked commands are text
+/// too.
 fn renamed_text(script: &Script, number: u32) -> Option<String> {
     let text = print(script, Dialect::SmtLib26, &PrintOptions::default()).ok()?;
-    let mut names: FxHashSet<&str> = script.commands.iter().flat_map(names_of).map(Symbol::as_str).collect();
+    let mut names: FxHashSet<&str> =
+        script.commands.iter().flat_map(names_of).map(Symbol::as_str).collect();
     names.retain(|name| table().readings(Symbol::new(name)).is_empty() && *name != "const");
     for sort in table().sort_names() {
         names.remove(sort.as_str());
@@ -75,7 +79,8 @@ fn names_of(command: &Command) -> Vec<Symbol> {
     }
 }
 
-/// The script with its assertions in another order. They move behind declarations, but past no other command.
+/// The script with its assertions in another order. They move behind declarations, but past no
+/// other command.
 pub(crate) fn shuffled(script: &Script, number: u32) -> Script {
     let (mut rng, gives_name) = (rng_for(u64::from(number), 0, 0), giving_used_names(script));
     let (mut commands, mut waiting) = (Vec::with_capacity(script.commands.len()), Vec::new());
@@ -90,7 +95,10 @@ pub(crate) fn shuffled(script: &Script, number: u32) -> Script {
                 waiting.push(command);
                 continue;
             }
-            Command::Assert(_) | Command::Declare(_) | Command::Define(_) | Command::DefineRecursive(_) => {}
+            Command::Assert(_)
+            | Command::Declare(_)
+            | Command::Define(_)
+            | Command::DefineRecursive(_) => {}
             _ if ["declare-", "define-", "set-info"].iter().any(|name| command.is_other(name)) => {}
             _ => add_waiting(&mut commands, &mut waiting),
         }
@@ -100,12 +108,15 @@ pub(crate) fn shuffled(script: &Script, number: u32) -> Script {
     Script { commands, terms: script.terms.clone() }
 }
 
-/// For each term, whether it names a term (`:named`) that another one uses. Such an assertion must stay before those.
+/// For each term, whether it names a term (`:named`) that another one uses. Such an assertion must
+/// stay before those.
 fn giving_used_names(script: &Script) -> Vec<bool> {
     let (used, mut gives) = (used_symbols(script), Vec::<bool>::with_capacity(script.terms.len()));
     for parts in (0..script.terms.len() as u32).map(|it| script.terms.parts(TermId(it))) {
         let itself = match parts.head {
-            Head::Annotation(text) => name_in(text.as_str()).is_some_and(|name| used.contains(&name)),
+            Head::Annotation(text) => {
+                name_in(text.as_str()).is_some_and(|name| used.contains(&name))
+            }
             Head::Verbatim(text) => text.as_str().contains(":named"),
             _ => false,
         };
@@ -133,7 +144,8 @@ mod tests {
     fn a_name_changes_in_patterns_too_but_not_where_a_solver_owns_the_word() {
         let before = script(
             "(declare-fun |my f| (Int) Int)(declare-const smt Int)\
-             (assert (forall ((x Int)) (! (> (|my f| x) smt) :pattern ((|my f| x)))))(check-sat-using smt)",
+             (assert (forall ((x Int)) (! (> (|my f| x) smt) :pattern ((|my f| x)))))\
+             (check-sat-using smt)",
         );
         let after = renamed(&before, 1);
         let name = after.declarations().next().expect("a function").name;
@@ -144,14 +156,16 @@ mod tests {
     #[test]
     fn an_assertion_stays_in_its_scope_and_behind_the_names_that_it_uses() {
         let before = script(
-            "(declare-const a Int)(assert (! (> a 0) :named first))(assert (not first))(declare-const b Int)\
-             (assert (> b 1))(assert (> b 2))(push 1)(assert (> a 3))(assert (> a 4))(check-sat)(pop 1)(check-sat)",
+            "(declare-const a Int)(assert (! (> a 0) :named first))(assert (not first))\
+             (declare-const b Int)(assert (> b 1))(assert (> b 2))(push 1)(assert (> a 3))\
+             (assert (> a 4))(check-sat)(pop 1)(check-sat)",
         );
         let parts = |script: &Script| -> Vec<BTreeSet<String>> {
             let sorted = |part: &str| part.lines().map(str::to_owned).collect::<BTreeSet<_>>();
             printed(script).split("(push 1)").map(sorted).collect()
         };
-        let forms: Vec<Script> = (1..20).map(|number| script(&printed(&shuffled(&before, number)))).collect();
+        let forms: Vec<Script> =
+            (1..20).map(|number| script(&printed(&shuffled(&before, number)))).collect();
         assert!(forms.iter().all(|form| parts(form) == parts(&before)));
         assert!(forms.iter().any(|form| *form != forms[0]));
     }

@@ -1,7 +1,7 @@
 //! Positions: where in the assertions a subterm occurs, and how another term is put there.
 //!
-//! A term is a graph in which equal subterms are one, so a subterm may occur exponentially often. Occurrences are
-//! therefore counted bottom-up and drawn top-down; they are never listed.
+//! A term is a graph in which equal subterms are one, so a subterm may occur exponentially often.
+//! Occurrences are therefore counted bottom-up and drawn top-down; they are never listed.
 
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{Parts, TermId, Terms};
@@ -19,7 +19,8 @@ pub struct Position {
 impl Position {
     /// Whether neither position is inside the other, so that both can be replaced.
     pub fn is_disjoint_from(&self, other: &Position) -> bool {
-        self.command != other.command || !(self.path.starts_with(&other.path) || other.path.starts_with(&self.path))
+        self.command != other.command
+            || !(self.path.starts_with(&other.path) || other.path.starts_with(&self.path))
     }
 
     /// The term at this position.
@@ -31,15 +32,16 @@ impl Position {
         Some(term)
     }
 
-    /// The term that the term at this position is an argument of, and the index of that argument; `None` at the root.
+    /// The term that the term at this position is an argument of, and the index of that argument;
+    /// `None` at the root.
     pub fn parent(&self, script: &Script) -> Option<(TermId, usize)> {
         let (&argument, above) = self.path.split_last()?;
         let parent = Position { command: self.command, path: above.to_vec() }.term(script)?;
         Some((parent, argument as usize))
     }
 
-    /// Puts `replacement`, which must have the sort of what it replaces, at this position; other occurrences of the
-    /// replaced term stay. Does nothing if the position does not exist.
+    /// Puts `replacement`, which must have the sort of what it replaces, at this position; other
+    /// occurrences of the replaced term stay. Does nothing if the position does not exist.
     pub fn replace(&self, script: &mut Script, replacement: TermId) {
         let Some(mut term) = root(script, self.command) else { return };
         let mut spine = Vec::with_capacity(self.path.len());
@@ -84,8 +86,8 @@ pub struct Occurrences {
 }
 
 impl Occurrences {
-    /// The occurrences of the terms that `select` accepts, but for those in argument places that `enter` refuses
-    /// (with everything below them).
+    /// The occurrences of the terms that `select` accepts, but for those in argument places that
+    /// `enter` refuses (with everything below them).
     pub fn new(
         script: &Script,
         mut select: impl FnMut(&Terms, TermId) -> bool,
@@ -98,12 +100,18 @@ impl Occurrences {
             let parts = terms.parts(TermId(index));
             let own = select(terms, TermId(index));
             let below = parts.arguments.iter().enumerate().fold(0_u64, |sum, (place, argument)| {
-                if enter(&parts, place) { sum.saturating_add(counts[argument.0 as usize]) } else { sum }
+                if enter(&parts, place) {
+                    sum.saturating_add(counts[argument.0 as usize])
+                } else {
+                    sum
+                }
             });
             selected.push(own);
             counts.push(below.saturating_add(u64::from(own)));
         }
-        let total = script.assertions().fold(0_u64, |sum, root| sum.saturating_add(counts[root.0 as usize]));
+        let total = script
+            .assertions()
+            .fold(0_u64, |sum, root| sum.saturating_add(counts[root.0 as usize]));
         Occurrences { selected, counts, total }
     }
 
@@ -112,7 +120,8 @@ impl Occurrences {
         self.total
     }
 
-    /// A uniformly drawn occurrence and its term; `None` if there are none. `enter` must be the one of [`Self::new`].
+    /// A uniformly drawn occurrence and its term; `None` if there are none. `enter` must be the one
+    /// of [`Self::new`].
     pub fn draw(
         &self,
         script: &Script,
@@ -126,8 +135,8 @@ impl Occurrences {
         self.nth(script, enter, number)
     }
 
-    /// The occurrence of a number, from 0, and its term; `None` if there are fewer. `enter` must be the one of
-    /// [`Self::new`].
+    /// The occurrence of a number, from 0, and its term; `None` if there are fewer. `enter` must be
+    /// the one of [`Self::new`].
     pub fn nth(
         &self,
         script: &Script,
@@ -135,15 +144,16 @@ impl Occurrences {
         number: u64,
     ) -> Option<(Position, TermId)> {
         let mut rest = number;
-        let (command, mut term) = script.commands.iter().enumerate().find_map(|(index, command)| {
-            let Command::Assert(root) = command else { return None };
-            let inside = self.counts[root.0 as usize];
-            if rest < inside {
-                return Some((index, *root));
-            }
-            rest -= inside;
-            None
-        })?;
+        let (command, mut term) =
+            script.commands.iter().enumerate().find_map(|(index, command)| {
+                let Command::Assert(root) = command else { return None };
+                let inside = self.counts[root.0 as usize];
+                if rest < inside {
+                    return Some((index, *root));
+                }
+                rest -= inside;
+                None
+            })?;
         let mut path = Vec::new();
         loop {
             // The term itself comes first, then its arguments from left to right.
@@ -154,17 +164,18 @@ impl Occurrences {
                 rest -= 1;
             }
             let parts = script.terms.parts(term);
-            let (place, argument) = parts.arguments.iter().enumerate().find(|&(place, argument)| {
-                if !enter(&parts, place) {
-                    return false;
-                }
-                let inside = self.counts[argument.0 as usize];
-                let found = rest < inside;
-                if !found {
-                    rest -= inside;
-                }
-                found
-            })?;
+            let (place, argument) =
+                parts.arguments.iter().enumerate().find(|&(place, argument)| {
+                    if !enter(&parts, place) {
+                        return false;
+                    }
+                    let inside = self.counts[argument.0 as usize];
+                    let found = rest < inside;
+                    if !found {
+                        rest -= inside;
+                    }
+                    found
+                })?;
             path.push(place as u32);
             term = *argument;
         }
@@ -219,7 +230,8 @@ mod tests {
         let mut rng = rng_for(1, 0, 0);
         let mut seen = std::collections::BTreeMap::new();
         for _ in 0..8000 {
-            let (position, term) = occurrences.draw(&script, |_, _| true, &mut rng).expect("there are eight");
+            let (position, term) =
+                occurrences.draw(&script, |_, _| true, &mut rng).expect("there are eight");
             assert_eq!(term, leaf);
             *seen.entry(position.path).or_insert(0) += 1;
         }
@@ -246,7 +258,8 @@ mod tests {
         let first_only = |_: &Parts<'_>, place: usize| place == 0;
         let occurrences = Occurrences::new(&script, |_, term| term == leaf, first_only);
         assert_eq!(occurrences.total(), 1);
-        let (position, _) = occurrences.draw(&script, first_only, &mut rng_for(1, 0, 0)).expect("there is one");
+        let (position, _) =
+            occurrences.draw(&script, first_only, &mut rng_for(1, 0, 0)).expect("there is one");
         assert_eq!(position.path, vec![0, 0]);
     }
 

@@ -2,7 +2,9 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::declarations::{declaration_point, fresh_name, renamed_words, tidy, used_symbols, words_of};
+use super::declarations::{
+    declaration_point, fresh_name, renamed_words, tidy, used_symbols, words_of,
+};
 use crate::smt::smtlib::annotation::name_in;
 use crate::smt::smtlib::script::{Command, Definition, Script};
 use crate::smt::smtlib::symbol::Symbol;
@@ -16,10 +18,10 @@ pub enum SeedError {
     NoAssertion,
 }
 
-/// The script as one question: the logic, sorts, declarations and definitions, what is asserted when the first check
-/// runs (`check-sat-assuming`'s assumptions too), and a single `check-sat` at the end. Options, infos, `get-model` and
-/// other requests go, and so do annotations; bound variables get names that no declared symbol has, so that terms may
-/// move into their scopes.
+/// The script as one question: the logic, sorts, declarations and definitions, what is asserted
+/// when the first check runs (`check-sat-assuming`'s assumptions too), and a single `check-sat` at
+/// the end. Options, infos, `get-model` and other requests go, and so do annotations; bound
+/// variables get names that no declared symbol has, so that terms may move into their scopes.
 ///
 /// # Errors
 /// [`SeedError`] if nothing is asserted.
@@ -48,7 +50,10 @@ fn first_question(commands: &[Command]) -> Vec<Command> {
     for command in commands {
         are_global = command.sets_global_declarations().unwrap_or(are_global);
         match command {
-            Command::SetLogic(_) | Command::Declare(_) | Command::Define(_) | Command::DefineRecursive(_) => {
+            Command::SetLogic(_)
+            | Command::Declare(_)
+            | Command::Define(_)
+            | Command::DefineRecursive(_) => {
                 question.push(command.clone());
             }
             Command::Assert(_) => question.push(command.clone()),
@@ -59,7 +64,11 @@ fn first_question(commands: &[Command]) -> Vec<Command> {
             Command::Pop(count) => {
                 for _ in 0..*count {
                     let popped = question.split_off(levels.pop().unwrap_or(question.len()));
-                    question.extend(popped.into_iter().filter(|it| are_global && !matches!(it, Command::Assert(_))));
+                    question.extend(
+                        popped
+                            .into_iter()
+                            .filter(|it| are_global && !matches!(it, Command::Assert(_))),
+                    );
                 }
             }
             Command::CheckSat => break,
@@ -81,14 +90,18 @@ pub(super) fn declares(command: Symbol) -> bool {
     ["declare-", "define-", "synth-"].iter().any(|prefix| text.starts_with(prefix))
 }
 
-/// Whether a command that is kept as text is a question (Z3's `check-sat-using`), or forgets what was said.
+/// Whether a command that is kept as text is a question (Z3's `check-sat-using`), or forgets what
+/// was said.
 fn ends_question(command: Symbol) -> bool {
     let text = command.as_str();
     ["(check-sat", "(reset"].iter().any(|beginning| text.starts_with(beginning))
 }
 
 /// Applies `change` to every term that a command holds.
-pub(crate) fn change_terms(script: &mut Script, mut change: impl FnMut(&mut Terms, TermId) -> TermId) {
+pub(crate) fn change_terms(
+    script: &mut Script,
+    mut change: impl FnMut(&mut Terms, TermId) -> TermId,
+) {
     let Script { commands, terms } = script;
     for command in commands {
         match command {
@@ -111,8 +124,8 @@ pub(crate) fn change_terms(script: &mut Script, mut change: impl FnMut(&mut Term
 
 /// `(! t :named n)` becomes `t`, and so does `n`, wherever it is used afterwards.
 pub(super) fn remove_annotations(script: &mut Script) {
-    let has_annotation =
-        (0..script.terms.len() as u32).any(|index| matches!(script.terms.head(TermId(index)), Head::Annotation(_)));
+    let has_annotation = (0..script.terms.len() as u32)
+        .any(|index| matches!(script.terms.head(TermId(index)), Head::Annotation(_)));
     if has_annotation {
         let mut named: FxHashMap<Symbol, TermId> = FxHashMap::default();
         change_terms(script, |terms, root| {
@@ -128,7 +141,8 @@ pub(super) fn remove_annotations(script: &mut Script) {
     }
 }
 
-/// Gives bound variables that share their name with a declared or defined symbol another name, everywhere.
+/// Gives bound variables that share their name with a declared or defined symbol another name,
+/// everywhere.
 pub(super) fn separate_bound_names(script: &mut Script) {
     let names = clashing_names(script);
     if names.is_empty() {
@@ -148,7 +162,8 @@ pub(super) fn separate_bound_names(script: &mut Script) {
                 Head::Match => renamed_words(name, &fresh),
                 _ => rename(name),
             };
-            let binders: Vec<_> = parts.binders.iter().map(|&(name, sort)| (renamed(name), sort)).collect();
+            let binders: Vec<_> =
+                parts.binders.iter().map(|&(name, sort)| (renamed(name), sort)).collect();
             let head = match parts.head {
                 Head::Bound(name) => Head::Bound(rename(name)),
                 head => head,
@@ -173,7 +188,8 @@ fn clashing_names(script: &Script) -> Vec<Symbol> {
     let mut bound: FxHashSet<Symbol> = FxHashSet::default();
     // What a command declares as text, such as a datatype's selector, is known only by its uses.
     let mut uses: Vec<(Symbol, usize)> = Vec::new();
-    // A use with the name and the number of arguments of a pattern is of a constructor, which must keep its name.
+    // A use with the name and the number of arguments of a pattern is of a constructor, which must
+    // keep its name.
     let mut patterns: FxHashSet<(Symbol, usize)> = FxHashSet::default();
     for index in 0..script.terms.len() as u32 {
         let parts = script.terms.parts(TermId(index));
@@ -213,7 +229,8 @@ fn clashing_names(script: &Script) -> Vec<Symbol> {
     own
 }
 
-/// `root` with `build` applied to every subterm from the leaves up; its parts have rewritten arguments.
+/// `root` with `build` applied to every subterm from the leaves up; its parts have rewritten
+/// arguments.
 pub(crate) fn rewrite(
     terms: &mut Terms,
     root: TermId,
@@ -224,16 +241,23 @@ pub(crate) fn rewrite(
     let mut results: Vec<TermId> = (0..=root.0).map(TermId).collect();
     for index in (0..used.len()).filter(|&index| used[index]) {
         let parts = terms.parts(TermId(index as u32));
-        let arguments: Vec<TermId> = parts.arguments.iter().map(|argument| results[argument.0 as usize]).collect();
+        let arguments: Vec<TermId> =
+            parts.arguments.iter().map(|argument| results[argument.0 as usize]).collect();
         let (words, binders) = (parts.words.to_vec(), parts.binders.to_vec());
         let Parts { head, sort, .. } = parts;
-        results[index] = build(terms, Parts { head, sort, arguments: &arguments, words: &words, binders: &binders });
+        results[index] = build(
+            terms,
+            Parts { head, sort, arguments: &arguments, words: &words, binders: &binders },
+        );
     }
     results[root.0 as usize]
 }
 
 /// Inserts commands where declarations go.
-pub(super) fn insert_declarations(script: &mut Script, commands: impl IntoIterator<Item = Command>) {
+pub(super) fn insert_declarations(
+    script: &mut Script,
+    commands: impl IntoIterator<Item = Command>,
+) {
     let at = declaration_point(script);
     script.commands.splice(at..at, commands);
 }
@@ -248,50 +272,61 @@ mod tests {
     fn normalised(text: &str) -> Result<String, SeedError> {
         let options = ParseOptions { dialect: Some(Dialect::SmtLib26) };
         let script = normalise_seed(&parse(text, "test", &options).expect("a well-sorted script"))?;
-        Ok(print(&script, Dialect::SmtLib26, &PrintOptions::default()).expect("the dialect spells it"))
+        Ok(print(&script, Dialect::SmtLib26, &PrintOptions::default())
+            .expect("the dialect spells it"))
     }
 
     #[test]
     fn the_first_question_is_kept() {
-        let text = "(set-logic QF_S)(set-info :status sat)(declare-const a Int)(declare-const b Int)(push 1)\
-                    (assert (= b 1))(pop 1)(assert (! (= a 1) :named first))(check-sat-assuming ((= a 2)))\
-                    (get-model)(assert (= a 3))(check-sat)(exit)";
-        let expected = "(set-logic QF_S)\n(declare-fun a () Int)\n(assert (= a 1))\n(assert (= a 2))\n(check-sat)\n";
+        let text = "(set-logic QF_S)(set-info :status sat)(declare-const a Int)\
+                    (declare-const b Int)(push 1)(assert (= b 1))(pop 1)\
+                    (assert (! (= a 1) :named first))(check-sat-assuming ((= a 2)))(get-model)\
+                    (assert (= a 3))(check-sat)(exit)";
+        let expected = "(set-logic QF_S)\n(declare-fun a () Int)\n(assert (= a 1))\n\
+                        (assert (= a 2))\n(check-sat)\n";
         assert_eq!(normalised(text).as_deref(), Ok(expected));
     }
 
     #[test]
     fn global_declarations_and_names_outlast_their_level() {
-        let text = "(set-option :global-declarations true)(push 1)(declare-const x Int)(assert (! (= x 1) :named n))(pop 1)\
-                    (assert (not n))(check-sat)";
-        assert_eq!(normalised(text).as_deref(), Ok("(declare-fun x () Int)\n(assert (not (= x 1)))\n(check-sat)\n"));
+        let text = "(set-option :global-declarations true)(push 1)(declare-const x Int)\
+                    (assert (! (= x 1) :named n))(pop 1)(assert (not n))(check-sat)";
+        assert_eq!(
+            normalised(text).as_deref(),
+            Ok("(declare-fun x () Int)\n(assert (not (= x 1)))\n(check-sat)\n")
+        );
     }
 
     #[test]
     fn bound_variables_get_names_of_their_own() {
         let text = "(declare-const x Int)(assert (let ((x (+ x 1))) (= x 2)))(check-sat)";
-        let expected = "(declare-fun x () Int)\n(assert (let ((var0 (+ x 1))) (= var0 2)))\n(check-sat)\n";
+        let expected =
+            "(declare-fun x () Int)\n(assert (let ((var0 (+ x 1))) (= var0 2)))\n(check-sat)\n";
         assert_eq!(normalised(text).as_deref(), Ok(expected));
     }
 
     #[test]
     fn a_named_term_stands_for_its_name() {
-        let text = "(declare-const x Int)(assert (< 0 (! (+ x 1) :named n) n))(assert (= n 3))(check-sat)";
-        let expected = "(declare-fun x () Int)\n(assert (< 0 (+ x 1) (+ x 1)))\n(assert (= (+ x 1) 3))\n(check-sat)\n";
+        let text =
+            "(declare-const x Int)(assert (< 0 (! (+ x 1) :named n) n))(assert (= n 3))(check-sat)";
+        let expected = "(declare-fun x () Int)\n(assert (< 0 (+ x 1) (+ x 1)))\n\
+                        (assert (= (+ x 1) 3))\n(check-sat)\n";
         assert_eq!(normalised(text).as_deref(), Ok(expected));
     }
 
     #[test]
     fn a_tactic_s_question_and_a_reset_end_the_question() {
-        let text = "(declare-const x Int)(assert (= x 1))(check-sat-using smt)(reset)(declare-const x Bool)(assert x)(check-sat)";
+        let text = "(declare-const x Int)(assert (= x 1))(check-sat-using smt)(reset)\
+                    (declare-const x Bool)(assert x)(check-sat)";
         let expected = "(declare-fun x () Int)\n(assert (= x 1))\n(check-sat)\n";
         assert_eq!(normalised(text).as_deref(), Ok(expected));
     }
 
     #[test]
     fn variables_of_patterns_get_names_of_their_own() {
-        let text = "(declare-datatypes ((L 0)) (((nil) (cons (head Int) (tail L)))))(declare-const l L)\
-                    (declare-const x Int)(assert (= x (match l (((cons x t) (+ x 1)) (l x)))))(check-sat)";
+        let text = "(declare-datatypes ((L 0)) (((nil) (cons (head Int) (tail L)))))\
+                    (declare-const l L)(declare-const x Int)\
+                    (assert (= x (match l (((cons x t) (+ x 1)) (l x)))))(check-sat)";
         let text = normalised(text).expect("a seed");
         assert!(text.contains("(match l (((cons var1 t) (+ var1 1)) (var0 x)))"), "{text}");
         assert!(normalised(&text).is_ok());
@@ -299,32 +334,45 @@ mod tests {
 
     #[test]
     fn a_variable_hides_no_selector_and_constructors_keep_their_names() {
-        let list = "(declare-datatypes ((L 0)) (((nil) (cons (head Int) (tail L)))))(declare-const l L)";
+        let list =
+            "(declare-datatypes ((L 0)) (((nil) (cons (head Int) (tail L)))))(declare-const l L)";
         for (term, expected) in [
             ("(let ((head (head l))) head)", "(let ((var0 (head l))) var0)"),
-            ("(match l (((cons head t) head) (nil 0)))", "(match l (((cons var0 t) var0) (nil 0)))"),
-            ("(match l (((cons head var0) head) (nil 0)))", "(match l (((cons var1 var0) var1) (nil 0)))"),
+            (
+                "(match l (((cons head t) head) (nil 0)))",
+                "(match l (((cons var0 t) var0) (nil 0)))",
+            ),
+            (
+                "(match l (((cons head var0) head) (nil 0)))",
+                "(match l (((cons var1 var0) var1) (nil 0)))",
+            ),
             ("(match l ((nil 0) (head 1)))", "(match l ((nil 0) (var0 1)))"),
         ] {
-            let text = normalised(&format!("{list}(assert (= (head (cons 1 nil)) {term}))")).expect("a seed");
+            let text = normalised(&format!("{list}(assert (= (head (cons 1 nil)) {term}))"))
+                .expect("a seed");
             assert!(text.contains(expected), "{text}");
         }
     }
 
     #[test]
     fn a_variable_hides_no_symbol_of_an_unknown_command() {
-        let text = normalised("(declare-thing x Int)(assert (let ((x 1) (y x)) (= x y)))").expect("a seed");
+        let text = normalised("(declare-thing x Int)(assert (let ((x 1) (y x)) (= x y)))")
+            .expect("a seed");
         assert!(text.contains("(let ((var0 1) (y x)) (= var0 y))"), "{text}");
     }
 
     #[test]
     fn a_renamed_parameter_differs_from_the_others() {
-        let text = "(declare-const x Int)(define-fun f ((x Int) (var0 Int)) Int x)(assert (= x (f 1 2)))";
+        let text =
+            "(declare-const x Int)(define-fun f ((x Int) (var0 Int)) Int x)(assert (= x (f 1 2)))";
         assert!(normalised(text).expect("a seed").contains("((var1 Int) (var0 Int)) Int var1)"));
     }
 
     #[test]
     fn a_seed_asserts_something() {
-        assert_eq!(normalised("(declare-const x Int)(check-sat)(assert (= x 1))"), Err(SeedError::NoAssertion));
+        assert_eq!(
+            normalised("(declare-const x Int)(check-sat)(assert (= x 1))"),
+            Err(SeedError::NoAssertion)
+        );
     }
 }

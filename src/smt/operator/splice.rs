@@ -1,4 +1,5 @@
-//! Crossover for scripts of any theory: one script takes a term, the assertions or the settings of another.
+//! Crossover for scripts of any theory: one script takes a term, the assertions or the settings of
+//! another.
 
 use super::crossover::conjoined;
 use super::declarations::{assertion_point, tidy, widen_logic};
@@ -21,11 +22,16 @@ pub(crate) fn spliced(home: &Script, guest: &Script, rng: &mut FuzzRng) -> Optio
     if guest.commands.iter().any(|it| is_option(it) || it.has_tactic()) && chance(rng, SETTINGS) {
         return Some(with_settings(home, guest));
     }
-    // Both may have given the same name to a term, and a pattern would keep the old name of a renamed function.
+    // Both may have given the same name to a term, and a pattern would keep the old name of a
+    // renamed function.
     let mut guest = guest.clone();
     remove_annotations(&mut guest);
     let mut child = conjoined(home, &guest);
-    let received = child.assertions().count().checked_sub(home.assertions().count()).filter(|count| *count > 0)?;
+    let received = child
+        .assertions()
+        .count()
+        .checked_sub(home.assertions().count())
+        .filter(|count| *count > 0)?;
     if !chance(rng, ASSERTIONS) {
         graft(&mut child, received, rng)?;
     }
@@ -49,10 +55,14 @@ fn is_option(command: &Command) -> bool {
 /// `home` with the options and the tactic of `guest`.
 fn with_settings(home: &Script, guest: &Script) -> Script {
     let options = guest.commands.iter().filter(|it| is_option(it));
-    let mut commands: Vec<Command> = options.chain(home.commands.iter().filter(|it| !is_option(it))).cloned().collect();
+    let mut commands: Vec<Command> =
+        options.chain(home.commands.iter().filter(|it| !is_option(it))).cloned().collect();
     // A tactic ignores objectives.
-    let tactic =
-        guest.commands.iter().find(|it| it.has_tactic()).filter(|_| !commands.iter().any(Command::is_optimised));
+    let tactic = guest
+        .commands
+        .iter()
+        .find(|it| it.has_tactic())
+        .filter(|_| !commands.iter().any(Command::is_optimised));
     if let (Some(tactic), Some(last)) = (tactic, commands.last_mut())
         && (*last == Command::CheckSat || last.has_tactic())
     {
@@ -61,16 +71,20 @@ fn with_settings(home: &Script, guest: &Script) -> Script {
     Script { commands, terms: home.terms.clone() }
 }
 
-/// Removes the assertions that were received last, and puts one of their terms in the place of a term of its sort.
+/// Removes the assertions that were received last, and puts one of their terms in the place of a
+/// term of its sort.
 fn graft(script: &mut Script, received: usize, rng: &mut FuzzRng) -> Option<()> {
     let end = assertion_point(script);
-    let roots: Vec<TermId> = script.commands.drain(end.checked_sub(received)?..end).flat_map(|it| it.terms()).collect();
+    let roots: Vec<TermId> =
+        script.commands.drain(end.checked_sub(received)?..end).flat_map(|it| it.terms()).collect();
     let terms = &script.terms;
-    let mut given: Vec<TermId> = terms.subterms(roots.into_iter()).filter(|&it| is_movable(terms, it)).collect();
+    let mut given: Vec<TermId> =
+        terms.subterms(roots.into_iter()).filter(|&it| is_movable(terms, it)).collect();
     let fits = |terms: &Terms, place| {
         has_own_sort(terms, place) && given.iter().any(|&it| terms.sort(it) == terms.sort(place))
     };
-    let (position, old) = Occurrences::new(script, fits, is_free_place).draw(script, is_free_place, rng)?;
+    let (position, old) =
+        Occurrences::new(script, fits, is_free_place).draw(script, is_free_place, rng)?;
     given.retain(|&it| terms.sort(it) == terms.sort(old));
     position.replace(script, *pick(rng, &given)?);
     tidy(script);
@@ -88,12 +102,17 @@ mod tests {
 
     #[test]
     fn no_child_has_a_name_twice() {
-        let home = read("(declare-datatypes ((E 0)) (((a) (b))))(declare-const e E)(assert (! (= e b) :named n))");
+        let home = read(
+            "(declare-datatypes ((E 0)) (((a) (b))))(declare-const e E)\
+             (assert (! (= e b) :named n))",
+        );
         let guest = read("(declare-const a Int)(assert (> a 0))");
         let children = |guest: &Script| -> Vec<_> {
             (0..40).filter_map(|it| spliced(&home, guest, &mut rng_for(0, 0, it))).collect()
         };
-        let children = [children(&guest), children(&read("(declare-const p Bool)(assert (! p :named n))"))].concat();
+        let children =
+            [children(&guest), children(&read("(declare-const p Bool)(assert (! p :named n))"))]
+                .concat();
         assert!(children.len() >= 40);
         for child in &children {
             let text = print(child, Dialect::SmtLib26, &PrintOptions::default()).expect("text");
@@ -103,19 +122,28 @@ mod tests {
 
     #[test]
     fn children_are_well_sorted_and_take_each_kind_of_part() {
-        let home = read("(set-logic QF_LIA)(declare-const x Int)(push 1)(assert (> x 1))(check-sat)");
-        let guest =
-            read("(set-option :smt.mbqi false)(declare-const x String)(assert (= (str.len x) 7))(check-sat-using smt)");
-        let child = |slot| spliced(&home, &guest, &mut rng_for(0, 0, slot)).expect("both have an integer");
+        let home =
+            read("(set-logic QF_LIA)(declare-const x Int)(push 1)(assert (> x 1))(check-sat)");
+        let guest = read(
+            "(set-option :smt.mbqi false)(declare-const x String)(assert (= (str.len x) 7))\
+             (check-sat-using smt)",
+        );
+        let child =
+            |slot| spliced(&home, &guest, &mut rng_for(0, 0, slot)).expect("both have an integer");
         let texts: Vec<String> = (0..300)
-            .map(|slot| print(&child(slot), Dialect::SmtLib26, &PrintOptions::default()).expect("text"))
+            .map(|slot| {
+                print(&child(slot), Dialect::SmtLib26, &PrintOptions::default()).expect("text")
+            })
             .collect();
         for text in &texts {
             assert_eq!(read(text).queries().count(), 1, "{text}");
             assert!(!(text.contains("str.len") && text.contains("QF_LIA")), "{text}");
         }
-        for parts in [&["smt.mbqi", "(> x 1)", "check-sat-using"][..], &["(> x 1)", "(= (str.len"], &["(> x (str.len"]]
-        {
+        for parts in [
+            &["smt.mbqi", "(> x 1)", "check-sat-using"][..],
+            &["(> x 1)", "(= (str.len"],
+            &["(> x (str.len"],
+        ] {
             assert!(texts.iter().any(|text| parts.iter().all(|it| text.contains(it))), "{parts:?}");
         }
     }

@@ -1,7 +1,8 @@
-//! STORM: instances that one known assignment satisfies, so that a solver's `unsat` is wrong (Algorithm 1).
+//! STORM: instances that one known assignment satisfies, so that a solver's `unsat` is wrong
+//! (Algorithm 1).
 //!
-//! What is true of a sub-formula of the seed is given by whoever knows it, such as our own evaluator under an assignment:
-//! no solver is asked for the truth.
+//! What is true of a sub-formula of the seed is given by whoever knows it, such as our own
+//! evaluator under an assignment: no solver is asked for the truth.
 
 pub mod assignment;
 mod pool;
@@ -21,8 +22,8 @@ pub use pool::{Formula, Pools, depth, has_fragments};
 /// The bounds of Algorithm 1.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize, serde::Deserialize)]
 pub struct Bounds {
-    /// `D_max`: the deepest nesting of connectives in a formula of the pools; predicates have depth 0. An assertion that negates
-    /// a false formula is one level deeper, as in the paper.
+    /// `D_max`: the deepest nesting of connectives in a formula of the pools; predicates have
+    /// depth 0. An assertion that negates a false formula is one level deeper, as in the paper.
     pub depth: u32,
     /// `A_max`: the most assertions of an instance, at least 1.
     pub assertions: u32,
@@ -35,12 +36,14 @@ impl Default for Bounds {
     }
 }
 
-/// NC, the number of constructed formulas, by the size of the initial pool: ten times that, from 200 to 1500.
+/// NC, the number of constructed formulas, by the size of the initial pool: ten times that, from
+/// 200 to 1500.
 pub fn constructed_for(initial: usize) -> usize {
     (10 * initial).clamp(200, 1500)
 }
 
-/// NM, the number of instances of one seed, by the size of the initial pool: ten times that, from 300 to 1000.
+/// NM, the number of instances of one seed, by the size of the initial pool: ten times that, from
+/// 300 to 1000.
 pub fn instances_for(initial: usize) -> usize {
     (10 * initial).clamp(300, 1000)
 }
@@ -52,8 +55,9 @@ const CONJUNCTIONS: f64 = 0.5;
 /// The part of the places between two assertions of an incremental instance at which it asks.
 const QUESTIONS: f64 = 0.3;
 
-/// The seed as STORM takes it: no `let`, no annotations, and nothing that asks or ends; `None` if its `let`s share so much
-/// that they cannot be written out, or if a name has several meanings in it, one after the other.
+/// The seed as STORM takes it: no `let`, no annotations, and nothing that asks or ends; `None` if
+/// its `let`s share so much that they cannot be written out, or if a name has several meanings in
+/// it, one after the other.
 pub fn prepared(seed: &Script) -> Option<Script> {
     let mut names = FxHashSet::default();
     let has_meanings = seed.commands.iter().any(|command| match command {
@@ -103,9 +107,9 @@ impl Connectives {
 }
 
 impl Pools {
-    /// Phase 3: an instance of formulas of the pools, each asserted as it is if it holds, else negated, so that the
-    /// assignment satisfies it. An incremental one asks several times, among `push` and `pop`; the answer to each question
-    /// is `sat`.
+    /// Phase 3: an instance of formulas of the pools, each asserted as it is if it holds, else
+    /// negated, so that the assignment satisfies it. An incremental one asks several times, among
+    /// `push` and `pop`; the answer to each question is `sat`.
     pub fn instance(&self, bounds: Bounds, incremental: bool, rng: &mut FuzzRng) -> Script {
         let mut script = self.seed().clone();
         script.commands.retain(|command| !matches!(command, Command::Assert(_)));
@@ -121,7 +125,8 @@ impl Pools {
                 levels = levels - popped + 1;
             }
             let formula = self.draw(rng);
-            let term = if formula.holds { formula.term } else { self.negated(&mut script, formula.term) };
+            let term =
+                if formula.holds { formula.term } else { self.negated(&mut script, formula.term) };
             script.commands.push(Command::Assert(term));
         }
         script.commands.push(Command::CheckSat);

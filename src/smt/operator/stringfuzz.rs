@@ -1,8 +1,8 @@
-//! `StringFuzz`'s transformers (Blotsky, Mora, Berzish, Zheng, Kabir, Ganesh: *StringFuzz: A Fuzzer for String
-//! Solvers*, CAV 2018), one file each.
+//! `StringFuzz`'s transformers (Blotsky, Mora, Berzish, Zheng, Kabir, Ganesh: *StringFuzz: A Fuzzer
+//! for String Solvers*, CAV 2018), one file each.
 //!
-//! Unlike the paper's seven mutations they change a script everywhere at once. Every result is well-sorted; whether it
-//! is satisfiable may be another matter than before.
+//! Unlike the paper's seven mutations they change a script everywhere at once. Every result is
+//! well-sorted; whether it is satisfiable may be another matter than before.
 
 mod add;
 mod fuzz;
@@ -31,7 +31,11 @@ use super::mutation::{MUTATORS, Mutator};
 #[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
 pub struct Options {
     /// multiply: the factor
-    #[arg(long, default_value_t = Options::default().factor, value_parser = clap::value_parser!(u32).range(0..=10_000))]
+    #[arg(
+        long,
+        default_value_t = Options::default().factor,
+        value_parser = clap::value_parser!(u32).range(0..=10_000)
+    )]
     pub factor: u32,
     /// translate: exchange digits too
     #[arg(long)]
@@ -50,12 +54,14 @@ impl Default for Options {
     }
 }
 
-/// The most characters of a string, and repetitions of a loop, that multiplication leaves in offspring: without a bound
-/// each lineage doubles them without end, and a solver that is slow on a string of a million characters is no news.
+/// The most characters of a string, and repetitions of a loop, that multiplication leaves in
+/// offspring: without a bound each lineage doubles them without end, and a solver that is slow on a
+/// string of a million characters is no news.
 const MOST: u32 = 64;
 
-/// The paper's seven mutations, and the transformers as `StringFuzz` has them: what the offspring of our own variants are
-/// mutated by. Not `unprintable`: what it does to characters `fuzz` does too.
+/// The paper's seven mutations, and the transformers as `StringFuzz` has them: what the offspring
+/// of our own variants are mutated by. Not `unprintable`: what it does to characters `fuzz` does
+/// too.
 pub const WITH_TRANSFORMERS: [&dyn Mutator; 13] = {
     let [a, b, c, d, e, f, g] = MUTATORS;
     [
@@ -75,15 +81,18 @@ pub const WITH_TRANSFORMERS: [&dyn Mutator; 13] = {
     ]
 };
 
-/// What `StringFuzz`'s genetic search, `stringbreak`, mutates by. As it was published its `fuzz` and `graft` leave a script
-/// as it is, and only `add` and `pop` do anything; here they are the transformers of these names.
-pub const STRINGBREAK: [&dyn Mutator; 4] = [&Fuzz { re_range: false }, &Graft { str_to_re: false }, &Add, &Pop];
+/// What `StringFuzz`'s genetic search, `stringbreak`, mutates by. As it was published its `fuzz`
+/// and `graft` leave a script as it is, and only `add` and `pop` do anything; here they are the
+/// transformers of these names.
+pub const STRINGBREAK: [&dyn Mutator; 4] =
+    [&Fuzz { re_range: false }, &Graft { str_to_re: false }, &Add, &Pop];
 
 /// The two of those that do anything in the published `stringbreak`.
 pub(crate) const ADD_AND_POP: [&dyn Mutator; 2] = [&Add, &Pop];
 
 /// The names of the transformers, in the order of [`transformers`].
-pub const NAMES: [&str; 7] = ["fuzz", "graft", "multiply", "reverse", "rotate", "translate", "unprintable"];
+pub const NAMES: [&str; 7] =
+    ["fuzz", "graft", "multiply", "reverse", "rotate", "translate", "unprintable"];
 
 /// All transformers.
 pub fn transformers(options: &Options) -> [Box<dyn Mutator>; NAMES.len()] {

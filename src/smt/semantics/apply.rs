@@ -98,22 +98,32 @@ fn core(name: &str) -> Option<Rule> {
         "false" => Rule::Strict(|_| Ok(Value::Bool(false))),
         "not" => Rule::Strict(|call| Ok(Value::Bool(!call.boolean(0)?))),
         "xor" => Rule::Strict(|call| {
-            (0..call.arguments.len()).try_fold(false, |odd, at| Ok(odd ^ call.boolean(at)?)).map(Value::Bool)
+            (0..call.arguments.len())
+                .try_fold(false, |odd, at| Ok(odd ^ call.boolean(at)?))
+                .map(Value::Bool)
         }),
         _ => return None,
     })
 }
 
-/// Whether two values are equal. Arrays over an uninterpreted sort that differ in their defaults alone are equal if
-/// all its elements are entries, which values do not tell.
-pub(super) fn equal(left: &Value, right: &Value, languages: &RefCell<Languages>) -> Result<bool, Open> {
+/// Whether two values are equal. Arrays over an uninterpreted sort that differ in their defaults
+/// alone are equal if all its elements are entries, which values do not tell.
+pub(super) fn equal(
+    left: &Value,
+    right: &Value,
+    languages: &RefCell<Languages>,
+) -> Result<bool, Open> {
     if left == right {
         return Ok(true);
     }
     match (left, right) {
-        (Value::Regex(left), Value::Regex(right)) => regexes::equal(left, right, &mut languages.borrow_mut()),
+        (Value::Regex(left), Value::Regex(right)) => {
+            regexes::equal(left, right, &mut languages.borrow_mut())
+        }
         (Value::Array(left), Value::Array(right)) => arrays::equal(left, right, languages),
-        (Value::Sequence(left), Value::Sequence(right)) if left.items.len() == right.items.len() => {
+        (Value::Sequence(left), Value::Sequence(right))
+            if left.items.len() == right.items.len() =>
+        {
             let mut open = None;
             for (left, right) in left.items.iter().zip(&right.items) {
                 match equal(left, right, languages) {
@@ -128,7 +138,8 @@ pub(super) fn equal(left: &Value, right: &Value, languages: &RefCell<Languages>)
     }
 }
 
-/// Arguments by position. One that is missing or of another sort is what only lenient parsing lets through.
+/// Arguments by position. One that is missing or of another sort is what only lenient parsing lets
+/// through.
 impl<'a> Call<'a> {
     /// The operator has no semantics on such arguments.
     pub(super) fn unsupported(&self) -> Open {
@@ -140,35 +151,67 @@ impl<'a> Call<'a> {
     }
 
     fn boolean(&self, position: usize) -> Result<bool, Open> {
-        if let Value::Bool(value) = self.argument(position)? { Ok(*value) } else { Err(self.unsupported()) }
+        if let Value::Bool(value) = self.argument(position)? {
+            Ok(*value)
+        } else {
+            Err(self.unsupported())
+        }
     }
 
     fn integer(&self, position: usize) -> Result<&'a BigInt, Open> {
-        if let Value::Int(value) = self.argument(position)? { Ok(value) } else { Err(self.unsupported()) }
+        if let Value::Int(value) = self.argument(position)? {
+            Ok(value)
+        } else {
+            Err(self.unsupported())
+        }
     }
 
     fn real(&self, position: usize) -> Result<&'a BigRational, Open> {
-        if let Value::Real(value) = self.argument(position)? { Ok(value) } else { Err(self.unsupported()) }
+        if let Value::Real(value) = self.argument(position)? {
+            Ok(value)
+        } else {
+            Err(self.unsupported())
+        }
     }
 
     fn bits(&self, position: usize) -> Result<&'a BitVector, Open> {
-        if let Value::BitVector(value) = self.argument(position)? { Ok(value) } else { Err(self.unsupported()) }
+        if let Value::BitVector(value) = self.argument(position)? {
+            Ok(value)
+        } else {
+            Err(self.unsupported())
+        }
     }
 
     fn array(&self, position: usize) -> Result<&'a Array, Open> {
-        if let Value::Array(value) = self.argument(position)? { Ok(value) } else { Err(self.unsupported()) }
+        if let Value::Array(value) = self.argument(position)? {
+            Ok(value)
+        } else {
+            Err(self.unsupported())
+        }
     }
 
     fn text(&self, position: usize) -> Result<&'a [u32], Open> {
-        if let Value::String(value) = self.argument(position)? { Ok(value) } else { Err(self.unsupported()) }
+        if let Value::String(value) = self.argument(position)? {
+            Ok(value)
+        } else {
+            Err(self.unsupported())
+        }
     }
 
     fn language(&self, position: usize) -> Result<&'a Language, Open> {
-        if let Value::Regex(value) = self.argument(position)? { Ok(value) } else { Err(self.unsupported()) }
+        if let Value::Regex(value) = self.argument(position)? {
+            Ok(value)
+        } else {
+            Err(self.unsupported())
+        }
     }
 
     fn sequence(&self, position: usize) -> Result<&'a Arc<Sequence>, Open> {
-        if let Value::Sequence(value) = self.argument(position)? { Ok(value) } else { Err(self.unsupported()) }
+        if let Value::Sequence(value) = self.argument(position)? {
+            Ok(value)
+        } else {
+            Err(self.unsupported())
+        }
     }
 
     /// All arguments, of one sort.
@@ -177,7 +220,11 @@ impl<'a> Call<'a> {
     }
 
     /// A chainable relation: whether each argument is so related to the next.
-    fn chained<T>(&self, argument: fn(&Self, usize) -> Result<T, Open>, related: fn(&T, &T) -> bool) -> Outcome {
+    fn chained<T>(
+        &self,
+        argument: fn(&Self, usize) -> Result<T, Open>,
+        related: fn(&T, &T) -> bool,
+    ) -> Outcome {
         Ok(Value::Bool(self.all(argument)?.windows(2).all(|pair| related(&pair[0], &pair[1]))))
     }
 

@@ -1,4 +1,5 @@
-//! Ground evaluation: the value of every term under an interpretation, or why it has none. Never a guess.
+//! Ground evaluation: the value of every term under an interpretation, or why it has none. Never a
+//! guess.
 
 mod bounds;
 mod connective;
@@ -28,7 +29,8 @@ use symbols::Symbols;
 /// Why a term has no value here.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Open {
-    /// The standard leaves the value free, and the interpretation does not say what it is: a division by zero.
+    /// The standard leaves the value free, and the interpretation does not say what it is: a
+    /// division by zero.
     Free,
     /// The interpretation says nothing of this symbol.
     Silent(Symbol),
@@ -93,7 +95,8 @@ struct Context {
     scopes: Scopes,
 }
 
-/// Evaluates terms of a script. What it found is kept: a second question about the same closed term costs nothing.
+/// Evaluates terms of a script. What it found is kept: a second question about the same closed term
+/// costs nothing.
 #[derive(Debug)]
 pub struct Evaluator<'a> {
     script: &'a Terms,
@@ -106,21 +109,25 @@ pub struct Evaluator<'a> {
     closed: [Vec<Option<Outcome>>; 2],
     /// Open calls, the innermost last.
     contexts: Vec<Context>,
-    /// What is still to be done, the next last: an explicit stack, because terms nest deeper than threads' stacks.
+    /// What is still to be done, the next last: an explicit stack, because terms nest deeper than
+    /// threads' stacks.
     tasks: Vec<Task>,
     /// Outcomes that await the task that needs them.
     outcomes: Vec<Outcome>,
     steps: u64,
-    /// Bytes that computed values may still take, of all questions together: what was found is kept.
+    /// Bytes that computed values may still take, of all questions together: what was found is
+    /// kept.
     room: usize,
     /// How deep [`Evaluator::run`] is nested.
     nesting: u32,
 }
 
-/// Bytes of all values that one evaluator computes: a chain of concatenations takes the square of its length.
+/// Bytes of all values that one evaluator computes: a chain of concatenations takes the square of
+/// its length.
 const MOST_BYTES: usize = 256 << 20;
 
-/// How deep quantifiers (and arrays that are given as functions) may nest: each takes room on the thread's stack.
+/// How deep quantifiers (and arrays that are given as functions) may nest: each takes room on the
+/// thread's stack.
 const DEEPEST_NESTING: u32 = 60;
 
 impl<'a> Evaluator<'a> {
@@ -130,7 +137,11 @@ impl<'a> Evaluator<'a> {
     }
 
     /// The same, with other bounds on its work.
-    pub fn with_limits(script: &'a Script, interpretation: &'a Interpretation, limits: Limits) -> Self {
+    pub fn with_limits(
+        script: &'a Script,
+        interpretation: &'a Interpretation,
+        limits: Limits,
+    ) -> Self {
         Evaluator {
             script: &script.terms,
             interpretation,
@@ -147,8 +158,8 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// The value of a term of the script. Variables that are bound outside of the term are symbols of which nothing is
-    /// said.
+    /// The value of a term of the script. Variables that are bound outside of the term are symbols
+    /// of which nothing is said.
     ///
     /// # Errors
     /// Why it has none.
@@ -157,11 +168,13 @@ impl<'a> Evaluator<'a> {
         self.run(term)
     }
 
-    /// The values of all closed terms of the script's arena, by number; none of terms that are open.
+    /// The values of all closed terms of the script's arena, by number; none of terms that are
+    /// open.
     pub fn values(&mut self) -> Vec<Option<Outcome>> {
         let closed = |number: usize| self.script.is_closed(TermId(number as u32));
         let closed: Vec<bool> = (0..self.script.len()).map(closed).collect();
-        let value = |(number, closed): (usize, bool)| closed.then(|| self.value(TermId(number as u32)));
+        let value =
+            |(number, closed): (usize, bool)| closed.then(|| self.value(TermId(number as u32)));
         closed.into_iter().enumerate().map(value).collect()
     }
 
@@ -184,8 +197,10 @@ impl<'a> Evaluator<'a> {
     pub(super) fn open_let(&mut self, term: TermId) {
         let terms = self.terms();
         let parts = terms.parts(term);
-        let values: Vec<Outcome> =
-            parts.arguments[..parts.binders.len()].iter().map(|&value| self.value_here(value)).collect();
+        let values: Vec<Outcome> = parts.arguments[..parts.binders.len()]
+            .iter()
+            .map(|&value| self.value_here(value))
+            .collect();
         self.scopes().open(parts.binders.iter().map(|&(name, _)| name).zip(values));
     }
 
@@ -250,12 +265,13 @@ impl<'a> Evaluator<'a> {
 
     /// The value, if there is room for it.
     fn with_room(&mut self, value: Value) -> Outcome {
-        self.room = self.room.checked_sub(value.bytes()).ok_or(Open::GaveUp("values of 256 MB in all"))?;
+        self.room =
+            self.room.checked_sub(value.bytes()).ok_or(Open::GaveUp("values of 256 MB in all"))?;
         Ok(value)
     }
 
-    /// The place where the outcome of a term is kept: the innermost scope that binds one of its free variables; none
-    /// if a variable is not bound.
+    /// The place where the outcome of a term is kept: the innermost scope that binds one of its
+    /// free variables; none if a variable is not bound.
     fn place(&self, term: TermId) -> Option<u32> {
         let terms = self.terms();
         if terms.is_closed(term) {

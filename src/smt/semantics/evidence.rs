@@ -1,5 +1,5 @@
-//! Evidence: the atoms that decide a term's value. Of a false conjunction a false conjunct, of a true one all; and so on
-//! down through the connectives, bindings and annotations.
+//! Evidence: the atoms that decide a term's value. Of a false conjunction a false conjunct, of a
+//! true one all; and so on down through the connectives, bindings and annotations.
 
 use rustc_hash::FxHashSet;
 
@@ -33,7 +33,8 @@ enum Task {
     Leave(usize),
 }
 
-/// The atoms that decide the value of a term of the script, in the order in which they stand in it; the first `most`.
+/// The atoms that decide the value of a term of the script, in the order in which they stand in it;
+/// the first `most`.
 pub fn evidence(evaluator: &mut Evaluator<'_>, term: TermId, most: usize) -> Vec<Evidence> {
     let mut found = Vec::new();
     let mut bindings: Vec<Binding> = Vec::new();
@@ -59,9 +60,15 @@ pub fn evidence(evaluator: &mut Evaluator<'_>, term: TermId, most: usize) -> Vec
         match terms.head(term) {
             Head::Let => {
                 let parts = terms.parts(term);
-                let depths = |value: TermId| terms.free(value).map(|(name, _)| (name, evaluator.depth(name))).collect();
+                let depths = |value: TermId| {
+                    terms.free(value).map(|(name, _)| (name, evaluator.depth(name))).collect()
+                };
                 let bound = parts.binders.iter().zip(parts.arguments);
-                bindings.extend(bound.map(|(&(name, _), &value)| Binding { name, value, depths: depths(value) }));
+                bindings.extend(bound.map(|(&(name, _), &value)| Binding {
+                    name,
+                    value,
+                    depths: depths(value),
+                }));
                 evaluator.open_let(term);
                 stack.push(Task::Leave(parts.binders.len()));
                 stack.extend(parts.arguments.last().map(|&body| Task::Look(body)));
@@ -69,8 +76,11 @@ pub fn evidence(evaluator: &mut Evaluator<'_>, term: TermId, most: usize) -> Vec
             }
             Head::Bound(name) if terms.sort(term) == Sort::BOOL => {
                 let binding = bindings.iter().rev().find(|binding| binding.name == name);
-                // Its term means here what it meant there, unless one of its variables is bound anew.
-                let same = |binding: &&Binding| binding.depths.iter().all(|&(it, at)| evaluator.depth(it) == at);
+                // Its term means here what it meant there, unless one of its variables is bound
+                // anew.
+                let same = |binding: &&Binding| {
+                    binding.depths.iter().all(|&(it, at)| evaluator.depth(it) == at)
+                };
                 if let Some(binding) = binding.filter(same) {
                     stack.push(Task::Look(binding.value));
                     continue;
@@ -87,7 +97,8 @@ pub fn evidence(evaluator: &mut Evaluator<'_>, term: TermId, most: usize) -> Vec
             Head::Operator(_) | Head::Function(_) | Head::Verbatim(_) => terms.arguments(term),
             _ => &[],
         };
-        let arguments = shown.iter().map(|&argument| (argument, evaluator.value_here(argument))).collect();
+        let arguments =
+            shown.iter().map(|&argument| (argument, evaluator.value_here(argument))).collect();
         found.push(Evidence { term, outcome, arguments });
     }
     found
@@ -125,13 +136,16 @@ fn deciding(evaluator: &mut Evaluator<'_>, term: TermId, outcome: &Outcome) -> O
             let condition = *arguments.first()?;
             match evaluator.value_here(condition) {
                 Ok(condition_value) => {
-                    let branch = arguments.get(if condition_value.is_bool(true) { 1 } else { 2 })?;
+                    let branch =
+                        arguments.get(if condition_value.is_bool(true) { 1 } else { 2 })?;
                     vec![condition, *branch]
                 }
                 Err(_) => arguments.to_vec(),
             }
         }
-        ("=" | "distinct" | "xor", _) if arguments.iter().all(|&each| terms.sort(each) == Sort::BOOL) => {
+        ("=" | "distinct" | "xor", _)
+            if arguments.iter().all(|&each| terms.sort(each) == Sort::BOOL) =>
+        {
             arguments.to_vec()
         }
         _ => return None,
@@ -148,7 +162,10 @@ mod tests {
 
     /// The evidence for the only assertion where x is 7 and y is 2, as text.
     fn shown(assertion: &str) -> Vec<String> {
-        let text = format!("(declare-fun x () Int)(declare-fun y () Int)(declare-fun z () Int)(assert {assertion})");
+        let text = format!(
+            "(declare-fun x () Int)(declare-fun y () Int)(declare-fun z () Int)(assert \
+             {assertion})"
+        );
         let script = parse(&text, "test", &ParseOptions::default()).unwrap();
         let mut interpretation = Interpretation::new();
         interpretation.set(Symbol::new("x"), Value::int(7));
@@ -175,7 +192,10 @@ mod tests {
     #[test]
     fn evidence_goes_through_lets_and_annotations() {
         assert_eq!(shown("(let ((p (< x y)) (q true)) (! (and q p) :named n))"), ["(< x y) false"]);
-        assert_eq!(shown("(let ((a (+ x 1))) (let ((p (< a y))) (or p (= a 9))))"), ["(< a y) false", "(= a 9) false"]);
+        assert_eq!(
+            shown("(let ((a (+ x 1))) (let ((p (< a y))) (or p (= a 9))))"),
+            ["(< a y) false", "(= a 9) false"]
+        );
         // The binding's own name is bound anew, so that its term means something else inside.
         assert_eq!(shown("(let ((a true)) (let ((a (and a (< x y)))) a))"), ["a false"]);
     }
@@ -189,17 +209,27 @@ mod tests {
 
     #[test]
     fn after_a_let_a_name_means_what_it_meant_before() {
-        assert_eq!(shown("(let ((a 1)) (and (let ((a 2)) (= a 2)) (< a 2)))"), ["(= a 2) true", "(< a 2) true"]);
-        assert_eq!(shown("(let ((p (< y x))) (and (let ((p (< x 9))) p) p))"), ["(< x 9) true", "(< y x) true"]);
+        assert_eq!(
+            shown("(let ((a 1)) (and (let ((a 2)) (= a 2)) (< a 2)))"),
+            ["(= a 2) true", "(< a 2) true"]
+        );
+        assert_eq!(
+            shown("(let ((p (< y x))) (and (let ((p (< x 9))) p) p))"),
+            ["(< x 9) true", "(< y x) true"]
+        );
     }
 
     #[test]
     fn a_term_that_is_no_formula_is_not_taken_apart() {
-        for (term, expected) in [("(ite true 1 2)", "(ite true 1 2)"), ("(let ((a (+ 1 2))) a)", "a")] {
-            let script = parse(&format!("(assert (< {term} 0))"), "test", &ParseOptions::default()).unwrap();
+        for (term, expected) in
+            [("(ite true 1 2)", "(ite true 1 2)"), ("(let ((a (+ 1 2))) a)", "a")]
+        {
+            let script =
+                parse(&format!("(assert (< {term} 0))"), "test", &ParseOptions::default()).unwrap();
             let number = script.terms.arguments(script.assertions().next().unwrap())[0];
             let found = evidence(&mut Evaluator::new(&script, &Interpretation::new()), number, 10);
-            let show = |each: &Evidence| print_term(&script.terms, each.term, Dialect::SmtLib26).unwrap();
+            let show =
+                |each: &Evidence| print_term(&script.terms, each.term, Dialect::SmtLib26).unwrap();
             assert_eq!(found.iter().map(show).collect::<Vec<_>>(), [expected]);
         }
     }

@@ -1,4 +1,5 @@
-//! Interpretations: what a script's symbols stand for, and what partial operations yield where the standard is silent.
+//! Interpretations: what a script's symbols stand for, and what partial operations yield where the
+//! standard is silent.
 
 use std::collections::BTreeMap;
 
@@ -10,8 +11,9 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{TermId, Terms};
 
-/// The variable that marks a quantifier of the interpretation's arena as a function: only models give a
-/// `lambda` a value, so that their reader writes `(exists ((lambda Bool) (x S)) t)` for `(lambda ((x S)) t)`.
+/// The variable that marks a quantifier of the interpretation's arena as a function: only models
+/// give a `lambda` a value, so that their reader writes `(exists ((lambda Bool) (x S)) t)` for
+/// `(lambda ((x S)) t)`.
 pub(super) const LAMBDA: &str = "lambda";
 
 /// The operations whose value the standard leaves free at some arguments.
@@ -31,7 +33,8 @@ pub enum Partial {
 
 impl Partial {
     /// All of them.
-    pub const ALL: [Partial; 5] = [Partial::Div, Partial::Mod, Partial::Divide, Partial::Rem, Partial::Nth];
+    pub const ALL: [Partial; 5] =
+        [Partial::Div, Partial::Mod, Partial::Divide, Partial::Rem, Partial::Nth];
 
     /// The name under which Z3's models give its free points.
     pub fn name(self) -> &'static str {
@@ -152,21 +155,23 @@ impl Interpretation {
 
     /// The values of all constants, by name.
     pub fn values(&self) -> Vec<(Symbol, &Value)> {
-        let mut values: Vec<(Symbol, &Value)> = self.values.iter().map(|(&name, value)| (name, value)).collect();
+        let mut values: Vec<(Symbol, &Value)> =
+            self.values.iter().map(|(&name, value)| (name, value)).collect();
         values.sort_unstable_by_key(|(name, _)| *name);
         values
     }
 
     /// The functions and the constants that are given as terms, by name.
     pub fn functions(&self) -> Vec<(Symbol, &Function)> {
-        let mut functions: Vec<(Symbol, &Function)> = self.functions.iter().map(|(&name, it)| (name, it)).collect();
+        let mut functions: Vec<(Symbol, &Function)> =
+            self.functions.iter().map(|(&name, it)| (name, it)).collect();
         functions.sort_unstable_by_key(|(name, _)| *name);
         functions
     }
 
-    /// Gives every declared constant and function that has no value yet the default one of its sort: what a solver
-    /// leaves out of a model may be anything. Sorts that the script does not declare as uninterpreted get theirs only
-    /// from a theory.
+    /// Gives every declared constant and function that has no value yet the default one of its
+    /// sort: what a solver leaves out of a model may be anything. Sorts that the script does not
+    /// declare as uninterpreted get theirs only from a theory.
     pub fn complete(&mut self, script: &Script) {
         let datatypes = script.declares_datatypes();
         for declaration in script.declarations() {
@@ -175,7 +180,10 @@ impl Interpretation {
                 continue;
             }
             let uninterpreted = self.universe(declaration.sort).and_then(<[Value]>::first).cloned();
-            let Some(value) = uninterpreted.clone().or_else(|| Value::default_of(declaration.sort)) else { continue };
+            let Some(value) = uninterpreted.clone().or_else(|| Value::default_of(declaration.sort))
+            else {
+                continue;
+            };
             // A default may have elements that a listed universe lacks.
             let outside = uninterpreted.is_none() && !self.universes.is_empty();
             if (datatypes || outside) && mentions_unknown(declaration.sort) {
@@ -188,7 +196,9 @@ impl Interpretation {
                 continue;
             }
             let empty = || Function::Table { entries: BTreeMap::new(), default: None };
-            if let Function::Table { default, .. } = self.functions.entry(name).or_insert_with(empty) {
+            if let Function::Table { default, .. } =
+                self.functions.entry(name).or_insert_with(empty)
+            {
                 default.get_or_insert(value);
             }
         }

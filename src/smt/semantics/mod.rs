@@ -1,4 +1,5 @@
-//! Values and ground evaluation of terms: what a script means under an interpretation, said by no solver.
+//! Values and ground evaluation of terms: what a script means under an interpretation, said by no
+//! solver.
 
 pub mod sequence; // what operators do with sequences of anything
 pub mod string; // what they do with strings

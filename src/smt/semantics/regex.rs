@@ -1,10 +1,11 @@
 //! Regular languages: expressions in normal form, and the questions that terms ask about them.
 //!
-//! Values hold a [`Language`], an expression that owns its parts, and [`Languages`] answers questions about it. Within,
-//! a [`Regex`] is a handle into a pool, [`Regexes`], whose constructors (`regex/build.rs`) bring expressions into a
-//! normal form: equal normal forms are equal handles. Membership is decided by Brzozowski's derivatives
-//! (`regex/derivative.rs`), which know complement and intersection as well as union; emptiness and equivalence by
-//! exploring all of them (`regex/language.rs`). The number of derivatives can be astronomic, so every question has a
+//! Values hold a [`Language`], an expression that owns its parts, and [`Languages`] answers
+//! questions about it. Within, a [`Regex`] is a handle into a pool, [`Regexes`], whose constructors
+//! (`regex/build.rs`) bring expressions into a normal form: equal normal forms are equal handles.
+//! Membership is decided by Brzozowski's derivatives (`regex/derivative.rs`), which know complement
+//! and intersection as well as union; emptiness and equivalence by exploring all of them
+//! (`regex/language.rs`). The number of derivatives can be astronomic, so every question has a
 //! [`Budget`]. Nothing here recurses: an expression may be nested as deep as memory goes.
 
 use std::hash::{Hash, Hasher};
@@ -28,8 +29,9 @@ mod languages;
 mod repetition;
 mod search;
 
-/// A regular language as an expression in normal form. Handles of one pool are equal if and only if their normal forms
-/// are; different normal forms may still be one language, which [`Regexes::equivalent`] decides.
+/// A regular language as an expression in normal form. Handles of one pool are equal if and only if
+/// their normal forms are; different normal forms may still be one language, which
+/// [`Regexes::equivalent`] decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Regex(u32);
 
@@ -64,7 +66,8 @@ enum Node {
     Epsilon,
     /// One character of the set with this number, which is not empty.
     Class(u32),
-    /// A word of the first, then one of the second. The first is itself a concatenation only if it is a long one.
+    /// A word of the first, then one of the second. The first is itself a concatenation only if it
+    /// is a long one.
     Concat(Regex, Regex),
     /// At least two operands, sorted, different.
     Union(List),
@@ -72,7 +75,8 @@ enum Node {
     Intersection(List),
     Complement(Regex),
     Star(Regex),
-    /// From `low` to `high` words of the body; any number from `low` on without `high`. Neither a star nor an option.
+    /// From `low` to `high` words of the body; any number from `low` on without `high`. Neither a
+    /// star nor an option.
     Loop {
         body: Regex,
         low: u32,
@@ -85,8 +89,8 @@ enum Node {
 struct Facts {
     /// Whether the empty word is in the language.
     nullable: bool,
-    /// Whether the expression has neither complement nor intersection. Then it is not empty unless it is
-    /// [`Regex::NONE`], and the bounds of the lengths are exact.
+    /// Whether the expression has neither complement nor intersection. Then it is not empty unless
+    /// it is [`Regex::NONE`], and the bounds of the lengths are exact.
     positive: bool,
     /// Whether the form of the expression shows a word of the language.
     inhabited: bool,
@@ -161,8 +165,11 @@ impl Regexes {
     /// If the pool would hold 2^32 nodes, which no machine's memory does.
     fn intern(&mut self, node: Node) -> Regex {
         let hash = self.hash(node);
-        if let Some(&index) = self.table.find(hash, |&index| self.equal(self.nodes[index as usize].0, node)) {
-            // The operands of a list that is already there are the last ones: nobody needs them twice.
+        if let Some(&index) =
+            self.table.find(hash, |&index| self.equal(self.nodes[index as usize].0, node))
+        {
+            // The operands of a list that is already there are the last ones: nobody needs them
+            // twice.
             if let Node::Union(list) | Node::Intersection(list) = node {
                 self.operands.truncate(list.start as usize);
             }
@@ -195,13 +202,16 @@ impl Regexes {
             (Node::Concat(left, left_rest), Node::Concat(right, right_rest)) => {
                 left == right && left_rest == right_rest
             }
-            (Node::Union(left), Node::Union(right)) | (Node::Intersection(left), Node::Intersection(right)) => {
+            (Node::Union(left), Node::Union(right))
+            | (Node::Intersection(left), Node::Intersection(right)) => {
                 self.list(left) == self.list(right)
             }
-            (Node::Complement(left), Node::Complement(right)) | (Node::Star(left), Node::Star(right)) => left == right,
-            (Node::Loop { body, low, high }, Node::Loop { body: other, low: other_low, high: other_high }) => {
-                (body, low, high) == (other, other_low, other_high)
-            }
+            (Node::Complement(left), Node::Complement(right))
+            | (Node::Star(left), Node::Star(right)) => left == right,
+            (
+                Node::Loop { body, low, high },
+                Node::Loop { body: other, low: other_low, high: other_high },
+            ) => (body, low, high) == (other, other_low, other_high),
             _ => false,
         }
     }
@@ -209,11 +219,22 @@ impl Regexes {
     fn facts_of(&self, node: Node) -> Facts {
         let shortest_of = |regex: &Regex| self.facts(*regex).shortest;
         let longest_of = |regex: &Regex| self.facts(*regex).longest;
-        let all_positive = |list: &[Regex]| list.iter().all(|&operand| self.facts(operand).positive);
+        let all_positive =
+            |list: &[Regex]| list.iter().all(|&operand| self.facts(operand).positive);
         match node {
-            Node::None => Facts { nullable: false, positive: true, inhabited: false, shortest: u32::MAX, longest: 0 },
-            Node::Epsilon => Facts { nullable: true, positive: true, inhabited: true, shortest: 0, longest: 0 },
-            Node::Class(_) => Facts { nullable: false, positive: true, inhabited: true, shortest: 1, longest: 1 },
+            Node::None => Facts {
+                nullable: false,
+                positive: true,
+                inhabited: false,
+                shortest: u32::MAX,
+                longest: 0,
+            },
+            Node::Epsilon => {
+                Facts { nullable: true, positive: true, inhabited: true, shortest: 0, longest: 0 }
+            }
+            Node::Class(_) => {
+                Facts { nullable: false, positive: true, inhabited: true, shortest: 1, longest: 1 }
+            }
             Node::Concat(first, second) => {
                 let (first, second) = (self.facts(first), self.facts(second));
                 Facts {

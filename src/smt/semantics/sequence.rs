@@ -1,8 +1,9 @@
 //! The operators that sequences of any sort share with strings, which are sequences of code points.
 //!
-//! The functions follow the theory of Unicode strings of SMT-LIB 2.6, and cvc5 (`update`) and Z3 (`last_index_of`) for
-//! what the standard lacks. Positions are integers of any size, as in terms; whatever lies outside a sequence has the
-//! value that the standard gives it, but for [`nth`], which the standard leaves free.
+//! The functions follow the theory of Unicode strings of SMT-LIB 2.6, and cvc5 (`update`) and Z3
+//! (`last_index_of`) for what the standard lacks. Positions are integers of any size, as in terms;
+//! whatever lies outside a sequence has the value that the standard gives it, but for [`nth`],
+//! which the standard leaves free.
 
 use num_bigint::BigInt;
 use thiserror::Error;
@@ -11,8 +12,8 @@ use self::finder::Finder;
 
 mod finder;
 
-/// The most elements that a value may have: terms of a few lines can ask for strings that no memory holds, since each
-/// nested `str.replace_all` may square a length.
+/// The most elements that a value may have: terms of a few lines can ask for strings that no memory
+/// holds, since each nested `str.replace_all` may square a length.
 pub const MAX_LENGTH: usize = 1 << 20;
 
 /// A value would have more than [`MAX_LENGTH`] elements.
@@ -54,13 +55,14 @@ pub fn at<'a, T>(sequence: &'a [T], position: &BigInt) -> &'a [T] {
     index(position).and_then(|first| sequence.get(first..=first)).unwrap_or_default()
 }
 
-/// `seq.nth`: the element at a position. Outside, the term may have any value, the same for equal arguments.
+/// `seq.nth`: the element at a position. Outside, the term may have any value, the same for equal
+/// arguments.
 pub fn nth<'a, T>(sequence: &'a [T], position: &BigInt) -> Option<&'a T> {
     sequence.get(index(position)?)
 }
 
-/// `str.substr`: at most `count` elements from position `start` on; empty if `start` lies outside or `count` is not
-/// positive.
+/// `str.substr`: at most `count` elements from position `start` on; empty if `start` lies outside
+/// or `count` is not positive.
 pub fn substring<'a, T>(sequence: &'a [T], start: &BigInt, count: &BigInt) -> &'a [T] {
     let Some(rest) = index(start).and_then(|start| sequence.get(start..)) else { return &[] };
     if count.sign() != num_bigint::Sign::Plus {
@@ -85,8 +87,9 @@ pub fn contains<T: PartialEq>(haystack: &[T], needle: &[T]) -> bool {
     Finder::new(needle).find(haystack).is_some()
 }
 
-/// `str.indexof`: the first position from `start` on at which `needle` occurs, or -1. The empty sequence occurs at
-/// every position including the length; a `start` beyond that has no occurrence after it.
+/// `str.indexof`: the first position from `start` on at which `needle` occurs, or -1. The empty
+/// sequence occurs at every position including the length; a `start` beyond that has no occurrence
+/// after it.
 pub fn index_of<T: PartialEq>(haystack: &[T], needle: &[T], start: &BigInt) -> BigInt {
     let found = index(start).and_then(|start| {
         let rest = haystack.get(start..)?;
@@ -95,8 +98,8 @@ pub fn index_of<T: PartialEq>(haystack: &[T], needle: &[T], start: &BigInt) -> B
     position(found)
 }
 
-/// `str.last_indexof`: the last position at which `needle` occurs, or -1. The empty sequence occurs last at the
-/// length.
+/// `str.last_indexof`: the last position at which `needle` occurs, or -1. The empty sequence occurs
+/// last at the length.
 pub fn last_index_of<T: PartialEq>(haystack: &[T], needle: &[T]) -> BigInt {
     // The first occurrence in the reversed sequence.
     let reversed = |sequence| <[T]>::iter(sequence).rev().collect::<Vec<&T>>();
@@ -104,24 +107,32 @@ pub fn last_index_of<T: PartialEq>(haystack: &[T], needle: &[T]) -> BigInt {
     position(found.map(|from_end| haystack.len() - needle.len() - from_end))
 }
 
-/// `str.replace`: `sequence` with the first occurrence of `pattern` replaced. The empty pattern occurs first before
-/// everything, so that its replacement is prepended.
+/// `str.replace`: `sequence` with the first occurrence of `pattern` replaced. The empty pattern
+/// occurs first before everything, so that its replacement is prepended.
 ///
 /// # Errors
 /// [`TooLong`].
-pub fn replace<T: Clone + PartialEq>(sequence: &[T], pattern: &[T], by: &[T]) -> Result<Vec<T>, TooLong> {
+pub fn replace<T: Clone + PartialEq>(
+    sequence: &[T],
+    pattern: &[T],
+    by: &[T],
+) -> Result<Vec<T>, TooLong> {
     match Finder::new(pattern).find(sequence) {
         Some(at) => concat(&[&sequence[..at], by, &sequence[at + pattern.len()..]]),
         None => Ok(sequence.to_vec()),
     }
 }
 
-/// `str.replace_all`: `sequence` with all occurrences of `pattern` replaced, from left to right. The empty pattern
-/// changes nothing.
+/// `str.replace_all`: `sequence` with all occurrences of `pattern` replaced, from left to right.
+/// The empty pattern changes nothing.
 ///
 /// # Errors
 /// [`TooLong`].
-pub fn replace_all<T: Clone + PartialEq>(sequence: &[T], pattern: &[T], by: &[T]) -> Result<Vec<T>, TooLong> {
+pub fn replace_all<T: Clone + PartialEq>(
+    sequence: &[T],
+    pattern: &[T],
+    by: &[T],
+) -> Result<Vec<T>, TooLong> {
     if pattern.is_empty() {
         return Ok(sequence.to_vec());
     }
@@ -144,8 +155,8 @@ pub fn reverse<T: Clone>(sequence: &[T]) -> Vec<T> {
     sequence.iter().rev().cloned().collect()
 }
 
-/// `str.update`: `sequence` with what stands from a position on overwritten by `by`, as far as the sequence goes.
-/// A position outside changes nothing.
+/// `str.update`: `sequence` with what stands from a position on overwritten by `by`, as far as the
+/// sequence goes. A position outside changes nothing.
 pub fn update<T: Clone>(sequence: &[T], position: &BigInt, by: &[T]) -> Vec<T> {
     let mut result = sequence.to_vec();
     if let Some(rest) = index(position).and_then(|start| result.get_mut(start..)) {

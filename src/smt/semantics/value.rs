@@ -39,8 +39,8 @@ pub enum Value {
     Array(Arc<Array>),
     /// A finite sequence.
     Sequence(Arc<Sequence>),
-    /// An element of an uninterpreted sort, by the name that a solver gave it: `A!val!0`, `@uc_A_0`, `@A_0`. Elements
-    /// with different names are different.
+    /// An element of an uninterpreted sort, by the name that a solver gave it: `A!val!0`,
+    /// `@uc_A_0`, `@A_0`. Elements with different names are different.
     Abstract(Sort, Symbol),
 }
 
@@ -89,9 +89,9 @@ impl Value {
         }
     }
 
-    /// Some value of the sort, always the same: `false`, zero, the empty string. None of sorts whose values have no
-    /// representation here. A sort that no theory has is taken for an uninterpreted one: the caller knows whether the
-    /// script declares it as a datatype.
+    /// Some value of the sort, always the same: `false`, zero, the empty string. None of sorts
+    /// whose values have no representation here. A sort that no theory has is taken for an
+    /// uninterpreted one: the caller knows whether the script declares it as a datatype.
     pub fn default_of(sort: Sort) -> Option<Value> {
         match sort {
             Sort::BOOL => return Some(Value::Bool(false)),
@@ -102,11 +102,17 @@ impl Value {
             _ => {}
         }
         let expression = sort.expression();
-        match (expression.name.as_str(), expression.indices.as_slice(), expression.arguments.as_slice()) {
+        match (
+            expression.name.as_str(),
+            expression.indices.as_slice(),
+            expression.arguments.as_slice(),
+        ) {
             ("BitVec", &[width], []) => (width <= BitVector::WIDEST).then(|| Value::bits(width, 0)),
-            ("Array", [], &[index, element]) => {
-                Some(Value::Array(Arc::new(Array::constant(index, element, Value::default_of(element)?))))
-            }
+            ("Array", [], &[index, element]) => Some(Value::Array(Arc::new(Array::constant(
+                index,
+                element,
+                Value::default_of(element)?,
+            )))),
             ("Seq", [], &[element]) => Some(Value::sequence(element, Vec::new())),
             (name, [], _) if !table().sort_names().contains(&expression.name) => {
                 Some(Value::Abstract(sort, Symbol::new(&format!("{name}!val!0"))))
@@ -126,7 +132,9 @@ impl Value {
         match self {
             Value::Bool(_) | Value::Regex(_) | Value::Abstract(..) => 0,
             Value::Int(number) => of_bits(number.bits()),
-            Value::Real(number) => of_bits(number.numer().bits().saturating_add(number.denom().bits())),
+            Value::Real(number) => {
+                of_bits(number.numer().bits().saturating_add(number.denom().bits()))
+            }
             Value::String(text) => size_of_val(&**text),
             Value::BitVector(bits) => of_bits(u64::from(bits.width())),
             Value::Array(array) => array.entries().len() * 2 * size_of::<Value>(),

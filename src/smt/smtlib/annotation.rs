@@ -15,7 +15,9 @@ pub fn name_in(attributes: &str) -> Option<Symbol> {
             TokenKind::LeftParenthesis => depth += 1,
             TokenKind::RightParenthesis => depth = depth.saturating_sub(1),
             TokenKind::Symbol if follows && depth == 0 => return Some(Symbol::new(text)),
-            TokenKind::QuotedSymbol if follows && depth == 0 => return Some(Symbol::new(&text[1..text.len() - 1])),
+            TokenKind::QuotedSymbol if follows && depth == 0 => {
+                return Some(Symbol::new(&text[1..text.len() - 1]));
+            }
             _ => {}
         }
         follows = token.kind == TokenKind::Keyword && text == ":named";

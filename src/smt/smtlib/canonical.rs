@@ -1,9 +1,11 @@
-//! A script's fingerprint: equal for scripts that differ only in variable names and in the order of their assertions.
+//! A script's fingerprint: equal for scripts that differ only in variable names and in the order of
+//! their assertions.
 //!
-//! Colour refinement separates the declared symbols by how they are used, individualisation breaks the ties that are
-//! left, and then the script is hashed with each symbol's number in place of its name. The last step alone decides the
-//! result, so different scripts collide only by chance (2⁻¹²⁸): imperfect tie-breaking can at worst give two equal
-//! scripts two fingerprints. Arguments of commutative operators keep their order: a solver sees it too.
+//! Colour refinement separates the declared symbols by how they are used, individualisation breaks
+//! the ties that are left, and then the script is hashed with each symbol's number in place of its
+//! name. The last step alone decides the result, so different scripts collide only by chance
+//! (2⁻¹²⁸): imperfect tie-breaking can at worst give two equal scripts two fingerprints. Arguments
+//! of commutative operators keep their order: a solver sees it too.
 
 mod lanes;
 
@@ -15,19 +17,21 @@ use super::symbol::Symbol;
 use super::term::{Head, TermId};
 use lanes::{Lanes, mix};
 
-/// How many symbols are individualised one by one; ties beyond are broken by the order of declaration. Scripts with
-/// more interchangeable symbols than this are large seeds, which campaigns do not duplicate.
+/// How many symbols are individualised one by one; ties beyond are broken by the order of
+/// declaration. Scripts with more interchangeable symbols than this are large seeds, which
+/// campaigns do not duplicate.
 const MAXIMUM_INDIVIDUALISATIONS: usize = 64;
 
-/// How many members of a tied class are tried, to find the one that a renamed script would choose too.
+/// How many members of a tied class are tried, to find the one that a renamed script would choose
+/// too.
 const MAXIMUM_CANDIDATES: usize = 8;
 
 /// Marks a node that is no occurrence of a declared symbol.
 const NO_SYMBOL: u32 = u32::MAX;
 
-/// The fingerprint of `script`: equal for scripts that are the same up to renaming of declared symbols and up to the
-/// order of assertions between the same commands; different for all others, but for a chance of 2⁻¹²⁸. The same in
-/// every process with the same theories loaded.
+/// The fingerprint of `script`: equal for scripts that are the same up to renaming of declared
+/// symbols and up to the order of assertions between the same commands; different for all others,
+/// but for a chance of 2⁻¹²⁸. The same in every process with the same theories loaded.
 pub fn canonical_hash(script: &Script) -> u128 {
     let mut labelling = Labelling::new(script);
     let colours = labelling.discrete();
@@ -42,7 +46,8 @@ struct Labelling<'a> {
     shapes: Vec<u64>,
     /// Per node: the declared symbol at its head, or [`NO_SYMBOL`].
     symbols: Vec<u32>,
-    /// The terms of commands, each with what tells its place; assertions between the same commands have the same.
+    /// The terms of commands, each with what tells its place; assertions between the same commands
+    /// have the same.
     roots: Vec<(TermId, u64)>,
     /// The commands without names and terms, in order.
     skeleton: Lanes,
@@ -54,8 +59,11 @@ struct Labelling<'a> {
 impl<'a> Labelling<'a> {
     fn new(script: &'a Script) -> Self {
         let declarations: Vec<&Declaration> = script.declarations().collect();
-        let numbers: FxHashMap<Symbol, u32> =
-            declarations.iter().enumerate().map(|(number, each)| (each.name, number as u32)).collect();
+        let numbers: FxHashMap<Symbol, u32> = declarations
+            .iter()
+            .enumerate()
+            .map(|(number, each)| (each.name, number as u32))
+            .collect();
         let terms = &script.terms;
         let mut shapes = Vec::with_capacity(terms.len());
         let mut symbols = Vec::with_capacity(terms.len());
@@ -90,7 +98,9 @@ impl<'a> Labelling<'a> {
                     continue;
                 }
                 Command::Declare(_) => continue,
-                Command::SetLogic(logic) => self.skeleton.absorb(mix(1) ^ text_hash(logic.as_str())),
+                Command::SetLogic(logic) => {
+                    self.skeleton.absorb(mix(1) ^ text_hash(logic.as_str()))
+                }
                 Command::Define(definition) => self.define(definition, 2),
                 Command::DefineRecursive(list) => list.iter().for_each(|each| self.define(each, 3)),
                 Command::CheckSat => self.skeleton.absorb(mix(4)),
@@ -123,7 +133,8 @@ impl<'a> Labelling<'a> {
 
     /// One colour for each declared symbol, all different, that do not depend on names.
     fn discrete(&mut self) -> Vec<u64> {
-        let mut colours: Vec<u64> = self.declarations.iter().map(|each| declaration_hash(each)).collect();
+        let mut colours: Vec<u64> =
+            self.declarations.iter().map(|each| declaration_hash(each)).collect();
         self.refine(&mut colours);
         for step in 0..MAXIMUM_INDIVIDUALISATIONS.min(colours.len()) {
             let Some(class) = self.smallest_tied_class(&colours) else { break };
@@ -143,8 +154,8 @@ impl<'a> Labelling<'a> {
         colours
     }
 
-    /// The members of the tied class with the smallest colour, in order of declaration; `None` if no two symbols tie.
-    /// Symbols that no command uses may tie: exchanging them changes nothing.
+    /// The members of the tied class with the smallest colour, in order of declaration; `None` if
+    /// no two symbols tie. Symbols that no command uses may tie: exchanging them changes nothing.
     fn smallest_tied_class(&self, colours: &[u64]) -> Option<Vec<usize>> {
         let mut used = vec![false; colours.len()];
         for (node, &symbol) in self.symbols.iter().enumerate() {
@@ -152,13 +163,15 @@ impl<'a> Labelling<'a> {
                 used[symbol as usize] = true;
             }
         }
-        let mut sorted: Vec<u64> = colours.iter().zip(&used).filter(|(_, used)| **used).map(|(&c, _)| c).collect();
+        let mut sorted: Vec<u64> =
+            colours.iter().zip(&used).filter(|(_, used)| **used).map(|(&c, _)| c).collect();
         sorted.sort_unstable();
         let tied = sorted.windows(2).find(|pair| pair[0] == pair[1])?[0];
         Some((0..colours.len()).filter(|&member| used[member] && colours[member] == tied).collect())
     }
 
-    /// Splits the colour classes by the contexts that the symbols occur in, until no class splits any more.
+    /// Splits the colour classes by the contexts that the symbols occur in, until no class splits
+    /// any more.
     fn refine(&mut self, colours: &mut [u64]) {
         let mut classes = class_count(colours);
         loop {
@@ -166,7 +179,8 @@ impl<'a> Labelling<'a> {
             self.hash_contexts();
             let mut next: Vec<u64> = colours.iter().map(|&colour| mix(colour)).collect();
             for (node, &symbol) in self.symbols.iter().enumerate() {
-                // A term that no command reaches is left over from an earlier version of the script.
+                // A term that no command reaches is left over from an earlier version of the
+                // script.
                 if symbol != NO_SYMBOL && self.down[node] != 0 {
                     let colour = &mut next[symbol as usize];
                     *colour = colour.wrapping_add(mix(self.down[node]));
@@ -208,14 +222,17 @@ impl<'a> Labelling<'a> {
                 continue;
             }
             let here = mix(self.down[node] ^ self.up[node].rotate_left(32));
-            for (position, argument) in self.script.terms.arguments(TermId(node as u32)).iter().enumerate() {
+            for (position, argument) in
+                self.script.terms.arguments(TermId(node as u32)).iter().enumerate()
+            {
                 let context = &mut self.down[argument.0 as usize];
                 *context = context.wrapping_add(mix(here.wrapping_add(position as u64 + 1)));
             }
         }
     }
 
-    /// The hash of the whole script with numbers for names: the order of the colours numbers the symbols.
+    /// The hash of the whole script with numbers for names: the order of the colours numbers the
+    /// symbols.
     fn fingerprint(&self, colours: &[u64]) -> u128 {
         let mut order: Vec<usize> = (0..colours.len()).collect();
         order.sort_by_key(|&symbol| (declaration_hash(self.declarations[symbol]), colours[symbol]));
@@ -237,8 +254,11 @@ impl<'a> Labelling<'a> {
             }
             hashes.push(hash);
         }
-        let mut roots: Vec<(u64, u128)> =
-            self.roots.iter().map(|&(term, place)| (place, hashes[term.0 as usize].finish())).collect();
+        let mut roots: Vec<(u64, u128)> = self
+            .roots
+            .iter()
+            .map(|&(term, place)| (place, hashes[term.0 as usize].finish()))
+            .collect();
         roots.sort_unstable();
         for (place, hash) in roots {
             whole.absorb(place);
@@ -249,7 +269,8 @@ impl<'a> Labelling<'a> {
     }
 }
 
-/// A node's hash without its arguments and without a declared name, and the declared symbol at its head.
+/// A node's hash without its arguments and without a declared name, and the declared symbol at its
+/// head.
 fn shape_of(script: &Script, term: TermId, numbers: &FxHashMap<Symbol, u32>) -> (u64, u32) {
     let parts = script.terms.parts(term);
     let mut symbol = NO_SYMBOL;
@@ -286,7 +307,8 @@ fn shape_of(script: &Script, term: TermId, numbers: &FxHashMap<Symbol, u32>) -> 
 }
 
 fn declaration_hash(declaration: &Declaration) -> u64 {
-    let parameters = declaration.parameters.iter().fold(1, |hash, &sort| mix(hash ^ sort_hash(sort)));
+    let parameters =
+        declaration.parameters.iter().fold(1, |hash, &sort| mix(hash ^ sort_hash(sort)));
     mix(parameters ^ sort_hash(declaration.sort).rotate_left(17))
 }
 
@@ -304,8 +326,13 @@ fn sort_hash(sort: Sort) -> u64 {
             let named = expression
                 .indices
                 .iter()
-                .fold(text_hash(expression.name.as_str()), |hash, &index| mix(hash ^ (u64::from(index) + 1)));
-            expression.arguments.iter().fold(named, |hash, &argument| mix(hash.rotate_left(9) ^ sort_hash(argument)))
+                .fold(text_hash(expression.name.as_str()), |hash, &index| {
+                    mix(hash ^ (u64::from(index) + 1))
+                });
+            expression
+                .arguments
+                .iter()
+                .fold(named, |hash, &argument| mix(hash.rotate_left(9) ^ sort_hash(argument)))
         }
     }
 }

@@ -6,12 +6,15 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 
 /// How operators and string literals are spelled. Structure and commands are the same in all three.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Debug, Default, Serialize, Deserialize,
+)]
 pub enum Dialect {
     /// Z3-str 1 and 2: `(Concat x y)`, and `\"` for a quote inside a literal.
     #[serde(rename = "smtlib-2.0")]
     SmtLib20,
-    /// What Z3 4.8.10 and CVC4 1.6 both read: `(str.to.int x)`, `(re.loop r 1 2)`, C-style escapes such as `\x5c`.
+    /// What Z3 4.8.10 and CVC4 1.6 both read: `(str.to.int x)`, `(re.loop r 1 2)`, C-style escapes
+    /// such as `\x5c`.
     #[serde(rename = "smtlib-2.5")]
     SmtLib25,
     /// The standard: `(str.to_int x)`, `((_ re.loop 1 2) r)`, and `\u{5c}` as the only escape.

@@ -8,7 +8,8 @@ pub fn expression_length(text: &str) -> Option<usize> {
         match byte {
             b'(' => depth += 1,
             b')' => depth = depth.checked_sub(1)?,
-            // A doubled quote inside a string ends one string and begins the next: no harm for balance.
+            // A doubled quote inside a string ends one string and begins the next: no harm for
+            // balance.
             b'"' | b'|' => {
                 bytes.by_ref().find(|&(_, other)| other == byte)?;
                 if byte == b'"' && bytes.peek().is_some_and(|&(_, next)| next == b'"') {
@@ -21,7 +22,10 @@ pub fn expression_length(text: &str) -> Option<usize> {
             }
             _ if byte.is_ascii_whitespace() => continue,
             _ => {
-                while bytes.next_if(|&(_, next)| !next.is_ascii_whitespace() && !b"()\"|".contains(&next)).is_some() {}
+                while bytes
+                    .next_if(|&(_, next)| !next.is_ascii_whitespace() && !b"()\"|".contains(&next))
+                    .is_some()
+                {}
             }
         }
         if depth == 0 {
@@ -31,8 +35,9 @@ pub fn expression_length(text: &str) -> Option<usize> {
     None
 }
 
-/// The text without what stands between quotes in the expressions that it prints: what a solver says in words of its own, not
-/// in those of a script. Errors and `(:keyword …)` are its own words; so is what follows an expression that does not end.
+/// The text without what stands between quotes in the expressions that it prints: what a solver
+/// says in words of its own, not in those of a script. Errors and `(:keyword …)` are its own words;
+/// so is what follows an expression that does not end.
 pub fn own_words(text: &str) -> String {
     let mut own = String::with_capacity(text.len());
     let mut rest = text;
@@ -41,7 +46,8 @@ pub fn own_words(text: &str) -> String {
         own.push_str(&rest[..start]);
         rest = &rest[start..];
         let inside = rest.trim_start_matches('(');
-        let is_printed = rest.starts_with('(') && !inside.starts_with("error") && !inside.starts_with(':');
+        let is_printed =
+            rest.starts_with('(') && !inside.starts_with("error") && !inside.starts_with(':');
         let length = if is_printed { expression_length(rest) } else { None };
         match length {
             Some(length) => unquoted(&rest[..length], &mut own),
@@ -86,9 +92,16 @@ mod tests {
 
     #[test]
     fn what_is_quoted_in_a_model_is_not_said_by_the_solver() {
-        let model = "sat\n(\n  (define-fun s () String \"an internal\nerror\")\n)\n(error \"out of memory\")\n";
-        assert_eq!(own_words(model), "sat\n(\n  (define-fun s () String \"\")\n)\n(error \"out of memory\")\n");
-        assert_eq!(own_words("((s \"memout\") (|Fatal failure| 1))\nunknown\n"), "((s \"\") (|| 1))\nunknown\n");
+        let model = "sat\n(\n  (define-fun s () String \"an internal\nerror\")\n)\n\
+                     (error \"out of memory\")\n";
+        assert_eq!(
+            own_words(model),
+            "sat\n(\n  (define-fun s () String \"\")\n)\n(error \"out of memory\")\n"
+        );
+        assert_eq!(
+            own_words("((s \"memout\") (|Fatal failure| 1))\nunknown\n"),
+            "((s \"\") (|| 1))\nunknown\n"
+        );
         let reason = "unknown\n(:reason-unknown \"memout\")\n";
         assert_eq!(own_words(reason), reason);
         let cut = "sat\n((s \"abc\nFatal failure within x\n";

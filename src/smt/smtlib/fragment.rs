@@ -1,4 +1,5 @@
-//! Fragments: what every solver of a comparison accepts, so that no solver answers by rejecting the question.
+//! Fragments: what every solver of a comparison accepts, so that no solver answers by rejecting the
+//! question.
 
 mod arithmetic;
 mod violation;
@@ -14,8 +15,9 @@ use arithmetic::{is_linear, is_of_differences};
 
 pub use violation::Violation;
 
-/// The operators that Z3's string solver `z3str3` 4.8.10 or CVC4 1.6, the paper's pair, does not accept or does not support in
-/// the logic `QF_S`, as measured. CVC4 1.6 has no `div`, `mod` and `abs` there.
+/// The operators that Z3's string solver `z3str3` 4.8.10 or CVC4 1.6, the paper's pair, does not
+/// accept or does not support in the logic `QF_S`, as measured. CVC4 1.6 has no `div`, `mod` and
+/// `abs` there.
 pub const REJECTED_BY_PAPER_PAIR: [&str; 20] = [
     "str.replace_all",
     "str.replace_re",
@@ -58,8 +60,8 @@ pub struct Fragment {
     pub logic: Symbol,
     /// The operators that both accept in that logic and that both dialects can spell.
     pub operators: OperatorSet,
-    /// The sorts that variables may have; `None` for all but `RegLan`, whose variables no solver declares, and for those
-    /// that a script declares where there are functions.
+    /// The sorts that variables may have; `None` for all but `RegLan`, whose variables no solver
+    /// declares, and for those that a script declares where there are functions.
     pub variable_sorts: Option<Vec<Sort>>,
     /// The dialects that a script must be printable in.
     pub dialects: Vec<Dialect>,
@@ -82,8 +84,9 @@ pub struct Fragment {
 }
 
 impl Fragment {
-    /// What two solvers accept together: the operators of `logic`'s theories without those that either rejects
-    /// (names as in [`OperatorSet::from_names`]) and those that either dialect cannot spell.
+    /// What two solvers accept together: the operators of `logic`'s theories without those that
+    /// either rejects (names as in [`OperatorSet::from_names`]) and those that either dialect
+    /// cannot spell.
     ///
     /// # Errors
     /// A rejected name that is neither an operator nor a theory.
@@ -102,7 +105,9 @@ impl Fragment {
             .filter(|&op| {
                 let signature = op.signature();
                 !signature.extension
-                    && theories.as_ref().is_none_or(|names| names.contains(&signature.theory.as_str()))
+                    && theories
+                        .as_ref()
+                        .is_none_or(|names| names.contains(&signature.theory.as_str()))
                     && dialects.iter().all(|&dialect| signature.spelling(dialect).is_some())
             })
             .collect::<OperatorSet>()
@@ -115,11 +120,15 @@ impl Fragment {
         Fragment {
             logic: Symbol::new(logic),
             variable_sorts: theories
-                .is_some_and(|names| !functions && names.iter().all(|name| STRING_THEORIES.contains(name)))
+                .is_some_and(|names| {
+                    !functions && names.iter().all(|name| STRING_THEORIES.contains(name))
+                })
                 .then(|| vec![Sort::STRING, Sort::INT, Sort::BOOL]),
             dialects: dialects.to_vec(),
-            linear: !all && !["NIA", "NRA", "NIRA"].iter().any(|nonlinear| letters.ends_with(nonlinear)),
-            differences: !all && ["IDL", "RDL"].iter().any(|differences| letters.ends_with(differences)),
+            linear: !all
+                && !["NIA", "NRA", "NIRA"].iter().any(|nonlinear| letters.ends_with(nonlinear)),
+            differences: !all
+                && ["IDL", "RDL"].iter().any(|differences| letters.ends_with(differences)),
             quantifiers: !logic.starts_with("QF_"),
             functions,
             largest_code_point: if unicode { 0x2_FFFF } else { 0xFF },
@@ -133,9 +142,11 @@ impl Fragment {
     /// The fragment of the paper's pair, `z3str3` 4.8.10 and CVC4 1.6, in `QF_S` and SMT-LIB 2.5.
     ///
     /// # Panics
-    /// If the built-in theories lose an operator of `REJECTED_BY_PAPER_PAIR`, which a test excludes.
+    /// If the built-in theories lose an operator of `REJECTED_BY_PAPER_PAIR`, which a test
+    /// excludes.
     pub fn paper() -> Fragment {
-        let mut rejected = OperatorSet::from_names(REJECTED_BY_PAPER_PAIR).expect("the names are in the table");
+        let mut rejected =
+            OperatorSet::from_names(REJECTED_BY_PAPER_PAIR).expect("the names are in the table");
         rejected.extend(beyond_the_standard());
         Fragment::build(rejected, &[Dialect::SmtLib25], "QF_S")
     }
@@ -165,7 +176,8 @@ impl Fragment {
         Fragment { operators, alternatives, ..self.clone() }
     }
 
-    /// The fragment with what `script` needs added to it, but for arithmetic beyond differences in a logic of these.
+    /// The fragment with what `script` needs added to it, but for arithmetic beyond differences in
+    /// a logic of these.
     #[must_use]
     pub fn admitting(&self, script: &Script) -> Fragment {
         let mut wider = self.clone();
@@ -173,14 +185,18 @@ impl Fragment {
             match violation {
                 Violation::Operator(name) => {
                     wider.operators.extend(table().named(name).iter().copied());
-                    wider.alternatives = table().operators().map(|op| alternatives(op, &wider.operators)).collect();
+                    wider.alternatives =
+                        table().operators().map(|op| alternatives(op, &wider.operators)).collect();
                 }
                 Violation::NonLinear(_) => wider.linear = false,
                 Violation::CodePoint(character, _) => wider.largest_code_point = character,
                 Violation::Quantifier(_) => wider.quantifiers = true,
                 Violation::Function(_) => wider.functions = true,
-                Violation::VariableSort(..) if wider.variable_sorts.is_some() => wider.variable_sorts = None,
-                // Whoever writes another form may write any: nobody can tell what the solvers take for a difference.
+                Violation::VariableSort(..) if wider.variable_sorts.is_some() => {
+                    wider.variable_sorts = None
+                }
+                // Whoever writes another form may write any: nobody can tell what the solvers take
+                // for a difference.
                 Violation::NoDifference(_) => break,
                 _ if wider.strict => wider.strict = false,
                 _ => break,
@@ -191,10 +207,13 @@ impl Fragment {
 
     /// Whether the solvers read an operator that takes any number of arguments with more than two.
     pub fn may_chain(&self, op: Op) -> bool {
-        op.signature().associativity.is_none() || !self.strict || !NEVER_CHAINED.contains(&op.name())
+        op.signature().associativity.is_none()
+            || !self.strict
+            || !NEVER_CHAINED.contains(&op.name())
     }
 
-    /// The other operators of the fragment that may take the arguments of some application of `op` to the same sort.
+    /// The other operators of the fragment that may take the arguments of some application of `op`
+    /// to the same sort.
     pub fn alternatives(&self, op: Op) -> &[Op] {
         self.alternatives.get(op.index()).map_or(&[], Vec::as_slice)
     }
@@ -211,12 +230,15 @@ impl Fragment {
                 Command::Assert(term) => used[term.0 as usize] = true,
                 Command::Declare(declaration) if declaration.parameters.is_empty() => {
                     let sort = declaration.sort;
-                    let admitted = self.variable_sorts.as_ref().is_none_or(|sorts| sorts.contains(&sort));
+                    let admitted =
+                        self.variable_sorts.as_ref().is_none_or(|sorts| sorts.contains(&sort));
                     if !admitted || (sort == Sort::REGLAN && self.strict) {
                         return Err(Violation::VariableSort(declaration.name, sort));
                     }
                 }
-                Command::Declare(declaration) if !self.functions => return Err(Violation::Function(declaration.name)),
+                Command::Declare(declaration) if !self.functions => {
+                    return Err(Violation::Function(declaration.name));
+                }
                 Command::Define(definition) => {
                     used[definition.body.0 as usize] = true;
                     defined.push(definition.name);
@@ -242,19 +264,34 @@ impl Fragment {
     }
 
     /// Checks one node; its arguments are checked on their own.
-    fn admits_term(&self, terms: &Terms, parts: &Parts<'_>, defined: &[Symbol]) -> Result<(), Violation> {
+    fn admits_term(
+        &self,
+        terms: &Terms,
+        parts: &Parts<'_>,
+        defined: &[Symbol],
+    ) -> Result<(), Violation> {
         match parts.head {
             Head::Literal(LiteralKind::String) => {
                 match parts.words.iter().find(|&&character| character > self.largest_code_point) {
-                    Some(&character) => Err(Violation::CodePoint(character, self.largest_code_point)),
+                    Some(&character) => {
+                        Err(Violation::CodePoint(character, self.largest_code_point))
+                    }
                     None => Ok(()),
                 }
             }
             Head::Operator(op) => self.admits_application(terms, op, parts),
-            Head::Function(name) if !self.functions && !defined.contains(&name) => Err(Violation::Function(name)),
-            Head::Forall | Head::Exists if !self.quantifiers => Err(Violation::Quantifier(self.logic)),
-            Head::Verbatim(name) | Head::Binder(name) if self.strict => Err(Violation::Unknown(name)),
-            Head::Constant(name) if self.strict && parts.sort.is_function() => Err(Violation::Unknown(name)),
+            Head::Function(name) if !self.functions && !defined.contains(&name) => {
+                Err(Violation::Function(name))
+            }
+            Head::Forall | Head::Exists if !self.quantifiers => {
+                Err(Violation::Quantifier(self.logic))
+            }
+            Head::Verbatim(name) | Head::Binder(name) if self.strict => {
+                Err(Violation::Unknown(name))
+            }
+            Head::Constant(name) if self.strict && parts.sort.is_function() => {
+                Err(Violation::Unknown(name))
+            }
             Head::Application if self.strict => Err(Violation::Application),
             Head::Match if self.strict => Err(Violation::Match),
             _ => Ok(()),
@@ -265,7 +302,12 @@ impl Fragment {
     ///
     /// # Errors
     /// What is against it.
-    pub fn admits_application(&self, terms: &Terms, op: Op, parts: &Parts<'_>) -> Result<(), Violation> {
+    pub fn admits_application(
+        &self,
+        terms: &Terms,
+        op: Op,
+        parts: &Parts<'_>,
+    ) -> Result<(), Violation> {
         if !self.operators.contains(op) {
             return Err(Violation::Operator(op.name()));
         }
@@ -296,14 +338,17 @@ impl Fragment {
             return Err(Violation::LoopBounds(op.name()));
         }
         // Only operators that every sort has could take regular expressions as values.
-        if !signature.variables.is_empty() && arguments.last().is_some_and(|&each| terms.sort(each) == Sort::REGLAN) {
+        if !signature.variables.is_empty()
+            && arguments.last().is_some_and(|&each| terms.sort(each) == Sort::REGLAN)
+        {
             return Err(Violation::RegexValue(op.name()));
         }
         Ok(())
     }
 }
 
-/// The operators of `among` whose signatures do not rule out that they take what `op` takes to what it gives.
+/// The operators of `among` whose signatures do not rule out that they take what `op` takes to what
+/// it gives.
 fn alternatives(op: Op, among: &OperatorSet) -> Vec<Op> {
     let own = op.signature();
     if own.parameters.is_empty() || !own.literal_arguments.is_empty() || !among.contains(op) {
@@ -318,7 +363,11 @@ fn alternatives(op: Op, among: &OperatorSet) -> Vec<Op> {
                 && signature.indices.len() == own.indices.len()
                 && signature.literal_arguments.is_empty()
                 && may_be_equal(&signature.result, &own.result)
-                && signature.parameters.iter().zip(&own.parameters).all(|(one, another)| may_be_equal(one, another))
+                && signature
+                    .parameters
+                    .iter()
+                    .zip(&own.parameters)
+                    .all(|(one, another)| may_be_equal(one, another))
         })
         .collect()
 }
@@ -331,8 +380,8 @@ fn may_be_equal(one: &SortPattern, other: &SortPattern) -> bool {
     }
 }
 
-/// The letters of logic names and the theories that they stand for. Longer names first, so that `SEQ` is not read as
-/// `S`, and `AX` not as `A`.
+/// The letters of logic names and the theories that they stand for. Longer names first, so that
+/// `SEQ` is not read as `S`, and `AX` not as `A`.
 const LETTERS: [(&str, &[&str]); 15] = [
     ("AX", &["ArraysEx"]),
     ("UF", &[]),
@@ -351,7 +400,8 @@ const LETTERS: [(&str, &[&str]); 15] = [
     ("A", &["ArraysEx"]),
 ];
 
-/// The theories of a logic; `None` for all of them (`ALL`, or a name that is not built like the standard's).
+/// The theories of a logic; `None` for all of them (`ALL`, or a name that is not built like the
+/// standard's).
 fn theories_of(logic: &str) -> Option<Vec<&'static str>> {
     let mut rest = logic.strip_prefix("QF_").unwrap_or(logic);
     let mut theories = vec!["Core"];
@@ -369,7 +419,11 @@ fn literals_in_order(terms: &Terms, arguments: &[TermId]) -> bool {
         (Head::Literal(LiteralKind::String), &[character]) => Some(character),
         _ => None,
     };
-    arguments.iter().map(character).collect::<Option<Vec<u32>>>().is_some_and(|characters| characters.is_sorted())
+    arguments
+        .iter()
+        .map(character)
+        .collect::<Option<Vec<u32>>>()
+        .is_some_and(|characters| characters.is_sorted())
 }
 
 #[cfg(test)]

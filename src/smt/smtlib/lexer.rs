@@ -117,8 +117,8 @@ pub struct Lexer<'a> {
 }
 
 impl<'a> Lexer<'a> {
-    /// A lexer at the start of `text`. With `backslash_quotes` (SMT-LIB 2.0), a backslash in a string literal makes
-    /// the next character part of it, even a quote.
+    /// A lexer at the start of `text`. With `backslash_quotes` (SMT-LIB 2.0), a backslash in a
+    /// string literal makes the next character part of it, even a quote.
     pub fn new(text: &'a str, backslash_quotes: bool) -> Self {
         Lexer { text, position: 0, backslash_quotes, error: None }
     }
@@ -154,7 +154,9 @@ impl<'a> Lexer<'a> {
             match bytes.get(position) {
                 None => return Some(self.token(TokenKind::End, position, position)),
                 Some(&byte) if CLASS[byte as usize] & SPACE != 0 => position += 1,
-                Some(b';') => position += bytes[position..].iter().take_while(|&&byte| byte != b'\n').count(),
+                Some(b';') => {
+                    position += bytes[position..].iter().take_while(|&&byte| byte != b'\n').count()
+                }
                 Some(&byte) => break byte,
             }
         };
@@ -166,8 +168,11 @@ impl<'a> Lexer<'a> {
             b'|' => self.quoted(position),
             b':' => self.keyword(position),
             b'#' => self.bits(position),
-            0x1b => self.unexpected(position, "a token of SMT-LIB (remove the terminal's colour codes)"),
-            b'`' => self.unexpected(position, "a token of SMT-LIB (remove the Markdown around the script)"),
+            0x1b => {
+                self.unexpected(position, "a token of SMT-LIB (remove the terminal's colour codes)")
+            }
+            b'`' => self
+                .unexpected(position, "a token of SMT-LIB (remove the Markdown around the script)"),
             _ if is_symbol_byte(byte) => {
                 let end = self.skip(position, SYMBOL);
                 Some(self.token(TokenKind::Symbol, position, end))
@@ -198,7 +203,8 @@ impl<'a> Lexer<'a> {
             None => TokenKind::End.description().to_owned(),
         };
         // Past the offending character, so that a caller who goes on does not meet it again.
-        self.position = position + self.text.get(position..).and_then(|t| t.chars().next()).map_or(0, char::len_utf8);
+        self.position = position
+            + self.text.get(position..).and_then(|t| t.chars().next()).map_or(0, char::len_utf8);
         self.error = Some(Box::new(LexicalError { start: position, found, expected }));
         None
     }
@@ -219,7 +225,9 @@ impl<'a> Lexer<'a> {
         if bytes.get(end) == Some(&b'.') {
             end = self.skip(end + 1, DIGIT);
             kind = TokenKind::Decimal;
-        } else if bytes.get(end) == Some(&b'/') && bytes.get(end + 1).is_some_and(u8::is_ascii_digit) {
+        } else if bytes.get(end) == Some(&b'/')
+            && bytes.get(end + 1).is_some_and(u8::is_ascii_digit)
+        {
             end = self.skip(end + 1, DIGIT);
             kind = TokenKind::Rational;
         }
@@ -239,7 +247,8 @@ impl<'a> Lexer<'a> {
                 Some(b'\\') if self.backslash_quotes && position + 1 < bytes.len() => {
                     position += 2;
                     // The next character may be longer than a byte.
-                    position += bytes[position..].iter().take_while(|&&byte| byte & 0xC0 == 0x80).count();
+                    position +=
+                        bytes[position..].iter().take_while(|&&byte| byte & 0xC0 == 0x80).count();
                 }
                 Some(_) => position += 1,
                 None => return self.unfinished(start, "a '\"' that ends the string literal"),
@@ -292,7 +301,10 @@ pub fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
     }
     let before = &text[..offset];
     let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
-    (before.bytes().filter(|&byte| byte == b'\n').count() + 1, before[line_start..].chars().count() + 1)
+    (
+        before.bytes().filter(|&byte| byte == b'\n').count() + 1,
+        before[line_start..].chars().count() + 1,
+    )
 }
 
 #[cfg(test)]
@@ -335,7 +347,10 @@ mod tests {
 
     #[test]
     fn literals_may_hold_raw_newlines_and_a_lone_backslash() {
-        assert_eq!(kinds("\"a\nb\" \"\\\""), [(TokenKind::String, "\"a\nb\""), (TokenKind::String, "\"\\\"")]);
+        assert_eq!(
+            kinds("\"a\nb\" \"\\\""),
+            [(TokenKind::String, "\"a\nb\""), (TokenKind::String, "\"\\\"")]
+        );
     }
 
     #[test]

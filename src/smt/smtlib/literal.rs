@@ -1,9 +1,9 @@
 //! String literals: source text ⇄ code points, in each dialect.
 //!
-//! The three readings, as solvers have them: SMT-LIB 2.6 knows `\u{X}` and `\uXXXX` and takes any other backslash as
-//! it is; 2.5 (Z3 4.8.10, CVC4 1.6) reads C-style escapes; 2.0 is like 2.5 and also knows `\"`. A doubled quote is a
-//! quote in all of them. CVC4 1.6 alone reads `\u{41}` as `u{41}`; we read it as Z3 does, which is what its author
-//! meant.
+//! The three readings, as solvers have them: SMT-LIB 2.6 knows `\u{X}` and `\uXXXX` and takes any
+//! other backslash as it is; 2.5 (Z3 4.8.10, CVC4 1.6) reads C-style escapes; 2.0 is like 2.5 and
+//! also knows `\"`. A doubled quote is a quote in all of them. CVC4 1.6 alone reads `\u{41}` as
+//! `u{41}`; we read it as Z3 does, which is what its author meant.
 
 use std::borrow::Cow;
 
@@ -13,7 +13,8 @@ use super::lexer::{Lexer, TokenKind};
 /// The largest code point of a string (SMT-LIB 2.6, theory of Unicode strings).
 pub const LARGEST_CODE_POINT: u32 = 0x2_FFFF;
 
-/// Appends the code points that a literal stands for. `source` is what stands between its outer quotes.
+/// Appends the code points that a literal stands for. `source` is what stands between its outer
+/// quotes.
 ///
 /// # Errors
 /// A character above [`LARGEST_CODE_POINT`].
@@ -26,7 +27,9 @@ pub fn read(source: &str, dialect: Dialect, out: &mut Vec<u32>) -> Result<(), ch
     while let Some(character) = rest.chars().next() {
         let (code_point, length) = match character {
             '"' => (u32::from('"'), if rest.starts_with("\"\"") { 2 } else { 1 }),
-            '\\' if dialect == Dialect::SmtLib26 => unicode_escape(rest).unwrap_or((u32::from('\\'), 1)),
+            '\\' if dialect == Dialect::SmtLib26 => {
+                unicode_escape(rest).unwrap_or((u32::from('\\'), 1))
+            }
             '\\' => unicode_escape(rest).unwrap_or_else(|| c_escape(rest)),
             _ => (u32::from(character), character.len_utf8()),
         };
@@ -57,7 +60,8 @@ fn unicode_escape(text: &str) -> Option<(u32, usize)> {
     (code_point <= LARGEST_CODE_POINT).then_some((code_point, length))
 }
 
-/// A C-style escape: its code point and its length. What is none stands for the character after the backslash.
+/// A C-style escape: its code point and its length. What is none stands for the character after the
+/// backslash.
 fn c_escape(text: &str) -> (u32, usize) {
     let after = &text[1..];
     let Some(character) = after.chars().next() else { return (u32::from('\\'), 1) };
@@ -70,7 +74,9 @@ fn c_escape(text: &str) -> (u32, usize) {
         'a' => 0x07,
         'b' => 0x08,
         'x' => {
-            let digits = after.get(1..3).filter(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit()));
+            let digits = after
+                .get(1..3)
+                .filter(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit()));
             return match digits.and_then(|digits| u32::from_str_radix(digits, 16).ok()) {
                 Some(code_point) => (code_point, 4),
                 None => (u32::from('x'), 2),
@@ -101,7 +107,8 @@ pub fn write(code_points: &[u32], dialect: Dialect, out: &mut String) -> Result<
     out.push('"');
     let mut rest = code_points;
     while let Some(&code_point) = rest.first() {
-        // Characters that stand for themselves go in runs: they are almost all, and one at a time is slow.
+        // Characters that stand for themselves go in runs: they are almost all, and one at a time
+        // is slow.
         let mut run = [0_u8; 32];
         let mut length = 0;
         while length < run.len()
@@ -134,8 +141,8 @@ pub fn write(code_points: &[u32], dialect: Dialect, out: &mut String) -> Result<
     Ok(())
 }
 
-/// Rewrites the string literals of a verbatim text (a command, the attributes of an annotation) for another dialect;
-/// everything else stays as it is.
+/// Rewrites the string literals of a verbatim text (a command, the attributes of an annotation) for
+/// another dialect; everything else stays as it is.
 ///
 /// # Errors
 /// A code point that the other dialect cannot write.
@@ -152,7 +159,8 @@ pub fn translate(text: &str, from: Dialect, to: Dialect) -> Result<Cow<'_, str>,
         if token.kind == TokenKind::String {
             code_points.clear();
             let body = &text[start + 1..end - 1];
-            // All dialects read the rest alike, raw line ends included, and what need not change stays verbatim.
+            // All dialects read the rest alike, raw line ends included, and what need not change
+            // stays verbatim.
             let differs = body.contains(['\\', '"']) || !body.is_ascii();
             if differs && read(body, from, &mut code_points).is_ok() {
                 out.push_str(&text[copied..start]);
@@ -187,9 +195,18 @@ mod tests {
     fn smt_lib_2_6_knows_only_unicode_escapes() {
         let read = |source| text(source, Dialect::SmtLib26);
         assert_eq!(read(r"\u{41}\u0042\u{1F600}"), "AB\u{1F600}");
-        for verbatim in
-            [r"\x41", r"\n", r"\\", r"\u", r"\u41", r"\u{}", r"\u{123456}", r"\u{30000}", r"\u{4g}", r"\u00e"]
-        {
+        for verbatim in [
+            r"\x41",
+            r"\n",
+            r"\\",
+            r"\u",
+            r"\u41",
+            r"\u{}",
+            r"\u{123456}",
+            r"\u{30000}",
+            r"\u{4g}",
+            r"\u00e",
+        ] {
             assert_eq!(read(verbatim), verbatim);
         }
         assert_eq!(read(r#"a""b"#), "a\"b");
@@ -228,7 +245,8 @@ mod tests {
     fn what_is_written_is_read_back() {
         for dialect in Dialect::ALL {
             let last = if dialect == Dialect::SmtLib26 { 0x3000 } else { 0xFF };
-            let code_points: Vec<u32> = (0..=last).chain([u32::from('\\'), u32::from('u'), u32::from('"')]).collect();
+            let code_points: Vec<u32> =
+                (0..=last).chain([u32::from('\\'), u32::from('u'), u32::from('"')]).collect();
             let mut source = String::new();
             write(&code_points, dialect, &mut source).unwrap();
             let mut back = Vec::new();

@@ -27,8 +27,9 @@ impl OperatorSet {
         table().operators().collect()
     }
 
-    /// The operators that have one of these names: a spelling of an operator in any dialect (all its overloads, or with
-    /// `NAME/N` those of N indices, as in `re.loop/1`), or a theory such as `Ints` (all its operators).
+    /// The operators that have one of these names: a spelling of an operator in any dialect (all
+    /// its overloads, or with `NAME/N` those of N indices, as in `re.loop/1`), or a theory such as
+    /// `Ints` (all its operators).
     ///
     /// # Errors
     /// The first name that is neither.
@@ -149,11 +150,17 @@ mod tests {
         assert!(set.contains(table.canonical("div").unwrap()));
         assert!(!set.contains(table.canonical("str.len").unwrap()));
         let loops = |name| OperatorSet::from_names([name]).unwrap();
-        assert_eq!((loops("re.loop").len(), loops("re.loop/1").len(), loops("re.loop/2").len()), (2, 1, 1));
+        assert_eq!(
+            (loops("re.loop").len(), loops("re.loop/1").len(), loops("re.loop/2").len()),
+            (2, 1, 1)
+        );
         assert_ne!(loops("re.loop/1"), loops("re.loop/2"));
         assert_eq!(OperatorSet::from_names(["re.loop", "re.loop/1"]).unwrap(), loops("re.loop"));
         assert!(OperatorSet::from_names(["re.loop/3"]).is_err());
-        assert_eq!(OperatorSet::from_names(["strlen"]), Err(UnknownName { name: "strlen".to_owned() }));
+        assert_eq!(
+            OperatorSet::from_names(["strlen"]),
+            Err(UnknownName { name: "strlen".to_owned() })
+        );
     }
 
     #[test]

@@ -1,4 +1,5 @@
-//! The parser: text → [`Script`], syntax and sorts in one pass, with explicit stacks instead of recursion.
+//! The parser: text → [`Script`], syntax and sorts in one pass, with explicit stacks instead of
+//! recursion.
 
 mod apply;
 mod command;
@@ -43,13 +44,14 @@ use term::Frame;
 /// How to read a script.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ParseOptions {
-    /// The dialect of its string literals; `None` finds it out with [`detect()`]. Operators are read in all spellings
-    /// either way.
+    /// The dialect of its string literals; `None` finds it out with [`detect()`]. Operators are
+    /// read in all spellings either way.
     pub dialect: Option<Dialect>,
 }
 
-/// Reads and sort-checks a script. What is a solver's own and not in the signature table is kept as it is written, of
-/// unknown sort if need be; a name that nothing declares is an error all the same. `source` is what errors call it: the file's name.
+/// Reads and sort-checks a script. What is a solver's own and not in the signature table is kept as
+/// it is written, of unknown sort if need be; a name that nothing declares is an error all the
+/// same. `source` is what errors call it: the file's name.
 ///
 /// # Errors
 /// The first thing that is wrong.
@@ -57,19 +59,28 @@ pub fn parse(text: &str, source: &str, options: &ParseOptions) -> Result<Script,
     Parser::new(text, *options, false).script().map_err(|fault| fault.located(text, source))
 }
 
-/// Reads a script and keeps what it does not know: unknown symbols become [`Head::Verbatim`](super::term::Head) terms
-/// of [`Sort::UNKNOWN`], as what solvers have of their own does in [`parse`], and an application that does not sort-check
-/// keeps its operator.
+/// Reads a script and keeps what it does not know: unknown symbols become
+/// [`Head::Verbatim`](super::term::Head) terms of [`Sort::UNKNOWN`], as what solvers have of their
+/// own does in [`parse`], and an application that does not sort-check keeps its operator.
 ///
 /// # Errors
 /// The first thing that is no SMT-LIB syntax.
-pub fn parse_lenient(text: &str, source: &str, options: &ParseOptions) -> Result<Script, ParseError> {
+pub fn parse_lenient(
+    text: &str,
+    source: &str,
+    options: &ParseOptions,
+) -> Result<Script, ParseError> {
     Parser::new(text, *options, true).script().map_err(|fault| fault.located(text, source))
 }
 
-/// Reads a script and goes on after an error with the next command, up to `limit` errors: the script of all commands
-/// that check, and the errors in order.
-pub fn parse_all(text: &str, source: &str, options: &ParseOptions, limit: usize) -> (Script, Vec<ParseError>) {
+/// Reads a script and goes on after an error with the next command, up to `limit` errors: the
+/// script of all commands that check, and the errors in order.
+pub fn parse_all(
+    text: &str,
+    source: &str,
+    options: &ParseOptions,
+    limit: usize,
+) -> (Script, Vec<ParseError>) {
     let mut parser = Parser { is_pedantic: true, ..Parser::new(text, *options, false) };
     let mut faults = Vec::new();
     while faults.len() < limit {
@@ -102,7 +113,8 @@ struct Parser<'a> {
     levels: Vec<Mark>,
     /// `(set-option :global-declarations true)` was seen.
     global_declarations: bool,
-    /// The logic is a higher-order one, in which functions take fewer arguments than they have parameters.
+    /// The logic is a higher-order one, in which functions take fewer arguments than they have
+    /// parameters.
     higher_order: bool,
     /// The script is of real arithmetic alone, so a numeral is a real.
     has_only_reals: bool,
@@ -120,7 +132,8 @@ struct Parser<'a> {
     indices: Vec<u32>,
     /// Names that `:named` introduced in the current command.
     named: Vec<(NameId, Sort)>,
-    /// Parametric datatypes that may stand without their parameters: those of the old `declare-datatypes` being read.
+    /// Parametric datatypes that may stand without their parameters: those of the old
+    /// `declare-datatypes` being read.
     bare_parametric: Vec<Symbol>,
     bit_vectors: FxHashMap<u32, Sort>,
     /// Names that were found to be solvers' own.
@@ -142,7 +155,8 @@ impl<'a> Parser<'a> {
             lenient,
             is_pedantic: false,
             scope: Scope::with_capacity((text.len() / 16).min(1 << 12)),
-            // Scripts have a term every dozen bytes or so, fewer when they are long and repeat themselves.
+            // Scripts have a term every dozen bytes or so, fewer when they are long and repeat
+            // themselves.
             terms: Terms::with_capacity((text.len() / 12).min(1 << 16)),
             commands: Vec::with_capacity((text.len() / 40).min(1 << 12)),
             levels: Vec::new(),
@@ -186,7 +200,9 @@ impl<'a> Parser<'a> {
     fn symbol_text(&self, token: Token, expected: &str) -> Parsed<&'a str> {
         match token.kind {
             TokenKind::Symbol => Ok(self.text(token)),
-            TokenKind::QuotedSymbol => Ok(&self.text[token.start as usize + 1..token.end as usize - 1]),
+            TokenKind::QuotedSymbol => {
+                Ok(&self.text[token.start as usize + 1..token.end as usize - 1])
+            }
             _ => Err(Fault::new(token.start, self.found(token), expected)),
         }
     }
@@ -200,7 +216,11 @@ impl<'a> Parser<'a> {
     /// Reads a token of this kind.
     fn expect(&mut self, kind: TokenKind, expected: &str) -> Parsed<Token> {
         let token = self.token()?;
-        if token.kind == kind { Ok(token) } else { Err(Fault::new(token.start, self.found(token), expected)) }
+        if token.kind == kind {
+            Ok(token)
+        } else {
+            Err(Fault::new(token.start, self.found(token), expected))
+        }
     }
 
     /// What a message calls a token.
@@ -208,7 +228,9 @@ impl<'a> Parser<'a> {
         const LONGEST_SHOWN: usize = 40;
         let description = token.kind.description();
         match token.kind {
-            TokenKind::LeftParenthesis | TokenKind::RightParenthesis | TokenKind::End => description.to_owned(),
+            TokenKind::LeftParenthesis | TokenKind::RightParenthesis | TokenKind::End => {
+                description.to_owned()
+            }
             _ => {
                 let text = self.text(token);
                 let shown: String = text.chars().take(LONGEST_SHOWN).collect();
@@ -218,8 +240,8 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// A piece of the text that is kept, with its string literals as SMT-LIB 2.6 writes them: it may be printed in
-    /// any dialect later.
+    /// A piece of the text that is kept, with its string literals as SMT-LIB 2.6 writes them: it
+    /// may be printed in any dialect later.
     fn verbatim_text(&self, start: u32, end: u32) -> Symbol {
         let text = &self.text[start as usize..end as usize];
         let translated = literal::translate(text, self.dialect, Dialect::SmtLib26);

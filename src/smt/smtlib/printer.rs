@@ -22,7 +22,8 @@ pub(super) use spelling::{is_simple, with_regex_sort};
 /// What a printer may replace.
 #[derive(Clone, Debug, Default)]
 pub struct PrintOptions {
-    /// The names that a solver has for logics: `(from, to)`. A logic that is not among them keeps its name.
+    /// The names that a solver has for logics: `(from, to)`. A logic that is not among them keeps
+    /// its name.
     pub logic_names: Vec<(Symbol, Symbol)>,
 }
 
@@ -30,7 +31,11 @@ pub struct PrintOptions {
 ///
 /// # Errors
 /// What the dialect cannot spell.
-pub fn print(script: &Script, dialect: Dialect, options: &PrintOptions) -> Result<String, PrintError> {
+pub fn print(
+    script: &Script,
+    dialect: Dialect,
+    options: &PrintOptions,
+) -> Result<String, PrintError> {
     // Most terms take about a dozen bytes.
     let mut out = String::with_capacity(64 + 16 * script.terms.len());
     print_into(&mut out, script, dialect, options)?;
@@ -42,7 +47,8 @@ pub fn first_assertion(text: &str) -> &str {
     assertion_lines(text).next().unwrap_or_default()
 }
 
-/// The assertions of a printed script on one line: the first, and as many more as fit into 100 bytes. `…` stands for the rest.
+/// The assertions of a printed script on one line: the first, and as many more as fit into 100
+/// bytes. `…` stands for the rest.
 pub fn assertions_in_brief(text: &str) -> String {
     const MOST_BYTES: usize = 100;
     let mut brief = first_assertion(text).to_owned();
@@ -73,7 +79,11 @@ pub fn print_into(
 ) -> Result<(), PrintError> {
     let mut printer = Printer::new(out, &script.terms, dialect);
     printer.declared = clashing_declarations(script);
-    if script.commands.iter().any(|it| it.is_other("declare-sort RegLan ") || it.is_other("define-sort RegLan ")) {
+    if script
+        .commands
+        .iter()
+        .any(|it| it.is_other("declare-sort RegLan ") || it.is_other("define-sort RegLan "))
+    {
         printer.sorts = Dialect::SmtLib26;
     }
     script.commands.iter().try_for_each(|command| printer.command(command, options))
@@ -101,7 +111,9 @@ fn clashing_declarations(script: &Script) -> Vec<Symbol> {
         match command {
             Command::Declare(declaration) => check(declaration.name),
             Command::Define(definition) => check(definition.name),
-            Command::DefineRecursive(definitions) => definitions.iter().for_each(|each| check(each.name)),
+            Command::DefineRecursive(definitions) => {
+                definitions.iter().for_each(|each| check(each.name))
+            }
             _ => {}
         }
     }
@@ -113,7 +125,8 @@ struct Printer<'a> {
     out: &'a mut String,
     terms: &'a Terms,
     dialect: Dialect,
-    /// What the script declares although operators are spelled so: such an operator cannot be printed.
+    /// What the script declares although operators are spelled so: such an operator cannot be
+    /// printed.
     declared: Vec<Symbol>,
     /// The dialect of the names of sorts. A script's own `RegLan` keeps its name.
     sorts: Dialect,
@@ -123,7 +136,14 @@ struct Printer<'a> {
 
 impl<'a> Printer<'a> {
     fn new(out: &'a mut String, terms: &'a Terms, dialect: Dialect) -> Self {
-        Printer { out, terms, dialect, declared: Vec::new(), sorts: dialect, stack: Vec::with_capacity(32) }
+        Printer {
+            out,
+            terms,
+            dialect,
+            declared: Vec::new(),
+            sorts: dialect,
+            stack: Vec::with_capacity(32),
+        }
     }
 
     fn command(&mut self, command: &Command, options: &PrintOptions) -> Result<(), PrintError> {

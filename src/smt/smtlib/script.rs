@@ -65,14 +65,19 @@ pub enum Command {
     Pop(u32),
     /// `(get-value (t…))`.
     GetValue(Vec<TermId>),
-    /// Any other command, as it is written: `(set-info …)`, `(declare-datatypes …)`, `(get-model)`, …
+    /// Any other command, as it is written: `(set-info …)`, `(declare-datatypes …)`, `(get-model)`,
+    /// …
     Other(Symbol),
 }
 
 impl Command {
     /// Whether it is kept as text, and its name begins with these letters.
     pub(crate) fn is_other(&self, name: &str) -> bool {
-        matches!(self, Command::Other(text) if text.as_str().trim_start_matches('(').trim_start().starts_with(name))
+        matches!(
+            self,
+            Command::Other(text)
+                if text.as_str().trim_start_matches('(').trim_start().starts_with(name)
+        )
     }
 
     /// Whether it is Z3's `check-sat` with a tactic.
@@ -92,20 +97,25 @@ impl Command {
 
     /// Whether it asks for an answer.
     pub(crate) fn is_query(&self) -> bool {
-        matches!(self, Command::CheckSat | Command::CheckSatAssuming(_)) || self.has_tactic() || self.is_unread_query()
+        matches!(self, Command::CheckSat | Command::CheckSatAssuming(_))
+            || self.has_tactic()
+            || self.is_unread_query()
     }
 
-    /// Whether it is a query of which we do not know what it asks: Z3's of rules, or one whose assumptions do not check.
+    /// Whether it is a query of which we do not know what it asks: Z3's of rules, or one whose
+    /// assumptions do not check.
     pub(crate) fn is_unread_query(&self) -> bool {
         self.is_other("query") || (self.is_other("check-sat") && !self.has_tactic())
     }
 
-    /// What the command sets `:global-declarations` to, if it sets that option: whether declarations outlast `pop`.
+    /// What the command sets `:global-declarations` to, if it sets that option: whether
+    /// declarations outlast `pop`.
     pub fn sets_global_declarations(&self) -> Option<bool> {
         let Command::Other(text) = self else { return None };
         let mut words = text.as_str().trim_matches(['(', ')']).split_ascii_whitespace();
-        (words.next()? == "set-option" && [":global-declarations", ":global-decls"].contains(&words.next()?))
-            .then(|| words.next() == Some("true"))
+        (words.next()? == "set-option"
+            && [":global-declarations", ":global-decls"].contains(&words.next()?))
+        .then(|| words.next() == Some("true"))
     }
 
     /// The terms that the command holds, in order.
@@ -123,7 +133,9 @@ impl Command {
     pub fn terms_mut(&mut self) -> Vec<&mut TermId> {
         match self {
             Command::Assert(term) => vec![term],
-            Command::CheckSatAssuming(terms) | Command::GetValue(terms) => terms.iter_mut().collect(),
+            Command::CheckSatAssuming(terms) | Command::GetValue(terms) => {
+                terms.iter_mut().collect()
+            }
             Command::Define(definition) => vec![&mut definition.body],
             Command::DefineRecursive(list) => list.iter_mut().map(|each| &mut each.body).collect(),
             _ => Vec::new(),
@@ -187,16 +199,20 @@ impl Script {
         counts
     }
 
-    /// The names of the operators of all assertions, but for connectives and equality: what the script is about.
+    /// The names of the operators of all assertions, but for connectives and equality: what the
+    /// script is about.
     pub fn telling_operators(&self) -> BTreeSet<&'static str> {
         self.operator_counts().into_keys().filter(|name| !CONNECTIVES.contains(name)).collect()
     }
 
     /// Whether the script declares datatypes, whose sorts look like uninterpreted ones.
     pub fn declares_datatypes(&self) -> bool {
-        self.commands
-            .iter()
-            .any(|command| matches!(command, Command::Other(text) if text.as_str().starts_with("(declare-datatype")))
+        self.commands.iter().any(|command| {
+            matches!(
+                command,
+                Command::Other(text) if text.as_str().starts_with("(declare-datatype")
+            )
+        })
     }
 
     /// The positions of the commands that ask for an answer.
@@ -214,12 +230,15 @@ impl Script {
         self.commands.retain(|command| !matches!(command, Command::SetLogic(_)));
     }
 
-    /// Symbols and literals of all terms, a shared subterm counted each time that it occurs; saturates.
+    /// Symbols and literals of all terms, a shared subterm counted each time that it occurs;
+    /// saturates.
     pub fn tokens(&self) -> u64 {
         let mut counts: Vec<u64> = Vec::with_capacity(self.terms.len());
         for index in 0..self.terms.len() as u32 {
             let arguments = self.terms.arguments(TermId(index)).iter();
-            counts.push(arguments.fold(1, |sum, argument| sum.saturating_add(counts[argument.0 as usize])));
+            counts.push(
+                arguments.fold(1, |sum, argument| sum.saturating_add(counts[argument.0 as usize])),
+            );
         }
         let roots = self.commands.iter().flat_map(Command::terms);
         roots.fold(0, |sum: u64, root| sum.saturating_add(counts[root.0 as usize]))
@@ -235,13 +254,18 @@ impl Script {
             .iter()
             .map(|command| match command {
                 Command::Assert(term) => Command::Assert(keep(term)),
-                Command::CheckSatAssuming(list) => Command::CheckSatAssuming(list.iter().map(&mut keep).collect()),
-                Command::GetValue(list) => Command::GetValue(list.iter().map(&mut keep).collect()),
-                Command::Define(definition) => {
-                    Command::Define(Definition { body: keep(&definition.body), ..definition.clone() })
+                Command::CheckSatAssuming(list) => {
+                    Command::CheckSatAssuming(list.iter().map(&mut keep).collect())
                 }
+                Command::GetValue(list) => Command::GetValue(list.iter().map(&mut keep).collect()),
+                Command::Define(definition) => Command::Define(Definition {
+                    body: keep(&definition.body),
+                    ..definition.clone()
+                }),
                 Command::DefineRecursive(list) => Command::DefineRecursive(
-                    list.iter().map(|each| Definition { body: keep(&each.body), ..each.clone() }).collect(),
+                    list.iter()
+                        .map(|each| Definition { body: keep(&each.body), ..each.clone() })
+                        .collect(),
                 ),
                 other => other.clone(),
             })
@@ -250,13 +274,15 @@ impl Script {
     }
 }
 
-/// Scripts are equal when they have the same commands over structurally equal terms, whatever their arenas' order.
+/// Scripts are equal when they have the same commands over structurally equal terms, whatever their
+/// arenas' order.
 impl PartialEq for Script {
     fn eq(&self, other: &Self) -> bool {
         let (mine, theirs) = (self.compacted(), other.compacted());
         // Compaction interns in the order of the commands, so equal scripts get equal ids.
         mine.commands == theirs.commands
             && mine.terms.len() == theirs.terms.len()
-            && (0..mine.terms.len() as u32).all(|id| mine.terms.parts(TermId(id)) == theirs.terms.parts(TermId(id)))
+            && (0..mine.terms.len() as u32)
+                .all(|id| mine.terms.parts(TermId(id)) == theirs.terms.parts(TermId(id)))
     }
 }

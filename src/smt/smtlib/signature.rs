@@ -24,7 +24,8 @@ pub use reader::TheoryError;
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Debug)]
 pub struct Op(pub(crate) u16);
 
-/// How an operator with two parameters takes more than two arguments (section 3.8.1 of the standard).
+/// How an operator with two parameters takes more than two arguments (section 3.8.1 of the
+/// standard).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Associativity {
     /// `(- a b c)` is `(- (- a b) c)`.
@@ -84,18 +85,21 @@ pub struct Signature {
     pub minimum_arguments: usize,
     /// Positions of arguments that must be literals (`re.range`).
     pub literal_arguments: Vec<usize>,
-    /// In linear logics, at most one argument is not a constant; for `div`, `mod` and `/`, the first.
+    /// In linear logics, at most one argument is not a constant; for `div`, `mod` and `/`, the
+    /// first.
     pub linear: bool,
     /// The numeral that an omitted last argument stands for (`str.indexof`).
     pub default_last: Option<u32>,
     /// What the numerals must satisfy.
     pub conditions: Vec<Condition>,
-    /// Only some solvers have it: it is read and printed, but no fragment has it of itself, and where the table has no
-    /// signature that fits, an application is kept rather than refused.
+    /// Only some solvers have it: it is read and printed, but no fragment has it of itself, and
+    /// where the table has no signature that fits, an application is kept rather than refused.
     pub extension: bool,
-    /// The standard lacks it, and no two current solvers spell it alike: the fragments for any solver are without it.
+    /// The standard lacks it, and no two current solvers spell it alike: the fragments for any
+    /// solver are without it.
     pub beyond_standard: bool,
-    /// The group of operators that may stand for one another (`StringFuzz`'s `fuzz`, `OpFuzz`, reductions).
+    /// The group of operators that may stand for one another (`StringFuzz`'s `fuzz`, `OpFuzz`,
+    /// reductions).
     pub group: Option<Symbol>,
 }
 
@@ -113,7 +117,8 @@ pub struct SortDeclaration {
 impl SortDeclaration {
     /// Whether it takes this many indices and argument sorts.
     pub fn takes(self, indices: usize, arguments: usize) -> bool {
-        self.indices == indices && (self.arity == arguments || (self.or_more && self.arity < arguments))
+        self.indices == indices
+            && (self.arity == arguments || (self.or_more && self.arity < arguments))
     }
 }
 
@@ -158,7 +163,8 @@ const BUILT_IN: [(&str, &str); 11] = [
 static TABLE: OnceLock<Table> = OnceLock::new();
 static USER_FILES: Mutex<Vec<(String, String)>> = Mutex::new(Vec::new());
 
-/// The process-wide table: the built-in theories, and the user's files that [`load_theory`] was given before.
+/// The process-wide table: the built-in theories, and the user's files that [`load_theory`] was
+/// given before.
 ///
 /// # Panics
 /// If a built-in theory file is broken, which a test excludes.
@@ -177,7 +183,11 @@ fn read_all(user_files: &[(String, String)]) -> Result<Table, TheoryError> {
     for (file, text) in user_files {
         reader::read(&mut table, text, file)?;
     }
-    let later = reader::read(&mut table, include_str!("theories/later_extensions.smt2"), "later_extensions.smt2");
+    let later = reader::read(
+        &mut table,
+        include_str!("theories/later_extensions.smt2"),
+        "later_extensions.smt2",
+    );
     // A user's theory may give one of its sorts another arity. The user's meaning wins.
     if user_files.is_empty() { later.map(|()| table) } else { Ok(table) }
 }
@@ -281,18 +291,26 @@ impl Table {
         theories
     }
 
-    /// The sort with this name, these indices and these arguments, if a theory declares or defines it.
+    /// The sort with this name, these indices and these arguments, if a theory declares or defines
+    /// it.
     ///
     /// # Errors
     /// [`SortError::UnknownSort`] or [`SortError::SortArguments`].
-    pub fn sort(&self, name: Symbol, indices: &[u32], arguments: &[Sort]) -> Result<Sort, SortError> {
+    pub fn sort(
+        &self,
+        name: Symbol,
+        indices: &[u32],
+        arguments: &[Sort],
+    ) -> Result<Sort, SortError> {
         if indices.is_empty()
             && let Some(&sort) = self.aliases.get(&(name, arguments.to_vec()))
         {
             return Ok(sort);
         }
         match self.sorts.get(&name) {
-            Some(known) if known.takes(indices.len(), arguments.len()) => Ok(Sort::new(name, indices, arguments)),
+            Some(known) if known.takes(indices.len(), arguments.len()) => {
+                Ok(Sort::new(name, indices, arguments))
+            }
             Some(known) => {
                 let (indices, arity) = (known.indices, known.arity);
                 Err(SortError::SortArguments { name: name.to_string(), indices, arity })
@@ -308,14 +326,21 @@ impl Table {
         names
     }
 
-    /// The operator that `name` (any spelling) stands for on arguments of these sorts, and the result's sort. No
-    /// argument is converted: an `Int` is no `Real` here.
+    /// The operator that `name` (any spelling) stands for on arguments of these sorts, and the
+    /// result's sort. No argument is converted: an `Int` is no `Real` here.
     ///
     /// # Errors
     /// [`SortError::UnknownOperator`] or [`SortError::Arguments`].
-    pub fn resolve(&self, name: &str, indices: &[u32], argument_sorts: &[Sort]) -> Result<(Op, Sort), SortError> {
+    pub fn resolve(
+        &self,
+        name: &str,
+        indices: &[u32],
+        argument_sorts: &[Sort],
+    ) -> Result<(Op, Sort), SortError> {
         let ops = self.named(name);
-        let fitting = ops.iter().find_map(|&op| Some((op, self.signature(op).apply(indices, argument_sorts)?)));
+        let fitting = ops
+            .iter()
+            .find_map(|&op| Some((op, self.signature(op).apply(indices, argument_sorts)?)));
         match fitting {
             Some(found) => Ok(found),
             None if ops.is_empty() => Err(SortError::UnknownOperator { name: name.to_owned() }),
@@ -344,7 +369,8 @@ impl Table {
     }
 
     fn add(&mut self, signature: Signature) -> Result<(), String> {
-        let number = u16::try_from(self.signatures.len()).map_err(|_| "the table is full".to_owned())?;
+        let number =
+            u16::try_from(self.signatures.len()).map_err(|_| "the table is full".to_owned())?;
         let op = Op(number);
         let own = Spelling { name: signature.name.to_string(), form: Form::Plain };
         let spelled = signature.spellings.iter().flatten().chain(&signature.aliases);
@@ -352,10 +378,18 @@ impl Table {
             let named = self.names.entry(Symbol::new(&spelling.name)).or_default();
             let reading = Reading { op, form: spelling.form };
             if !named.readings.contains(&reading) {
-                // What is said of one sort goes before what is said of all: Z3's `(seq.unit c)` is a string.
-                let general = |each: &Reading| self.signatures.get(each.op.index()).is_some_and(Signature::is_general);
+                // What is said of one sort goes before what is said of all: Z3's `(seq.unit c)` is
+                // a string.
+                let general = |each: &Reading| {
+                    self.signatures.get(each.op.index()).is_some_and(Signature::is_general)
+                };
                 let last = named.readings.len();
-                let at = named.readings.iter().position(general).filter(|_| !signature.is_general()).unwrap_or(last);
+                let at = named
+                    .readings
+                    .iter()
+                    .position(general)
+                    .filter(|_| !signature.is_general())
+                    .unwrap_or(last);
                 named.readings.insert(at, reading);
             }
             if !named.ops.contains(&op) {
@@ -383,7 +417,9 @@ impl Signature {
         let shown: Vec<String> = self
             .parameters
             .iter()
-            .map(|pattern| pattern::Shown(pattern, &self.variables, &self.index_variables).to_string())
+            .map(|pattern| {
+                pattern::Shown(pattern, &self.variables, &self.index_variables).to_string()
+            })
             .collect();
         let more = if self.associativity.is_some() { " …" } else { "" };
         format!("({}{more})", shown.join(" "))

@@ -1,4 +1,5 @@
-//! Sorts: a [`Sort`] is a copyable handle on an interned sort expression such as `Int` or `(Array Int (_ BitVec 8))`.
+//! Sorts: a [`Sort`] is a copyable handle on an interned sort expression such as `Int` or
+//! `(Array Int (_ BitVec 8))`.
 
 use std::collections::HashMap;
 use std::fmt;
@@ -36,9 +37,14 @@ const BUILT_IN: [&str; 6] = ["Bool", "Int", "Real", "String", "RegLan", "?"];
 const FUNCTION: &str = "->";
 
 static INTERNED: LazyLock<RwLock<Interned>> = LazyLock::new(|| {
-    let mut interned = Interned { expressions: Vec::new(), sizes: Vec::new(), handles: HashMap::new() };
+    let mut interned =
+        Interned { expressions: Vec::new(), sizes: Vec::new(), handles: HashMap::new() };
     for name in BUILT_IN {
-        interned.intern(SortExpression { name: Symbol::new(name), indices: vec![], arguments: vec![] });
+        interned.intern(SortExpression {
+            name: Symbol::new(name),
+            indices: vec![],
+            arguments: vec![],
+        });
     }
     RwLock::new(interned)
 });
@@ -69,7 +75,8 @@ impl Sort {
     pub const STRING: Sort = Sort(3);
     /// Regular languages (`RegLan`; spelled `(RegEx String)` by Z3).
     pub const REGLAN: Sort = Sort(4);
-    /// The sort of a term that the sort checker could not type: of a solver's own operator that the table does not know.
+    /// The sort of a term that the sort checker could not type: of a solver's own operator that the
+    /// table does not know.
     pub const UNKNOWN: Sort = Sort(5);
 
     /// The sort `name` without indices and arguments.
@@ -77,9 +84,11 @@ impl Sort {
         Sort::new(name, &[], &[])
     }
 
-    /// The sort with this name, these numeral indices and these arguments. `(-> A (-> B C))` is the sort `(-> A B C)`.
+    /// The sort with this name, these numeral indices and these arguments. `(-> A (-> B C))` is the
+    /// sort `(-> A B C)`.
     pub fn new(name: Symbol, indices: &[u32], arguments: &[Sort]) -> Sort {
-        let mut expression = SortExpression { name, indices: indices.to_vec(), arguments: arguments.to_vec() };
+        let mut expression =
+            SortExpression { name, indices: indices.to_vec(), arguments: arguments.to_vec() };
         if name.as_str() == FUNCTION
             && let Some(result) = expression.arguments.pop_if(|result| result.is_function())
         {
@@ -89,7 +98,9 @@ impl Sort {
             let interned = INTERNED.read().unwrap_or_else(std::sync::PoisonError::into_inner);
             interned.handles.get(&expression).copied()
         };
-        found.unwrap_or_else(|| INTERNED.write().unwrap_or_else(std::sync::PoisonError::into_inner).intern(expression))
+        found.unwrap_or_else(|| {
+            INTERNED.write().unwrap_or_else(std::sync::PoisonError::into_inner).intern(expression)
+        })
     }
 
     /// `(_ BitVec width)`.
@@ -123,9 +134,11 @@ impl Sort {
         self.built_in_name().is_none() && self.expression().name.as_str() == FUNCTION
     }
 
-    /// The sort of a function's application to arguments of these sorts, which may be fewer than it takes.
+    /// The sort of a function's application to arguments of these sorts, which may be fewer than it
+    /// takes.
     pub fn applied_to(self, arguments: &[Sort]) -> Option<Sort> {
-        let (result, parameters) = self.expression().arguments.split_last().filter(|_| self.is_function())?;
+        let (result, parameters) =
+            self.expression().arguments.split_last().filter(|_| self.is_function())?;
         match parameters.strip_prefix(arguments)? {
             [] => Some(*result),
             rest => Some(Sort::function(rest, *result)),
@@ -134,21 +147,25 @@ impl Sort {
 
     /// The array sort that Z3 takes a function's sort for: `(Array Int Bool)` for `(-> Int Bool)`.
     pub fn function_as_array(self) -> Option<Sort> {
-        self.is_function().then(|| Sort::new(Symbol::new("Array"), &[], &self.expression().arguments))
+        self.is_function()
+            .then(|| Sort::new(Symbol::new("Array"), &[], &self.expression().arguments))
     }
 
-    /// The sort without its indices, and without those of its arguments: `BitVec` for bit-vectors of any width.
+    /// The sort without its indices, and without those of its arguments: `BitVec` for bit-vectors
+    /// of any width.
     #[must_use]
     pub fn without_indices(self) -> Sort {
         if self.built_in_name().is_some() {
             return self;
         }
         let SortExpression { name, arguments, .. } = self.expression();
-        let arguments: Vec<Sort> = arguments.iter().map(|argument| argument.without_indices()).collect();
+        let arguments: Vec<Sort> =
+            arguments.iter().map(|argument| argument.without_indices()).collect();
         Sort::new(*name, &[], &arguments)
     }
 
-    /// How many names the sort has when it is written out: definitions can make it grow exponentially.
+    /// How many names the sort has when it is written out: definitions can make it grow
+    /// exponentially.
     pub fn size(self) -> u32 {
         INTERNED.read().unwrap_or_else(std::sync::PoisonError::into_inner).sizes[self.0 as usize]
     }
@@ -160,7 +177,8 @@ impl Sort {
 
     /// What this sort stands for.
     pub fn expression(self) -> &'static SortExpression {
-        INTERNED.read().unwrap_or_else(std::sync::PoisonError::into_inner).expressions[self.0 as usize]
+        INTERNED.read().unwrap_or_else(std::sync::PoisonError::into_inner).expressions
+            [self.0 as usize]
     }
 }
 

@@ -1,4 +1,5 @@
-//! Interned names: a [`Symbol`] is a pointer-sized, copyable handle on a string that lives for the whole process.
+//! Interned names: a [`Symbol`] is a pointer-sized, copyable handle on a string that lives for the
+//! whole process.
 
 use std::cell::RefCell;
 use std::collections::HashSet;
@@ -13,8 +14,9 @@ use super::printer::is_simple;
 
 /// A name (SMT-LIB: *symbol*), interned: two symbols with the same text are the same pointer.
 ///
-/// The text is held without the bars of a quoted symbol: `|a b|` is the symbol `a b`, and the printer adds bars where
-/// the text needs them. Symbols order by text, so that sorted output never depends on interning order.
+/// The text is held without the bars of a quoted symbol: `|a b|` is the symbol `a b`, and the
+/// printer adds bars where the text needs them. Symbols order by text, so that sorted output never
+/// depends on interning order.
 #[derive(Clone, Copy)]
 pub struct Symbol(&'static Text);
 
@@ -45,9 +47,10 @@ impl std::borrow::Borrow<str> for Text {
     }
 }
 
-/// The process-wide table. Texts are leaked: campaigns use few distinct names, and a handle without a lifetime keeps
-/// terms copyable.
-static INTERNED: LazyLock<Mutex<HashSet<&'static Text>>> = LazyLock::new(|| Mutex::new(HashSet::new()));
+/// The process-wide table. Texts are leaked: campaigns use few distinct names, and a handle without
+/// a lifetime keeps terms copyable.
+static INTERNED: LazyLock<Mutex<HashSet<&'static Text>>> =
+    LazyLock::new(|| Mutex::new(HashSet::new()));
 
 thread_local! {
     static SEEN: RefCell<FxHashSet<&'static Text>> = RefCell::new(FxHashSet::default());
@@ -78,7 +81,8 @@ impl Symbol {
         if let Some(found) = interned.get(text) {
             return Symbol(found);
         }
-        let leaked: &'static Text = Box::leak(Box::new(Text { text: text.into(), simple: is_simple(text) }));
+        let leaked: &'static Text =
+            Box::leak(Box::new(Text { text: text.into(), simple: is_simple(text) }));
         interned.insert(leaked);
         Symbol(leaked)
     }
@@ -144,9 +148,13 @@ impl<'de> Deserialize<'de> for Symbol {
     }
 }
 
-/// Reads a field that is a static text. Its type must be spelled `std::primitive::str`, or serde would borrow from the input.
-pub(crate) fn interned<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<&'static str, D::Error> {
-    <String as serde::Deserialize>::deserialize(deserializer).map(|text| Symbol::new(&text).as_str())
+/// Reads a field that is a static text. Its type must be spelled `std::primitive::str`, or serde
+/// would borrow from the input.
+pub(crate) fn interned<'de, D: serde::Deserializer<'de>>(
+    deserializer: D,
+) -> Result<&'static str, D::Error> {
+    <String as serde::Deserialize>::deserialize(deserializer)
+        .map(|text| Symbol::new(&text).as_str())
 }
 
 #[cfg(test)]

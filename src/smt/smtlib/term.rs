@@ -11,8 +11,11 @@ use super::sort::Sort;
 use super::symbol::Symbol;
 use super::variable_set::{VariableSet, VariableSets};
 
-/// A term of one [`Terms`] arena. Meaningless in another arena: use [`Terms::import`] to carry a term over.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Debug, serde::Serialize, serde::Deserialize)]
+/// A term of one [`Terms`] arena. Meaningless in another arena: use [`Terms::import`] to carry a
+/// term over.
+#[derive(
+    Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Debug, serde::Serialize, serde::Deserialize,
+)]
 pub struct TermId(pub(crate) u32);
 
 /// The kinds of literal. Negative numbers are applications of `-`, as in SMT-LIB.
@@ -35,8 +38,8 @@ pub enum LiteralKind {
 pub enum Head {
     /// A literal; its text is in the arena ([`Terms::text`]).
     Literal(LiteralKind),
-    /// A declared or defined symbol without arguments (SMT-LIB: a constant; everybody: a variable). A function's name is
-    /// one where it is an argument itself: its sort is `(-> …)` then.
+    /// A declared or defined symbol without arguments (SMT-LIB: a constant; everybody: a variable).
+    /// A function's name is one where it is an argument itself: its sort is `(-> …)` then.
     Constant(Symbol),
     /// A variable bound by an enclosing `let`, quantifier, `match` or function definition.
     Bound(Symbol),
@@ -44,22 +47,26 @@ pub enum Head {
     Operator(Op),
     /// A declared or defined function with arguments.
     Function(Symbol),
-    /// An identifier that the table does not know, kept as it is written: `(_ is cons)`, `(as nil (List Int))`, or the
-    /// name of a solver's own operator.
+    /// An identifier that the table does not know, kept as it is written: `(_ is cons)`,
+    /// `(as nil (List Int))`, or the name of a solver's own operator.
     Verbatim(Symbol),
-    /// `(let ((x t) …) body)`: arguments are the bound terms, then the body; binders hold the names.
+    /// `(let ((x t) …) body)`: arguments are the bound terms, then the body; binders hold the
+    /// names.
     Let,
     /// `(forall ((x S) …) body)`.
     Forall,
     /// `(exists ((x S) …) body)`.
     Exists,
-    /// A binder that only some solvers have, by its name: `(lambda ((x S) …) body)`, `(set.comprehension ((x S)) p t)`.
+    /// A binder that only some solvers have, by its name: `(lambda ((x S) …) body)`,
+    /// `(set.comprehension ((x S)) p t)`.
     Binder(Symbol),
-    /// `(t arguments…)`: a term whose value is a function, which is the first of the arguments, applied to the others.
+    /// `(t arguments…)`: a term whose value is a function, which is the first of the arguments,
+    /// applied to the others.
     Application,
     /// `(! t attributes)`: the attributes' text, verbatim.
     Annotation(Symbol),
-    /// `(match t ((pattern body) …))`: arguments are `t`, then the bodies; binders hold the patterns' texts.
+    /// `(match t ((pattern body) …))`: arguments are `t`, then the bodies; binders hold the
+    /// patterns' texts.
     Match,
 }
 
@@ -77,7 +84,8 @@ impl Range {
 
     fn push<T: Copy>(pool: &mut Vec<T>, items: &[T]) -> Range {
         let start = u32::try_from(pool.len()).expect("an arena holds fewer than 2^32 items");
-        // Most slices have no or few items, for which copying memory in bulk costs more than it saves.
+        // Most slices have no or few items, for which copying memory in bulk costs more than it
+        // saves.
         if items.len() <= 4 {
             pool.extend(items.iter().copied());
         } else {
@@ -120,13 +128,19 @@ impl Parts<'_> {
         let mut hasher = FxHasher::default();
         self.head.hash(&mut hasher);
         self.sort.hash(&mut hasher);
-        hasher.write_usize(self.arguments.len() | (self.words.len() << 20) | (self.binders.len() << 40));
+        hasher.write_usize(
+            self.arguments.len() | (self.words.len() << 20) | (self.binders.len() << 40),
+        );
         // Two items a step: hashing is much of what making a term costs.
         for pair in self.arguments.chunks(2) {
-            hasher.write_u64(u64::from(pair[0].0) | (u64::from(pair.get(1).map_or(0, |second| second.0)) << 32));
+            hasher.write_u64(
+                u64::from(pair[0].0) | (u64::from(pair.get(1).map_or(0, |second| second.0)) << 32),
+            );
         }
         for pair in self.words.chunks(2) {
-            hasher.write_u64(u64::from(pair[0]) | (u64::from(pair.get(1).copied().unwrap_or(0)) << 32));
+            hasher.write_u64(
+                u64::from(pair[0]) | (u64::from(pair.get(1).copied().unwrap_or(0)) << 32),
+            );
         }
         for binder in self.binders {
             binder.hash(&mut hasher);
@@ -205,7 +219,9 @@ impl Terms {
         };
         self.nodes.push(node);
         let Terms { nodes, arguments, words, binders, table, .. } = self;
-        table.insert_unique(hash, index, |&other| parts_of(&nodes[other as usize], arguments, words, binders).hash());
+        table.insert_unique(hash, index, |&other| {
+            parts_of(&nodes[other as usize], arguments, words, binders).hash()
+        });
         TermId(index)
     }
 
@@ -232,17 +248,35 @@ impl Terms {
 
     /// A literal of any kind, from its text as code points.
     pub fn literal(&mut self, kind: LiteralKind, sort: Sort, text: &[u32]) -> TermId {
-        self.intern(Parts { head: Head::Literal(kind), sort, arguments: &[], words: text, binders: &[] })
+        self.intern(Parts {
+            head: Head::Literal(kind),
+            sort,
+            arguments: &[],
+            words: text,
+            binders: &[],
+        })
     }
 
     /// A declared symbol without arguments.
     pub fn constant(&mut self, name: Symbol, sort: Sort) -> TermId {
-        self.intern(Parts { head: Head::Constant(name), sort, arguments: &[], words: &[], binders: &[] })
+        self.intern(Parts {
+            head: Head::Constant(name),
+            sort,
+            arguments: &[],
+            words: &[],
+            binders: &[],
+        })
     }
 
     /// An occurrence of a variable that an enclosing binder introduces.
     pub fn bound(&mut self, name: Symbol, sort: Sort) -> TermId {
-        self.intern(Parts { head: Head::Bound(name), sort, arguments: &[], words: &[], binders: &[] })
+        self.intern(Parts {
+            head: Head::Bound(name),
+            sort,
+            arguments: &[],
+            words: &[],
+            binders: &[],
+        })
     }
 
     /// An operator applied to arguments (none for `true` or `re.allchar`), without indices.
@@ -258,8 +292,20 @@ impl Terms {
     }
 
     /// An indexed operator applied to arguments: `((_ re.loop 1 3) r)`.
-    pub fn apply_indexed(&mut self, op: Op, indices: &[u32], arguments: &[TermId], sort: Sort) -> TermId {
-        self.intern(Parts { head: Head::Operator(op), sort, arguments, words: indices, binders: &[] })
+    pub fn apply_indexed(
+        &mut self,
+        op: Op,
+        indices: &[u32],
+        arguments: &[TermId],
+        sort: Sort,
+    ) -> TermId {
+        self.intern(Parts {
+            head: Head::Operator(op),
+            sort,
+            arguments,
+            words: indices,
+            binders: &[],
+        })
     }
 
     /// All parts of a term.
@@ -309,8 +355,9 @@ impl Terms {
         self.rebuild(other, term, &mut |_, _| None)
     }
 
-    /// Copies `term` of `other` into this arena, asking `replace` at every distinct subterm, parents first: `Some`
-    /// stands in for the whole subterm, `None` copies the node and asks about its arguments.
+    /// Copies `term` of `other` into this arena, asking `replace` at every distinct subterm,
+    /// parents first: `Some` stands in for the whole subterm, `None` copies the node and asks about
+    /// its arguments.
     pub fn rebuild(
         &mut self,
         other: &Terms,
@@ -354,7 +401,12 @@ impl Terms {
     }
 }
 
-fn parts_of<'a>(node: &Node, arguments: &'a [TermId], words: &'a [u32], binders: &'a [(Symbol, Sort)]) -> Parts<'a> {
+fn parts_of<'a>(
+    node: &Node,
+    arguments: &'a [TermId],
+    words: &'a [u32],
+    binders: &'a [(Symbol, Sort)],
+) -> Parts<'a> {
     Parts {
         head: node.head,
         sort: node.sort,

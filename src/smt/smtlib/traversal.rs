@@ -1,6 +1,7 @@
 //! Passes over terms: which are used, which contain which, and rewriting within one arena.
 //!
-//! Arguments precede their terms in an arena, so every pass is a loop over ids, however deep a term nests.
+//! Arguments precede their terms in an arena, so every pass is a loop over ids, however deep a term
+//! nests.
 
 use super::term::{Parts, TermId, Terms};
 
@@ -29,7 +30,8 @@ impl Terms {
         false
     }
 
-    /// Marks in `used` every subterm of `roots`; `used` has one flag per term of the arena, in the order of ids.
+    /// Marks in `used` every subterm of `roots`; `used` has one flag per term of the arena, in the
+    /// order of ids.
     pub fn mark_used(&self, roots: impl Iterator<Item = TermId>, used: &mut [bool]) {
         for root in roots {
             used[root.0 as usize] = true;
@@ -43,15 +45,17 @@ impl Terms {
         }
     }
 
-    /// Every distinct subterm of `roots`, these included, in the order of ids: arguments precede their terms.
+    /// Every distinct subterm of `roots`, these included, in the order of ids: arguments precede
+    /// their terms.
     pub fn subterms(&self, roots: impl Iterator<Item = TermId>) -> impl Iterator<Item = TermId> {
         let mut used = vec![false; self.len()];
         self.mark_used(roots, &mut used);
         (0..).zip(used).filter_map(|(index, used)| used.then_some(TermId(index)))
     }
 
-    /// `root` with every distinct subterm that `replace` gives another term for replaced by it; a replaced term's own
-    /// subterms are replaced only where they occur elsewhere. Replacements must have the sorts of what they replace.
+    /// `root` with every distinct subterm that `replace` gives another term for replaced by it; a
+    /// replaced term's own subterms are replaced only where they occur elsewhere. Replacements must
+    /// have the sorts of what they replace.
     pub fn substitute(
         &mut self,
         root: TermId,
@@ -71,7 +75,8 @@ impl Terms {
                 continue;
             }
             arguments.clear();
-            arguments.extend(self.arguments(term).iter().map(|argument| results[argument.0 as usize]));
+            arguments
+                .extend(self.arguments(term).iter().map(|argument| results[argument.0 as usize]));
             if arguments != self.arguments(term) {
                 results[index] = self.with_arguments(term, &arguments);
             }
@@ -89,7 +94,13 @@ mod tests {
 
     fn pair(terms: &mut Terms, left: TermId, right: TermId) -> TermId {
         let head = Head::Function(Symbol::new("pair"));
-        terms.intern(Parts { head, sort: Sort::INT, arguments: &[left, right], words: &[], binders: &[] })
+        terms.intern(Parts {
+            head,
+            sort: Sort::INT,
+            arguments: &[left, right],
+            words: &[],
+            binders: &[],
+        })
     }
 
     #[test]

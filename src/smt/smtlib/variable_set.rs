@@ -22,7 +22,8 @@ impl VariableSet {
 pub(super) struct VariableSets {
     variables: Vec<(Symbol, Sort)>,
     members: Vec<u32>,
-    /// End of every set's members except the empty set's, which has none: set `k` is `ends[k-2]..ends[k-1]`.
+    /// End of every set's members except the empty set's, which has none: set `k` is
+    /// `ends[k-2]..ends[k-1]`.
     ends: Vec<usize>,
     table: HashTable<u32>,
     numbers: rustc_hash::FxHashMap<(Symbol, Sort), u32>,
@@ -79,12 +80,17 @@ impl VariableSets {
     }
 
     /// The variables whose names are not bound.
-    pub(super) fn without(&mut self, set: VariableSet, bound: impl Fn(Symbol) -> bool) -> VariableSet {
+    pub(super) fn without(
+        &mut self,
+        set: VariableSet,
+        bound: impl Fn(Symbol) -> bool,
+    ) -> VariableSet {
         if set == VariableSet::EMPTY {
             return set;
         }
         let keep = |number: &u32| !bound(self.variables[*number as usize].0);
-        let rest: Vec<u32> = self.slice(set).iter().copied().filter(|number| keep(number)).collect();
+        let rest: Vec<u32> =
+            self.slice(set).iter().copied().filter(|number| keep(number)).collect();
         self.intern(&rest)
     }
 

@@ -22,7 +22,9 @@ const OTHERS: [(usize, &[u8], &str); 8] = [
 ];
 
 /// A stream of what `reader` holds, compressed or not.
-pub(crate) fn decompressing<'a>(mut reader: impl Read + Send + 'a) -> io::Result<Box<dyn Read + Send + 'a>> {
+pub(crate) fn decompressing<'a>(
+    mut reader: impl Read + Send + 'a,
+) -> io::Result<Box<dyn Read + Send + 'a>> {
     let mut mark = Vec::new();
     reader.by_ref().take(ZSTD.len() as u64).read_to_end(&mut mark)?;
     let whole = Cursor::new(mark.clone()).chain(reader);
@@ -38,7 +40,9 @@ pub(super) fn decompressed(mut bytes: Vec<u8>) -> io::Result<Vec<u8>> {
         let (packed, most) = (std::mem::take(&mut bytes), MOST_MEBIBYTES << 20);
         let read = decompressing(&packed[..])?.take(most + 1).read_to_end(&mut bytes);
         read.map_err(|error| {
-            invalid(format!("it is compressed, and damaged or cut off ({error}); get the file again"))
+            invalid(format!(
+                "it is compressed, and damaged or cut off ({error}); get the file again"
+            ))
         })?;
         if bytes.len() as u64 > most {
             return Err(invalid(format!(
@@ -47,8 +51,10 @@ pub(super) fn decompressed(mut bytes: Vec<u8>) -> io::Result<Vec<u8>> {
         }
     }
     // A text may have the letters of tar's mark, but not the zeros before it.
-    let has =
-        |at: usize, mark| bytes.get(at..).is_some_and(|rest| rest.starts_with(mark)) && (at == 0 || bytes[at - 1] == 0);
+    let has = |at: usize, mark| {
+        bytes.get(at..).is_some_and(|rest| rest.starts_with(mark))
+            && (at == 0 || bytes[at - 1] == 0)
+    };
     match OTHERS.iter().find(|(at, mark, _)| has(*at, mark)) {
         Some((_, _, what)) => Err(invalid(format!("it is {what}; save its content as plain text"))),
         None => Ok(bytes),
@@ -57,6 +63,8 @@ pub(super) fn decompressed(mut bytes: Vec<u8>) -> io::Result<Vec<u8>> {
 
 /// The path without `.gz` or `.zst`.
 pub(crate) fn uncompressed_name(file: &Path) -> PathBuf {
-    let is_packed = file.extension().is_some_and(|it| ["gz", "zst"].iter().any(|end| it.eq_ignore_ascii_case(end)));
+    let is_packed = file
+        .extension()
+        .is_some_and(|it| ["gz", "zst"].iter().any(|end| it.eq_ignore_ascii_case(end)));
     if is_packed { file.with_extension("") } else { file.to_owned() }
 }

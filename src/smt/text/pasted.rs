@@ -7,24 +7,37 @@ use crate::smt::smtlib::lexer::line_and_column;
 use crate::smt::smtlib::parser::ParseError;
 use crate::support::note;
 
-/// The code in a Markdown fence, with empty lines for what stands before it. A text without a fence stays as it is.
-pub(super) fn unfenced<'a>(bytes: &'a [u8], file: &str, syntax: Syntax) -> Result<Cow<'a, [u8]>, ParseError> {
-    let is_fence = |line: &[u8]| [b"```", b"~~~"].iter().any(|fence| line.trim_ascii_start().starts_with(*fence));
+/// The code in a Markdown fence, with empty lines for what stands before it. A text without a fence
+/// stays as it is.
+pub(super) fn unfenced<'a>(
+    bytes: &'a [u8],
+    file: &str,
+    syntax: Syntax,
+) -> Result<Cow<'a, [u8]>, ParseError> {
+    let is_fence = |line: &[u8]| {
+        [b"```", b"~~~"].iter().any(|fence| line.trim_ascii_start().starts_with(*fence))
+    };
     // A fence further down in code is a part of a literal.
-    let is_code = syntax == Syntax::Settings || matches!(bytes.trim_ascii_start().first(), Some(b'(' | b';'));
+    let is_code =
+        syntax == Syntax::Settings || matches!(bytes.trim_ascii_start().first(), Some(b'(' | b';'));
     if is_code && !is_fence(bytes) {
         return Ok(Cow::Borrowed(bytes));
     }
     let lines: Vec<&[u8]> = bytes.split_inclusive(|byte| b"\r\n".contains(byte)).collect();
-    let (first, last) = match (0..lines.len()).filter(|&line| is_fence(lines[line])).collect::<Vec<_>>()[..] {
-        [] => return Ok(Cow::Borrowed(bytes)),
-        [first] => (first, lines.len()),
-        [first, last] => (first, last),
-        [_, _, third, ..] => {
-            let problem = ["a second Markdown code block", "one at most", "save the block that you mean by itself"];
-            return Err(error(file, &lines[..third].concat(), problem));
-        }
-    };
+    let (first, last) =
+        match (0..lines.len()).filter(|&line| is_fence(lines[line])).collect::<Vec<_>>()[..] {
+            [] => return Ok(Cow::Borrowed(bytes)),
+            [first] => (first, lines.len()),
+            [first, last] => (first, last),
+            [_, _, third, ..] => {
+                let problem = [
+                    "a second Markdown code block",
+                    "one at most",
+                    "save the block that you mean by itself",
+                ];
+                return Err(error(file, &lines[..third].concat(), problem));
+            }
+        };
     let is_content = |line: &[u8]| match syntax {
         Syntax::SmtLib => ["(assert", "(check-sat", "(declare-", "(define-", "(set-"]
             .iter()
@@ -55,21 +68,28 @@ enum Place {
     Escaped,
 }
 
-/// The text with plain blanks and line ends, and with Latin-1 in comments and quoted symbols as UTF-8.
+/// The text with plain blanks and line ends, and with Latin-1 in comments and quoted symbols as
+/// UTF-8.
 pub(super) fn normalised(bytes: &[u8], file: &str, syntax: Syntax) -> Result<Vec<u8>, ParseError> {
     if bytes.iter().all(|byte| matches!(byte, b' '..=b'~' | b'\n' | b'\t')) {
         return Ok(bytes.to_vec());
     }
     let (comment, quotes) = if syntax == Syntax::SmtLib { (';', "\"|") } else { ('#', "\"'") };
     let characters = bytes.utf8_chunks().flat_map(|chunk| {
-        chunk.valid().chars().map(|it| (it, true)).chain(chunk.invalid().iter().map(|&byte| (char::from(byte), false)))
+        chunk
+            .valid()
+            .chars()
+            .map(|it| (it, true))
+            .chain(chunk.invalid().iter().map(|&byte| (char::from(byte), false)))
     });
-    let (mut characters, mut place, mut out) = (characters.peekable(), Place::Code, Vec::with_capacity(bytes.len()));
+    let (mut characters, mut place, mut out) =
+        (characters.peekable(), Place::Code, Vec::with_capacity(bytes.len()));
     let has_line_feeds = bytes.trim_ascii().contains(&b'\n');
     let mut has_warned = syntax != Syntax::SmtLib;
     while let Some((mut character, is_utf8)) = characters.next() {
         match (place, character) {
-            (Place::Code | Place::Comment, '\r') if characters.peek().is_some_and(|next| next.0 == '\n') => {}
+            (Place::Code | Place::Comment, '\r')
+                if characters.peek().is_some_and(|next| next.0 == '\n') => {}
             // Editors show a new line here, and solvers do not.
             (Place::Comment, '\r' | '\u{2028}' | '\u{2029}')
                 if (has_line_feeds || character != '\r')
@@ -78,7 +98,11 @@ pub(super) fn normalised(bytes: &[u8], file: &str, syntax: Syntax) -> Result<Vec
                 return Err(error(
                     file,
                     &out,
-                    ["a CR or Unicode line end in a comment", "LF or CRLF", "save the file with one kind of line end"],
+                    [
+                        "a CR or Unicode line end in a comment",
+                        "LF or CRLF",
+                        "save the file with one kind of line end",
+                    ],
                 ));
             }
             (Place::Code | Place::Comment, '\r' | '\n') => {
@@ -91,14 +115,19 @@ pub(super) fn normalised(bytes: &[u8], file: &str, syntax: Syntax) -> Result<Vec
                     [
                         "a zero byte",
                         "text",
-                        "a part of the file may be in UTF-16, as PowerShell's >> appends it: save all as UTF-8",
+                        "a part of the file may be in UTF-16, as PowerShell's >> appends it: save \
+                         all as UTF-8",
                     ],
                 ));
             }
             (Place::Comment, _) => {}
             (Place::Code, '\u{feff}' | '\u{200b}' | '\u{2060}' | '\u{1a}') => continue,
             (Place::Code, '“' | '”' | '„' | '‘' | '’' | '\u{91}'..='\u{94}') => {
-                return Err(error(file, &out, ["a smart quote", "a straight quote", "replace the typographic quotes"]));
+                return Err(error(
+                    file,
+                    &out,
+                    ["a smart quote", "a straight quote", "replace the typographic quotes"],
+                ));
             }
             (Place::Code, '–' | '—' | '−') => {
                 return Err(error(file, &out, ["a typographic dash", "'-'", "replace it"]));
@@ -114,10 +143,13 @@ pub(super) fn normalised(bytes: &[u8], file: &str, syntax: Syntax) -> Result<Vec
                 out.push(character as u8);
                 continue;
             }
-            (Place::Quoted('"'), _) if !character.is_ascii() && !std::mem::replace(&mut has_warned, true) => {
+            (Place::Quoted('"'), _)
+                if !character.is_ascii() && !std::mem::replace(&mut has_warned, true) =>
+            {
                 note::warn_once(&format!(
-                    "{file}:{}: a string literal has the non-ASCII character {character:?}. It is passed on as {}, which can \
-                     change the script's meaning: Z3 reads such a file byte by byte, and cvc5 refuses it",
+                    "{file}:{}: a string literal has the non-ASCII character {character:?}. It is \
+                     passed on as {}, which can change the script's meaning: Z3 reads such a file \
+                     byte by byte, and cvc5 refuses it",
                     end_of(&out).0,
                     character.escape_unicode()
                 ));

@@ -5,7 +5,8 @@ use super::*;
 const CLEAN: &str = "; café\n(assert (= s \"a;\r\u{a0}b\"))\n(check-sat)\n";
 
 fn read(bytes: impl Into<Vec<u8>>, syntax: Syntax) -> Result<String, String> {
-    cleaned(&unpacked(bytes.into()).map_err(|it| it.to_string())?, "f", syntax).map_err(|it| it.to_string())
+    cleaned(&unpacked(bytes.into()).map_err(|it| it.to_string())?, "f", syntax)
+        .map_err(|it| it.to_string())
 }
 
 fn gzip(bytes: &[u8]) -> Vec<u8> {
@@ -36,15 +37,23 @@ fn every_saved_form_gives_the_clean_text() {
 
 #[test]
 fn a_fence_goes_and_the_lines_keep_their_numbers() {
-    assert_eq!(read(format!("It “hangs”:\n```smt2\n{CLEAN}```\nThanks"), Syntax::SmtLib), Ok(format!("\n\n{CLEAN}")));
-    assert_eq!(read(*b"```toml\ra = \"\\\"\" # \xe9\r```", Syntax::Settings).unwrap(), "\na = \"\\\"\" # é\n");
+    assert_eq!(
+        read(format!("It “hangs”:\n```smt2\n{CLEAN}```\nThanks"), Syntax::SmtLib),
+        Ok(format!("\n\n{CLEAN}"))
+    );
+    assert_eq!(
+        read(*b"```toml\ra = \"\\\"\" # \xe9\r```", Syntax::Settings).unwrap(),
+        "\na = \"\\\"\" # é\n"
+    );
     let in_literal = "(echo \"\n```\n\")";
     assert_eq!(read(in_literal, Syntax::SmtLib).unwrap(), in_literal);
 }
 
 #[test]
 fn a_refusal_names_its_cause() {
-    let too_large = zstd::encode_all(io::repeat(b' ').take((compression::MOST_MEBIBYTES << 20) + 1), 1).unwrap();
+    let too_large =
+        zstd::encode_all(io::repeat(b' ').take((compression::MOST_MEBIBYTES << 20) + 1), 1)
+            .unwrap();
     for (bytes, cause) in [
         ("\n(= s “a”)".as_bytes(), "f:2:6: found a smart quote"),
         (b"(= s \"\xe9\")", "Latin-1"),

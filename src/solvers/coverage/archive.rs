@@ -9,8 +9,8 @@ use super::error::CoverageError;
 
 /// For each line the most that any run ever executed it, and so which lines and files are known.
 ///
-/// It knows of a [`CoverageMap`](super::CoverageMap) only which file each slot belongs to, so that recorded counts can be scored again
-/// without the build.
+/// It knows of a [`CoverageMap`](super::CoverageMap) only which file each slot belongs to, so that
+/// recorded counts can be scored again without the build.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "ArchiveRecord", into = "ArchiveRecord")]
 pub struct Archive {
@@ -24,7 +24,10 @@ pub struct Archive {
 
 impl Archive {
     /// File, line and maximum of each covered line that `map` has, ascending by file and line.
-    pub fn rows<'a>(&'a self, map: &'a super::CoverageMap) -> impl Iterator<Item = (&'a str, u32, u64)> + 'a {
+    pub fn rows<'a>(
+        &'a self,
+        map: &'a super::CoverageMap,
+    ) -> impl Iterator<Item = (&'a str, u32, u64)> + 'a {
         self.iter().filter(|(slot, _)| slot.index() < map.slots()).map(|(slot, maximum)| {
             let (file, line) = map.location(slot);
             (file, line, maximum)
@@ -35,11 +38,16 @@ impl Archive {
     /// [`CoverageMap::file_of_slot`](super::CoverageMap::file_of_slot) does.
     pub fn new(file_of_slot: Arc<[u32]>) -> Self {
         let files = file_of_slot.iter().max().map_or(0, |&last| last as usize + 1);
-        Archive { maxima: vec![0; file_of_slot.len()], known_files: vec![false; files], covered: 0, file_of_slot }
+        Archive {
+            maxima: vec![0; file_of_slot.len()],
+            known_files: vec![false; files],
+            covered: 0,
+            file_of_slot,
+        }
     }
 
-    /// Raises the maxima to the counts of a run. Merging is commutative and idempotent. Slots beyond the archive's
-    /// are ignored.
+    /// Raises the maxima to the counts of a run. Merging is commutative and idempotent. Slots
+    /// beyond the archive's are ignored.
     pub fn merge(&mut self, counts: &LineCounts) {
         for (slot, count) in counts.iter() {
             let Some(maximum) = self.maxima.get_mut(slot.index()) else { continue };
@@ -95,7 +103,8 @@ impl Archive {
     /// The inverse of [`Archive::encode`].
     ///
     /// # Errors
-    /// [`CoverageError::Damaged`] when the bytes are anything else, or have slots beyond `file_of_slot`.
+    /// [`CoverageError::Damaged`] when the bytes are anything else, or have slots beyond
+    /// `file_of_slot`.
     pub fn decode(bytes: &[u8], file_of_slot: Arc<[u32]>) -> Result<Self, CoverageError> {
         let counts = LineCounts::decode(bytes)?;
         let mut archive = Archive::new(file_of_slot);
@@ -119,7 +128,8 @@ struct ArchiveRecord {
 impl From<Archive> for ArchiveRecord {
     fn from(archive: Archive) -> Self {
         let runs = archive.file_of_slot.chunk_by(|left, right| left == right);
-        let (slots, maxima) = archive.iter().map(|(slot, maximum)| (slot.index() as u32, maximum)).unzip();
+        let (slots, maxima) =
+            archive.iter().map(|(slot, maximum)| (slot.index() as u32, maximum)).unzip();
         ArchiveRecord { files: runs.map(|run| (run[0], run.len() as u32)).collect(), slots, maxima }
     }
 }
@@ -137,7 +147,10 @@ impl TryFrom<ArchiveRecord> for Archive {
         if !sound {
             return Err(CoverageError::Damaged("archive"));
         }
-        let slots = record.files.iter().flat_map(|&(file, slots)| std::iter::repeat_n(file, slots as usize));
+        let slots = record
+            .files
+            .iter()
+            .flat_map(|&(file, slots)| std::iter::repeat_n(file, slots as usize));
         let mut archive = Archive::new(slots.collect());
         let lines = record.slots.into_iter().map(LineSlot::new).zip(record.maxima);
         archive.merge(&lines.collect());

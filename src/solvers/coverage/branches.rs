@@ -1,8 +1,9 @@
-//! The entries and branches of a unit's functions, the way gcov lists them, as linear forms over counters.
+//! The entries and branches of a unit's functions, the way gcov lists them, as linear forms over
+//! counters.
 //!
-//! gcov lists the branches of a line: those out of every block of which some location ends there, function after
-//! function and block after block. A block that ends on a line twice is listed twice. The functions of a group keep lists
-//! of their own, as they keep lines of their own.
+//! gcov lists the branches of a line: those out of every block of which some location ends there,
+//! function after function and block after block. A block that ends on a line twice is listed
+//! twice. The functions of a group keep lists of their own, as they keep lines of their own.
 
 use hashbrown::HashMap;
 

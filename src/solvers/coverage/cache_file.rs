@@ -1,7 +1,8 @@
 //! The files in which what was compiled from a build's notes waits for the next start.
 //!
-//! One zstd frame with a content checksum; within it words and arrays, little-endian, each array after its length (64
-//! bits). The first word is magic: it names what follows, and the version of its form.
+//! One zstd frame with a content checksum; within it words and arrays, little-endian, each array
+//! after its length (64 bits). The first word is magic: it names what follows, and the version of
+//! its form.
 
 use std::fs;
 use std::io::{Read, Write};
@@ -86,8 +87,10 @@ impl<'a> Parts<'a> {
     pub(crate) fn texts(&mut self) -> Result<Vec<String>, CoverageError> {
         let length = self.length()?;
         let joined = self.take(length)?;
-        let mut texts: Vec<String> =
-            joined.split(|&byte| byte == 0).map(|text| String::from_utf8_lossy(text).into_owned()).collect();
+        let mut texts: Vec<String> = joined
+            .split(|&byte| byte == 0)
+            .map(|text| String::from_utf8_lossy(text).into_owned())
+            .collect();
         texts.pop();
         Ok(texts)
     }

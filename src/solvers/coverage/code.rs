@@ -1,7 +1,7 @@
 //! The functions and basic blocks of an x86-64 program or library.
 //!
-//! The functions are the entries of the unwind table, which a stripped file has too. Only their bytes are disassembled, so no
-//! block begins within data.
+//! The functions are the entries of the unwind table, which a stripped file has too. Only their
+//! bytes are disassembled, so no block begins within data.
 
 use std::hash::Hasher;
 use std::ops::Range;
@@ -46,20 +46,24 @@ struct Text<'a> {
 }
 
 impl Code {
-    /// The file that has most of a solver, and its code. It is not cached, because reading it takes only seconds.
+    /// The file that has most of a solver, and its code. It is not cached, because reading it takes
+    /// only seconds.
     pub(crate) fn of(solver: &Solver, interrupt: &Interrupt) -> anyhow::Result<(PathBuf, Code)> {
         let file = solver.code_file(interrupt);
-        let code = std::fs::read(&file).map_err(anyhow::Error::from).and_then(|bytes| Code::read(&bytes));
-        code.with_context(|| format!("cannot find the blocks of {}", file.display())).map(|code| (file, code))
+        let code =
+            std::fs::read(&file).map_err(anyhow::Error::from).and_then(|bytes| Code::read(&bytes));
+        code.with_context(|| format!("cannot find the blocks of {}", file.display()))
+            .map(|code| (file, code))
     }
 
-    /// The compiler moves the paths that it expects never to run into functions of their own. These are the others.
+    /// The compiler moves the paths that it expects never to run into functions of their own. These
+    /// are the others.
     pub(crate) fn main_functions(&self) -> impl Iterator<Item = &Function> {
         self.functions.iter().filter(|it| !it.symbol.contains(".cold"))
     }
 
-    /// The functions whose instructions `other` does not have under the same name. If it lacks that name, as a stripped file does,
-    /// any function with these instructions will do.
+    /// The functions whose instructions `other` does not have under the same name. If it lacks that
+    /// name, as a stripped file does, any function with these instructions will do.
     pub(crate) fn changed_from(&self, other: &Code) -> Vec<&Function> {
         let all: FxHashSet<u64> = other.functions.iter().map(|it| it.hash).collect();
         let mut by_name: FxHashMap<&str, Vec<u64>> = FxHashMap::default();
@@ -67,23 +71,37 @@ impl Code {
             by_name.entry(&function.symbol).or_default().push(function.hash);
         }
         let is_known = |it: &Function| {
-            by_name.get(it.symbol.as_str()).map_or_else(|| all.contains(&it.hash), |hashes| hashes.contains(&it.hash))
+            by_name
+                .get(it.symbol.as_str())
+                .map_or_else(|| all.contains(&it.hash), |hashes| hashes.contains(&it.hash))
         };
         self.main_functions().filter(|it| !is_known(it)).collect()
     }
 
     pub(crate) fn read(bytes: &[u8]) -> anyhow::Result<Self> {
-        let file = object::File::parse(bytes).ok().filter(|file| file.architecture() == Architecture::X86_64);
+        let file = object::File::parse(bytes)
+            .ok()
+            .filter(|file| file.architecture() == Architecture::X86_64);
         let file = file.context("it is not x86-64 code")?;
         let section = file.section_by_name(".text").context("it has no section of code")?;
         let (bytes, address) = (section.data()?, section.address());
         let end = address.saturating_add(bytes.len() as u64);
         ensure!(u32::try_from(end).is_ok(), "its code lies above 4 GB");
-        let last = file.sections().map(|it| it.address().saturating_add(it.size())).max().unwrap_or(end);
-        let absolute = if file.kind() == ObjectKind::Executable { address & !0xf_ffff..last } else { 0..0 };
-        let mut text = Text { bytes, address, absolute, is_instruction: vec![false; bytes.len()], blocks: Vec::new() };
-        let symbols = file.symbols().chain(file.dynamic_symbols()).filter(|it| it.kind() == SymbolKind::Text);
-        let symbols: FxHashMap<u64, &str> = symbols.filter_map(|it| Some((it.address(), it.name().ok()?))).collect();
+        let last =
+            file.sections().map(|it| it.address().saturating_add(it.size())).max().unwrap_or(end);
+        let absolute =
+            if file.kind() == ObjectKind::Executable { address & !0xf_ffff..last } else { 0..0 };
+        let mut text = Text {
+            bytes,
+            address,
+            absolute,
+            is_instruction: vec![false; bytes.len()],
+            blocks: Vec::new(),
+        };
+        let symbols =
+            file.symbols().chain(file.dynamic_symbols()).filter(|it| it.kind() == SymbolKind::Text);
+        let symbols: FxHashMap<u64, &str> =
+            symbols.filter_map(|it| Some((it.address(), it.name().ok()?))).collect();
         let (mut functions, mut done) = (Vec::new(), address);
         for range in unwind_table(&file)? {
             if done <= range.start && range.start < range.end && range.end <= end {
@@ -114,7 +132,8 @@ fn unwind_table(file: &object::File<'_>) -> anyhow::Result<Vec<Range<u64>>> {
         if let CieOrFde::Fde(entry) = entry
             && let Ok(entry) = entry.parse(EhFrame::cie_from_offset)
         {
-            ranges.push(entry.initial_address()..entry.initial_address().saturating_add(entry.len()));
+            ranges
+                .push(entry.initial_address()..entry.initial_address().saturating_add(entry.len()));
         }
     }
     ranges.sort_unstable_by_key(|range| (range.start, range.end));
@@ -141,19 +160,33 @@ impl Text<'_> {
             }
             let offset = self.offset(instruction.ip());
             self.is_instruction[offset] = instruction.mnemonic() != Mnemonic::Int3;
-            if instruction.op0_kind() == OpKind::NearBranch64 && instruction.mnemonic() != Mnemonic::Call {
+            if instruction.op0_kind() == OpKind::NearBranch64
+                && instruction.mnemonic() != Mnemonic::Call
+            {
                 self.blocks.push(instruction.near_branch64());
-                self.blocks.extend((instruction.mnemonic() != Mnemonic::Jmp).then_some(instruction.next_ip()));
+                self.blocks.extend(
+                    (instruction.mnemonic() != Mnemonic::Jmp).then_some(instruction.next_ip()),
+                );
             }
-            self.erase_addresses(&instruction, decoder.get_constant_offsets(&instruction), &mut bytes[position..]);
+            self.erase_addresses(
+                &instruction,
+                decoder.get_constant_offsets(&instruction),
+                &mut bytes[position..],
+            );
         }
         let mut hasher = FxHasher::default();
         hasher.write(&bytes);
         hasher.finish()
     }
 
-    /// Zeroes the constants of an instruction that depend on where something lies. `bytes` begin with it.
-    fn erase_addresses(&self, instruction: &Instruction, constants: ConstantOffsets, bytes: &mut [u8]) {
+    /// Zeroes the constants of an instruction that depend on where something lies. `bytes` begin
+    /// with it.
+    fn erase_addresses(
+        &self,
+        instruction: &Instruction,
+        constants: ConstantOffsets,
+        bytes: &mut [u8],
+    ) {
         // Short ones stay within a function or a small structure.
         if constants.displacement_size() >= 4 {
             bytes[constants.displacement_offset()..][..constants.displacement_size()].fill(0);
@@ -168,8 +201,10 @@ impl Text<'_> {
     }
 
     fn into_blocks(self) -> Vec<u32> {
-        let is_instruction = |&address: &u64| self.is_instruction.get(self.offset(address)) == Some(&true);
-        let mut blocks: Vec<u32> = self.blocks.iter().copied().filter(is_instruction).map(|it| it as u32).collect();
+        let is_instruction =
+            |&address: &u64| self.is_instruction.get(self.offset(address)) == Some(&true);
+        let mut blocks: Vec<u32> =
+            self.blocks.iter().copied().filter(is_instruction).map(|it| it as u32).collect();
         blocks.sort_unstable();
         blocks.dedup();
         blocks

@@ -1,4 +1,5 @@
-//! The compiled form of a build's notes: sparse rows that turn counters into line counts in milliseconds.
+//! The compiled form of a build's notes: sparse rows that turn counters into line counts in
+//! milliseconds.
 
 use std::cell::RefCell;
 
@@ -12,8 +13,8 @@ const COEFFICIENT_BITS: u32 = 8;
 /// Most counters that a function may have.
 pub(crate) const COUNTER_LIMIT: usize = 1 << (32 - COEFFICIENT_BITS);
 
-/// All functions' rows in flat arrays. Array `*_start` has one entry more than there are items; item `i` owns
-/// `start[i]..start[i + 1]` of the array it indexes.
+/// All functions' rows in flat arrays. Array `*_start` has one entry more than there are items;
+/// item `i` owns `start[i]..start[i + 1]` of the array it indexes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Compiled {
     /// Number of line slots.
@@ -22,19 +23,24 @@ pub(crate) struct Compiled {
     pub(crate) counter_start: Vec<u32>,
     /// Function → its rows.
     pub(crate) row_start: Vec<u32>,
-    /// Rows, one after the other, so that a function's lie together in memory: slot, number of terms, terms. A term is
-    /// the counter within the function and a small coefficient, packed.
+    /// Rows, one after the other, so that a function's lie together in memory: slot, number of
+    /// terms, terms. A term is the counter within the function and a small coefficient, packed.
     pub(crate) rows: Vec<u32>,
     /// Function → its loops.
     pub(crate) loop_start: Vec<u32>,
-    /// Loops, one after the other: slot, number of blocks, blocks, number of arcs, and for each arc: from, to,
-    /// number of terms, terms.
+    /// Loops, one after the other: slot, number of blocks, blocks, number of arcs, and for each
+    /// arc: from, to, number of terms, terms.
     pub(crate) loops: Vec<u32>,
 }
 
 impl Compiled {
     pub(crate) fn new() -> Self {
-        Compiled { counter_start: vec![0], row_start: vec![0], loop_start: vec![0], ..Compiled::default() }
+        Compiled {
+            counter_start: vec![0],
+            row_start: vec![0],
+            loop_start: vec![0],
+            ..Compiled::default()
+        }
     }
 
     pub(crate) fn functions(&self) -> usize {
@@ -77,8 +83,8 @@ impl Compiled {
         self.loop_start.push(self.loops.len() as u32);
     }
 
-    /// Line counts from the counters of the executed functions: ascending function indices, and their counters one
-    /// after the other.
+    /// Line counts from the counters of the executed functions: ascending function indices, and
+    /// their counters one after the other.
     pub(crate) fn evaluate(&self, executed: &[u32], counters: &[u64]) -> LineCounts {
         COUNTS.with_borrow_mut(|counts| {
             counts.clear();
@@ -101,8 +107,14 @@ impl Compiled {
         }
     }
 
-    /// What one function contributes to lines, from its counters: a line may be given several times.
-    pub(crate) fn add_function(&self, function: usize, counters: &[u64], mut add: impl FnMut(u32, i64)) {
+    /// What one function contributes to lines, from its counters: a line may be given several
+    /// times.
+    pub(crate) fn add_function(
+        &self,
+        function: usize,
+        counters: &[u64],
+        mut add: impl FnMut(u32, i64),
+    ) {
         let mut rows = self.rows_of(function);
         while let [slot, terms, tail @ ..] = rows {
             let (terms, others) = tail.split_at(*terms as usize);
@@ -133,37 +145,50 @@ impl Compiled {
         }
     }
 
-    /// Whether every index is in range, so that [`Compiled::evaluate`] cannot go wrong. A map that was read from a
-    /// cache file is checked once.
+    /// Whether every index is in range, so that [`Compiled::evaluate`] cannot go wrong. A map that
+    /// was read from a cache file is checked once.
     pub(crate) fn check(&self) -> Result<(), CoverageError> {
-        let functions = self.counter_start.len().checked_sub(1).ok_or(CoverageError::Damaged("coverage map"))?;
+        let functions = self
+            .counter_start
+            .len()
+            .checked_sub(1)
+            .ok_or(CoverageError::Damaged("coverage map"))?;
         let ascends = |starts: &[u32], end: usize| {
-            starts.first() == Some(&0) && starts.last().is_some_and(|&last| last as usize == end) && starts.is_sorted()
+            starts.first() == Some(&0)
+                && starts.last().is_some_and(|&last| last as usize == end)
+                && starts.is_sorted()
         };
         let sound = self.row_start.len() == functions + 1
             && self.loop_start.len() == functions + 1
             && self.counter_start.is_sorted()
             && ascends(&self.row_start, self.rows.len())
             && ascends(&self.loop_start, self.loops.len())
-            && (0..functions).all(|function| self.rows_are_sound(function) && self.loops_are_sound(function));
+            && (0..functions)
+                .all(|function| self.rows_are_sound(function) && self.loops_are_sound(function));
         if sound { Ok(()) } else { Err(CoverageError::Damaged("coverage map")) }
     }
 
     fn rows_are_sound(&self, function: usize) -> bool {
         let mut rows = self.rows_of(function);
         while let [slot, terms, tail @ ..] = rows {
-            let Some(others) = tail.get(*terms as usize..).filter(|_| *slot < self.slots) else { return false };
+            let Some(others) = tail.get(*terms as usize..).filter(|_| *slot < self.slots) else {
+                return false;
+            };
             rows = others;
         }
         rows.is_empty()
     }
 
     fn loops_are_sound(&self, function: usize) -> bool {
-        let mut words = self.loops[self.loop_start[function] as usize..self.loop_start[function + 1] as usize].iter();
+        let mut words = self.loops
+            [self.loop_start[function] as usize..self.loop_start[function + 1] as usize]
+            .iter();
         while let Some(&slot) = words.next() {
             let Some(&blocks) = words.next() else { return false };
             let skipped = words.len().checked_sub(blocks as usize);
-            let Some(&arcs) = skipped.and_then(|_| words.nth(blocks as usize)) else { return false };
+            let Some(&arcs) = skipped.and_then(|_| words.nth(blocks as usize)) else {
+                return false;
+            };
             for _ in 0..arcs {
                 let Some(&terms) = words.nth(2) else { return false };
                 if words.len() < terms as usize {

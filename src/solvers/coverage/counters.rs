@@ -2,7 +2,8 @@
 
 use super::map::CoverageMap;
 
-/// The counters of the functions that ran. Made by [`CounterChannel::collect`](super::CounterChannel::collect) or
+/// The counters of the functions that ran. Made by
+/// [`CounterChannel::collect`](super::CounterChannel::collect) or
 /// [`read_data_folder`](super::read_data_folder), for one [`CoverageMap`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counters {
@@ -20,7 +21,10 @@ impl Counters {
     }
 
     /// The functions that ran, ascending, each with its counters.
-    pub(crate) fn iter<'a>(&'a self, map: &'a CoverageMap) -> impl Iterator<Item = (u32, &'a [u64])> {
+    pub(crate) fn iter<'a>(
+        &'a self,
+        map: &'a CoverageMap,
+    ) -> impl Iterator<Item = (u32, &'a [u64])> {
         let mut rest = self.values.as_slice();
         self.functions.iter().map(move |&function| {
             let (values, others) = rest.split_at(map.counters_of(function));
@@ -46,7 +50,8 @@ mod tests {
 
     #[test]
     fn functions_are_counted_and_counters_summed_without_overflow() {
-        let counters = Counters { fingerprint: 0, functions: vec![3, 5], values: vec![u64::MAX, 0, 1] };
+        let counters =
+            Counters { fingerprint: 0, functions: vec![3, 5], values: vec![u64::MAX, 0, 1] };
         assert_eq!((counters.functions(), counters.total()), (2, 1 << 64));
     }
 }

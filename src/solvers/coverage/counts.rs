@@ -5,7 +5,9 @@ use std::io::Read;
 use super::error::CoverageError;
 
 /// A line of a source file, as a dense index into a [`CoverageMap`](super::CoverageMap).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize,
+)]
 pub struct LineSlot(u32);
 
 impl LineSlot {
@@ -31,8 +33,8 @@ pub struct LineCounts {
 const COMPRESSION_LEVEL: i32 = 3;
 /// Most lines that an encoded record may claim: far above any solver's size.
 const LINE_LIMIT: u64 = 1 << 28;
-/// Most bytes that a record may be unpacked: a few of them may claim to be terabytes. The largest solver has some 10^6
-/// lines, of at most 15 bytes each.
+/// Most bytes that a record may be unpacked: a few of them may claim to be terabytes. The largest
+/// solver has some 10^6 lines, of at most 15 bytes each.
 const LARGEST: u64 = 1 << 28;
 
 impl LineCounts {
@@ -61,7 +63,8 @@ impl LineCounts {
         self.counts.iter().map(|&count| u128::from(count)).sum()
     }
 
-    /// Encodes compactly: distances between slots and counts as variable-length integers, compressed with zstd.
+    /// Encodes compactly: distances between slots and counts as variable-length integers,
+    /// compressed with zstd.
     pub fn encode(&self) -> Vec<u8> {
         let mut plain = Vec::with_capacity(4 * self.len() + 10);
         push_varint(&mut plain, self.len() as u64);
@@ -86,9 +89,11 @@ impl LineCounts {
         let mut counts = LineCounts::default();
         let mut previous = 0u32;
         for line in 0..lines {
-            let step = take_varint(&mut rest).and_then(|step| u32::try_from(step).ok()).ok_or(DAMAGED)?;
+            let step =
+                take_varint(&mut rest).and_then(|step| u32::try_from(step).ok()).ok_or(DAMAGED)?;
             let count = take_varint(&mut rest).filter(|&count| count > 0).ok_or(DAMAGED)?;
-            let slot = previous.checked_add(step).filter(|_| step > 0 || line == 0).ok_or(DAMAGED)?;
+            let slot =
+                previous.checked_add(step).filter(|_| step > 0 || line == 0).ok_or(DAMAGED)?;
             counts.slots.push(slot);
             counts.counts.push(count);
             previous = slot;
@@ -97,17 +102,21 @@ impl LineCounts {
     }
 }
 
-/// Collects `(slot, count)` pairs in any order. Zero counts are left out; counts of the same slot are summed.
+/// Collects `(slot, count)` pairs in any order. Zero counts are left out; counts of the same slot
+/// are summed.
 impl FromIterator<(LineSlot, u64)> for LineCounts {
     fn from_iter<I: IntoIterator<Item = (LineSlot, u64)>>(pairs: I) -> Self {
-        let mut pairs: Vec<(LineSlot, u64)> = pairs.into_iter().filter(|(_, count)| *count > 0).collect();
+        let mut pairs: Vec<(LineSlot, u64)> =
+            pairs.into_iter().filter(|(_, count)| *count > 0).collect();
         if !pairs.is_sorted_by(|left, right| left.0 < right.0) {
             pairs.sort_by_key(|(slot, _)| *slot);
         }
         let mut counts = LineCounts::default();
         for (slot, count) in pairs {
             match counts.counts.last_mut() {
-                Some(last) if counts.slots.last() == Some(&slot.0) => *last = last.saturating_add(count),
+                Some(last) if counts.slots.last() == Some(&slot.0) => {
+                    *last = last.saturating_add(count)
+                }
                 _ => {
                     counts.slots.push(slot.0);
                     counts.counts.push(count);
@@ -165,8 +174,11 @@ mod tests {
 
     proptest! {
         #[test]
-        fn encoding_is_lossless(pairs in proptest::collection::btree_map(any::<u32>(), 1u64.., 0..200)) {
-            let counts: LineCounts = pairs.iter().map(|(&slot, &count)| (LineSlot(slot), count)).collect();
+        fn encoding_is_lossless(
+            pairs in proptest::collection::btree_map(any::<u32>(), 1u64.., 0..200),
+        ) {
+            let counts: LineCounts =
+                pairs.iter().map(|(&slot, &count)| (LineSlot(slot), count)).collect();
             prop_assert_eq!(LineCounts::decode(&counts.encode()).expect("own encoding"), counts);
         }
 
@@ -186,8 +198,10 @@ mod tests {
 
     #[test]
     fn pairs_are_sorted_and_summed() {
-        let counts: LineCounts =
-            [(5, 1), (2, 3), (5, 4), (7, 0)].into_iter().map(|(slot, count)| (LineSlot(slot), count)).collect();
+        let counts: LineCounts = [(5, 1), (2, 3), (5, 4), (7, 0)]
+            .into_iter()
+            .map(|(slot, count)| (LineSlot(slot), count))
+            .collect();
         let pairs: Vec<_> = counts.iter().map(|(slot, count)| (slot.index(), count)).collect();
         assert_eq!(pairs, [(2, 3), (5, 5)]);
         assert_eq!(counts.total(), 8);

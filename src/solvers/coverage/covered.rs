@@ -1,4 +1,5 @@
-//! Which lines, functions and branches of a build ran: a set that can be written down, and compared without the build.
+//! Which lines, functions and branches of a build ran: a set that can be written down, and compared
+//! without the build.
 
 use super::cache_file::Parts;
 use super::counts::{compress, decompress};
@@ -24,12 +25,22 @@ impl Covered {
     /// Nothing of a build with so many lines, functions and branches.
     pub(crate) fn nothing(fingerprint: u64, [lines, functions, branches]: [usize; 3]) -> Self {
         let none = |count| vec![false; count];
-        Covered { fingerprint, lines: none(lines), functions: none(functions), branches: none(branches) }
+        Covered {
+            fingerprint,
+            lines: none(lines),
+            functions: none(functions),
+            branches: none(branches),
+        }
     }
 
     /// A set that is written down, for tests of those who compare some.
     #[cfg(test)]
-    pub(crate) fn of(fingerprint: u64, lines: &[bool], functions: &[bool], branches: &[bool]) -> Self {
+    pub(crate) fn of(
+        fingerprint: u64,
+        lines: &[bool],
+        functions: &[bool],
+        branches: &[bool],
+    ) -> Self {
         let [lines, functions, branches] = [lines, functions, branches].map(<[bool]>::to_vec);
         Covered { fingerprint, lines, functions, branches }
     }
@@ -76,7 +87,8 @@ impl Covered {
         [&self.lines, &self.functions, &self.branches]
     }
 
-    /// How many lines, functions and branches fulfil `counts`, which is told whether this and `other` cover each.
+    /// How many lines, functions and branches fulfil `counts`, which is told whether this and
+    /// `other` cover each.
     fn shares(&self, counts: impl Fn(bool, bool) -> bool, other: &Covered) -> CoverageTotals {
         let share = |own: &[bool], other: &[bool]| Share {
             covered: own.iter().zip(other).filter(|&(&own, &other)| counts(own, other)).count(),
@@ -96,9 +108,9 @@ impl Covered {
         plain.extend(self.fingerprint.to_le_bytes());
         for part in self.parts() {
             plain.extend((part.len() as u64).to_le_bytes());
-            plain.extend(
-                part.chunks(8).map(|bits| (0..).zip(bits).fold(0, |byte, (at, &bit)| byte | u8::from(bit) << at)),
-            );
+            plain.extend(part.chunks(8).map(|bits| {
+                (0..).zip(bits).fold(0, |byte, (at, &bit)| byte | u8::from(bit) << at)
+            }));
         }
         compress(&plain)
     }
@@ -114,7 +126,8 @@ impl Covered {
             return Err(DAMAGED);
         }
         let fingerprint = parts.number().map_err(|_| DAMAGED)?;
-        let [lines, functions, branches] = [bits(&mut parts)?, bits(&mut parts)?, bits(&mut parts)?];
+        let [lines, functions, branches] =
+            [bits(&mut parts)?, bits(&mut parts)?, bits(&mut parts)?];
         let covered = Covered { fingerprint, lines, functions, branches };
         if parts.0.is_empty() { Ok(covered) } else { Err(DAMAGED) }
     }
@@ -141,17 +154,21 @@ mod tests {
 
     /// Two sets of one build.
     fn pair() -> impl Strategy<Value = [Covered; 2]> {
-        (any::<u64>(), [0..40usize, 0..20usize, 0..40usize]).prop_flat_map(|(fingerprint, sizes)| {
-            let one = move || {
-                sizes.map(|size| vec(any::<bool>(), size)).prop_map(move |[lines, functions, branches]| Covered {
-                    fingerprint,
-                    lines,
-                    functions,
-                    branches,
-                })
-            };
-            [one(), one()]
-        })
+        (any::<u64>(), [0..40usize, 0..20usize, 0..40usize]).prop_flat_map(
+            |(fingerprint, sizes)| {
+                let one = move || {
+                    sizes.map(|size| vec(any::<bool>(), size)).prop_map(
+                        move |[lines, functions, branches]| Covered {
+                            fingerprint,
+                            lines,
+                            functions,
+                            branches,
+                        },
+                    )
+                };
+                [one(), one()]
+            },
+        )
     }
 
     proptest! {
@@ -174,8 +191,14 @@ mod tests {
             both.merge(&other).expect("one build");
             let (first, more) = (one.totals(), other.beyond(&one).expect("one build"));
             prop_assert_eq!(both.totals().lines.covered, first.lines.covered + more.lines.covered);
-            prop_assert_eq!(both.totals().functions.covered, first.functions.covered + more.functions.covered);
-            prop_assert_eq!(both.totals().branches.covered, first.branches.covered + more.branches.covered);
+            prop_assert_eq!(
+                both.totals().functions.covered,
+                first.functions.covered + more.functions.covered
+            );
+            prop_assert_eq!(
+                both.totals().branches.covered,
+                first.branches.covered + more.branches.covered
+            );
             let mut reversed = other.clone();
             reversed.merge(&one).expect("one build");
             prop_assert_eq!(reversed, both);

@@ -1,9 +1,10 @@
 //! Counts how often the loops that lie within one line go round.
 //!
-//! A line such as `while (*p++);` is entered once and executed often. gcov counts it as entries plus
-//! rounds, where rounds are taken off the elementary cycles of the line's blocks, one cycle after the
-//! other, in the order of the search of K. A. Hawick and H. A. James, "Enumerating Circuits and Loops in
-//! Graphs with Self-Arcs and Multiple-Arcs". The result depends on that order, so the search follows it.
+//! A line such as `while (*p++);` is entered once and executed often. gcov counts it as entries
+//! plus rounds, where rounds are taken off the elementary cycles of the line's blocks, one cycle
+//! after the other, in the order of the search of K. A. Hawick and H. A. James, "Enumerating
+//! Circuits and Loops in Graphs with Self-Arcs and Multiple-Arcs". The result depends on that
+//! order, so the search follows it.
 
 /// An arc between two blocks of one line, and how often it may still be taken.
 #[derive(Clone, Copy, Debug)]
@@ -25,12 +26,14 @@ struct Search<'a> {
     total: i64,
 }
 
-/// Total rounds of the cycles among `arcs`, searched from each of `blocks` in turn. `arcs` must ascend by
-/// `from` and list the arcs of a block in the order in which gcov follows them; counts are used up.
+/// Total rounds of the cycles among `arcs`, searched from each of `blocks` in turn. `arcs` must
+/// ascend by `from` and list the arcs of a block in the order in which gcov follows them; counts
+/// are used up.
 pub(crate) fn rounds(blocks: &[u32], arcs: &mut [LineArc]) -> i64 {
     let mut total = 0i64;
     for &start in blocks {
-        let mut search = Search { arcs: &mut *arcs, start, path: Vec::new(), blocked: Vec::new(), total: 0 };
+        let mut search =
+            Search { arcs: &mut *arcs, start, path: Vec::new(), blocked: Vec::new(), total: 0 };
         search.circuit(start);
         total = total.wrapping_add(search.total);
     }
@@ -169,8 +172,10 @@ mod tests {
 
     #[test]
     fn a_block_that_led_nowhere_is_searched_again_once_its_way_is_free() {
-        // 4 is a dead end behind 2 → 3. Then once each: 2 → 3 → 5 → 2, 2 → 4 → 3 → 5 → 2, and 3 → 4 → 3.
-        let mut arcs = [arc(2, 3, 1), arc(2, 4, 1), arc(3, 4, 1), arc(3, 5, 2), arc(4, 3, 2), arc(5, 2, 2)];
+        // 4 is a dead end behind 2 → 3. Then once each: 2 → 3 → 5 → 2, 2 → 4 → 3 → 5 → 2, and 3 → 4
+        // → 3.
+        let mut arcs =
+            [arc(2, 3, 1), arc(2, 4, 1), arc(3, 4, 1), arc(3, 5, 2), arc(4, 3, 2), arc(5, 2, 2)];
         assert_eq!(rounds(&[2, 3, 4, 5], &mut arcs), 3);
     }
 }

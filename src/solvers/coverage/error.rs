@@ -2,7 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-/// An error of this module. Every variant names the file concerned and, where there is one, the remedy.
+/// An error of this module. Every variant names the file concerned and, where there is one, the
+/// remedy.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum CoverageError {
@@ -17,7 +18,11 @@ pub enum CoverageError {
         source: std::io::Error,
     },
     /// A notes or data file was written by another compiler version than GCC 12 to 15.
-    #[error("{} was written by GCC {version}; only the formats of GCC 12 to 15 are known: build the solver with one of them", path.display())]
+    #[error(
+        "{} was written by GCC {version}; only the formats of GCC 12 to 15 are known: build the \
+         solver with one of them",
+        path.display()
+    )]
     Version {
         /// The `.gcno` or `.gcda` file.
         path: PathBuf,
@@ -41,7 +46,8 @@ pub enum CoverageError {
     NoNotes(PathBuf),
     /// The counters belong to a build whose notes are not those of the map.
     #[error(
-        "the counters of {unit} do not belong to the .gcno files of this map: {reason}; rebuild the solver, or name its own build folder"
+        "the counters of {unit} do not belong to the .gcno files of this map: {reason}; rebuild \
+         the solver, or name its own build folder"
     )]
     Foreign {
         /// The translation unit, as the instrumented program names it.
@@ -56,7 +62,9 @@ pub enum CoverageError {
     #[error("the shared memory object for the counters failed")]
     Channel(#[source] std::io::Error),
     /// What is covered of one build was to be compared with what is covered of another.
-    #[error("the coverage of two runs comes from different builds of the solver and cannot be merged")]
+    #[error(
+        "the coverage of two runs comes from different builds of the solver and cannot be merged"
+    )]
     OtherBuild,
     /// Encoded line counts, an encoded archive or an encoded set cannot be decoded.
     #[error("damaged {0} record")]
@@ -65,7 +73,10 @@ pub enum CoverageError {
 
 impl CoverageError {
     /// Wraps an I/O error with what was attempted on which file.
-    pub(crate) fn io(action: &'static str, path: &Path) -> impl FnOnce(std::io::Error) -> Self + use<> {
+    pub(crate) fn io(
+        action: &'static str,
+        path: &Path,
+    ) -> impl FnOnce(std::io::Error) -> Self + use<> {
         let path = path.to_path_buf();
         move |source| CoverageError::Io { action, path, source }
     }

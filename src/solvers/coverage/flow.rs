@@ -1,19 +1,20 @@
 //! The functions and branches of an instrumented build, and how counters say which of them ran.
 //!
-//! Apart from [`CoverageMap`], since the search needs lines only: this table is read or made when it is asked for, and
-//! neither the map, nor its cached file, nor recorded counts know of it.
+//! Apart from [`CoverageMap`], since the search needs lines only: this table is read or made when
+//! it is asked for, and neither the map, nor its cached file, nor recorded counts know of it.
 //!
-//! **A function** is what gcov lists: one with code in the target's sources, by file and linker's name. Its copies in
-//! several units (a function of a header) are one; the instances of a template, whose names differ, are several. It ran
-//! if a copy was entered.
+//! **A function** is what gcov lists: one with code in the target's sources, by file and linker's
+//! name. Its copies in several units (a function of a header) are one; the instances of a template,
+//! whose names differ, are several. It ran if a copy was entered.
 //!
-//! **A branch** is what `gcov -b` lists: an arc out of a block that has two or more arcs, without those along which a call
-//! does not return, but with those along which it throws. As lines are counted by file and line, whichever function or
-//! unit they are compiled in, branches are counted by file, line and position in gcov's list of the line: where several
-//! functions or units list branches of one line, the first of each are one, and so on. It is taken if one of them is taken
-//! at least once. `gcovr --merge-lines` merges gcov's lists in the same way. (gcov's own summary, `Taken at least once`,
-//! is of one unit; in a sum over units, the copies of a header's functions that the linker dropped would count as never
-//! taken.)
+//! **A branch** is what `gcov -b` lists: an arc out of a block that has two or more arcs, without
+//! those along which a call does not return, but with those along which it throws. As lines are
+//! counted by file and line, whichever function or unit they are compiled in, branches are counted
+//! by file, line and position in gcov's list of the line: where several functions or units list
+//! branches of one line, the first of each are one, and so on. It is taken if one of them is taken
+//! at least once. `gcovr --merge-lines` merges gcov's lists in the same way. (gcov's own summary,
+//! `Taken at least once`, is of one unit; in a sum over units, the copies of a header's functions
+//! that the linker dropped would count as never taken.)
 
 mod build;
 mod cache;
@@ -33,8 +34,8 @@ pub struct FlowMap {
     fingerprint: u64,
     /// Line slot → its first branch; one more entry for the end.
     branch_start: Vec<u32>,
-    /// Index of a function in the coverage map → its number here, where copies are one; [`ELSEWHERE`] for one that stands
-    /// in a file that is not of the map.
+    /// Index of a function in the coverage map → its number here, where copies are one;
+    /// [`ELSEWHERE`] for one that stands in a file that is not of the map.
     number_of_function: Vec<u32>,
     /// How many numbers of functions there are.
     functions: u32,
@@ -46,18 +47,29 @@ pub struct FlowMap {
 const ELSEWHERE: u32 = u32::MAX;
 
 impl FlowMap {
-    /// The functions and branches of the build of `map`, whose notes are under `gcno_folder`: read from `cache_folder` if
-    /// they are there, else compiled (some seconds for a large solver) and saved there.
+    /// The functions and branches of the build of `map`, whose notes are under `gcno_folder`: read
+    /// from `cache_folder` if they are there, else compiled (some seconds for a large solver) and
+    /// saved there.
     ///
     /// # Errors
-    /// [`CoverageError`] when notes cannot be read, or are no longer those of the map. A cache that cannot be written, or
-    /// is damaged, is only warned of.
-    pub fn load_or_build(gcno_folder: &Path, cache_folder: &Path, map: &CoverageMap) -> Result<Self, CoverageError> {
+    /// [`CoverageError`] when notes cannot be read, or are no longer those of the map. A cache that
+    /// cannot be written, or is damaged, is only warned of.
+    pub fn load_or_build(
+        gcno_folder: &Path,
+        cache_folder: &Path,
+        map: &CoverageMap,
+    ) -> Result<Self, CoverageError> {
         let cache = cache_folder.join(format!("flow-{:016x}.map", map.fingerprint()));
         match cache::load(&cache, map) {
             Ok(Some(flow)) => return Ok(flow),
             Ok(None) => {}
-            Err(error) => tracing::warn!(cache = %cache.display(), %error, "the cached map of branches is rebuilt"),
+            Err(error) => {
+                tracing::warn!(
+                    cache = %cache.display(),
+                    %error,
+                    "the cached map of branches is rebuilt"
+                )
+            }
         }
         let flow = build::build(gcno_folder, map)?;
         if let Err(error) = cache::save(&flow, &cache) {
@@ -89,16 +101,16 @@ impl FlowMap {
         self.branch_start[slot.index()] as usize..self.branch_start[slot.index() + 1] as usize
     }
 
-    /// The number, from 0 to `functions() - 1`, of a function of the map, given by its index there (as
-    /// [`CoverageMap::function_counts`] and [`FunctionTable`](super::FunctionTable) have it). `None` for one that stands
-    /// in a file that is not of the map, such as a system header.
+    /// The number, from 0 to `functions() - 1`, of a function of the map, given by its index there
+    /// (as [`CoverageMap::function_counts`] and [`FunctionTable`](super::FunctionTable) have it).
+    /// `None` for one that stands in a file that is not of the map, such as a system header.
     pub fn number_of(&self, function: u32) -> Option<usize> {
         let number = *self.number_of_function.get(function as usize)?;
         (number != ELSEWHERE).then_some(number as usize)
     }
 
-    /// Calls `branch` and `function` with the index of each branch that a run took and the number of each function that
-    /// it entered, perhaps several times.
+    /// Calls `branch` and `function` with the index of each branch that a run took and the number
+    /// of each function that it entered, perhaps several times.
     pub(crate) fn visit(
         &self,
         map: &CoverageMap,

@@ -1,5 +1,5 @@
-//! The functions of a build: their names and where they are defined. Read from the notes when they are asked for, since
-//! what campaigns need, the counts of lines, does without them.
+//! The functions of a build: their names and where they are defined. Read from the notes when they
+//! are asked for, since what campaigns need, the counts of lines, does without them.
 
 use std::fs;
 use std::path::Path;
@@ -29,7 +29,8 @@ pub struct FunctionTable {
 }
 
 impl FunctionTable {
-    /// Reads the functions of `map` from the notes that it was made of (some tenths of a second for a large solver).
+    /// Reads the functions of `map` from the notes that it was made of (some tenths of a second for
+    /// a large solver).
     ///
     /// # Errors
     /// [`CoverageError`] when notes cannot be read, or are no longer those of the map.
@@ -71,19 +72,30 @@ pub(super) fn notes_of(
     let bytes = fs::read(path).map_err(CoverageError::io("read", path))?;
     let notes = read(&bytes, path)?;
     if (Identity { stamp: notes.stamp, checksum: notes.checksum }) != unit.identity {
-        return Err(CoverageError::Foreign { unit: unit.path.clone(), reason: "its notes were replaced" });
+        return Err(CoverageError::Foreign {
+            unit: unit.path.clone(),
+            reason: "its notes were replaced",
+        });
     }
     Ok(notes)
 }
 
 /// The functions of one unit, each with its index in the map.
-fn functions_of(folder: &Path, map: &CoverageMap, unit: &Unit) -> Result<Vec<(u32, SourceFunction)>, CoverageError> {
+fn functions_of(
+    folder: &Path,
+    map: &CoverageMap,
+    unit: &Unit,
+) -> Result<Vec<(u32, SourceFunction)>, CoverageError> {
     let notes = notes_of(folder, unit, read_functions)?;
-    let shown: Vec<String> = notes.sources.iter().map(|name| shown(map, &notes.working_folder, name)).collect();
+    let shown: Vec<String> =
+        notes.sources.iter().map(|name| shown(map, &notes.working_folder, name)).collect();
     let place = |function: &super::gcno::Function| {
         let index = map.function_of(unit, function.ident)?;
         let file = shown.get(function.source as usize)?.clone();
-        Some((index, SourceFunction { name: function.name.clone(), file, line: function.start_line }))
+        Some((
+            index,
+            SourceFunction { name: function.name.clone(), file, line: function.start_line },
+        ))
     };
     Ok(notes.functions.iter().filter_map(place).collect())
 }
@@ -103,7 +115,10 @@ mod tests {
     fn the_table_has_the_functions_of_the_notes() {
         let (notes, map) = two_units();
         let table = FunctionTable::read(notes.path(), &map).expect("the map's notes");
-        assert_eq!(table.get(1), Some(&SourceFunction { name: "fun".to_owned(), file: "b.c".to_owned(), line: 10 }));
+        assert_eq!(
+            table.get(1),
+            Some(&SourceFunction { name: "fun".to_owned(), file: "b.c".to_owned(), line: 10 })
+        );
         assert!(!table.is_empty() && FunctionTable::default().is_empty());
     }
 }

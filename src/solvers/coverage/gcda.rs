@@ -51,7 +51,10 @@ pub fn read(bytes: &[u8], path: &Path) -> Result<Data, CoverageError> {
     }
     let version = words.word().map_err(corrupt)?;
     if !is_supported(version) {
-        return Err(CoverageError::Version { path: path.to_path_buf(), version: compiler_version(version) });
+        return Err(CoverageError::Version {
+            path: path.to_path_buf(),
+            version: compiler_version(version),
+        });
     }
     records(&mut words).map_err(corrupt)
 }
@@ -71,10 +74,17 @@ fn records(words: &mut Words<'_>) -> Result<Data, Malformed> {
         let mut body = words.body(length.max(0) as usize)?;
         match tag {
             TAG_FUNCTION => {
-                in_function = length > 0; // an empty record stands for a function kept in another unit
+                // an empty record stands for a function kept in another unit
+                in_function = length > 0;
                 if in_function {
-                    let [ident, line_checksum, graph_checksum] = [body.word()?, body.word()?, body.word()?];
-                    functions.push(FunctionData { ident, line_checksum, graph_checksum, counters: Vec::new() });
+                    let [ident, line_checksum, graph_checksum] =
+                        [body.word()?, body.word()?, body.word()?];
+                    functions.push(FunctionData {
+                        ident,
+                        line_checksum,
+                        graph_checksum,
+                        counters: Vec::new(),
+                    });
                 }
             }
             TAG_ARC_COUNTERS if in_function && length > 0 => {
@@ -101,9 +111,17 @@ pub(super) fn write_as(data: &Data, version: u32) -> Vec<u8> {
     let mut words = vec![MAGIC, version, data.stamp, 0];
     words.extend([TAG_OBJECT_SUMMARY, length(2), 1, 0]);
     for function in &data.functions {
-        words.extend([TAG_FUNCTION, length(3), function.ident, function.line_checksum, function.graph_checksum]);
+        words.extend([
+            TAG_FUNCTION,
+            length(3),
+            function.ident,
+            function.line_checksum,
+            function.graph_checksum,
+        ]);
         words.extend([TAG_ARC_COUNTERS, length(2 * function.counters.len())]);
-        words.extend(function.counters.iter().flat_map(|&counter| [counter as u32, (counter >> 32) as u32]));
+        words.extend(
+            function.counters.iter().flat_map(|&counter| [counter as u32, (counter >> 32) as u32]),
+        );
     }
     words.push(0);
     words.into_iter().flat_map(u32::to_le_bytes).collect()
@@ -124,7 +142,8 @@ mod tests {
     fn zero_counters_are_abbreviated() {
         let all_zero = [TAG_FUNCTION, 12, 1, 2, 3, TAG_ARC_COUNTERS, -16i32 as u32];
         let one = [TAG_FUNCTION, 12, 4, 5, 6, TAG_ARC_COUNTERS, 8, 9, 1];
-        let data = read(&file(&[&all_zero[..], &one].concat()), Path::new("x.gcda")).expect("sound");
+        let data =
+            read(&file(&[&all_zero[..], &one].concat()), Path::new("x.gcda")).expect("sound");
         assert_eq!(data.stamp, 7);
         let [function] = &data.functions[..] else { panic!("one function ran") };
         assert_eq!((function.ident, &function.counters[..]), (4, &[(1 << 32) + 9][..]));
@@ -134,19 +153,33 @@ mod tests {
         #[test]
         fn what_is_written_is_read(
             stamp in any::<u32>(),
-            functions in proptest::collection::vec((any::<[u32; 3]>(), proptest::collection::vec(any::<u64>(), 1..9)), 0..5)
+            functions in proptest::collection::vec(
+                (any::<[u32; 3]>(), proptest::collection::vec(any::<u64>(), 1..9)),
+                0..5
+            ),
         ) {
-            let functions = functions.into_iter().map(|([ident, line_checksum, graph_checksum], counters)| {
-                FunctionData { ident, line_checksum, graph_checksum, counters }
-            });
+            let functions =
+                functions.into_iter().map(|([ident, line_checksum, graph_checksum], counters)| {
+                    FunctionData { ident, line_checksum, graph_checksum, counters }
+                });
             let data = Data { stamp, functions: functions.collect() };
             prop_assert_eq!(read(&write(&data), Path::new("x.gcda")).expect("sound"), data);
         }
 
         #[test]
         fn garbage_never_panics(tail in proptest::collection::vec(0u32..14, 0..80)) {
-            let words: Vec<u32> =
-                tail.into_iter().map(|word| if word == 13 { TAG_ARC_COUNTERS } else if word == 12 { TAG_FUNCTION } else { word }).collect();
+            let words: Vec<u32> = tail
+                .into_iter()
+                .map(|word| {
+                    if word == 13 {
+                        TAG_ARC_COUNTERS
+                    } else if word == 12 {
+                        TAG_FUNCTION
+                    } else {
+                        word
+                    }
+                })
+                .collect();
             drop(read(&file(&words), Path::new("x.gcda")));
         }
     }
@@ -155,7 +188,11 @@ mod tests {
     fn a_function_kept_in_another_unit_gives_no_counters_to_the_one_before_it() {
         let own = [TAG_FUNCTION, 12, 4, 5, 6, TAG_ARC_COUNTERS, 8, 9, 0];
         let elsewhere = [TAG_FUNCTION, 0, TAG_ARC_COUNTERS, 8, 7, 0];
-        let data = read(&file(&[&own[..], &elsewhere].concat()), Path::new("x.gcda")).expect("sound");
-        assert_eq!(data.functions, [FunctionData { ident: 4, line_checksum: 5, graph_checksum: 6, counters: vec![9] }]);
+        let data =
+            read(&file(&[&own[..], &elsewhere].concat()), Path::new("x.gcda")).expect("sound");
+        assert_eq!(
+            data.functions,
+            [FunctionData { ident: 4, line_checksum: 5, graph_checksum: 6, counters: vec![9] }]
+        );
     }
 }

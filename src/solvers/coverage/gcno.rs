@@ -1,4 +1,5 @@
-//! Reader of `.gcno` notes files, in the format of GCC 12 to 15: the flow graph and lines of each function of a unit.
+//! Reader of `.gcno` notes files, in the format of GCC 12 to 15: the flow graph and lines of each
+//! function of a unit.
 
 use std::path::Path;
 
@@ -13,7 +14,8 @@ const TAG_ARCS: u32 = 0x0143_0000;
 const TAG_LINES: u32 = 0x0145_0000;
 /// Arc flag: the arc is on the spanning tree, so it has no counter and must be solved for.
 const ARC_ON_TREE: u32 = 1;
-/// Arc flag: control does not pass here by itself: a call that does not return, or a return into a `setjmp`.
+/// Arc flag: control does not pass here by itself: a call that does not return, or a return into a
+/// `setjmp`.
 const ARC_FAKE: u32 = 2;
 
 /// A translation unit's notes.
@@ -112,7 +114,8 @@ pub fn read(bytes: &[u8], path: &Path) -> Result<Notes, CoverageError> {
     read_as(bytes, path, true)
 }
 
-/// Reads what a notes file says of its functions, without their flow graphs and lines: far quicker than [`read`].
+/// Reads what a notes file says of its functions, without their flow graphs and lines: far quicker
+/// than [`read`].
 ///
 /// # Errors
 /// As for [`read_identity`].
@@ -123,15 +126,24 @@ pub fn read_functions(bytes: &[u8], path: &Path) -> Result<Notes, CoverageError>
 fn read_as(bytes: &[u8], path: &Path, with_parts: bool) -> Result<Notes, CoverageError> {
     let mut words = Words::new(bytes);
     let Identity { stamp, checksum } = identity(&mut words, path)?;
-    let mut reader =
-        Reader { sources: Sources::default(), functions: Vec::new(), blocks_left: bytes.len(), with_parts };
+    let mut reader = Reader {
+        sources: Sources::default(),
+        functions: Vec::new(),
+        blocks_left: bytes.len(),
+        with_parts,
+    };
     let working_folder = reader.records(&mut words).map_err(|error| corrupt(path, error))?;
     let functions = reader.functions;
     Ok(Notes { stamp, checksum, working_folder, sources: reader.sources.names, functions })
 }
 
 fn corrupt(path: &Path, error: Malformed) -> CoverageError {
-    CoverageError::Corrupt { path: path.to_path_buf(), kind: "gcno", reason: error.reason, offset: error.offset }
+    CoverageError::Corrupt {
+        path: path.to_path_buf(),
+        kind: "gcno",
+        reason: error.reason,
+        offset: error.offset,
+    }
 }
 
 fn identity(words: &mut Words<'_>, path: &Path) -> Result<Identity, CoverageError> {
@@ -141,7 +153,10 @@ fn identity(words: &mut Words<'_>, path: &Path) -> Result<Identity, CoverageErro
     }
     let version = words.word().map_err(|error| corrupt(path, error))?;
     if !is_supported(version) {
-        return Err(CoverageError::Version { path: path.to_path_buf(), version: compiler_version(version) });
+        return Err(CoverageError::Version {
+            path: path.to_path_buf(),
+            version: compiler_version(version),
+        });
     }
     let stamp = words.word().map_err(|error| corrupt(path, error))?;
     let checksum = words.word().map_err(|error| corrupt(path, error))?;
@@ -170,7 +185,8 @@ impl Sources {
 struct Reader {
     sources: Sources,
     functions: Vec<Function>,
-    /// How many blocks can still be described: at first the file's bytes, since no block is described by fewer.
+    /// How many blocks can still be described: at first the file's bytes, since no block is
+    /// described by fewer.
     blocks_left: usize,
     /// Whether flow graphs and lines are read.
     with_parts: bool,
@@ -190,12 +206,15 @@ impl Reader {
             let mut body = words.body(length)?;
             match tag {
                 TAG_FUNCTION => self.function(&mut body)?,
-                TAG_BLOCKS | TAG_ARCS | TAG_LINES if self.with_parts => self.part(tag, length, &mut body)?,
+                TAG_BLOCKS | TAG_ARCS | TAG_LINES if self.with_parts => {
+                    self.part(tag, length, &mut body)?
+                }
                 _ => {} // what is not wanted, and records of later minor versions
             }
         }
         for function in &mut self.functions {
-            function.arcs.sort_by_key(|arc| arc.from); // stable: counters are numbered in this order
+            // stable: counters are numbered in this order
+            function.arcs.sort_by_key(|arc| arc.from);
         }
         Ok(working_folder)
     }
@@ -264,14 +283,24 @@ impl Reader {
     }
 }
 
-fn arcs(function: &mut Function, from: u32, length: usize, body: &mut Words<'_>) -> Result<(), Malformed> {
+fn arcs(
+    function: &mut Function,
+    from: u32,
+    length: usize,
+    body: &mut Words<'_>,
+) -> Result<(), Malformed> {
     for _ in 0..length.saturating_sub(4) / 8 {
         let to = body.word()?;
         let flags = body.word()?;
         if to >= function.blocks {
             return body.fail("an arc's destination is out of range");
         }
-        function.arcs.push(Arc { from, to, on_tree: flags & ARC_ON_TREE != 0, fake: flags & ARC_FAKE != 0 });
+        function.arcs.push(Arc {
+            from,
+            to,
+            on_tree: flags & ARC_ON_TREE != 0,
+            fake: flags & ARC_FAKE != 0,
+        });
     }
     Ok(())
 }
@@ -321,7 +350,8 @@ mod tests {
         let function = words(&[TAG_FUNCTION, 36, 1, 2, 3, 0, 0, 0, 5, 0, 9, TAG_BLOCKS, 4, 100]);
         let one = [header(), function.clone()].concat();
         assert!(one.len() < 200 && read(&one, Path::new("x.gcno")).is_err());
-        let bytes = [header(), function.clone(), function.clone(), function.clone(), function].concat();
+        let bytes =
+            [header(), function.clone(), function.clone(), function.clone(), function].concat();
         assert!(read(&bytes, Path::new("x.gcno")).is_err());
     }
 
@@ -344,9 +374,21 @@ mod tests {
         }
 
         #[test]
-        fn garbage_records_never_panic(records in proptest::collection::vec(
-            (prop::sample::select(vec![TAG_FUNCTION, TAG_BLOCKS, TAG_ARCS, TAG_LINES, 0x0200_0000]),
-             proptest::collection::vec(0u32..12, 0..14)), 0..12)) {
+        fn garbage_records_never_panic(
+            records in proptest::collection::vec(
+                (
+                    prop::sample::select(vec![
+                        TAG_FUNCTION,
+                        TAG_BLOCKS,
+                        TAG_ARCS,
+                        TAG_LINES,
+                        0x0200_0000
+                    ]),
+                    proptest::collection::vec(0u32..12, 0..14)
+                ),
+                0..12
+            ),
+        ) {
             let mut bytes = header();
             for (tag, body) in records {
                 bytes.extend(words(&[tag, body.len() as u32 * 4]));
@@ -358,7 +400,9 @@ mod tests {
 
     #[test]
     fn functions_can_be_read_without_their_graphs_and_a_nameless_source_is_unknown() {
-        let bytes = [header(), words(&[TAG_FUNCTION, 36, 1, 2, 3, 0, 0, 0, 5, 0, 9, TAG_BLOCKS, 4, 3])].concat();
+        let bytes =
+            [header(), words(&[TAG_FUNCTION, 36, 1, 2, 3, 0, 0, 0, 5, 0, 9, TAG_BLOCKS, 4, 3])]
+                .concat();
         let notes = read_functions(&bytes, Path::new("x.gcno")).expect("sound");
         assert_eq!(notes.sources, ["<unknown>"]);
         assert_eq!((notes.functions[0].start_line, notes.functions[0].blocks), (5, 0));

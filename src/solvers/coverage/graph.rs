@@ -1,4 +1,5 @@
-//! Solves a function's flow graph: the count of every arc and block as a linear form over the function's counters.
+//! Solves a function's flow graph: the count of every arc and block as a linear form over the
+//! function's counters.
 
 use super::gcno::Function;
 
@@ -36,7 +37,8 @@ impl Sum {
             if self.coefficients[index] == 0 {
                 self.touched.push(counter);
             }
-            self.coefficients[index] = self.coefficients[index].wrapping_add(factor.wrapping_mul(coefficient));
+            self.coefficients[index] =
+                self.coefficients[index].wrapping_add(factor.wrapping_mul(coefficient));
         }
     }
 
@@ -58,10 +60,11 @@ impl Sum {
 
 /// Solves the graph of `function`, whose arcs ascend by source block.
 ///
-/// Arcs off the spanning tree are counters, numbered in that order. Every block except entry and exit
-/// is left as often as it is entered; with the arcs of the tree unknown, some block always has one
-/// unknown arc only, until all are solved. The solution is unique, so it is gcov's, whatever the order.
-/// An arc that cannot be solved (in a damaged file) keeps the empty form, as gcov leaves it 0.
+/// Arcs off the spanning tree are counters, numbered in that order. Every block except entry and
+/// exit is left as often as it is entered; with the arcs of the tree unknown, some block always has
+/// one unknown arc only, until all are solved. The solution is unique, so it is gcov's, whatever
+/// the order. An arc that cannot be solved (in a damaged file) keeps the empty form, as gcov leaves
+/// it 0.
 pub(crate) fn solve<'a>(function: &'a Function, sum: &mut Sum) -> Solved<'a> {
     let blocks = function.blocks as usize;
     let mut solved = Solved {
@@ -86,7 +89,8 @@ pub(crate) fn solve<'a>(function: &'a Function, sum: &mut Sum) -> Solved<'a> {
             counter += 1;
         }
     }
-    let mut ready: Vec<u32> = (2..function.blocks).filter(|&block| unknown[block as usize] == 1).collect();
+    let mut ready: Vec<u32> =
+        (2..function.blocks).filter(|&block| unknown[block as usize] == 1).collect();
     while let Some(block) = ready.pop() {
         let Some((arc, form)) = solved.only_unknown(block, &known, sum) else { continue };
         solved.arcs[arc as usize] = form;
@@ -132,9 +136,9 @@ impl Solved<'_> {
         sum.finish()
     }
 
-    /// The branches out of `block`, as gcov has them: its arcs, if there are two or more that are not fake, in the order
-    /// in which gcov lists them. The fake arc of a call that may not return is none, but the arc along which a call throws
-    /// is one.
+    /// The branches out of `block`, as gcov has them: its arcs, if there are two or more that are
+    /// not fake, in the order in which gcov lists them. The fake arc of a call that may not return
+    /// is none, but the arc along which a call throws is one.
     pub(crate) fn branches(&self, block: u32) -> impl Iterator<Item = &Form> {
         let leaving = self.leaving[block as usize].iter().map(|&arc| arc as usize);
         let real = leaving.filter(|&arc| !self.function.arcs[arc].fake);
@@ -165,7 +169,13 @@ mod tests {
     /// entry → 2; 2 → 3 (counter 0) or 2 → 4; 3 → 4; 4 → exit (counter 1).
     #[test]
     fn a_branch_is_solved() {
-        let arcs = vec![arc(0, 2, true), arc(2, 3, false), arc(2, 4, true), arc(3, 4, true), arc(4, 1, false)];
+        let arcs = vec![
+            arc(0, 2, true),
+            arc(2, 3, false),
+            arc(2, 4, true),
+            arc(3, 4, true),
+            arc(4, 1, false),
+        ];
         let function = Function { blocks: 5, arcs, ..Function::default() };
         let mut sum = Sum::default();
         let solved = solve(&function, &mut sum);

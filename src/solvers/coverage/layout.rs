@@ -47,13 +47,16 @@ impl<'a> UnitIndex<'a> {
         UnitIndex { by_stamp }
     }
 
-    /// The unit with this stamp. Several may have it (`-frandom-seed` takes the stamps' uniqueness away): then
-    /// the one whose path agrees longest with the end of `name`, which has no extension.
+    /// The unit with this stamp. Several may have it (`-frandom-seed` takes the stamps' uniqueness
+    /// away): then the one whose path agrees longest with the end of `name`, which has no
+    /// extension.
     pub(crate) fn find(&self, stamp: u32, name: &str) -> Result<&'a Unit, CoverageError> {
-        let agreement =
-            |unit: &&&Unit| unit.path.bytes().rev().zip(name.bytes().rev()).take_while(|(a, b)| a == b).count();
+        let agreement = |unit: &&&Unit| {
+            unit.path.bytes().rev().zip(name.bytes().rev()).take_while(|(a, b)| a == b).count()
+        };
         let unit = self.by_stamp.get(&stamp).and_then(|units| units.iter().max_by_key(agreement));
-        let foreign = || CoverageError::Foreign { unit: name.to_owned(), reason: "no notes have its stamp" };
+        let foreign =
+            || CoverageError::Foreign { unit: name.to_owned(), reason: "no notes have its stamp" };
         unit.copied().ok_or_else(foreign)
     }
 }
@@ -72,11 +75,15 @@ pub(crate) fn find_function(
     if same {
         Ok(Some(function))
     } else {
-        Err(CoverageError::Foreign { unit: unit.path.clone(), reason: "a function has a different flow graph" })
+        Err(CoverageError::Foreign {
+            unit: unit.path.clone(),
+            reason: "a function has a different flow graph",
+        })
     }
 }
 
-/// Reads the table that `gcov-tools/shared_counters.h` writes; `image` is the length of the image in bytes.
+/// Reads the table that `gcov-tools/shared_counters.h` writes; `image` is the length of the image
+/// in bytes.
 pub(crate) fn read(table: &[u8], image: u64, map: &CoverageMap) -> Result<Layout, CoverageError> {
     let index = UnitIndex::new(map);
     let mut words = Words::new(table);
@@ -117,7 +124,8 @@ mod tests {
     use super::*;
     use crate::solvers::coverage::map::tests::{IDENTITY, STAMP, two_units};
 
-    /// The table of a program that keeps the counters of each unit's only function from this byte on.
+    /// The table of a program that keeps the counters of each unit's only function from this byte
+    /// on.
     fn table(starts: &[(&str, u64)]) -> Vec<u8> {
         let mut bytes = Vec::new();
         for (unit, start) in starts {
@@ -161,7 +169,10 @@ mod tests {
         for changed in 1..4 {
             let mut other = IDENTITY;
             other[changed] += 1;
-            assert!(matches!(find_function(&map, unit, other), Err(CoverageError::Foreign { .. })), "{other:?}");
+            assert!(
+                matches!(find_function(&map, unit, other), Err(CoverageError::Foreign { .. })),
+                "{other:?}"
+            );
         }
     }
 }

@@ -1,9 +1,11 @@
-//! Attributes a translation unit's blocks to source lines, the way gcov does, as linear forms over counters.
+//! Attributes a translation unit's blocks to source lines, the way gcov does, as linear forms over
+//! counters.
 //!
-//! A line that is the last of some block's location is counted by entries: the arcs that come in from blocks not on
-//! the line, plus the rounds of loops within it. Any other line is the sum of its blocks. Functions that start on
-//! the same line (templates, constructors: a *group*) keep lines of their own, which are summed in the end. What a
-//! line is decided over the whole unit; the contributions are per function.
+//! A line that is the last of some block's location is counted by entries: the arcs that come in
+//! from blocks not on the line, plus the rounds of loops within it. Any other line is the sum of
+//! its blocks. Functions that start on the same line (templates, constructors: a *group*) keep
+//! lines of their own, which are summed in the end. What a line is decided over the whole unit; the
+//! contributions are per function.
 
 use hashbrown::{HashMap, HashSet};
 
@@ -47,7 +49,8 @@ pub(crate) struct LineLoop {
     pub(crate) arcs: Vec<(u32, u32, Form)>,
 }
 
-/// A line as gcov distinguishes them: the function for lines of a group, else [`SHARED`]; source; line.
+/// A line as gcov distinguishes them: the function for lines of a group, else [`SHARED`]; source;
+/// line.
 pub(super) type Entity = (u32, u32, u32);
 const SHARED: u32 = u32::MAX;
 
@@ -64,7 +67,8 @@ pub(super) struct Blocks {
 pub(crate) fn attribute(notes: &Notes) -> UnitLines {
     let functions = counted_functions(notes);
     let all = functions.iter().flat_map(|(_, entities)| entities);
-    let ended: HashSet<Entity> = all.filter(|(_, blocks)| !blocks.ends.is_empty()).map(|(entity, _)| *entity).collect();
+    let ended: HashSet<Entity> =
+        all.filter(|(_, blocks)| !blocks.ends.is_empty()).map(|(entity, _)| *entity).collect();
     let mut sum = Sum::default();
     let compile = |(index, entities): (usize, Vec<(Entity, Blocks)>)| {
         let solved = solve(&notes.functions[index], &mut sum);
@@ -91,8 +95,11 @@ pub(crate) fn attribute(notes: &Notes) -> UnitLines {
 pub(super) fn counted_functions(notes: &Notes) -> Vec<(usize, Vec<(Entity, Blocks)>)> {
     let same = same_sources(&notes.sources);
     let groups = groups(notes, &same);
-    let counted =
-        notes.functions.iter().enumerate().filter(|(_, function)| !function.artificial && function.counters() > 0);
+    let counted = notes
+        .functions
+        .iter()
+        .enumerate()
+        .filter(|(_, function)| !function.artificial && function.counters() > 0);
     counted
         .map(|(index, function)| {
             let group = groups.contains(&(same[function.source as usize], function.start_line));
@@ -104,7 +111,8 @@ pub(super) fn counted_functions(notes: &Notes) -> Vec<(usize, Vec<(Entity, Block
 /// For each source the first one whose name means the same file: `./a.h` and `a.h`.
 fn same_sources(sources: &[String]) -> Vec<u32> {
     let mut first = HashMap::new();
-    let index_of = |(index, name): (usize, &String)| *first.entry(lexical(name)).or_insert(index as u32);
+    let index_of =
+        |(index, name): (usize, &String)| *first.entry(lexical(name)).or_insert(index as u32);
     sources.iter().enumerate().map(index_of).collect()
 }
 
@@ -133,7 +141,9 @@ fn entities(function: &Function, index: u32, group: bool, same: &[u32]) -> Vec<(
             let mut lines = location.lines.clone();
             lines.sort_unstable();
             for line in lines {
-                let grouped = group && source == own && (function.start_line..=function.end_line).contains(&line);
+                let grouped = group
+                    && source == own
+                    && (function.start_line..=function.end_line).contains(&line);
                 let entity = (if grouped { index } else { SHARED }, source, line);
                 found.entry(entity).or_default().mentions.push(block);
                 last = Some(entity);
@@ -169,13 +179,20 @@ fn line_loop(solved: &Solved<'_>, blocks: &[u32], source: u32, line: u32) -> Opt
     let mut inner = Vec::new();
     for &block in &distinct {
         let leaving = solved.leaving[block as usize].iter();
-        inner.extend(leaving.copied().filter(|&arc| distinct.binary_search(&solved.to(arc)).is_ok()));
+        inner.extend(
+            leaving.copied().filter(|&arc| distinct.binary_search(&solved.to(arc)).is_ok()),
+        );
     }
-    let ends: Vec<(u32, u32)> = inner.iter().map(|&arc| (solved.from(arc), solved.to(arc))).collect();
+    let ends: Vec<(u32, u32)> =
+        inner.iter().map(|&arc| (solved.from(arc), solved.to(arc))).collect();
     if !is_cyclic(&ends) {
         return None;
     }
-    let arcs = inner.iter().zip(ends).map(|(&arc, (from, to))| (from, to, solved.arcs[arc as usize].clone())).collect();
+    let arcs = inner
+        .iter()
+        .zip(ends)
+        .map(|(&arc, (from, to))| (from, to, solved.arcs[arc as usize].clone()))
+        .collect();
     Some(LineLoop { source, line, blocks: blocks.to_vec(), arcs })
 }
 
@@ -192,7 +209,11 @@ mod tests {
         };
         let functions = vec![function(false, true), function(false, false), function(true, false)];
         let sources = vec!["a.c".to_owned()];
-        let notes = Notes { stamp: 0, checksum: 0, working_folder: String::new(), sources, functions };
-        assert_eq!(counted_functions(&notes).iter().map(|(index, _)| *index).collect::<Vec<_>>(), [1]);
+        let notes =
+            Notes { stamp: 0, checksum: 0, working_folder: String::new(), sources, functions };
+        assert_eq!(
+            counted_functions(&notes).iter().map(|(index, _)| *index).collect::<Vec<_>>(),
+            [1]
+        );
     }
 }

@@ -38,7 +38,8 @@ pub struct CoverageMap {
     units: Vec<Unit>,
     functions: Vec<FunctionIdentity>,
     compiled: Compiled,
-    /// Where programs of this build keep their counters, by the layout's name; learnt from the first run of each.
+    /// Where programs of this build keep their counters, by the layout's name; learnt from the
+    /// first run of each.
     layouts: Mutex<HashMap<u64, Arc<Layout>>>,
 }
 
@@ -61,13 +62,14 @@ pub(crate) struct FunctionIdentity {
 }
 
 impl CoverageMap {
-    /// The map of all `.gcno` files under `gcno_folder`, for the target's own sources: read from `cache_folder` if
-    /// it is there, else compiled (some seconds for a large solver) and saved there. A cached map of another build,
-    /// of another version of this program or with damage is never used.
+    /// The map of all `.gcno` files under `gcno_folder`, for the target's own sources: read from
+    /// `cache_folder` if it is there, else compiled (some seconds for a large solver) and saved
+    /// there. A cached map of another build, of another version of this program or with damage is
+    /// never used.
     ///
     /// # Errors
-    /// [`CoverageError`] when there are no notes, or when one cannot be read or is not of GCC 12 to 15. A cache that
-    /// cannot be written is only warned of.
+    /// [`CoverageError`] when there are no notes, or when one cannot be read or is not of GCC 12
+    /// to 15. A cache that cannot be written is only warned of.
     pub fn load_or_build(gcno_folder: &Path, cache_folder: &Path) -> Result<Self, CoverageError> {
         Self::load_or_build_with(gcno_folder, cache_folder, SourceFilter::Own)
     }
@@ -87,7 +89,13 @@ impl CoverageMap {
         match cache::load(&cache, fingerprint) {
             Ok(Some(map)) => return Ok(map),
             Ok(None) => {}
-            Err(error) => tracing::warn!(cache = %cache.display(), %error, "the cached coverage map is rebuilt"),
+            Err(error) => {
+                tracing::warn!(
+                    cache = %cache.display(),
+                    %error,
+                    "the cached coverage map is rebuilt"
+                )
+            }
         }
         let map = build::build(&notes, fingerprint, filter)?;
         if let Err(error) = cache::save(&map, &cache) {
@@ -106,20 +114,29 @@ impl CoverageMap {
     }
 
     /// How often each line ran within each function that ran: the index of the function (see
-    /// [`FunctionTable`](super::FunctionTable)) and its lines. Of a line that several functions share, such as one of a
-    /// template, each function has its part: the sum over functions is [`CoverageMap::line_counts`].
+    /// [`FunctionTable`](super::FunctionTable)) and its lines. Of a line that several functions
+    /// share, such as one of a template, each function has its part: the sum over functions is
+    /// [`CoverageMap::line_counts`].
     ///
     /// # Panics
     /// If `counters` were collected for another map.
-    pub fn function_counts<'a>(&'a self, counters: &'a Counters) -> impl Iterator<Item = (u32, LineCounts)> + 'a {
+    pub fn function_counts<'a>(
+        &'a self,
+        counters: &'a Counters,
+    ) -> impl Iterator<Item = (u32, LineCounts)> + 'a {
         assert_eq!(counters.fingerprint, self.fingerprint, "counters of another coverage map");
         let mut lines: Vec<(u32, i64)> = Vec::new();
         counters.iter(self).map(move |(function, values)| {
             lines.clear();
-            self.compiled.add_function(function as usize, values, |slot, count| lines.push((slot, count)));
+            self.compiled
+                .add_function(function as usize, values, |slot, count| lines.push((slot, count)));
             lines.sort_unstable_by_key(|(slot, _)| *slot);
-            let total = |of_line: &[(u32, i64)]| of_line.iter().fold(0i64, |sum, (_, count)| sum.wrapping_add(*count));
-            let counts = lines.chunk_by(|one, other| one.0 == other.0).map(|of_line| (of_line[0].0, total(of_line)));
+            let total = |of_line: &[(u32, i64)]| {
+                of_line.iter().fold(0i64, |sum, (_, count)| sum.wrapping_add(*count))
+            };
+            let counts = lines
+                .chunk_by(|one, other| one.0 == other.0)
+                .map(|of_line| (of_line[0].0, total(of_line)));
             let executed = counts.filter(|(_, count)| *count > 0);
             (function, executed.map(|(slot, count)| (LineSlot::new(slot), count as u64)).collect())
         })
@@ -130,7 +147,8 @@ impl CoverageMap {
         self.line_of_slot.len()
     }
 
-    /// The file and the line (from 1) of a slot. The file is relative to [`CoverageMap::root`] if it is under it.
+    /// The file and the line (from 1) of a slot. The file is relative to [`CoverageMap::root`] if
+    /// it is under it.
     ///
     /// # Panics
     /// If the slot is not of this map.
@@ -159,7 +177,8 @@ impl CoverageMap {
         self.file_of_slot[slot.index()]
     }
 
-    /// The file index of every slot, ascending: what an [`Archive`](super::Archive) needs to know of a map.
+    /// The file index of every slot, ascending: what an [`Archive`](super::Archive) needs to know
+    /// of a map.
     pub fn file_of_slot(&self) -> Arc<[u32]> {
         Arc::clone(&self.file_of_slot)
     }
@@ -169,13 +188,14 @@ impl CoverageMap {
         self.files.len()
     }
 
-    /// Names the build, the choice of sources, and the numbering of slots: recorded counts of one fingerprint
-    /// belong to maps of the same fingerprint only.
+    /// Names the build, the choice of sources, and the numbering of slots: recorded counts of one
+    /// fingerprint belong to maps of the same fingerprint only.
     pub fn fingerprint(&self) -> u64 {
         self.fingerprint
     }
 
-    /// The folder that holds all the target's own sources, as the compiler saw it, with a closing `/`.
+    /// The folder that holds all the target's own sources, as the compiler saw it, with a closing
+    /// `/`.
     pub fn root(&self) -> &str {
         &self.root
     }

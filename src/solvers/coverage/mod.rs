@@ -1,20 +1,22 @@
 //! Coverage of an instrumented solver: counters of a run → line counts → reward.
 //!
-//! A solver compiled by GCC 12 to 15 with `--coverage` counts arcs of its flow graphs. Its notes (`.gcno`) say how arcs,
-//! blocks and source lines hang together; [`CoverageMap`] compiles them once into sparse rows, so that a run's
-//! counters become [`LineCounts`], equal to gcov's, within milliseconds and without the `gcov` tool.
+//! A solver compiled by GCC 12 to 15 with `--coverage` counts arcs of its flow graphs. Its notes
+//! (`.gcno`) say how arcs, blocks and source lines hang together; [`CoverageMap`] compiles them
+//! once into sparse rows, so that a run's counters become [`LineCounts`], equal to gcov's, within
+//! milliseconds and without the `gcov` tool.
 //!
-//! The counters come through a [`CounterChannel`] (solvers linked with `gcov-tools/runtime.c`, or any into which
-//! `gcov-tools/preload.c` is loaded; works for killed runs too) or from `.gcda` files ([`read_data_folder`]; any
-//! instrumented solver that exits by itself), and can be written as such files ([`write_data_folder`]), for gcov and
-//! its kin.
+//! The counters come through a [`CounterChannel`] (solvers linked with `gcov-tools/runtime.c`, or
+//! any into which `gcov-tools/preload.c` is loaded; works for killed runs too) or from `.gcda`
+//! files ([`read_data_folder`]; any instrumented solver that exits by itself), and can be written
+//! as such files ([`write_data_folder`]), for gcov and its kin.
 //!
-//! [`CumulativeCoverage`] says how many of all lines, functions and branches ([`FlowMap`]) a set of runs covers; the set
-//! itself, [`Covered`], can be written down, and compared without the build.
+//! [`CumulativeCoverage`] says how many of all lines, functions and branches ([`FlowMap`]) a set of
+//! runs covers; the set itself, [`Covered`], can be written down, and compared without the build.
 //!
 //! [`Archive`] and [`reward()`] are Algorithm 2 of the `MulStringFuzz` paper.
 //!
-//! A solver that was built in the usual way has coverage of its basic blocks, which the module `code` finds.
+//! A solver that was built in the usual way has coverage of its basic blocks, which the module
+//! `code` finds.
 
 pub(crate) mod code;
 pub mod gcda;

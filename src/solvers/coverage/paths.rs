@@ -1,8 +1,16 @@
-//! Names of source files: spelled by the compiler, relative to its working folder, and as shown to people.
+//! Names of source files: spelled by the compiler, relative to its working folder, and as shown to
+//! people.
 
 /// Folders whose files belong to the system, not to the target.
-const SYSTEM_FOLDERS: [&str; 7] =
-    ["/usr/include/", "/usr/lib/", "/usr/lib64/", "/usr/local/include/", "/usr/local/lib/", "/lib/", "/opt/"];
+const SYSTEM_FOLDERS: [&str; 7] = [
+    "/usr/include/",
+    "/usr/lib/",
+    "/usr/lib64/",
+    "/usr/local/include/",
+    "/usr/local/lib/",
+    "/lib/",
+    "/opt/",
+];
 
 /// `name` without `.` steps and with `folder/..` steps taken back, by spelling alone.
 pub(crate) fn lexical(name: &str) -> String {

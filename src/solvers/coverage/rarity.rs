@@ -27,17 +27,19 @@ impl Rarity {
         rarity
     }
 
-    /// The sum over the lines of one of these runs of 1 ⁄ (how many of them executed the line). A run of nothing but what
-    /// all run scores its share of the lines; the only one that runs a line gets 1 for it, in every generation.
+    /// The sum over the lines of one of these runs of 1 ⁄ (how many of them executed the line). A
+    /// run of nothing but what all run scores its share of the lines; the only one that runs a line
+    /// gets 1 for it, in every generation.
     ///
-    /// The reward of Algorithm 2 pays for a new line once: in the next generation it is a known one, and nothing keeps the
-    /// only script that runs it.
+    /// The reward of Algorithm 2 pays for a new line once: in the next generation it is a known
+    /// one, and nothing keeps the only script that runs it.
     pub fn score(&self, counts: &LineCounts) -> f64 {
         self.score_indices(counts.iter().map(|(slot, _)| slot.index()))
     }
 
     pub(crate) fn score_indices(&self, covered: impl Iterator<Item = usize>) -> f64 {
-        let of = |slot: usize| self.runs.get(slot).map_or(1.0, |&runs| 1.0 / f64::from(runs.max(1)));
+        let of =
+            |slot: usize| self.runs.get(slot).map_or(1.0, |&runs| 1.0 / f64::from(runs.max(1)));
         covered.fold(0.0, |sum, index| sum + of(index))
     }
 }

@@ -18,17 +18,19 @@ const KNOWN_LINE: u128 = 1;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Mode {
-    /// The prose of section III-C. A new file gives 1000, and its lines count too; then each line falls into one
-    /// case: new, 100 × count; run more often than ever, 10 × (count − maximum); else 1.
+    /// The prose of section III-C. A new file gives 1000, and its lines count too; then each line
+    /// falls into one case: new, 100 × count; run more often than ever, 10 × (count − maximum);
+    /// else 1.
     #[default]
     Prose,
-    /// Algorithm 2 as printed. A new file gives 1000 and its lines nothing. In a known file a new line gives
-    /// 100 × count *and* the 1 of the `else` in lines 13–16; a line run more often than ever gives 10 × count.
+    /// Algorithm 2 as printed. A new file gives 1000 and its lines nothing. In a known file a new
+    /// line gives 100 × count *and* the 1 of the `else` in lines 13–16; a line run more often than
+    /// ever gives 10 × count.
     Printed,
 }
 
-/// The reward of a run with these counts, against the archive as it stands. The sum is exact in 128 bits; the result
-/// is its nearest `f64`, at least 0.
+/// The reward of a run with these counts, against the archive as it stands. The sum is exact in 128
+/// bits; the result is its nearest `f64`, at least 0.
 pub fn reward(counts: &LineCounts, archive: &Archive, mode: Mode) -> f64 {
     exact_reward(counts, archive, mode) as f64
 }
@@ -66,7 +68,11 @@ fn prose(count: u64, maximum: u64) -> u128 {
 
 fn printed(count: u64, maximum: u64) -> u128 {
     let new = if maximum == 0 { NEW_LINE * u128::from(count) } else { 0 };
-    let more = if maximum > 0 && count > maximum { MORE_EXECUTIONS * u128::from(count) } else { KNOWN_LINE };
+    let more = if maximum > 0 && count > maximum {
+        MORE_EXECUTIONS * u128::from(count)
+    } else {
+        KNOWN_LINE
+    };
     new + more
 }
 
@@ -100,7 +106,10 @@ mod tests {
         let archive = archive(&[(0, 5), (1, 9)]);
         // Line 0 rises from 5 to 8, line 1 does not rise, line 2 is new; file 1 is new.
         let run = counts(&[(0, 8), (1, 9), (2, 3), (3, 2), (4, 1)]);
-        assert_eq!(exact_reward(&run, &archive, Mode::Prose), 10 * 3 + 1 + 100 * 3 + 1000 + 100 * 2 + 100);
+        assert_eq!(
+            exact_reward(&run, &archive, Mode::Prose),
+            10 * 3 + 1 + 100 * 3 + 1000 + 100 * 2 + 100
+        );
         assert_eq!(exact_reward(&run, &archive, Mode::Printed), 10 * 8 + 1 + (100 * 3 + 1) + 1000);
     }
 
@@ -124,6 +133,9 @@ mod tests {
     #[test]
     fn a_small_reward_is_not_rounded() {
         let run = counts(&[(0, 2)]);
-        assert_eq!([Mode::Prose, Mode::Printed].map(|mode| reward(&run, &archive(&[]), mode)), [1200.0, 1000.0]);
+        assert_eq!(
+            [Mode::Prose, Mode::Printed].map(|mode| reward(&run, &archive(&[]), mode)),
+            [1200.0, 1000.0]
+        );
     }
 }

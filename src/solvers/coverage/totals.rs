@@ -33,8 +33,8 @@ impl fmt::Display for Share {
     }
 }
 
-/// What a set of runs covers, of all source files of a map. What a function and a branch is, and what the copies of one
-/// count as, is said at [`FlowMap`].
+/// What a set of runs covers, of all source files of a map. What a function and a branch is, and
+/// what the copies of one count as, is said at [`FlowMap`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CoverageTotals {
     /// Lines with code, and those that ran.
@@ -45,8 +45,8 @@ pub struct CoverageTotals {
     pub branches: Share,
 }
 
-/// Adds up what runs cover. What is covered is covered, however often and by whichever run: the order of runs changes
-/// nothing, and no run is kept.
+/// Adds up what runs cover. What is covered is covered, however often and by whichever run: the
+/// order of runs changes nothing, and no run is kept.
 #[derive(Clone, Debug)]
 pub struct CumulativeCoverage<'a> {
     map: &'a CoverageMap,
@@ -60,8 +60,13 @@ impl<'a> CumulativeCoverage<'a> {
     /// # Panics
     /// If `flow` belongs to another map.
     pub fn new(map: &'a CoverageMap, flow: &'a FlowMap) -> Self {
-        assert_eq!(map.fingerprint(), flow.fingerprint(), "functions and branches of another coverage map");
-        let covered = Covered::nothing(map.fingerprint(), [map.slots(), flow.functions(), flow.branches()]);
+        assert_eq!(
+            map.fingerprint(),
+            flow.fingerprint(),
+            "functions and branches of another coverage map"
+        );
+        let covered =
+            Covered::nothing(map.fingerprint(), [map.slots(), flow.functions(), flow.branches()]);
         CumulativeCoverage { map, flow, covered }
     }
 
@@ -130,14 +135,21 @@ mod tests {
     fn the_runs_of_another_set_are_added() {
         let (notes, map) = two_units();
         let flow = FlowMap::load_or_build(notes.path(), notes.path(), &map).expect("sound notes");
-        let [mut one, other] = [run(&map, &[0], &[1, 0]), run(&map, &[1], &[0, 1])].map(|counters| {
-            let mut coverage = CumulativeCoverage::new(&map, &flow);
-            coverage.add(&counters);
-            coverage
-        });
+        let [mut one, other] =
+            [run(&map, &[0], &[1, 0]), run(&map, &[1], &[0, 1])].map(|counters| {
+                let mut coverage = CumulativeCoverage::new(&map, &flow);
+                coverage.add(&counters);
+                coverage
+            });
         one.merge(&other);
         let CoverageTotals { lines, functions, branches } = one.totals();
-        assert_eq!([lines, functions, branches].map(|share| (share.covered, share.total)), [(5, 6), (2, 2), (2, 4)]);
-        assert!(matches!(one.add_covered(&Covered::nothing(1, [1, 1, 1])), Err(CoverageError::OtherBuild)));
+        assert_eq!(
+            [lines, functions, branches].map(|share| (share.covered, share.total)),
+            [(5, 6), (2, 2), (2, 4)]
+        );
+        assert!(matches!(
+            one.add_covered(&Covered::nothing(1, [1, 1, 1])),
+            Err(CoverageError::OtherBuild)
+        ));
     }
 }

@@ -1,4 +1,5 @@
-//! The lexical layer that `.gcno` and `.gcda` files share: 32-bit words, strings, and the compiler's stamp.
+//! The lexical layer that `.gcno` and `.gcda` files share: 32-bit words, strings, and the
+//! compiler's stamp.
 
 use crate::solvers::solver::gcc;
 
@@ -72,8 +73,8 @@ impl<'a> Words<'a> {
     }
 }
 
-/// The major and minor version that a stamp such as `B22*` (GCC 12.2) tells: the first letter and digit are the major
-/// version in base ten with `A` for zero, then the minor version.
+/// The major and minor version that a stamp such as `B22*` (GCC 12.2) tells: the first letter and
+/// digit are the major version in base ten with `A` for zero, then the minor version.
 fn version(stamp: u32) -> Option<(u32, u8)> {
     let [letter, digit, minor, _] = stamp.to_be_bytes();
     let sound = letter.is_ascii_uppercase() && digit.is_ascii_digit() && minor.is_ascii_digit();

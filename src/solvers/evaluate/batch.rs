@@ -8,9 +8,10 @@ use super::evaluator::{Evaluate, EvaluateError};
 use super::individual::{Evaluated, Individual};
 use crate::solvers::solver::process::Interrupt;
 
-/// Evaluates `individuals` on the threads of `pool`; `deliver` gets each result on the calling thread when it is
-/// finished, in whatever order that is. A run does not depend on the number of threads: what an individual's
-/// evaluation shows depends on nothing but the individual (and on the machine's noise).
+/// Evaluates `individuals` on the threads of `pool`; `deliver` gets each result on the calling
+/// thread when it is finished, in whatever order that is. A run does not depend on the number of
+/// threads: what an individual's evaluation shows depends on nothing but the individual (and on the
+/// machine's noise).
 ///
 /// Not to be called from a thread of `pool`, which would wait for itself.
 ///
@@ -35,7 +36,8 @@ pub fn evaluate_batch(
                 }
                 let _stop_on_panic = StopOnPanic(stop);
                 let result = evaluate.observe(individual, interrupt);
-                // The receiver is gone only if delivery panicked, and then nobody wants more results.
+                // The receiver is gone only if delivery panicked, and then nobody wants more
+                // results.
                 if result.is_err() | results.send((individual, result)).is_err() {
                     stop.store(true, Ordering::Relaxed);
                 }
@@ -45,7 +47,9 @@ pub fn evaluate_batch(
         let mut first_error = Ok(());
         for (individual, result) in finished {
             match result {
-                Ok(observation) => deliver(Evaluated::new(Arc::clone(individual), observation, evaluate.limit())),
+                Ok(observation) => {
+                    deliver(Evaluated::new(Arc::clone(individual), observation, evaluate.limit()))
+                }
                 Err(error) => first_error = first_error.and(Err(error)),
             }
         }
@@ -53,7 +57,8 @@ pub fn evaluate_batch(
     })
 }
 
-/// Stops a batch when an evaluation panics, which then goes on in the caller: the evaluations that wait are not begun.
+/// Stops a batch when an evaluation panics, which then goes on in the caller: the evaluations that
+/// wait are not begun.
 struct StopOnPanic<'a>(&'a AtomicBool);
 
 impl Drop for StopOnPanic<'_> {
@@ -81,7 +86,11 @@ mod tests {
     }
 
     impl Evaluate for Faulty<'_> {
-        fn observe(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
+        fn observe(
+            &self,
+            individual: &Individual,
+            interrupt: &Interrupt,
+        ) -> Result<Observation, EvaluateError> {
             assert_ne!(individual.id.0, 4, "a fault of ours");
             self.begun.fetch_add(1, Ordering::Relaxed);
             Fake { vanished: None }.observe(individual, interrupt)
@@ -98,15 +107,29 @@ mod tests {
     }
 
     impl Evaluate for Fake {
-        fn observe(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
+        fn observe(
+            &self,
+            individual: &Individual,
+            interrupt: &Interrupt,
+        ) -> Result<Observation, EvaluateError> {
             if interrupt.is_set() || Some(individual.id.0) == self.vanished {
                 return Err(EvaluateError::Interrupted);
             }
             let cpu_seconds = f64::from(individual.id.0);
-            let timed =
-                |cpu_seconds| Timed { answer: Answer::Sat, cpu_seconds, wall_seconds: 0.0, peak_memory_bytes: 0 };
+            let timed = |cpu_seconds| Timed {
+                answer: Answer::Sat,
+                cpu_seconds,
+                wall_seconds: 0.0,
+                peak_memory_bytes: 0,
+            };
             let (target, reference) = (timed(cpu_seconds), timed(0.5));
-            Ok(Observation { target, reference, coverage: None, trace: None, solver_seconds: cpu_seconds })
+            Ok(Observation {
+                target,
+                reference,
+                coverage: None,
+                trace: None,
+                solver_seconds: cpu_seconds,
+            })
         }
 
         fn limit(&self) -> Duration {
@@ -128,7 +151,11 @@ mod tests {
         (0..count).map(|id| Arc::new(individual(id))).collect()
     }
 
-    fn run(fake: &Fake, threads: usize, interrupt: &Interrupt) -> (Vec<(u32, f64)>, Result<(), EvaluateError>) {
+    fn run(
+        fake: &Fake,
+        threads: usize,
+        interrupt: &Interrupt,
+    ) -> (Vec<(u32, f64)>, Result<(), EvaluateError>) {
         let pool = rayon::ThreadPoolBuilder::new().num_threads(threads).build().expect("threads");
         let mut scores = Vec::new();
         let result = evaluate_batch(fake, &individuals(20), &pool, interrupt, &mut |evaluated| {
@@ -168,7 +195,8 @@ mod tests {
         let begun = AtomicU32::new(0);
         let faulty = Faulty { begun: &begun };
         let evaluate = |deliver: &mut dyn FnMut(Evaluated)| {
-            let all = || evaluate_batch(&faulty, &individuals(20), &pool, &Interrupt::new(), deliver);
+            let all =
+                || evaluate_batch(&faulty, &individuals(20), &pool, &Interrupt::new(), deliver);
             assert!(catch_unwind(AssertUnwindSafe(all)).is_err());
         };
         evaluate(&mut |_| {});

@@ -1,4 +1,5 @@
-//! What two solvers did on a script by their own counters and by breakpoints. Neither needs an instrumented build.
+//! What two solvers did on a script by their own counters and by breakpoints. Neither needs an
+//! instrumented build.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::solvers::coverage::Rarity;
 
-/// About what reading a script costs. It is added to both sides, so that the ratio of two trivial runs says nothing.
+/// About what reading a script costs. It is added to both sides, so that the ratio of two trivial
+/// runs says nothing.
 const BASE_WORK: f64 = 200.0;
 /// The ends of the names of Z3's and cvc5's counters of all work.
 const WORK: [&str; 2] = ["rlimit-count", "resourceUnitsUsed"];
@@ -18,25 +20,33 @@ pub(crate) struct Behaviour {
     pub(crate) work: Option<[u64; 2]>,
     /// For each counter of the target, a hash of its name and its power of four; sorted.
     pub(crate) features: Vec<u16>,
-    /// The addresses of the rare blocks that the target has reached; sorted. The log keeps them behind the other fields.
+    /// The addresses of the rare blocks that the target has reached; sorted. The log keeps them
+    /// behind the other fields.
     #[serde(skip)]
     pub(crate) blocks: Vec<u32>,
 }
 
 /// The count of all work among a run's counters.
 pub(crate) fn work_in(counters: &BTreeMap<String, u64>) -> Option<u64> {
-    counters.iter().find(|(name, _)| WORK.iter().any(|it| name.ends_with(it))).map(|(_, work)| *work)
+    counters
+        .iter()
+        .find(|(name, _)| WORK.iter().any(|it| name.ends_with(it)))
+        .map(|(_, work)| *work)
 }
 
 impl Behaviour {
     pub(crate) fn new(work: Option<[u64; 2]>, counters: &BTreeMap<String, u64>) -> Self {
         // cvc5 has hundreds of counters that only grow with the script.
-        let tells =
-            |name: &str| if name.contains("::") { name.contains("inferences") } else { !name.contains("alloc") };
-        let feature = |(name, value): (&String, &u64)| {
-            let power = value.checked_ilog(4).filter(|_| tells(name))?;
-            Some(name.bytes().fold(power as u16, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into())))
+        let tells = |name: &str| {
+            if name.contains("::") { name.contains("inferences") } else { !name.contains("alloc") }
         };
+        let feature =
+            |(name, value): (&String, &u64)| {
+                let power = value.checked_ilog(4).filter(|_| tells(name))?;
+                Some(name.bytes().fold(power as u16, |hash, byte| {
+                    hash.wrapping_mul(31).wrapping_add(byte.into())
+                }))
+            };
         let mut features: Vec<u16> = counters.iter().filter_map(feature).collect();
         features.sort_unstable();
         features.dedup();
@@ -45,7 +55,9 @@ impl Behaviour {
 
     /// The target's work divided by the reference's; 0 if that is not known.
     pub(crate) fn work_ratio(&self) -> f64 {
-        self.work.map_or(0.0, |[target, reference]| (target as f64 + BASE_WORK) / (reference as f64 + BASE_WORK))
+        self.work.map_or(0.0, |[target, reference]| {
+            (target as f64 + BASE_WORK) / (reference as f64 + BASE_WORK)
+        })
     }
 
     fn indices(&self) -> impl Iterator<Item = usize> {
@@ -85,16 +97,19 @@ mod tests {
 
     #[test]
     fn counters_of_the_same_magnitude_are_one_feature() {
-        let [one, other] = ["(:conflicts 5 :seq-branch 1 :num-allocs 9 :restarts 0)", "(:conflicts 15 :seq-branch 4)"]
-            .map(|it| Behaviour::new(None, &statistics(it)));
+        let [one, other] = [
+            "(:conflicts 5 :seq-branch 1 :num-allocs 9 :restarts 0)",
+            "(:conflicts 15 :seq-branch 4)",
+        ]
+        .map(|it| Behaviour::new(None, &statistics(it)));
         assert_eq!((one.similarity(&other), one.similarity(&one)), (0.5, 1.0));
         assert_eq!(rarities(&[&one, &other, &Behaviour::default()]), [1.5, 1.5, 0.0]);
     }
 
     #[test]
     fn work_is_found_among_the_counters_of_z3_and_cvc5() {
-        let works =
-            ["(:rlimit-count 7)", r#"(("resource::resourceUnitsUsed" 9))"#, ""].map(|it| work_in(&statistics(it)));
+        let works = ["(:rlimit-count 7)", r#"(("resource::resourceUnitsUsed" 9))"#, ""]
+            .map(|it| work_in(&statistics(it)));
         assert_eq!(works, [Some(7), Some(9), None]);
     }
 
@@ -106,7 +121,11 @@ mod tests {
 
     #[test]
     fn the_similarity_of_blocks_is_twice_the_common_ones_over_all() {
-        let [one, other] = [vec![2], vec![1, 2, 3]].map(|blocks| Behaviour { blocks, ..Behaviour::default() });
-        assert_eq!((one.similarity_of_blocks(&other), other.similarity_of_blocks(&one)), (0.5, 0.5));
+        let [one, other] =
+            [vec![2], vec![1, 2, 3]].map(|blocks| Behaviour { blocks, ..Behaviour::default() });
+        assert_eq!(
+            (one.similarity_of_blocks(&other), other.similarity_of_blocks(&one)),
+            (0.5, 0.5)
+        );
     }
 }

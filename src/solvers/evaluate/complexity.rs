@@ -1,8 +1,10 @@
-//! Complexity (Eq. 2 of the paper): every node of an assertion weighs the number of applications around it.
+//! Complexity (Eq. 2 of the paper): every node of an assertion weighs the number of applications
+//! around it.
 //!
-//! With the root at weight 1 like its arguments, an assertion costs 1 + F(root, 1), where a leaf has F = 0 and an
-//! application at level j has F(t, j) = j × (its arguments) + the sum of F(argument, j + 1). F is linear in j, so two
-//! coefficients per term, F(t, j) = a·j + b, give the cost of the expanded tree in one pass over the shared DAG.
+//! With the root at weight 1 like its arguments, an assertion costs 1 + F(root, 1), where a leaf
+//! has F = 0 and an application at level j has F(t, j) = j × (its arguments) + the sum of
+//! F(argument, j + 1). F is linear in j, so two coefficients per term, F(t, j) = a·j + b, give the
+//! cost of the expanded tree in one pass over the shared DAG.
 
 use rustc_hash::FxHashMap;
 
@@ -10,8 +12,9 @@ use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, TermId, Terms};
 
-/// The sum in Eq. 2 over all assertions, saturating at `u64::MAX`. A `let` counts as its expansion, an annotation
-/// (`!`) as the term that it annotates, a quantifier as an application of one argument.
+/// The sum in Eq. 2 over all assertions, saturating at `u64::MAX`. A `let` counts as its expansion,
+/// an annotation (`!`) as the term that it annotates, a quantifier as an application of one
+/// argument.
 pub fn complexity(script: &Script) -> u64 {
     let mut costs = Costs::new(&script.terms);
     script.assertions().map(|root| costs.of_assertion(root)).fold(0, u64::saturating_add)
@@ -60,7 +63,8 @@ struct Scope {
     outside: Vec<(Symbol, Option<Known>)>,
     /// Terms whose cost depends on this scope, to be forgotten with it.
     dependants: Vec<TermId>,
-    /// What was known of terms outside, if this scope shadows a name and so gives open terms another meaning.
+    /// What was known of terms outside, if this scope shadows a name and so gives open terms
+    /// another meaning.
     shadowed: Option<FxHashMap<TermId, Known>>,
 }
 
@@ -69,13 +73,19 @@ struct Costs<'a> {
     terms: &'a Terms,
     known: FxHashMap<TermId, Known>,
     scopes: Vec<Scope>,
-    /// The innermost meaning of each bound name: a search through the scopes would take time quadratic in their depth.
+    /// The innermost meaning of each bound name: a search through the scopes would take time
+    /// quadratic in their depth.
     bound: FxHashMap<Symbol, Known>,
 }
 
 impl<'a> Costs<'a> {
     fn new(terms: &'a Terms) -> Self {
-        Costs { terms, known: FxHashMap::default(), scopes: Vec::new(), bound: FxHashMap::default() }
+        Costs {
+            terms,
+            known: FxHashMap::default(),
+            scopes: Vec::new(),
+            bound: FxHashMap::default(),
+        }
     }
 
     fn of_assertion(&mut self, root: TermId) -> u64 {
@@ -102,7 +112,10 @@ impl<'a> Costs<'a> {
         match parts.head {
             Head::Bound(name) => {
                 let found = self.bound.get(&name).copied();
-                self.learn(term, found.unwrap_or(Known { cost: Linear::default(), depth: self.scopes.len() }));
+                self.learn(
+                    term,
+                    found.unwrap_or(Known { cost: Linear::default(), depth: self.scopes.len() }),
+                );
             }
             Head::Let => {
                 let values = parts.arguments.split_last().map_or(&[][..], |(_, values)| values);
@@ -110,7 +123,8 @@ impl<'a> Costs<'a> {
                 steps.extend(values.iter().map(|&value| Step::Visit(value)));
             }
             Head::Forall | Head::Exists | Head::Binder(_) | Head::Match => {
-                let names = parts.binders.iter().flat_map(|(name, _)| bound_names(parts.head, *name));
+                let names =
+                    parts.binders.iter().flat_map(|(name, _)| bound_names(parts.head, *name));
                 self.open(names.map(|name| (name, Linear::default())).collect());
                 steps.push(Step::Close(term));
                 steps.extend(parts.arguments.iter().map(|&argument| Step::Visit(argument)));
@@ -136,7 +150,10 @@ impl<'a> Costs<'a> {
             Head::Annotation(_) => self.cost(arguments[0]),
             _ => Linear::application(arguments.iter().map(|&argument| self.cost(argument))),
         };
-        let depth = arguments.iter().map(|argument| self.known.get(argument).map_or(0, |known| known.depth)).max();
+        let depth = arguments
+            .iter()
+            .map(|argument| self.known.get(argument).map_or(0, |known| known.depth))
+            .max();
         self.learn(term, Known { cost, depth: depth.unwrap_or(0) });
     }
 
@@ -174,7 +191,8 @@ impl<'a> Costs<'a> {
     }
 
     fn learn(&mut self, term: TermId, known: Known) {
-        if let Some(scope) = known.depth.checked_sub(1).and_then(|index| self.scopes.get_mut(index)) {
+        if let Some(scope) = known.depth.checked_sub(1).and_then(|index| self.scopes.get_mut(index))
+        {
             scope.dependants.push(term);
         }
         self.known.insert(term, known);
@@ -188,7 +206,12 @@ impl<'a> Costs<'a> {
 /// The variables that a binder's entry introduces: itself, or the words of a `match` pattern.
 fn bound_names(head: Head, entry: Symbol) -> Vec<Symbol> {
     match head {
-        Head::Match => entry.as_str().split(['(', ')', ' ']).filter(|word| !word.is_empty()).map(Symbol::new).collect(),
+        Head::Match => entry
+            .as_str()
+            .split(['(', ')', ' '])
+            .filter(|word| !word.is_empty())
+            .map(Symbol::new)
+            .collect(),
         _ => vec![entry],
     }
 }
@@ -196,7 +219,12 @@ fn bound_names(head: Head, entry: Symbol) -> Vec<Symbol> {
 /// The same with the bodies of definitions and with assumptions, each counted once.
 pub(crate) fn complexity_of_all_terms(script: &Script) -> u64 {
     let mut costs = Costs::new(&script.terms);
-    script.commands.iter().flat_map(Command::terms).map(|root| costs.of_assertion(root)).fold(0, u64::saturating_add)
+    script
+        .commands
+        .iter()
+        .flat_map(Command::terms)
+        .map(|root| costs.of_assertion(root))
+        .fold(0, u64::saturating_add)
 }
 
 #[cfg(test)]
@@ -228,7 +256,8 @@ mod tests {
 
     /// The two assertions of the paper's Fig. 1(c).
     fn figure_1_c(terms: &mut Terms) -> [TermId; 2] {
-        let [text, var0, var2, var3] = ["text", "var0", "var2", "var3"].map(|name| variable(terms, name));
+        let [text, var0, var2, var3] =
+            ["text", "var0", "var2", "var3"].map(|name| variable(terms, name));
         let nine = terms.numeral(9);
         let to_int = apply(terms, "str.to.int", &[text]);
         let less = apply(terms, "<", &[to_int, nine]);
@@ -269,13 +298,15 @@ mod tests {
     fn an_inner_let_shadows_only_inside() {
         let mut terms = Terms::new();
         let (free, bound) = (variable(&mut terms, "v"), terms.bound(Symbol::new("x"), Sort::INT));
-        let (small, large) = (apply(&mut terms, "f", &[free]), apply(&mut terms, "g", &[free, free, free]));
+        let (small, large) =
+            (apply(&mut terms, "f", &[free]), apply(&mut terms, "g", &[free, free, free]));
         // (let ((x (f v))) (h x (let ((x (g v v v))) (f x)) x)) = (h (f v) (f (g v v v)) (f v))
         let inner_body = apply(&mut terms, "f", &[bound]);
         let inner = bind(&mut terms, Head::Let, "x", &[large, inner_body]);
         let body = apply(&mut terms, "h", &[bound, inner, inner_body]);
         let outer = bind(&mut terms, Head::Let, "x", &[small, body]);
-        let (f_large, f_small) = (apply(&mut terms, "f", &[large]), apply(&mut terms, "f", &[small]));
+        let (f_large, f_small) =
+            (apply(&mut terms, "f", &[large]), apply(&mut terms, "f", &[small]));
         let expanded = apply(&mut terms, "h", &[small, f_large, f_small]);
         assert_eq!(of(&terms, &[outer]), of(&terms, &[expanded]));
     }
@@ -291,7 +322,8 @@ mod tests {
         let value = apply(&mut terms, "g", &[free, free]);
         let conjunction = apply(&mut terms, "and", &[body, quantified]);
         let under = bind(&mut terms, Head::Let, "x", &[value, conjunction]);
-        // 1 for the root, 1·2 for its arguments, 2·2 and 3·1 below: (f (g v v)) costs 2 + 3·2, the forall 2 + 3.
+        // 1 for the root, 1·2 for its arguments, 2·2 and 3·1 below: (f (g v v)) costs 2 + 3·2, the
+        // forall 2 + 3.
         assert_eq!(of(&terms, &[under]), 1 + 2 + (2 + 6) + (2 + 3));
     }
 

@@ -1,4 +1,5 @@
-//! Evaluation of one individual: the reference, then the target, then what can be observed of the target.
+//! Evaluation of one individual: the reference, then the target, then what can be observed of the
+//! target.
 
 use std::io;
 use std::time::Duration;
@@ -19,7 +20,8 @@ pub const GLANCE: f64 = 0.25;
 /// The part of the limit that the reference of a frugal [`Evaluator`] has.
 const FRUGAL: f64 = 0.125;
 
-/// Why an individual could not be evaluated: our own fault, or the user's wish. What a solver does is an answer.
+/// Why an individual could not be evaluated: our own fault, or the user's wish. What a solver does
+/// is an answer.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum EvaluateError {
@@ -40,8 +42,8 @@ pub enum EvaluateError {
     Coverage(#[from] CoverageError),
     /// The instrumented solver solved a script by itself and wrote no data files.
     #[error(
-        "{solver} wrote no .gcda files: build it with --coverage and make sure that it exits normally, or set \
-         counters = \"preload\" in its profile"
+        "{solver} wrote no .gcda files: build it with --coverage and make sure that it exits \
+         normally, or set counters = \"preload\" in its profile"
     )]
     NoDataFiles {
         /// The solver.
@@ -54,7 +56,10 @@ pub enum EvaluateError {
     #[error(transparent)]
     Unusable(ProvisionError),
     /// A solver that works on small scripts refuses nearly all that it is given.
-    #[error("the {role} refuses {refused} of {all} scripts of generation {generation}; its last message: {words}")]
+    #[error(
+        "the {role} refuses {refused} of {all} scripts of generation {generation}; its last \
+         message: {words}"
+    )]
     Refuses {
         /// `target` or `reference`.
         role: &'static str,
@@ -69,8 +74,8 @@ pub enum EvaluateError {
     },
     /// Somebody kills nearly all runs of a solver.
     #[error(
-        "the {role} was killed from outside in {killed} of {all} runs of generation {generation}; check for a memory \
-         limit on the session, or a watchdog"
+        "the {role} was killed from outside in {killed} of {all} runs of generation {generation}; \
+         check for a memory limit on the session, or a watchdog"
     )]
     Killed {
         /// `target` or `reference`.
@@ -84,7 +89,8 @@ pub enum EvaluateError {
     },
     /// This program itself fails on nearly all scripts.
     #[error(
-        "mulstringfuzz itself fails on {failed} of {all} scripts of generation {generation}, please report: {words}"
+        "mulstringfuzz itself fails on {failed} of {all} scripts of generation {generation}, \
+         please report: {words}"
     )]
     Fails {
         /// Scripts on which it failed.
@@ -97,7 +103,10 @@ pub enum EvaluateError {
         words: String,
     },
     /// A solver refused a run that was to write a trace.
-    #[error("{solver} wrote no trace, because it refuses the script or the `trace` arguments of its profile: {words}")]
+    #[error(
+        "{solver} wrote no trace, because it refuses the script or the `trace` arguments of its \
+         profile: {words}"
+    )]
     TraceRefused {
         /// The solver.
         solver: String,
@@ -114,19 +123,30 @@ pub trait Evaluate: Sync {
     /// Runs what there is to run of one individual.
     ///
     /// # Errors
-    /// [`EvaluateError`] if that is impossible for reasons that are not the individual's, or the user interrupted.
-    fn observe(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError>;
+    /// [`EvaluateError`] if that is impossible for reasons that are not the individual's, or the
+    /// user interrupted.
+    fn observe(
+        &self,
+        individual: &Individual,
+        interrupt: &Interrupt,
+    ) -> Result<Observation, EvaluateError>;
 
-    /// As [`Evaluate::observe`], of one that resembles what is known to be slow: a target that uses up a quarter of the limit
-    /// is given up, and nothing else of it is observed. Its score is then that of a quarter.
+    /// As [`Evaluate::observe`], of one that resembles what is known to be slow: a target that uses
+    /// up a quarter of the limit is given up, and nothing else of it is observed. Its score is then
+    /// that of a quarter.
     ///
     /// # Errors
     /// As [`Evaluate::observe`].
-    fn glance(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
+    fn glance(
+        &self,
+        individual: &Individual,
+        interrupt: &Interrupt,
+    ) -> Result<Observation, EvaluateError> {
         self.observe(individual, interrupt)
     }
 
-    /// What a campaign asks for: [`Evaluate::glance`] if a known defect occurs in the script, else [`Evaluate::observe`].
+    /// What a campaign asks for: [`Evaluate::glance`] if a known defect occurs in the script, else
+    /// [`Evaluate::observe`].
     ///
     /// # Errors
     /// As [`Evaluate::observe`].
@@ -136,8 +156,12 @@ pub trait Evaluate: Sync {
         is_known: bool,
         interrupt: &Interrupt,
     ) -> Result<Screened, EvaluateError> {
-        if is_known { self.glance(individual, interrupt) } else { self.observe(individual, interrupt) }
-            .map(Screened::from)
+        if is_known {
+            self.glance(individual, interrupt)
+        } else {
+            self.observe(individual, interrupt)
+        }
+        .map(Screened::from)
     }
 
     /// The CPU time that target and reference have, at which Eq. 1 clips.
@@ -154,8 +178,8 @@ pub trait Evaluate: Sync {
 
 /// Evaluates by running solvers.
 ///
-/// Times are CPU seconds of each process, which other processes on the machine disturb little (by their use of caches
-/// and of the sibling hardware threads); elapsed time is only a guard.
+/// Times are CPU seconds of each process, which other processes on the machine disturb little (by
+/// their use of caches and of the sibling hardware threads); elapsed time is only a guard.
 #[derive(Clone, Debug)]
 pub struct Evaluator {
     /// The solver under test, not instrumented.
@@ -168,21 +192,28 @@ pub struct Evaluator {
     pub limit: Duration,
     /// How often the target is timed: 1 or more. The run of median time counts.
     pub timings: u32,
-    /// Whether the reference has only an eighth of the limit, and so has the target where the reference gives no answer. No
-    /// candidate is lost: its reference answers within a tenth of the limit.
+    /// Whether the reference has only an eighth of the limit, and so has the target where the
+    /// reference gives no answer. No candidate is lost: its reference answers within a tenth of the
+    /// limit.
     pub frugal: bool,
 }
 
 impl Evaluator {
-    /// Runs `script` on the reference, on the target, and, unless the target refuses it, under observation.
+    /// Runs `script` on the reference, on the target, and, unless the target refuses it, under
+    /// observation.
     ///
     /// # Errors
     /// As [`Evaluate::observe`].
-    pub fn observe_script(&self, script: &Script, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
+    pub fn observe_script(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Observation, EvaluateError> {
         self.observe_within(script, self.limit, interrupt)
     }
 
-    /// The same, with this much CPU time for the target: one that uses up less than the limit is not observed further.
+    /// The same, with this much CPU time for the target: one that uses up less than the limit is
+    /// not observed further.
     fn observe_within(
         &self,
         script: &Script,
@@ -191,7 +222,11 @@ impl Evaluator {
     ) -> Result<Observation, EvaluateError> {
         let reference_limit = if self.frugal { self.limit.mul_f64(FRUGAL) } else { self.limit };
         let reference = time(script, &self.reference, reference_limit, interrupt)?;
-        let target_limit = if reference.answer.is_solved() { target_limit } else { target_limit.min(reference_limit) };
+        let target_limit = if reference.answer.is_solved() {
+            target_limit
+        } else {
+            target_limit.min(reference_limit)
+        };
         let (target, target_seconds) = match undecided_operator(script, &self.target) {
             Some(operator) => (refused(Answer::Unsupported(operator.to_owned())), 0.0),
             None => median(self.timings, || time(script, &self.target, target_limit, interrupt))?,
@@ -209,11 +244,19 @@ impl Evaluator {
 }
 
 impl Evaluate for Evaluator {
-    fn observe(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
+    fn observe(
+        &self,
+        individual: &Individual,
+        interrupt: &Interrupt,
+    ) -> Result<Observation, EvaluateError> {
         self.observe_script(&individual.script, interrupt)
     }
 
-    fn glance(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
+    fn glance(
+        &self,
+        individual: &Individual,
+        interrupt: &Interrupt,
+    ) -> Result<Observation, EvaluateError> {
         self.observe_within(&individual.script, self.limit.mul_f64(GLANCE), interrupt)
     }
 
@@ -222,11 +265,17 @@ impl Evaluate for Evaluator {
     }
 }
 
-/// One timed run of `solver` on `script`, of `limit` CPU time. A script that its dialect cannot spell is not run.
+/// One timed run of `solver` on `script`, of `limit` CPU time. A script that its dialect cannot
+/// spell is not run.
 ///
 /// # Errors
 /// [`EvaluateError::Interrupted`], [`EvaluateError::Process`].
-pub fn time(script: &Script, solver: &Solver, limit: Duration, interrupt: &Interrupt) -> Result<Timed, EvaluateError> {
+pub fn time(
+    script: &Script,
+    solver: &Solver,
+    limit: Duration,
+    interrupt: &Interrupt,
+) -> Result<Timed, EvaluateError> {
     let text = match text_for(script, solver) {
         Ok(text) => text,
         Err(answer) => return Ok(refused(answer)),
@@ -238,9 +287,9 @@ pub fn time(script: &Script, solver: &Solver, limit: Duration, interrupt: &Inter
     Ok(Timed::of(answer, &run))
 }
 
-/// Of `count` runs the one of median time, the faster of two in the middle, and the CPU seconds of all. Runs whose time
-/// cannot change the outcome are not made: those after one that refuses the script, and after so many timeouts that the
-/// median is one.
+/// Of `count` runs the one of median time, the faster of two in the middle, and the CPU seconds of
+/// all. Runs whose time cannot change the outcome are not made: those after one that refuses the
+/// script, and after so many timeouts that the median is one.
 fn median<E>(count: u32, mut run: impl FnMut() -> Result<Timed, E>) -> Result<(Timed, f64), E> {
     let middle = (count.max(1) as usize - 1) / 2;
     let (mut timed, mut seconds) = (Vec::new(), 0.0);
@@ -273,7 +322,8 @@ fn refused(answer: Answer) -> Timed {
 mod tests {
     use super::*;
 
-    /// The median of what these runs say, how many of them were made, and the CPU seconds of all that were.
+    /// The median of what these runs say, how many of them were made, and the CPU seconds of all
+    /// that were.
     fn median_of(runs: &[(Answer, f64)]) -> (Answer, f64, usize, f64) {
         let mut made = 0;
         let run = || -> Result<Timed, ()> {
@@ -290,8 +340,12 @@ mod tests {
         let sat = |seconds| (Answer::Sat, seconds);
         assert_eq!(median_of(&[sat(2.0)]), (Answer::Sat, 2.0, 1, 2.0));
         assert_eq!(median_of(&[sat(3.0), sat(1.0), sat(2.0)]), (Answer::Sat, 2.0, 3, 6.0));
-        assert_eq!(median_of(&[sat(4.0), sat(1.0), sat(3.0), sat(2.0)]), (Answer::Sat, 2.0, 4, 10.0));
-        // A timeout is slower than whatever ended by itself, even one that used a little more CPU time.
+        assert_eq!(
+            median_of(&[sat(4.0), sat(1.0), sat(3.0), sat(2.0)]),
+            (Answer::Sat, 2.0, 4, 10.0)
+        );
+        // A timeout is slower than whatever ended by itself, even one that used a little more CPU
+        // time.
         let timeout = (Answer::Timeout, 1.0);
         assert_eq!(median_of(&[timeout, sat(1.01), sat(0.5)]), (Answer::Sat, 1.01, 3, 2.51));
     }

@@ -1,4 +1,5 @@
-//! What the search breeds and what is known of it: [`Individual`] → [`Evaluated`], with the [`Observation`] between.
+//! What the search breeds and what is known of it: [`Individual`] → [`Evaluated`], with the
+//! [`Observation`] between.
 
 use std::fmt;
 use std::sync::Arc;
@@ -62,7 +63,8 @@ pub struct Individual {
     pub id: IndividualId,
     /// The generation in which it was made; 0 is the initial population.
     pub generation: u32,
-    /// Its place within the generation: with the seed and the generation, what its random choices depend on.
+    /// Its place within the generation: with the seed and the generation, what its random choices
+    /// depend on.
     pub slot: u32,
     /// The test case.
     pub script: Script,
@@ -98,7 +100,12 @@ impl Timed {
 
     /// A run that the ladder left out.
     pub(crate) fn skipped() -> Timed {
-        Timed { answer: Answer::Ignored(String::new()), cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 }
+        Timed {
+            answer: Answer::Ignored(String::new()),
+            cpu_seconds: 0.0,
+            wall_seconds: 0.0,
+            peak_memory_bytes: 0,
+        }
     }
 
     pub(crate) fn is_skipped(&self) -> bool {
@@ -131,8 +138,10 @@ impl Screened {
     /// Rounds the times to microseconds, which is how the log keeps them.
     pub(crate) fn new(mut observation: Observation, work: Option<u64>, reference: usize) -> Self {
         let Observation { target, reference: other, solver_seconds, .. } = &mut observation;
-        let (cpu, wall) =
-            ([&mut target.cpu_seconds, &mut other.cpu_seconds], [&mut target.wall_seconds, &mut other.wall_seconds]);
+        let (cpu, wall) = (
+            [&mut target.cpu_seconds, &mut other.cpu_seconds],
+            [&mut target.wall_seconds, &mut other.wall_seconds],
+        );
         for seconds in cpu.into_iter().chain(wall).chain([solver_seconds]) {
             *seconds = (*seconds * 1e6).round() / 1e6;
         }
@@ -153,8 +162,9 @@ pub struct Observation {
     pub target: Timed,
     /// The timing run of the reference.
     pub reference: Timed,
-    /// How often each source line of the instrumented target ran; `None` if coverage is off, the target
-    /// rejected, or the run was killed and its counters come from files: no reward then, as if nothing new had run.
+    /// How often each source line of the instrumented target ran; `None` if coverage is off, the
+    /// target rejected, or the run was killed and its counters come from files: no reward then, as
+    /// if nothing new had run.
     pub coverage: Option<Arc<LineCounts>>,
     /// The target's trace log; `None` if traces are off or the target rejected.
     pub trace: Option<Arc<Trace>>,
@@ -162,8 +172,8 @@ pub struct Observation {
     pub solver_seconds: f64,
 }
 
-/// Which runs, beside the target's timing, a search looks at. All are made in every search, for the oracle and for what
-/// searches are compared by; a search pays for those that it looks at.
+/// Which runs, beside the target's timing, a search looks at. All are made in every search, for the
+/// oracle and for what searches are compared by; a search pays for those that it looks at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Needs {
     /// The timing run of the reference.
@@ -176,32 +186,48 @@ pub struct Needs {
 const INTERNAL_ERROR: &str = "internal error of mulstringfuzz: ";
 
 impl Observation {
-    /// What is recorded of an individual on which this program itself failed: nothing of it says anything.
+    /// What is recorded of an individual on which this program itself failed: nothing of it says
+    /// anything.
     pub fn of_internal_error(message: &str) -> Self {
         let answer = Answer::Unsupported(format!("{INTERNAL_ERROR}{message}"));
         let run = Timed { answer, cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 };
-        Observation { target: run.clone(), reference: run, coverage: None, trace: None, solver_seconds: 0.0 }
+        Observation {
+            target: run.clone(),
+            reference: run,
+            coverage: None,
+            trace: None,
+            solver_seconds: 0.0,
+        }
     }
 
     /// Whether this is what is recorded of an individual on which this program itself failed.
     pub fn is_internal_error(&self) -> bool {
-        matches!(&self.target.answer, Answer::Unsupported(words) if words.starts_with(INTERNAL_ERROR))
+        matches!(
+            &self.target.answer,
+            Answer::Unsupported(words) if words.starts_with(INTERNAL_ERROR)
+        )
     }
 
-    /// CPU seconds that a search pays for. One that needs the observed runs pays for all that it needs; one that does not
-    /// pays for the timing runs alone, of several timings of the target for the one that counts.
+    /// CPU seconds that a search pays for. One that needs the observed runs pays for all that it
+    /// needs; one that does not pays for the timing runs alone, of several timings of the target
+    /// for the one that counts.
     pub fn charged_seconds(&self, needs: Needs) -> f64 {
         match needs {
             Needs { observed: true, reference: true } => self.solver_seconds,
-            Needs { observed: true, reference: false } => self.solver_seconds - self.reference.cpu_seconds,
-            Needs { observed: false, reference: true } => self.target.cpu_seconds + self.reference.cpu_seconds,
+            Needs { observed: true, reference: false } => {
+                self.solver_seconds - self.reference.cpu_seconds
+            }
+            Needs { observed: false, reference: true } => {
+                self.target.cpu_seconds + self.reference.cpu_seconds
+            }
             Needs { observed: false, reference: false } => self.target.cpu_seconds,
         }
     }
 }
 
-/// An individual, what its runs showed, and the objectives that follow from the runs alone. The coverage score is not
-/// among them: it depends on the archive, and is scored again in every generation (Algorithm 2).
+/// An individual, what its runs showed, and the objectives that follow from the runs alone. The
+/// coverage score is not among them: it depends on the archive, and is scored again in every
+/// generation (Algorithm 2).
 #[derive(Clone, Debug)]
 pub struct Evaluated {
     /// The individual.
@@ -220,7 +246,11 @@ impl Evaluated {
     /// Scores what the runs of `individual` at `limit` showed.
     pub fn new(individual: Arc<Individual>, observation: Observation, limit: Duration) -> Self {
         let valid = runtime::is_valid(&observation.target);
-        let t_score = if valid { runtime::t_score(&observation.target, &observation.reference, limit) } else { 0.0 };
+        let t_score = if valid {
+            runtime::t_score(&observation.target, &observation.reference, limit)
+        } else {
+            0.0
+        };
         let complexity = complexity(&individual.script);
         Evaluated { individual, observation, t_score, complexity, valid }
     }
@@ -232,11 +262,18 @@ mod tests {
 
     #[test]
     fn a_search_pays_for_the_runs_that_it_looks_at() {
-        let run = |cpu_seconds| Timed { answer: Answer::Sat, cpu_seconds, wall_seconds: 0.0, peak_memory_bytes: 0 };
+        let run = |cpu_seconds| Timed {
+            answer: Answer::Sat,
+            cpu_seconds,
+            wall_seconds: 0.0,
+            peak_memory_bytes: 0,
+        };
         let (target, reference) = (run(2.0), run(0.5));
         // The target was timed three times, and observed for a second.
-        let observation = Observation { target, reference, coverage: None, trace: None, solver_seconds: 7.5 };
-        let charged = |reference, observed| observation.charged_seconds(Needs { reference, observed });
+        let observation =
+            Observation { target, reference, coverage: None, trace: None, solver_seconds: 7.5 };
+        let charged =
+            |reference, observed| observation.charged_seconds(Needs { reference, observed });
         assert_eq!([charged(true, true), charged(false, true)], [7.5, 7.0]);
         assert_eq!([charged(true, false), charged(false, false)], [2.5, 2.0]);
     }

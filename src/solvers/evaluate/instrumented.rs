@@ -29,23 +29,33 @@ pub struct Instrumented {
 }
 
 impl Instrumented {
-    /// An instrumented solver, with the map of its lines read from `cache_folder`, or made (some seconds, once).
+    /// An instrumented solver, with the map of its lines read from `cache_folder`, or made (some
+    /// seconds, once).
     ///
-    /// It is run once, on a script of one assertion: that nothing can be counted must show now, not in the middle of a
-    /// campaign.
+    /// It is run once, on a script of one assertion: that nothing can be counted must show now, not
+    /// in the middle of a campaign.
     ///
     /// # Errors
-    /// [`EvaluateError::NotInstrumented`], what is wrong with its notes, or why no counters of it can be had.
-    pub fn open(solver: Solver, cache_folder: &Path, interrupt: &Interrupt) -> Result<Self, EvaluateError> {
+    /// [`EvaluateError::NotInstrumented`], what is wrong with its notes, or why no counters of it
+    /// can be had.
+    pub fn open(
+        solver: Solver,
+        cache_folder: &Path,
+        interrupt: &Interrupt,
+    ) -> Result<Self, EvaluateError> {
         let not_instrumented = || EvaluateError::NotInstrumented { solver: solver.label() };
         let notes = solver.notes().ok_or_else(not_instrumented)?;
         let counters = solver.counter_source().ok_or_else(not_instrumented)?;
         let map = Arc::new(CoverageMap::load_or_build(&notes, cache_folder)?);
         let preload = match counters {
-            CounterSource::Preload => Some(preload_library(cache_folder, interrupt).map_err(|error| match error {
-                ProvisionError::Interrupted | ProvisionError::InterruptedProbe => EvaluateError::Interrupted,
-                error => EvaluateError::Preload(error),
-            })?),
+            CounterSource::Preload => {
+                Some(preload_library(cache_folder, interrupt).map_err(|error| match error {
+                    ProvisionError::Interrupted | ProvisionError::InterruptedProbe => {
+                        EvaluateError::Interrupted
+                    }
+                    error => EvaluateError::Preload(error),
+                })?)
+            }
             CounterSource::SharedMemory | CounterSource::DataFiles => None,
         };
         let instrumented = Instrumented { solver, map, counters, preload };
@@ -53,8 +63,8 @@ impl Instrumented {
         Ok(instrumented)
     }
 
-    /// Its functions and branches, read from `cache_folder`, or made (some seconds, once). Only who reports on coverage
-    /// needs them.
+    /// Its functions and branches, read from `cache_folder`, or made (some seconds, once). Only who
+    /// reports on coverage needs them.
     ///
     /// # Errors
     /// [`EvaluateError::NotInstrumented`], or what is wrong with its notes.
@@ -69,7 +79,8 @@ impl Instrumented {
         let mut options = RunOptions::default();
         let counting = Counting::prepare(self, &mut options)?;
         let script = &self.solver.profile.self_test.satisfiable();
-        let (answer, run) = self.solver.solve_with(script, &Limits::cpu(TRIAL_SECONDS), interrupt, options)?;
+        let (answer, run) =
+            self.solver.solve_with(script, &Limits::cpu(TRIAL_SECONDS), interrupt, options)?;
         if answer == Answer::Interrupted {
             return Err(EvaluateError::Interrupted);
         }

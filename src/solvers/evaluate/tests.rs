@@ -21,16 +21,21 @@ use crate::solvers::trace::{LineTexts, Trace, TraceLines, read_trace};
 /// A limit that no solver reaches which does not loop.
 const AMPLE: Duration = Duration::from_secs(20);
 
-/// A solver that `does` this, with `more` lines in its profile. Its trace is one line: its name and its arguments.
+/// A solver that `does` this, with `more` lines in its profile. Its trace is one line: its name and
+/// its arguments.
 fn solver(folder: &Path, name: &str, does: &str, more: &str) -> Solver {
     let program = folder.join(name);
-    let first = format!("case \"$*\" in --version) echo Mine 1.2.3; exit;; *trace=9*) echo {name} \"$*\" >&9;; esac");
+    let first = format!(
+        "case \"$*\" in --version) echo Mine 1.2.3; exit;; *trace=9*) echo {name} \"$*\" >&9;; \
+         esac"
+    );
     fs::write(&program, format!("#!/bin/sh\n{first}\n{does}\n")).expect("a file");
     fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).expect("an executable");
     let profile = format!(
-        "[[solver]]\nname = \"{name}\"\nversion = \"1.2\"\nsource = {{ kind = \"path\", path = \"{}\" }}\n\
-         probe = [\"--version\"]\ndialect = \"smtlib-2.6\"\ntrace = [\"trace={{fd}}\"]\n\
-         soft_limit = [\"limit={{limit}}\"]\n{more}\n",
+        "[[solver]]\nname = \"{name}\"\nversion = \"1.2\"\n\
+         source = {{ kind = \"path\", path = \"{}\" }}\nprobe = [\"--version\"]\n\
+         dialect = \"smtlib-2.6\"\ntrace = [\"trace={{fd}}\"]\nsoft_limit = [\"limit={{limit}}\"]\n\
+         {more}\n",
         program.display()
     );
     let file = folder.join("own.toml");
@@ -39,7 +44,8 @@ fn solver(folder: &Path, name: &str, does: &str, more: &str) -> Solver {
     find(&name.parse().expect("a name"), &profiles, &Cache::at(folder)).expect("a solver")
 }
 
-/// An instrumented solver named `counting`, of one unit without functions, whose counters come in a data file.
+/// An instrumented solver named `counting`, of one unit without functions, whose counters come in a
+/// data file.
 fn instrumented(folder: &Path) -> Instrumented {
     let stamp = 7;
     let notes = [u32::from_be_bytes(*b"gcno"), u32::from_be_bytes(*b"B22*"), stamp, 0, 0, 1];
@@ -47,14 +53,26 @@ fn instrumented(folder: &Path) -> Instrumented {
     let data = folder.join("unit.gcda");
     fs::write(&data, gcda::write(&gcda::Data { stamp, functions: Vec::new() })).expect("a file");
     let does = format!("cp '{}' \"$GCOV_PREFIX\"; echo sat", data.display());
-    let solver = solver(folder, "counting", &does, r#"instrumented = { notes = ".", counters = "data-files" }"#);
+    let solver = solver(
+        folder,
+        "counting",
+        &does,
+        r#"instrumented = { notes = ".", counters = "data-files" }"#,
+    );
     Instrumented::open(solver, folder, &Interrupt::new()).expect("a sound build")
 }
 
 /// Observation of traces alone.
 fn traces() -> Observe {
     let trace = Some(TraceLines::Raw);
-    Observe { instrumented: None, trace, fusion: Fusion::Fused, limit: AMPLE, soft_limit: None, max_trace_lines: None }
+    Observe {
+        instrumented: None,
+        trace,
+        fusion: Fusion::Fused,
+        limit: AMPLE,
+        soft_limit: None,
+        max_trace_lines: None,
+    }
 }
 
 /// The trace of this one line.
@@ -81,23 +99,30 @@ fn individual() -> Individual {
     }
 }
 
-/// An evaluator that observes traces, of a target that `does` this and a reference that answers at once.
+/// An evaluator that observes traces, of a target that `does` this and a reference that answers at
+/// once.
 fn evaluator(folder: &Path, does: &str, limit: Duration) -> Evaluator {
-    let (target, reference) = (solver(folder, "target", does, ""), solver(folder, "reference", "echo sat", ""));
+    let (target, reference) =
+        (solver(folder, "target", does, ""), solver(folder, "reference", "echo sat", ""));
     Evaluator { target, reference, observe: traces(), limit, timings: 1, frugal: false }
 }
 
 #[test]
 fn an_operator_that_a_solver_cannot_decide_is_found_in_every_command_with_terms() {
     let folder = tempfile::tempdir().expect("a folder");
-    let solver = solver(folder.path(), "plain", "echo sat", r#"rejects = { strings = ["str.is_digit"] }"#);
+    let solver =
+        solver(folder.path(), "plain", "echo sat", r#"rejects = { strings = ["str.is_digit"] }"#);
     for commands in [
         "(assert (not (str.is_digit s)))",
         "(check-sat-assuming ((str.is_digit s)))",
         "(define-fun f ((t String)) Bool (str.is_digit t))",
         "(define-fun-rec f ((t String)) Bool (or (str.is_digit t) (f s)))",
     ] {
-        assert_eq!(undecided_operator(&script(commands), &solver), Some("str.is_digit"), "{commands}");
+        assert_eq!(
+            undecided_operator(&script(commands), &solver),
+            Some("str.is_digit"),
+            "{commands}"
+        );
     }
     assert_eq!(undecided_operator(&script("(assert (str.contains s s))"), &solver), None);
 }
@@ -106,7 +131,9 @@ fn an_operator_that_a_solver_cannot_decide_is_found_in_every_command_with_terms(
 fn a_glance_observes_a_target_that_answers_and_nothing_observes_one_that_refuses() {
     for (does, is_observed) in [("echo sat", true), ("echo '(error \"no\")'", false)] {
         let folder = tempfile::tempdir().expect("a folder");
-        let seen = evaluator(folder.path(), does, AMPLE).glance(&individual(), &Interrupt::new()).expect("they run");
+        let seen = evaluator(folder.path(), does, AMPLE)
+            .glance(&individual(), &Interrupt::new())
+            .expect("they run");
         assert_eq!(seen.trace.is_some(), is_observed, "{does}");
     }
 }
@@ -127,7 +154,10 @@ fn the_seconds_of_an_observation_are_those_of_all_its_runs() {
     let folder = tempfile::tempdir().expect("a folder");
     let mut evaluator = evaluator(folder.path(), "echo sat", AMPLE);
     let traced = evaluator.observe(&individual(), &Interrupt::new()).expect("they run");
-    assert!(traced.solver_seconds > traced.reference.cpu_seconds + traced.target.cpu_seconds, "{traced:?}");
+    assert!(
+        traced.solver_seconds > traced.reference.cpu_seconds + traced.target.cpu_seconds,
+        "{traced:?}"
+    );
     evaluator.observe.trace = None;
     let timed = evaluator.observe(&individual(), &Interrupt::new()).expect("they run");
     assert_eq!(timed.solver_seconds, timed.reference.cpu_seconds + timed.target.cpu_seconds);
@@ -139,7 +169,9 @@ fn a_trace_comes_with_its_texts_from_a_run_under_the_soft_limit() {
     let plain = solver(folder.path(), "plain", "echo sat", "");
     let observe = Observe { soft_limit: Some(500), ..traces() };
     let mut texts = LineTexts::default();
-    let found = observe.trace_and_texts(&script(""), &plain, Some(&mut texts), &Interrupt::new()).expect("it runs");
+    let found = observe
+        .trace_and_texts(&script(""), &plain, Some(&mut texts), &Interrupt::new())
+        .expect("it runs");
     let found = found.expect("a trace");
     let lines: Vec<&str> = found.line_hashes().map(|hash| texts.of(hash)).collect();
     assert_eq!(lines, ["plain limit=500 trace=9 instance.smt2"]);
@@ -148,11 +180,15 @@ fn a_trace_comes_with_its_texts_from_a_run_under_the_soft_limit() {
 #[test]
 fn the_trace_is_the_instrumented_targets_if_fused_and_the_plain_ones_if_apart() {
     let folder = tempfile::tempdir().expect("a folder");
-    let (plain, instrumented) = (solver(folder.path(), "plain", "echo sat", ""), instrumented(folder.path()));
+    let (plain, instrumented) =
+        (solver(folder.path(), "plain", "echo sat", ""), instrumented(folder.path()));
     for (fusion, name) in [(Fusion::Fused, "counting"), (Fusion::Apart, "plain")] {
         let observe = Observe { instrumented: Some(instrumented.clone()), fusion, ..traces() };
         let observed = observe.run(&script(""), &plain, &Interrupt::new()).expect("they run");
-        assert_eq!(observed.trace.as_deref(), Some(&trace(&format!("{name} trace=9 instance.smt2"))));
+        assert_eq!(
+            observed.trace.as_deref(),
+            Some(&trace(&format!("{name} trace=9 instance.smt2")))
+        );
         assert!(observed.coverage.is_some(), "{fusion:?}");
     }
 }
@@ -173,7 +209,9 @@ fn only_an_instrumented_target_has_counters_and_an_answer_beside_them() {
 fn a_refused_script_has_no_trace_and_the_error_quotes_the_solver() {
     let folder = tempfile::tempdir().expect("a folder");
     let plain = solver(folder.path(), "plain", "echo '(error \"unknown sort\")'", "");
-    let error = traces().trace_and_texts(&script(""), &plain, None, &Interrupt::new()).expect_err("a refusal");
+    let error = traces()
+        .trace_and_texts(&script(""), &plain, None, &Interrupt::new())
+        .expect_err("a refusal");
     assert!(error.to_string().contains("unknown sort"), "{error}");
 }
 
@@ -181,7 +219,12 @@ fn a_refused_script_has_no_trace_and_the_error_quotes_the_solver() {
 fn names_come_from_a_run_with_a_quarter_of_the_soft_limit() {
     let folder = tempfile::tempdir().expect("a folder");
     let arguments = folder.path().join("arguments");
-    let plain = solver(folder.path(), "plain", &format!("echo \"$*\" >'{}'; echo sat", arguments.display()), "");
+    let plain = solver(
+        folder.path(),
+        "plain",
+        &format!("echo \"$*\" >'{}'; echo sat", arguments.display()),
+        "",
+    );
     let observe = Observe { soft_limit: Some(400), ..traces() };
     let observed = observe.names(&script(""), &plain, &Interrupt::new()).expect("it runs");
     assert!(observed.trace.is_some_and(|names| !names.is_empty()));

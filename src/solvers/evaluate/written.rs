@@ -1,4 +1,5 @@
-//! A script as one solver reads it: in its dialect, with its names of logics, and with nothing that it cannot decide.
+//! A script as one solver reads it: in its dialect, with its names of logics, and with nothing that
+//! it cannot decide.
 
 use crate::smt::operator::seed::{change_terms, rewrite};
 use crate::smt::smtlib::dialect::Dialect;
@@ -12,14 +13,15 @@ use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::profile::Version;
 use crate::support::note;
 
-/// The families of a profile's rejected operators whose names are operators, whatever their arguments are.
+/// The families of a profile's rejected operators whose names are operators, whatever their
+/// arguments are.
 const FAMILIES: [&str; 2] = ["strings", "regexes"];
 
 /// The script's text for `solver`.
 ///
 /// # Errors
-/// [`Answer::Unsupported`] if the solver's dialect cannot spell an operator or a character of the script, so that the
-/// solver would read something else than what the script says.
+/// [`Answer::Unsupported`] if the solver's dialect cannot spell an operator or a character of the
+/// script, so that the solver would read something else than what the script says.
 pub fn text_for(script: &Script, solver: &Solver) -> Result<String, Answer> {
     let logics = solver.profile.logics.iter();
     let logic_names = logics.map(|(from, to)| (Symbol::new(from), Symbol::new(to))).collect();
@@ -31,8 +33,8 @@ pub fn text_for(script: &Script, solver: &Solver) -> Result<String, Answer> {
     .map_err(|error| Answer::Unsupported(error.to_string()))
 }
 
-/// The first operator of the script that the solver's profile says it cannot decide. Such a solver may run for long
-/// before it notices, and would pass for a slow one.
+/// The first operator of the script that the solver's profile says it cannot decide. Such a solver
+/// may run for long before it notices, and would pass for a slow one.
 pub fn undecided_operator(script: &Script, solver: &Solver) -> Option<&'static str> {
     let rejected: Vec<&str> = FAMILIES
         .iter()
@@ -42,11 +44,13 @@ pub fn undecided_operator(script: &Script, solver: &Solver) -> Option<&'static s
         .collect();
     let mut used = vec![false; script.terms.len()];
     script.terms.mark_used(script.commands.iter().flat_map(roots), &mut used);
-    let operators =
-        (0..).zip(used).filter(|(_, used)| *used).filter_map(|(index, _)| match script.terms.head(TermId(index)) {
-            Head::Operator(op) => Some(op.name()),
-            _ => None,
-        });
+    let operators = (0..).zip(used).filter(|(_, used)| *used).filter_map(|(index, _)| match script
+        .terms
+        .head(TermId(index))
+    {
+        Head::Operator(op) => Some(op.name()),
+        _ => None,
+    });
     operators.into_iter().find(|name| rejected.contains(name))
 }
 
@@ -67,16 +71,18 @@ pub(crate) fn adapted(script: &Script, solver: &Solver) -> Option<Script> {
     if solver.profile.dialect == Dialect::SmtLib26 {
         return known;
     }
-    let is_early_z3 =
-        solver.profile.family().starts_with("z3") && "4.8.9".parse().is_ok_and(|first: Version| solver.version < first);
+    let is_early_z3 = solver.profile.family().starts_with("z3")
+        && "4.8.9".parse().is_ok_and(|first: Version| solver.version < first);
     with_old_regexes(known.as_ref().unwrap_or(script), is_early_z3).or(known)
 }
 
-/// The script for solvers before SMT-LIB 2.6; `None` if it needs no change. A `re.loop` with reversed bounds is the empty
-/// language, but CVC4 1.6 reads it as its lower bound. Z3 before 4.8.9 has another name for the complement.
+/// The script for solvers before SMT-LIB 2.6; `None` if it needs no change. A `re.loop` with
+/// reversed bounds is the empty language, but CVC4 1.6 reads it as its lower bound. Z3 before 4.8.9
+/// has another name for the complement.
 pub(crate) fn with_old_regexes(script: &Script, is_early_z3: bool) -> Option<Script> {
     let is = |parts: Parts<'_>, name| matches!(parts.head, Head::Operator(op) if op.name() == name);
-    let is_reversed = |parts: Parts<'_>| is(parts, "re.loop") && matches!(parts.words, [low, high] if low > high);
+    let is_reversed =
+        |parts: Parts<'_>| is(parts, "re.loop") && matches!(parts.words, [low, high] if low > high);
     let is_renamed = |parts: Parts<'_>| is_early_z3 && is(parts, "re.comp");
     (0..script.terms.len() as u32)
         .map(|id| script.terms.parts(TermId(id)))
@@ -97,32 +103,50 @@ pub(crate) fn with_old_regexes(script: &Script, is_early_z3: bool) -> Option<Scr
 /// The script without the options and tactics that `solver` does not know; `None` if it knows all.
 fn with_known_commands(script: &Script, solver: &Solver) -> Option<Script> {
     // Some options are only refused once the solver has begun.
-    let late =
-        script.commands.iter().skip_while(|it| !matches!(it, Command::Assert(_) | Command::Push(_)) && !it.is_query());
-    let late: Vec<&Command> =
-        late.take_while(|it| !it.is_other("reset")).filter(|it| it.is_other("set-option")).collect();
+    let late = script
+        .commands
+        .iter()
+        .skip_while(|it| !matches!(it, Command::Assert(_) | Command::Push(_)) && !it.is_query());
+    let late: Vec<&Command> = late
+        .take_while(|it| !it.is_other("reset"))
+        .filter(|it| it.is_other("set-option"))
+        .collect();
     let is_unknown = |command: &Command| {
         let Command::Other(text) = command else { return false };
         // We set this option ourselves, and ask again if it is refused.
-        let is_option = command.is_other("set-option") && !text.as_str().contains(":produce-models");
-        let begun =
-            if late.iter().any(|it| std::ptr::eq(*it, command)) { solver.profile.self_test.script() } else { "" };
+        let is_option =
+            command.is_other("set-option") && !text.as_str().contains(":produce-models");
+        let begun = if late.iter().any(|it| std::ptr::eq(*it, command)) {
+            solver.profile.self_test.script()
+        } else {
+            ""
+        };
         if is_option && !solver.knows(&format!("{begun}{}", text.as_str())) {
-            note::once(&format!("{} does not accept {}, so it runs without it", solver.label(), text.as_str()));
+            note::once(&format!(
+                "{} does not accept {}, so it runs without it",
+                solver.label(),
+                text.as_str()
+            ));
             return true;
         }
         let lacks_tactics = command.has_tactic() && !solver.knows("(check-sat-using smt)");
         if lacks_tactics {
-            note::once(&format!("{} does not support check-sat-using, so it gets check-sat", solver.label()));
+            note::once(&format!(
+                "{} does not support check-sat-using, so it gets check-sat",
+                solver.label()
+            ));
         }
         lacks_tactics
     };
     let known = |command: &Command| {
-        if is_unknown(command) { command.has_tactic().then_some(Command::CheckSat) } else { Some(command.clone()) }
+        if is_unknown(command) {
+            command.has_tactic().then_some(Command::CheckSat)
+        } else {
+            Some(command.clone())
+        }
     };
-    script
-        .commands
-        .iter()
-        .any(is_unknown)
-        .then(|| Script { commands: script.commands.iter().filter_map(known).collect(), terms: script.terms.clone() })
+    script.commands.iter().any(is_unknown).then(|| Script {
+        commands: script.commands.iter().filter_map(known).collect(),
+        terms: script.terms.clone(),
+    })
 }

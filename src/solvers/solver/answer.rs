@@ -22,8 +22,9 @@ pub enum Answer {
     /// The memory was used up.
     #[serde(rename = "memout")]
     MemoryOut,
-    /// The solver rejected the script or our options; its first message. What it answered after that counts for
-    /// nothing: Z3 goes on after an error, with the rejected assertion missing. Or it was asked, and printed nothing at all.
+    /// The solver rejected the script or our options; its first message. What it answered after
+    /// that counts for nothing: Z3 goes on after an error, with the rejected assertion missing. Or
+    /// it was asked, and printed nothing at all.
     #[serde(rename = "error")]
     Rejected(String),
     /// The solver gave up at once because it does not support an operator; its message.
@@ -32,8 +33,8 @@ pub enum Answer {
     InvalidModel(String),
     /// The solver crashed or found an internal error; its message, or the signal.
     Crash(String),
-    /// Somebody else killed the solver, or told it to end, which says nothing about it: a person, the machine, a limit of the
-    /// session, a watchdog of its memory.
+    /// Somebody else killed the solver, or told it to end, which says nothing about it: a person,
+    /// the machine, a limit of the session, a watchdog of its memory.
     Killed,
     /// The output contains this text, which the user wants to be ignored.
     Ignored(String),
@@ -41,7 +42,8 @@ pub enum Answer {
     Interrupted,
 }
 
-/// Messages of failed internal checks and of crash handlers, of Z3, CVC4, cvc5, Yices, Boolector and C++ itself.
+/// Messages of failed internal checks and of crash handlers, of Z3, CVC4, cvc5, Yices, Boolector
+/// and C++ itself.
 const CRASH_MESSAGES: &[&str] = &[
     "ASSERTION VIOLATION",
     "UNEXPECTED CODE WAS REACHED",
@@ -58,11 +60,11 @@ const CRASH_MESSAGES: &[&str] = &[
     "UndefinedBehaviorSanitizer",
 ];
 
-/// Exit codes by which a shell, or a wrapper, passes on that its program ended by a signal that is a crash: 128 and the number
-/// of SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV.
+/// Exit codes by which a shell, or a wrapper, passes on that its program ended by a signal that is
+/// a crash: 128 and the number of SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV.
 const CRASH_CODES: [i32; 6] = [132, 133, 134, 135, 136, 139];
-/// Signals that come from somebody else: no program sends them to itself because it is wrong. Those of our own limits are told
-/// by what the run was stopped for, before this is looked at.
+/// Signals that come from somebody else: no program sends them to itself because it is wrong. Those
+/// of our own limits are told by what the run was stopped for, before this is looked at.
 const SIGNALS_OF_OTHERS: [i32; 4] = [libc::SIGKILL, libc::SIGTERM, libc::SIGINT, libc::SIGHUP];
 /// What a program in Rust prints when it panics, and the exit code that goes with it.
 const PANIC: (&str, i32) = ("panicked at", 101);
@@ -79,13 +81,18 @@ const MEMORY_MESSAGES: &[&str] = &[
 ];
 
 /// Messages of failed model checks (Z3 `model_validate=true`, CVC4 and cvc5 `--check-models`).
-const MODEL_MESSAGES: &[&str] =
-    &["an invalid model was generated", "ERRORS SATISFYING ASSERTIONS WITH MODEL", "Satisfiable model check failed"];
+const MODEL_MESSAGES: &[&str] = &[
+    "an invalid model was generated",
+    "ERRORS SATISFYING ASSERTIONS WITH MODEL",
+    "Satisfiable model check failed",
+];
 
 /// Beginnings of the lines by which a solver rejects a script, or options.
-const REJECTIONS: &[&str] = &["(error", "CVC4 Error:", "cvc5 Error:", "cvc5: error:", "Parse Error:", "ERROR:"];
+const REJECTIONS: &[&str] =
+    &["(error", "CVC4 Error:", "cvc5 Error:", "cvc5: error:", "Parse Error:", "ERROR:"];
 
-/// Whether an error is about a place or a name in the script, whatever words of the script it quotes.
+/// Whether an error is about a place or a name in the script, whatever words of the script it
+/// quotes.
 fn names_a_symbol(line: &str) -> bool {
     ["unknown constant", "unknown function", "not declared", "Parse Error", "(error \"line "]
         .iter()
@@ -101,18 +108,23 @@ const MUTE: &str = "printed no answer";
 const MESSAGE_BYTES: usize = 300;
 
 impl Answer {
-    /// What a line of output contains that is the message of a crash, of whichever solver. A signal is a crash without one.
+    /// What a line of output contains that is the message of a crash, of whichever solver. A signal
+    /// is a crash without one.
     pub fn crash_messages() -> &'static [&'static str] {
         CRASH_MESSAGES
     }
 
-    /// Reads `run` as an answer. Of several queries the first undecided one counts, else the last ([`check_sat_answers`] lists all).
+    /// Reads `run` as an answer. Of several queries the first undecided one counts, else the last
+    /// ([`check_sat_answers`] lists all).
     ///
-    /// A script that asks nothing is none of it ([`Self::to_no_question`]). The rules, first match first: an interrupt; a message of a failed model check; a rejection, unless it is a message of
-    /// memory or of a crash in the words of an error; memory; a message of a crash; time; a kill, or a signal to end, that is not ours; too much output, or too many processes; a
-    /// signal; the answers printed. What stands in literals and names that the solver prints, of a model, is no message. Rejection
-    /// precedes memory and time because a rejected script must never pass for a slow one, and an output that was not kept
-    /// whole is no answer, because an error may be in what was dropped.
+    /// A script that asks nothing is none of it ([`Self::to_no_question`]). The rules, first match
+    /// first: an interrupt; a message of a failed model check; a rejection, unless it is a message
+    /// of memory or of a crash in the words of an error; memory; a message of a crash; time; a
+    /// kill, or a signal to end, that is not ours; too much output, or too many processes; a
+    /// signal; the answers printed. What stands in literals and names that the solver prints, of a
+    /// model, is no message. Rejection precedes memory and time because a rejected script must
+    /// never pass for a slow one, and an output that was not kept whole is no answer, because an
+    /// error may be in what was dropped.
     pub fn of(run: &Run) -> Answer {
         Self::with_crashes(run, &[])
     }
@@ -121,8 +133,11 @@ impl Answer {
     pub fn with_crashes(run: &Run, crashes: &[String]) -> Answer {
         let (stdout, stderr) = (own_words(&run.stdout_text()), run.stderr_text());
         let lines = || stdout.lines().chain(stderr.lines()).map(str::trim);
-        let containing = |messages: &[&str]| lines().find(|line| messages.iter().any(|message| line.contains(message)));
-        let crashes: Vec<&str> = crashes.iter().map(String::as_str).chain(CRASH_MESSAGES.iter().copied()).collect();
+        let containing = |messages: &[&str]| {
+            lines().find(|line| messages.iter().any(|message| line.contains(message)))
+        };
+        let crashes: Vec<&str> =
+            crashes.iter().map(String::as_str).chain(CRASH_MESSAGES.iter().copied()).collect();
         if run.stopped == Some(Stopped::Interrupted) {
             return Answer::Interrupted;
         }
@@ -137,16 +152,25 @@ impl Answer {
         });
         if let Some(line) = rejection {
             // CVC4 and cvc5 put what is wrong on the line below.
-            let reason = lines().skip_while(|other| *other != line).nth(1).filter(|_| line.ends_with("Error:"));
-            return Answer::Rejected(message(&[line].into_iter().chain(reason).collect::<Vec<_>>().join(" ")));
+            let reason = lines()
+                .skip_while(|other| *other != line)
+                .nth(1)
+                .filter(|_| line.ends_with("Error:"));
+            return Answer::Rejected(message(
+                &[line].into_iter().chain(reason).collect::<Vec<_>>().join(" "),
+            ));
         }
         if run.stopped == Some(Stopped::Memory) || containing(MEMORY_MESSAGES).is_some() {
             return Answer::MemoryOut;
         }
         if let Some(line) = containing(&crashes) {
             // Only a sanitizer's last line has the function.
-            let line = lines().find(|it| it.starts_with("SUMMARY: ") && it.contains("Sanitizer")).unwrap_or(line);
-            return Answer::Crash(message(&crash::whole_message(lines().skip_while(|other| *other != line))));
+            let line = lines()
+                .find(|it| it.starts_with("SUMMARY: ") && it.contains("Sanitizer"))
+                .unwrap_or(line);
+            return Answer::Crash(message(&crash::whole_message(
+                lines().skip_while(|other| *other != line),
+            )));
         }
         if containing(&[OWN_TIMEOUT]).is_some() {
             return Answer::Timeout;
@@ -164,13 +188,21 @@ impl Answer {
                 None if code == 0 && stdout.trim().is_empty() => Answer::Rejected(mute(&stderr)),
                 None if code == 0 => Answer::Unknown("no answer".to_owned()),
                 None if SIGNALS_OF_OTHERS.contains(&(code - 128)) => Answer::Killed,
-                None if CRASH_CODES.contains(&code) => Answer::Crash(format!("signal {}", code - 128)),
-                None if code == PANIC.1 && stderr.contains(PANIC.0) => {
-                    Answer::Crash(stderr.lines().find(|line| line.contains(PANIC.0)).map_or_else(String::new, message))
+                None if CRASH_CODES.contains(&code) => {
+                    Answer::Crash(format!("signal {}", code - 128))
                 }
-                // Options or commands that it does not know, as often as not: an exit code alone proves no crash.
+                None if code == PANIC.1 && stderr.contains(PANIC.0) => Answer::Crash(
+                    stderr
+                        .lines()
+                        .find(|line| line.contains(PANIC.0))
+                        .map_or_else(String::new, message),
+                ),
+                // Options or commands that it does not know, as often as not: an exit code alone
+                // proves no crash.
                 None => Answer::Rejected(
-                    lines().find(|line| !line.is_empty()).map_or_else(|| format!("exit code {code}"), message),
+                    lines()
+                        .find(|line| !line.is_empty())
+                        .map_or_else(|| format!("exit code {code}"), message),
                 ),
             },
         }
@@ -180,14 +212,17 @@ impl Answer {
     #[must_use]
     pub fn to_no_question(self) -> Answer {
         match self {
-            Answer::Rejected(message) if message.starts_with(MUTE) => Answer::Unknown("no answer".to_owned()),
+            Answer::Rejected(message) if message.starts_with(MUTE) => {
+                Answer::Unknown("no answer".to_owned())
+            }
             other => other,
         }
     }
 
-    /// The answer to a script's only question if all that the solver refuses was printed after it, so that it refuses only
-    /// what follows the question: a `(get-model)` after `unsat`. `None` if it printed no answer, or refused something
-    /// before; what an error on standard error is about, nobody can tell.
+    /// The answer to a script's only question if all that the solver refuses was printed after it,
+    /// so that it refuses only what follows the question: a `(get-model)` after `unsat`. `None` if
+    /// it printed no answer, or refused something before; what an error on standard error is about,
+    /// nobody can tell.
     pub fn before_refusal(run: &Run, crashes: &[String]) -> Option<(Answer, String)> {
         let printed = run.stdout_text();
         let mut end = 0;
@@ -221,8 +256,8 @@ impl Answer {
         matches!(self, Answer::Rejected(_) | Answer::Unsupported(_))
     }
 
-    /// The name in tables: `sat`, `unsat`, `unknown`, `timeout`, `memout`, `error`, `unsupported`, `invalid-model`,
-    /// `crash`, `killed`, `ignored` or `interrupted`.
+    /// The name in tables: `sat`, `unsat`, `unknown`, `timeout`, `memout`, `error`, `unsupported`,
+    /// `invalid-model`, `crash`, `killed`, `ignored` or `interrupted`.
     pub fn name(&self) -> &'static str {
         match self {
             Answer::Sat => "sat",
@@ -268,8 +303,9 @@ impl std::fmt::Display for Answer {
     }
 }
 
-/// The answers to each `check-sat` of a run, in order, whatever else it printed: `sat`, `unsat`, or `unknown` with the
-/// reason that follows it, where that says more (an unsupported operator, a limit of the solver's own).
+/// The answers to each `check-sat` of a run, in order, whatever else it printed: `sat`, `unsat`, or
+/// `unknown` with the reason that follows it, where that says more (an unsupported operator, a
+/// limit of the solver's own).
 pub fn check_sat_answers(run: &Run) -> Vec<Answer> {
     let mut answers = Vec::new();
     for line in run.stdout_text().lines().map(str::trim) {
@@ -281,7 +317,9 @@ pub fn check_sat_answers(run: &Run) -> Vec<Answer> {
             // Z3's `-T:` and cvc5's `--tlimit`.
             "timeout" | "cvc5 interrupted by timeout." => answers.push(Answer::Timeout),
             _ => {
-                if let (Some(reason), Some(last @ Answer::Unknown(_))) = (reason_unknown(line), answers.last_mut()) {
+                if let (Some(reason), Some(last @ Answer::Unknown(_))) =
+                    (reason_unknown(line), answers.last_mut())
+                {
                     *last = unknown_because(reason);
                 }
             }
@@ -299,9 +337,12 @@ fn reason_unknown(line: &str) -> Option<&str> {
 /// What an `unknown` with this reason amounts to.
 fn unknown_because(reason: &str) -> Answer {
     let lower = reason.to_lowercase();
-    // A step of Z3 that asks for simplified input has met an operator that an earlier step should have removed.
+    // A step of Z3 that asks for simplified input has met an operator that an earlier step should
+    // have removed.
     let is_unsimplified = lower.contains("simplif");
-    if (lower.contains("unsupported operator") || lower.contains("not supported")) && !is_unsimplified {
+    if (lower.contains("unsupported operator") || lower.contains("not supported"))
+        && !is_unsimplified
+    {
         Answer::Unsupported(message(reason))
     } else if lower == "timeout" {
         Answer::Timeout
@@ -312,8 +353,8 @@ fn unknown_because(reason: &str) -> Answer {
     }
 }
 
-/// What is said of a solver that ended as if all were well, and printed nothing: not even that it gave up, so that it is no
-/// `unknown`. Its words on standard error, if there are any, say why.
+/// What is said of a solver that ended as if all were well, and printed nothing: not even that it
+/// gave up, so that it is no `unknown`. Its words on standard error, if there are any, say why.
 fn mute(stderr: &str) -> String {
     let words = stderr.lines().map(str::trim).find(|line| !line.is_empty());
     words.map_or_else(|| MUTE.to_owned(), |words| message(&format!("{MUTE}: {words}")))
@@ -326,13 +367,15 @@ fn message(line: &str) -> String {
 
 /// One answer for all queries of a script: a solver has only solved it if it has decided each.
 fn of_all(mut answers: Vec<Answer>) -> Option<Answer> {
-    let (count, Some(open)) = (answers.len(), answers.iter().position(|answer| !answer.is_solved())) else {
+    let (count, Some(open)) =
+        (answers.len(), answers.iter().position(|answer| !answer.is_solved()))
+    else {
         return answers.pop();
     };
     Some(match answers.swap_remove(open) {
-        Answer::Unknown(reason) if count > 1 => {
-            Answer::Unknown(format!("query {} of {count}: {reason}", open + 1).trim_end_matches(": ").to_owned())
-        }
+        Answer::Unknown(reason) if count > 1 => Answer::Unknown(
+            format!("query {} of {count}: {reason}", open + 1).trim_end_matches(": ").to_owned(),
+        ),
         answer => answer,
     })
 }

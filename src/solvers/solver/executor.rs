@@ -1,6 +1,7 @@
 //! How a solver is run on one script: as a new process, or as a child of a fork server.
 //!
-//! A fork server only screens. What a report shows comes from a new process, whose command a reader can repeat.
+//! A fork server only screens. What a report shows comes from a new process, whose command a reader
+//! can repeat.
 
 mod check;
 mod forking;
@@ -12,13 +13,20 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 pub(super) use check::fastest;
 
-use super::process::{Command, Covering, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Scratch, run_pausing};
+use super::process::{
+    Command, Covering, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Scratch, run_pausing,
+};
 
 /// Runs a solver's command on a script.
 pub(super) trait Executor: Debug + Send + Sync + RefUnwindSafe {
-    /// Runs `command` in a scratch folder in which `script` is the file [`SCRIPT`]. Every limit holds, and no process of the
-    /// run is left.
-    fn execute(&self, task: Task<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError>;
+    /// Runs `command` in a scratch folder in which `script` is the file [`SCRIPT`]. Every limit
+    /// holds, and no process of the run is left.
+    fn execute(
+        &self,
+        task: Task<'_>,
+        limits: &Limits,
+        interrupt: &Interrupt,
+    ) -> Result<Run, ProcessError>;
 
     /// Whether it forks.
     fn forks(&self) -> bool;
@@ -53,13 +61,24 @@ impl Task<'_> {
 pub(super) struct NewProcess;
 
 impl Executor for NewProcess {
-    fn execute(&self, task: Task<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError> {
+    fn execute(
+        &self,
+        task: Task<'_>,
+        limits: &Limits,
+        interrupt: &Interrupt,
+    ) -> Result<Run, ProcessError> {
         let scratch = task.scratch()?;
         let mut command = task.command.in_folder(scratch.path());
-        // Z3 5.1 takes any argument with a slash for the script, so a link leads to the trace's pipe.
+        // Z3 5.1 takes any argument with a slash for the script, so a link leads to the trace's
+        // pipe.
         for argument in &mut command.arguments {
-            if let Some(number) = argument.to_str().and_then(|it| it.strip_prefix("trace_file_name=/dev/fd/"))
-                && std::os::unix::fs::symlink(format!("/dev/fd/{number}"), scratch.path().join("trace")).is_ok()
+            if let Some(number) =
+                argument.to_str().and_then(|it| it.strip_prefix("trace_file_name=/dev/fd/"))
+                && std::os::unix::fs::symlink(
+                    format!("/dev/fd/{number}"),
+                    scratch.path().join("trace"),
+                )
+                .is_ok()
             {
                 *argument = "trace_file_name=trace".into();
             }

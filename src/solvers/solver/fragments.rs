@@ -12,11 +12,15 @@ pub const LOGIC: &str = "QF_S";
 /// The names of the operators that one of two solvers rejects.
 pub fn rejected(target: &Solver, reference: &Solver) -> Vec<String> {
     let solvers = [&target.profile, &reference.profile];
-    in_the_table(solvers.into_iter().flat_map(|profile| profile.rejects.values().flatten().map(String::as_str)))
+    in_the_table(
+        solvers
+            .into_iter()
+            .flat_map(|profile| profile.rejects.values().flatten().map(String::as_str)),
+    )
 }
 
-/// Names of rejected operators, once each. What the table does not have is never bred; profiles also name such, for
-/// people.
+/// Names of rejected operators, once each. What the table does not have is never bred; profiles
+/// also name such, for people.
 fn in_the_table<'a>(names: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut known: Vec<String> =
         names.filter(|name| OperatorSet::from_names([*name]).is_ok()).map(str::to_owned).collect();
@@ -29,13 +33,18 @@ fn in_the_table<'a>(names: impl Iterator<Item = &'a str>) -> Vec<String> {
 ///
 /// # Errors
 /// None but by a fault of ours: names that are no operators are left out.
-pub fn shared_fragment(target: &Solver, reference: &Solver, logic: &str) -> Result<Fragment, UnknownName> {
+pub fn shared_fragment(
+    target: &Solver,
+    reference: &Solver,
+    logic: &str,
+) -> Result<Fragment, UnknownName> {
     let rejected = rejected(target, reference);
     let dialects = [target.profile.dialect, reference.profile.dialect];
     Fragment::for_pair(rejected.iter().map(String::as_str), &dialects, logic)
 }
 
-/// What all these solvers read, in any logic; on some of it they may give up or be wrong, which is what hunts are for.
+/// What all these solvers read, in any logic; on some of it they may give up or be wrong, which is
+/// what hunts are for.
 ///
 /// # Errors
 /// As [`shared_fragment`].

@@ -1,4 +1,5 @@
-//! The versions of GCC whose coverage we read: setup builds with one of them, and the readers refuse all others.
+//! The versions of GCC whose coverage we read: setup builds with one of them, and the readers
+//! refuse all others.
 
 use std::ops::RangeInclusive;
 

@@ -55,7 +55,8 @@ pub struct RunOptions {
     pub soft_limit: Option<u64>,
     /// Receives the trace, under the number [`TRACE_DESCRIPTOR`].
     pub trace: Option<OwnedFd>,
-    /// Further descriptors, each with its number in the solver, such as the coverage counters' memory.
+    /// Further descriptors, each with its number in the solver, such as the coverage counters'
+    /// memory.
     pub inherited: Vec<(RawFd, OwnedFd)>,
     /// Further variables.
     pub environment: Vec<(OsString, OsString)>,
@@ -67,7 +68,17 @@ impl RunOptions {
     /// The same for a second run; none if the first uses up descriptors.
     fn again(&self) -> Option<Self> {
         // All by name, so that a new one is not forgotten.
-        let Self { seed, check_model, model, incremental, soft_limit, trace, inherited, environment, graceful } = self;
+        let Self {
+            seed,
+            check_model,
+            model,
+            incremental,
+            soft_limit,
+            trace,
+            inherited,
+            environment,
+            graceful,
+        } = self;
         (trace.is_none() && inherited.is_empty()).then(|| RunOptions {
             seed: *seed,
             check_model: *check_model,
@@ -97,8 +108,9 @@ impl Solver {
         }
     }
 
-    /// The same solver for screening: its runs are children of a fork server, if a check shows that they behave as new
-    /// processes do. Their times lack the solver's start, so they are no evidence. The servers end with the last clone.
+    /// The same solver for screening: its runs are children of a fork server, if a check shows that
+    /// they behave as new processes do. Their times lack the solver's start, so they are no
+    /// evidence. The servers end with the last clone.
     #[must_use]
     pub fn for_screening(&self, interrupt: &Interrupt) -> Solver {
         if self.is_served() {
@@ -112,12 +124,18 @@ impl Solver {
         self.executor.forks()
     }
 
-    /// The command that prints how much work it has done, in the units of its soft limit; none if it has no such command.
+    /// The command that prints how much work it has done, in the units of its soft limit; none if
+    /// it has no such command.
     pub(crate) fn work_question(&self) -> Option<&'static str> {
-        self.profile.soft_limit.iter().any(|it| it == "rlimit={limit}").then_some("(get-info :rlimit)")
+        self.profile
+            .soft_limit
+            .iter()
+            .any(|it| it == "rlimit={limit}")
+            .then_some("(get-info :rlimit)")
     }
 
-    /// The name with version and options, as records and tables show it: `z3@4.8.10 rewriter.flat=false`.
+    /// The name with version and options, as records and tables show it:
+    /// `z3@4.8.10 rewriter.flat=false`.
     pub fn label(&self) -> String {
         SolverSpec { version: Some(self.version.clone()), ..self.spec.clone() }.to_string()
     }
@@ -125,7 +143,8 @@ impl Solver {
     /// The same solver without the tactic by which it is asked, if it has one.
     #[must_use]
     pub fn without_tactic(&self) -> Solver {
-        let options = self.spec.options.iter().filter(|option| !tactic::is_tactic(option)).cloned().collect();
+        let options =
+            self.spec.options.iter().filter(|option| !tactic::is_tactic(option)).cloned().collect();
         Solver { spec: SolverSpec { options, ..self.spec.clone() }, ..self.clone() }
     }
 
@@ -143,7 +162,8 @@ impl Solver {
         Some(self.executable.parent().unwrap_or(Path::new("")).join(notes))
     }
 
-    /// The instrumented build that goes with this solver, by name: `z3str3@4.8.10` has `z3str3-gcov@4.8.10`.
+    /// The instrumented build that goes with this solver, by name: `z3str3@4.8.10` has
+    /// `z3str3-gcov@4.8.10`.
     pub fn instrumented_twin(&self) -> SolverSpec {
         let name = format!("{}-gcov", self.spec.name);
         SolverSpec { name, version: Some(self.version.clone()), options: self.spec.options.clone() }
@@ -159,18 +179,34 @@ impl Solver {
         self.profile.logics.get(logic).map_or(logic, String::as_str)
     }
 
-    /// The command that solves the script in the file `instance`, with a random `seed` or the solver's default.
+    /// The command that solves the script in the file `instance`, with a random `seed` or the
+    /// solver's default.
     pub fn command(&self, instance: &Path, seed: Option<u32>) -> Command {
         self.command_with(instance, RunOptions { seed, ..RunOptions::default() })
     }
 
-    /// The command that solves the script in the file `instance`. The solver sees none of our environment variables,
-    /// so that runs do not differ by user.
+    /// The command that solves the script in the file `instance`. The solver sees none of our
+    /// environment variables, so that runs do not differ by user.
     pub fn command_with(&self, instance: &Path, options: RunOptions) -> Command {
-        let RunOptions { seed, check_model, model, incremental, soft_limit, trace, inherited, environment, graceful } =
-            options;
-        let Profile { arguments, seed: seeding, check_model: checking, soft_limit: limiting, trace: tracing, .. } =
-            &self.profile;
+        let RunOptions {
+            seed,
+            check_model,
+            model,
+            incremental,
+            soft_limit,
+            trace,
+            inherited,
+            environment,
+            graceful,
+        } = options;
+        let Profile {
+            arguments,
+            seed: seeding,
+            check_model: checking,
+            soft_limit: limiting,
+            trace: tracing,
+            ..
+        } = &self.profile;
 
         let mut command = Command::new(&self.executable).args(arguments);
         if let Some(seed) = seed.or_else(|| self.spec.seed()) {
@@ -189,8 +225,9 @@ impl Solver {
             command = command.args(filled(limiting, "{limit}", &limit.to_string()));
         }
         if let Some(trace) = trace {
-            command =
-                command.args(filled(tracing, "{fd}", &TRACE_DESCRIPTOR.to_string())).inherit(TRACE_DESCRIPTOR, trace);
+            command = command
+                .args(filled(tracing, "{fd}", &TRACE_DESCRIPTOR.to_string()))
+                .inherit(TRACE_DESCRIPTOR, trace);
         }
         command = command.args(self.spec.arguments()).arg(instance);
         command.inherited.extend(inherited);
@@ -208,12 +245,18 @@ impl Solver {
     ///
     /// # Errors
     /// When the solver cannot be run; all that it does when run is an [`Answer`].
-    pub fn solve(&self, text: &str, limits: &Limits, interrupt: &Interrupt) -> Result<(Answer, Run), ProcessError> {
+    pub fn solve(
+        &self,
+        text: &str,
+        limits: &Limits,
+        interrupt: &Interrupt,
+    ) -> Result<(Answer, Run), ProcessError> {
         self.solve_with(text, limits, interrupt, RunOptions::default())
     }
 
-    /// Solves the script `text`, which is in this solver's dialect, with `options`. A run that somebody else killed says
-    /// nothing, so that it is made once more, and the second counts; not so one with descriptors, which are used up.
+    /// Solves the script `text`, which is in this solver's dialect, with `options`. A run that
+    /// somebody else killed says nothing, so that it is made once more, and the second counts; not
+    /// so one with descriptors, which are used up.
     ///
     /// # Errors
     /// When the solver cannot be run; all that it does when run is an [`Answer`].
@@ -240,7 +283,10 @@ impl Solver {
         let first = self.solve_once(text, limits, watching, interrupt, options)?;
         match again.filter(|_| first.0 == Answer::Killed && !interrupt.is_set()) {
             Some(options) => {
-                tracing::warn!(solver = self.label(), "the solver was killed from outside; running it again");
+                tracing::warn!(
+                    solver = self.label(),
+                    "the solver was killed from outside; running it again"
+                );
                 self.solve_once(text, limits, watching, interrupt, options)
             }
             None => Ok(first),
@@ -257,12 +303,25 @@ impl Solver {
         options: RunOptions,
     ) -> Result<(Answer, Run), ProcessError> {
         let text = &self.as_asked(text);
-        let run = self.executor.execute(Task { watching, ..self.task(text, options) }, limits, interrupt)?;
+        let run = self.executor.execute(
+            Task { watching, ..self.task(text, options) },
+            limits,
+            interrupt,
+        )?;
         let answer = match self.ignored_in(&run) {
-            Some(text) if run.stopped != Some(Stopped::Interrupted) => Answer::Ignored(text.clone()),
+            Some(text) if run.stopped != Some(Stopped::Interrupted) => {
+                Answer::Ignored(text.clone())
+            }
             _ => Answer::with_crashes(&run, &self.profile.crashes),
         };
-        Ok((if asks(text) { self.within_own_limit(answer, text, &run) } else { answer.to_no_question() }, run))
+        Ok((
+            if asks(text) {
+                self.within_own_limit(answer, text, &run)
+            } else {
+                answer.to_no_question()
+            },
+            run,
+        ))
     }
 }
 
@@ -275,7 +334,12 @@ impl Solver {
     /// The run on a script as it is asked.
     pub(super) fn task<'a>(&self, script: &'a str, options: RunOptions) -> Task<'a> {
         let command = self.command_for(script, Path::new(SCRIPT), options);
-        Task { command, script, writes_coverage: self.profile.instrumented.is_some(), watching: Watching::default() }
+        Task {
+            command,
+            script,
+            writes_coverage: self.profile.instrumented.is_some(),
+            watching: Watching::default(),
+        }
     }
 
     /// The text in what was printed because of which it is to be ignored, if there is one.
@@ -284,13 +348,18 @@ impl Solver {
             return None;
         }
         let printed = [run.stdout_text(), run.stderr_text()];
-        self.profile.ignores.iter().find(|text| printed.iter().any(|printed| printed.contains(text.as_str())))
+        self.profile
+            .ignores
+            .iter()
+            .find(|text| printed.iter().any(|printed| printed.contains(text.as_str())))
     }
 }
 
 /// Whether a script asks anything before it ends.
 fn asks(text: &str) -> bool {
-    text.split("(exit)").next().is_some_and(|text| text.contains("check-sat") || text.contains("(query "))
+    text.split("(exit)")
+        .next()
+        .is_some_and(|text| text.contains("check-sat") || text.contains("(query "))
 }
 
 /// The arguments with `placeholder` filled in.
@@ -318,13 +387,18 @@ mod tests {
     fn solver(text: &str) -> Solver {
         let spec = SolverSpec::parse(text).expect("spec");
         let (profile, version) = Profiles::built_in().get(&spec).expect("profile");
-        Solver::new(spec, profile, Installed { executable: "/s/z3".into(), version, libraries: Vec::new() })
+        Solver::new(
+            spec,
+            profile,
+            Installed { executable: "/s/z3".into(), version, libraries: Vec::new() },
+        )
     }
 
     #[test]
     fn a_command_holds_profile_seed_limit_and_options_before_the_instance() {
         let options = RunOptions { seed: Some(7), soft_limit: Some(1000), ..RunOptions::default() };
-        let command = solver("z3str3@4.8.10 rewriter.flat=false").command_with(Path::new("a.smt2"), options);
+        let command =
+            solver("z3str3@4.8.10 rewriter.flat=false").command_with(Path::new("a.smt2"), options);
         let expected = [
             "smt.string_solver=z3str3",
             "smt.random_seed=7",
@@ -349,8 +423,13 @@ mod tests {
 
     #[test]
     fn a_second_run_asks_what_the_first_asked() {
-        let options =
-            RunOptions { seed: Some(7), check_model: true, model: true, incremental: true, ..Default::default() };
+        let options = RunOptions {
+            seed: Some(7),
+            check_model: true,
+            model: true,
+            incremental: true,
+            ..Default::default()
+        };
         let again = options.again().expect("no descriptor is used up");
         let yices = solver("yices");
         let command = |options| yices.command_with(Path::new("a.smt2"), options).arguments;

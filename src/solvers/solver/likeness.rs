@@ -1,4 +1,5 @@
-//! Which known solver an executable of the user's is like, as an option of it: `./build/mine like=z3@5.4.1`.
+//! Which known solver an executable of the user's is like, as an option of it:
+//! `./build/mine like=z3@5.4.1`.
 
 /// What an option begins with that names a known solver, and is no argument of the program.
 const OPTION: &str = "like=";

@@ -1,9 +1,12 @@
-//! Runs one command under limits and says what became of it: the only place of the crate that starts processes.
+//! Runs one command under limits and says what became of it: the only place of the crate that
+//! starts processes.
 //!
-//! One thread drives a run: it starts the child in a process group of its own, then sleeps in `poll` on the child's
-//! exit and its two output pipes, waking at least every 20 ms to read the CPU clocks of the child and its descendants.
-//! What is over within a millisecond is not looked at: that costs as much as such a run itself.
-//! At the end the whole group is killed and reaped, whatever happened, so that no process outlives its run.
+//! One thread drives a run: it starts the child in a process group of its own, then sleeps in
+//! `poll` on the child's exit and its two output pipes, waking at least every 20 ms to read the CPU
+//! clocks of the child and its descendants. What is over within a millisecond is not looked at:
+//! that costs as much as such a run itself.
+//! At the end the whole group is killed and reaped, whatever happened, so that no process outlives
+//! its run.
 
 mod brand;
 mod breakpoints;
@@ -47,8 +50,9 @@ pub(crate) use watch::{Pause, runs_in_flight};
 
 /// When a run's CPU clocks are looked at first.
 const FIRST_LOOK: Duration = Duration::from_millis(1);
-/// A failed process whose peak resident memory reached this share of its limit failed for lack of memory: allocators
-/// fail somewhat below the limit, because `RLIMIT_AS` counts code, stacks and reserved pages too.
+/// A failed process whose peak resident memory reached this share of its limit failed for lack of
+/// memory: allocators fail somewhat below the limit, because `RLIMIT_AS` counts code, stacks and
+/// reserved pages too.
 const MEMORY_OUT_SHARE: f64 = 0.85;
 
 /// How a process ended.
@@ -67,9 +71,11 @@ pub enum Stopped {
     Cpu,
     /// It had used its elapsed time.
     Wall,
-    /// It needed more memory than allowed: it was stopped for that, failed close to the limit, or the kernel killed it.
+    /// It needed more memory than allowed: it was stopped for that, failed close to the limit, or
+    /// the kernel killed it.
     Memory,
-    /// Somebody else killed it: by a `SIGKILL` that we did not send, with little memory used and before its time was up.
+    /// Somebody else killed it: by a `SIGKILL` that we did not send, with little memory used and
+    /// before its time was up.
     Killed,
     /// It printed more than allowed, or wrote more into files.
     Output,
@@ -94,14 +100,16 @@ pub struct Run {
     pub exit: Exit,
     /// Why it was stopped, if it was.
     pub stopped: Option<Stopped>,
-    /// CPU seconds, user and system, of the process and its descendants: the true figure, which may be a little over
-    /// the limit.
+    /// CPU seconds, user and system, of the process and its descendants: the true figure, which may
+    /// be a little over the limit.
     pub cpu_seconds: f64,
     /// Elapsed seconds.
     pub wall_seconds: f64,
-    /// The largest resident memory that was seen, in bytes; 0 if the process ended before it was looked at.
+    /// The largest resident memory that was seen, in bytes; 0 if the process ended before it was
+    /// looked at.
     pub peak_memory_bytes: u64,
-    /// Involuntary context switches: many mean that the run was measured on an oversubscribed machine.
+    /// Involuntary context switches: many mean that the run was measured on an oversubscribed
+    /// machine.
     pub preemptions: u64,
 }
 
@@ -171,18 +179,23 @@ pub fn find_program(name: &str) -> Result<PathBuf, ProcessError> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     std::env::split_paths(&path)
         .map(|folder| folder.join(name))
-        .find(|file| file.metadata().is_ok_and(|data| data.is_file() && data.permissions().mode() & 0o111 != 0))
+        .find(|file| {
+            file.metadata()
+                .is_ok_and(|data| data.is_file() && data.permissions().mode() & 0o111 != 0)
+        })
         .ok_or_else(|| ProcessError::NotFound(name.to_owned()))
 }
 
 /// Runs `command` under `limits` until it ends, a limit stops it, or `interrupt` is set.
 ///
-/// When it returns, every process of the run is dead: the group is killed and reaped, and so are descendants that left the
-/// group and the session, whoever their parents were ([`Following::Sight`] misses some). Safe to call from many threads at
-/// once. A thread that calls it must outlive the call (the kernel kills the child when the thread that started it ends).
+/// When it returns, every process of the run is dead: the group is killed and reaped, and so are
+/// descendants that left the group and the session, whoever their parents were
+/// ([`Following::Sight`] misses some). Safe to call from many threads at once. A thread that calls
+/// it must outlive the call (the kernel kills the child when the thread that started it ends).
 ///
 /// # Errors
-/// When the process cannot be started or watched. A process that fails, hangs, crashes or is stopped is a [`Run`].
+/// When the process cannot be started or watched. A process that fails, hangs, crashes or is
+/// stopped is a [`Run`].
 pub fn run(command: Command, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError> {
     run_pausing(command, None, limits, interrupt)
 }
@@ -194,12 +207,22 @@ pub(crate) fn run_pausing(
     limits: &Limits,
     interrupt: &Interrupt,
 ) -> Result<Run, ProcessError> {
-    let (program, folder, graceful) = (command.program.clone(), command.folder.clone(), command.graceful);
+    let (program, folder, graceful) =
+        (command.program.clone(), command.folder.clone(), command.graceful);
     Group::prepare();
     let (brand, cgroup) = (Brand::next(), Cgroup::next());
     let at = Instant::now();
     let child = spawn::spawn(command, limits, brand, cgroup.as_ref())?;
-    let started =
-        Started { child, program: &program, at, brand, cgroup, folder, graceful, first_look: FIRST_LOOK, pause };
+    let started = Started {
+        child,
+        program: &program,
+        at,
+        brand,
+        cgroup,
+        folder,
+        graceful,
+        first_look: FIRST_LOOK,
+        pause,
+    };
     watch::to_its_end(started, limits, interrupt)
 }

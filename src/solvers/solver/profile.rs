@@ -21,23 +21,27 @@ use crate::smt::smtlib::dialect::Dialect;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Instrumented {
-    /// The folder of its `.gcno` files, as the compiler laid them out; relative paths start at the executable's folder.
+    /// The folder of its `.gcno` files, as the compiler laid them out; relative paths start at the
+    /// executable's folder.
     pub notes: PathBuf,
     /// How the counters of its runs reach us.
     #[serde(default)]
     pub counters: CounterSource,
 }
 
-/// How the counters of an instrumented solver's runs reach us (`gcov-tools/README.md` compares the ways).
+/// How the counters of an instrumented solver's runs reach us (`gcov-tools/README.md` compares the
+/// ways).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum CounterSource {
     /// It is linked with `gcov-tools/runtime.c`, and shares its memory with us.
     #[default]
     SharedMemory,
-    /// It is linked as usual; a library of ours is loaded into it (`LD_PRELOAD`), which shares its memory with us.
+    /// It is linked as usual; a library of ours is loaded into it (`LD_PRELOAD`), which shares its
+    /// memory with us.
     Preload,
-    /// It is linked as usual; it writes `.gcda` files when it ends by itself, and none when it is killed.
+    /// It is linked as usual; it writes `.gcda` files when it ends by itself, and none when it is
+    /// killed.
     DataFiles,
 }
 
@@ -74,7 +78,10 @@ impl SelfTest {
             SelfTest::Integers => ("QF_LIA", "Int", "1"),
             SelfTest::Booleans => ("QF_UF", "Bool", "true"),
         };
-        format!("(set-logic {logic})\n(declare-fun x () {sort})\n(assert (= x {value}))\n{more}(check-sat)\n")
+        format!(
+            "(set-logic {logic})\n(declare-fun x () {sort})\n(assert (= x {value}))\n\
+             {more}(check-sat)\n"
+        )
     }
 }
 
@@ -116,14 +123,14 @@ pub struct Profile {
     /// One line for people.
     #[serde(default)]
     pub summary: String,
-    /// Whose program it is: solvers of one family share their mistakes, and do not confirm each other. Its name if empty; of a
-    /// solver that is like another, that one's.
+    /// Whose program it is: solvers of one family share their mistakes, and do not confirm each
+    /// other. Its name if empty; of a solver that is like another, that one's.
     #[serde(default)]
     pub family: String,
     /// The version that is meant when none is named.
     pub version: Version,
-    /// The package of the Python package index whose newest release is meant when no version is named, once `setup` has
-    /// asked for it; `version` until then. None: `version` is always meant.
+    /// The package of the Python package index whose newest release is meant when no version is
+    /// named, once `setup` has asked for it; `version` until then. None: `version` is always meant.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub follows: Option<String>,
     /// Where it comes from.
@@ -148,19 +155,24 @@ pub struct Profile {
     /// How it is asked for its model.
     #[serde(default)]
     pub model: ModelQuestion,
-    /// Arguments without which it takes no script with `push`, or with several questions. Empty: it takes them as they are.
+    /// Arguments without which it takes no script with `push`, or with several questions. Empty: it
+    /// takes them as they are.
     #[serde(default)]
     pub incremental: Vec<String>,
-    /// Messages of its crashes, beside the known ones: a line of its output that contains one is a crash.
+    /// Messages of its crashes, beside the known ones: a line of its output that contains one is a
+    /// crash.
     #[serde(default)]
     pub crashes: Vec<String>,
-    /// Texts that make an output say nothing. They are of a hunt, not of the solver, so that no file has them.
+    /// Texts that make an output say nothing. They are of a hunt, not of the solver, so that no
+    /// file has them.
     #[serde(skip)]
     pub ignores: Vec<String>,
-    /// Arguments that make it give up by itself after `{limit}` units of its own, deterministically.
+    /// Arguments that make it give up by itself after `{limit}` units of its own,
+    /// deterministically.
     #[serde(default)]
     pub soft_limit: Vec<String>,
-    /// Units of [`Profile::soft_limit`] for which it seldom needs more than a second, instrumented and writing a trace.
+    /// Units of [`Profile::soft_limit`] for which it seldom needs more than a second, instrumented
+    /// and writing a trace.
     #[serde(default)]
     pub soft_limit_per_second: u64,
     /// How scripts are spelled.
@@ -171,10 +183,12 @@ pub struct Profile {
     /// Commands to add at a script's end; none of them may fail after any answer.
     #[serde(default)]
     pub epilogue: String,
-    /// Operators that it does not parse, does not decide or gets wrong, by family, with their SMT-LIB 2.6 names.
+    /// Operators that it does not parse, does not decide or gets wrong, by family, with their
+    /// SMT-LIB 2.6 names.
     #[serde(default)]
     pub rejects: BTreeMap<String, Vec<String>>,
-    /// Which of the rejected it reads all the same, and gives up on or gets wrong: a hunt for wrong answers asks about them.
+    /// Which of the rejected it reads all the same, and gives up on or gets wrong: a hunt for wrong
+    /// answers asks about them.
     #[serde(default)]
     pub reads: Vec<String>,
     /// Set if it is instrumented for coverage.
@@ -186,7 +200,8 @@ pub struct Profile {
     /// Whether it takes `(reset)` between scripts in one process.
     #[serde(default)]
     pub resets: bool,
-    /// Tactics by which it can be asked, `(check-sat-using TACTIC)`, in all its versions. Empty: it has none.
+    /// Tactics by which it can be asked, `(check-sat-using TACTIC)`, in all its versions. Empty: it
+    /// has none.
     #[serde(default)]
     pub tactics: Vec<String>,
     /// What changed at a version, in the order of versions.
@@ -229,8 +244,17 @@ impl Profile {
     pub fn at(&self, version: &Version) -> Profile {
         let mut profile = self.clone();
         for change in self.since.iter().filter(|change| change.version <= *version) {
-            let Since { version: _, source, arguments, seed, model, incremental, dialect, logics, rejects } =
-                change.clone();
+            let Since {
+                version: _,
+                source,
+                arguments,
+                seed,
+                model,
+                incremental,
+                dialect,
+                logics,
+                rejects,
+            } = change.clone();
             profile.source = source.unwrap_or(profile.source);
             profile.arguments = arguments.unwrap_or(profile.arguments);
             profile.seed = seed.unwrap_or(profile.seed);
@@ -244,15 +268,23 @@ impl Profile {
         profile
     }
 
-    /// The soft limit that nearly all runs reach within `time` of CPU, so that they end by themselves and show the same
-    /// each time; 0 if it has none.
+    /// The soft limit that nearly all runs reach within `time` of CPU, so that they end by
+    /// themselves and show the same each time; 0 if it has none.
     pub fn soft_limit_within(&self, time: Duration) -> u64 {
-        if self.soft_limit.is_empty() { 0 } else { (self.soft_limit_per_second as f64 * time.as_secs_f64()) as u64 }
+        if self.soft_limit.is_empty() {
+            0
+        } else {
+            (self.soft_limit_per_second as f64 * time.as_secs_f64()) as u64
+        }
     }
 
     /// The rejected operators that it does not even read.
     pub fn unread(&self) -> impl Iterator<Item = &str> {
-        self.rejects.values().flatten().filter(|name| !self.reads.contains(name)).map(String::as_str)
+        self.rejects
+            .values()
+            .flatten()
+            .filter(|name| !self.reads.contains(name))
+            .map(String::as_str)
     }
 }
 
@@ -264,7 +296,10 @@ mod tests {
     fn a_version_changes_what_its_profile_says() {
         let profiles = Profiles::built_in();
         let get = |text| profiles.get(&SolverSpec::parse(text).expect("spec")).expect("profile").0;
-        assert_eq!(get("cvc4").arguments, ["--lang", "smt2.5", "--strings-exp", "--bv-div-zero-const"]);
+        assert_eq!(
+            get("cvc4").arguments,
+            ["--lang", "smt2.5", "--strings-exp", "--bv-div-zero-const"]
+        );
         let newer = get("cvc4@1.8");
         assert_eq!((newer.dialect, newer.logics["QF_S"].as_str()), (Dialect::SmtLib26, "QF_SLIA"));
         assert!(matches!(newer.source, Source::Debian { .. }));
@@ -272,7 +307,10 @@ mod tests {
         assert_eq!(get("z3@4.8.11").dialect, Dialect::SmtLib26);
         for (plain, twin) in [("z3str3", "z3str3-gcov"), ("z3str3@4.8.11", "z3str3-gcov@4.8.11")] {
             let (plain, twin) = (get(plain), get(twin));
-            assert_eq!((twin.dialect, twin.rejects, twin.trace), (plain.dialect, plain.rejects, plain.trace));
+            assert_eq!(
+                (twin.dialect, twin.rejects, twin.trace),
+                (plain.dialect, plain.rejects, plain.trace)
+            );
         }
     }
 
@@ -281,10 +319,17 @@ mod tests {
         let parse = |text: &str| toml::from_str::<Instrumented>(text);
         let counters = |text| parse(text).expect("valid").counters;
         assert_eq!(counters("notes = \"n\""), CounterSource::SharedMemory);
-        assert_eq!(counters("notes = \"n\"\ncounters = \"shared-memory\""), CounterSource::SharedMemory);
+        assert_eq!(
+            counters("notes = \"n\"\ncounters = \"shared-memory\""),
+            CounterSource::SharedMemory
+        );
         assert_eq!(counters("notes = \"n\"\ncounters = \"preload\""), CounterSource::Preload);
         assert_eq!(counters("notes = \"n\"\ncounters = \"data-files\""), CounterSource::DataFiles);
-        let error = parse("notes = \"n\"\ncounters = \"gcda\"").expect_err("no such way").to_string();
-        assert!(["shared-memory", "preload", "data-files"].iter().all(|way| error.contains(way)), "{error}");
+        let error =
+            parse("notes = \"n\"\ncounters = \"gcda\"").expect_err("no such way").to_string();
+        assert!(
+            ["shared-memory", "preload", "data-files"].iter().all(|way| error.contains(way)),
+            "{error}"
+        );
     }
 }

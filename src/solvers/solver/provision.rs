@@ -1,8 +1,9 @@
-//! Gets solvers: downloads or builds them into the user's cache folder, verifies them, and finds them there again.
+//! Gets solvers: downloads or builds them into the user's cache folder, verifies them, and finds
+//! them there again.
 //!
-//! Every step is idempotent and leaves nothing half-done: a download or an unpacked package is made beside its place
-//! and renamed into it, a build continues where it was interrupted, and a solver counts as installed only once it has
-//! told its version and solved a small script.
+//! Every step is idempotent and leaves nothing half-done: a download or an unpacked package is made
+//! beside its place and renamed into it, a build continues where it was interrupted, and a solver
+//! counts as installed only once it has told its version and solved a small script.
 
 mod archive;
 mod c_source;
@@ -81,7 +82,10 @@ pub struct Setup<'a> {
 
 impl std::fmt::Debug for Setup<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Setup").field("cache", self.cache).field("jobs", &self.jobs).finish_non_exhaustive()
+        f.debug_struct("Setup")
+            .field("cache", self.cache)
+            .field("jobs", &self.jobs)
+            .finish_non_exhaustive()
     }
 }
 
@@ -92,12 +96,15 @@ pub struct Cache {
 }
 
 impl Cache {
-    /// The cache of this user: `$MULSTRINGFUZZ_CACHE`, else `mulstringfuzz` in `$XDG_CACHE_HOME`, else in `~/.cache`.
+    /// The cache of this user: `$MULSTRINGFUZZ_CACHE`, else `mulstringfuzz` in `$XDG_CACHE_HOME`,
+    /// else in `~/.cache`.
     ///
     /// # Errors
     /// When none of the variables, nor `$HOME`, is set.
     pub fn locate() -> Result<Self, ProvisionError> {
-        let set = |name: &str| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
+        let set = |name: &str| {
+            std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from)
+        };
         set("MULSTRINGFUZZ_CACHE")
             .or_else(|| set("XDG_CACHE_HOME").map(|folder| folder.join("mulstringfuzz")))
             .or_else(|| set("HOME").map(|folder| folder.join(".cache/mulstringfuzz")))
@@ -141,12 +148,16 @@ impl Cache {
                 }
                 Err(fs::TryLockError::WouldBlock) => {
                     if !said {
-                        (setup.progress)(Step::Stage("waiting for another setup of the same solver"));
+                        (setup.progress)(Step::Stage(
+                            "waiting for another setup of the same solver",
+                        ));
                         said = true;
                     }
                     std::thread::sleep(LOCK_POLL);
                 }
-                Err(fs::TryLockError::Error(source)) => return Err(ProvisionError::files(&path, source)),
+                Err(fs::TryLockError::Error(source)) => {
+                    return Err(ProvisionError::files(&path, source));
+                }
             }
         }
     }
@@ -156,7 +167,11 @@ impl Cache {
 ///
 /// # Errors
 /// [`ProvisionError::NotInstalled`], or what is wrong with the profile.
-pub fn find(spec: &SolverSpec, profiles: &Profiles, cache: &Cache) -> Result<Solver, ProvisionError> {
+pub fn find(
+    spec: &SolverSpec,
+    profiles: &Profiles,
+    cache: &Cache,
+) -> Result<Solver, ProvisionError> {
     if spec.is_path() {
         return executable::solver(spec, profiles);
     }
@@ -166,24 +181,37 @@ pub fn find(spec: &SolverSpec, profiles: &Profiles, cache: &Cache) -> Result<Sol
         Source::Path { path } => record::probe(&profile, &search(path)?, Vec::new())?,
         Source::Pypi { package, release, launcher } => {
             let folder = pypi::place(cache, package, &fill(release, &version));
-            // An upgrade of this program may bring another launcher, and must not make an installed solver missing.
+            // An upgrade of this program may bring another launcher, and must not make an installed
+            // solver missing.
             let renewed = || {
-                let setup =
-                    Setup { profiles, cache, progress: Arc::new(|_| {}), interrupt: &Interrupt::new(), jobs: 1 };
+                let setup = Setup {
+                    profiles,
+                    cache,
+                    progress: Arc::new(|_| {}),
+                    interrupt: &Interrupt::new(),
+                    jobs: 1,
+                };
                 record::load(&folder, &profile).is_some()
-                    && pypi::provide(&setup, package, &fill(release, &version), *launcher, &profile).is_ok()
+                    && pypi::provide(&setup, package, &fill(release, &version), *launcher, &profile)
+                        .is_ok()
             };
-            let is_current = launcher.is_none_or(|launcher| launcher::is_current(&folder, launcher) || renewed());
+            let is_current = launcher
+                .is_none_or(|launcher| launcher::is_current(&folder, launcher) || renewed());
             record::load(&folder, &profile).filter(|_| is_current).ok_or_else(missing)?
         }
         Source::Debian { packages, .. } => {
             record::load(&debian::place(cache, packages, &version), &profile).ok_or_else(missing)?
         }
         Source::Instrumented { package, release } => {
-            instrumented::find(cache, package, &fill(release, &version), &profile).ok_or_else(missing)?
+            instrumented::find(cache, package, &fill(release, &version), &profile)
+                .ok_or_else(missing)?
         }
         Source::Crate { recipe } if version.as_str() != recipe.version() => {
-            return Err(ProvisionError::OneVersion { name: profile.name, only: recipe.version(), asked: version });
+            return Err(ProvisionError::OneVersion {
+                name: profile.name,
+                only: recipe.version(),
+                asked: version,
+            });
         }
         Source::Crate { recipe } => recipe::find(cache, *recipe, &profile).ok_or_else(missing)?,
     };
@@ -209,11 +237,18 @@ pub fn find_working(
 /// Checks that the machine has all that it takes to get those of `specs` that are not there yet.
 ///
 /// # Errors
-/// [`ProvisionError::MissingProgram`] names everything that is missing, and the command that installs it.
-pub(crate) fn check_requirements(specs: &[SolverSpec], setup: &Setup<'_>) -> Result<(), ProvisionError> {
+/// [`ProvisionError::MissingProgram`] names everything that is missing, and the command that
+/// installs it.
+pub(crate) fn check_requirements(
+    specs: &[SolverSpec],
+    setup: &Setup<'_>,
+) -> Result<(), ProvisionError> {
     let (mut names, mut required) = (Vec::new(), Vec::new());
     for spec in specs {
-        let is_missing = matches!(find(spec, setup.profiles, setup.cache), Err(ProvisionError::NotInstalled { .. }));
+        let is_missing = matches!(
+            find(spec, setup.profiles, setup.cache),
+            Err(ProvisionError::NotInstalled { .. })
+        );
         if is_missing && let Ok((profile, _)) = setup.profiles.get(spec) {
             names.push(spec.to_string());
             required.extend(Requirement::of(&profile.source));
@@ -260,8 +295,8 @@ pub fn provide(spec: &SolverSpec, setup: &Setup<'_>) -> Result<Solver, Provision
     Ok(solver)
 }
 
-/// The release of a package for `version`: the template filled in. A version of more parts than the template's default
-/// (`4.5.1.0.post2`) is a release already.
+/// The release of a package for `version`: the template filled in. A version of more parts than the
+/// template's default (`4.5.1.0.post2`) is a release already.
 fn fill(release: &str, version: &Version) -> String {
     const PARTS_OF_A_VERSION: usize = 3;
     if version.part_count() > PARTS_OF_A_VERSION {
@@ -279,7 +314,11 @@ fn search(path: &Path) -> Result<PathBuf, ProcessError> {
     }
 }
 
-fn check_version(installed: &Installed, wanted: &Version, profile: &Profile) -> Result<(), ProvisionError> {
+fn check_version(
+    installed: &Installed,
+    wanted: &Version,
+    profile: &Profile,
+) -> Result<(), ProvisionError> {
     if installed.version.agrees_with(wanted) {
         return Ok(());
     }

@@ -1,5 +1,6 @@
-//! A solver's random seed as an option that is spelled alike for all solvers: `z3 random-seed=3`. Its profile says which
-//! arguments that becomes, and the runs of a seed profile put their own seeds in its place.
+//! A solver's random seed as an option that is spelled alike for all solvers: `z3 random-seed=3`.
+//! Its profile says which arguments that becomes, and the runs of a seed profile put their own
+//! seeds in its place.
 
 use super::profile::SolverSpec;
 

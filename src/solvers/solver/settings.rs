@@ -6,12 +6,24 @@ use super::process::{Interrupt, Limits, ProcessError};
 /// CPU seconds for one list.
 const LIST_SECONDS: f64 = 5.0;
 /// The modules of Z3 that decide how it solves an SMT-LIB script.
-const SOLVING_MODULES: [&str; 10] =
-    ["smt", "sat", "rewriter", "tactic", "nlsat", "algebraic", "lp", "opt", "pi", "combined_solver"];
-/// An option or tactic with one of these in its name reads, prints, checks or starts threads, instead of choosing a procedure.
-const NOT_SOLVING: &str = "check dag dbg debug dimacs drat dump early-exit fail fresh global-decl help incremental \
-    interactive log parallel pars pp. pqffd preprocess-only print produce profile proof psat psmt \
-    safe seed sls stat sygus thread trace validate warning";
+const SOLVING_MODULES: [&str; 10] = [
+    "smt",
+    "sat",
+    "rewriter",
+    "tactic",
+    "nlsat",
+    "algebraic",
+    "lp",
+    "opt",
+    "pi",
+    "combined_solver",
+];
+/// An option or tactic with one of these in its name reads, prints, checks or starts threads,
+/// instead of choosing a procedure.
+const NOT_SOLVING: &str = "check dag dbg debug dimacs drat dump early-exit fail fresh global-decl \
+                           help incremental interactive log parallel pars pp. pqffd \
+                           preprocess-only print produce profile proof psat psmt safe seed sls \
+                           stat sygus thread trace validate warning";
 /// A number up to this one mostly chooses a procedure; a larger one is a threshold.
 const LARGEST_CHOICE: u32 = 6;
 
@@ -29,13 +41,18 @@ impl Setting {
 }
 
 impl Solver {
-    /// The regular options that change how it solves, but those on its command line. Only Z3 and cvc5 tell theirs.
-    pub(crate) fn regular_options(&self, interrupt: &Interrupt) -> Result<Vec<Setting>, ProcessError> {
+    /// The regular options that change how it solves, but those on its command line. Only Z3 and
+    /// cvc5 tell theirs.
+    pub(crate) fn regular_options(
+        &self,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<Setting>, ProcessError> {
         let mut all = match self.profile.family() {
             family if family.starts_with("z3") => of_z3(&self.printed(&["-p"], "", interrupt)?),
             _ => self.safe_options(interrupt)?,
         };
-        let given: Vec<&String> = self.profile.arguments.iter().chain(self.spec.arguments()).collect();
+        let given: Vec<&String> =
+            self.profile.arguments.iter().chain(self.spec.arguments()).collect();
         all.retain(|it| !given.iter().any(|argument| argument.contains(&it.name)));
         for setting in &all {
             self.note_known(setting.command());
@@ -44,10 +61,15 @@ impl Solver {
     }
 
     /// The tactics that `check-sat-using` takes.
-    pub(crate) fn listed_tactics(&self, interrupt: &Interrupt) -> Result<Vec<String>, ProcessError> {
+    pub(crate) fn listed_tactics(
+        &self,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<String>, ProcessError> {
         let help = self.printed(&[], "(help-tactic)\n", interrupt)?;
-        let list =
-            help.lines().skip_while(|line| *line != "builtin tactics:").take_while(|it| *it != "builtin probes:");
+        let list = help
+            .lines()
+            .skip_while(|line| *line != "builtin tactics:")
+            .take_while(|it| *it != "builtin probes:");
         let names = list.filter_map(|line| line.strip_prefix("- ")?.split(' ').next());
         Ok(names.filter(|name| is_solving(name)).map(str::to_owned).collect())
     }
@@ -56,24 +78,36 @@ impl Solver {
     fn safe_options(&self, interrupt: &Interrupt) -> Result<Vec<Setting>, ProcessError> {
         let Some(safe) = self.in_safe_mode() else { return Ok(Vec::new()) };
         let help = self.printed(&["--help"], "", interrupt)?;
-        let names = help.lines().filter_map(|line| line.trim_start().strip_prefix("--")?.split([' ', '=']).next());
+        let names = help
+            .lines()
+            .filter_map(|line| line.trim_start().strip_prefix("--")?.split([' ', '=']).next());
         let ask = |name: &str| format!("(echo \"{name}\")\n(get-option :{name})\n");
         let questions: Vec<String> = names.filter(|name| is_solving(name)).map(ask).collect();
         let values = self.printed(&[], &questions.concat(), interrupt)?;
-        let (lines, safe): (Vec<&str>, _) = (values.lines().collect(), safe.for_screening(interrupt));
+        let (lines, safe): (Vec<&str>, _) =
+            (values.lines().collect(), safe.for_screening(interrupt));
         let mut regular = Vec::new();
         for pair in lines.windows(2) {
             let Ok(default) = pair[1].parse::<bool>() else { continue };
-            let setting = Setting { name: pair[0].trim_matches('"').to_owned(), value: (!default).to_string() };
+            let setting = Setting {
+                name: pair[0].trim_matches('"').to_owned(),
+                value: (!default).to_string(),
+            };
             // One line, so that all these scripts share a fork server.
-            let is_taken = safe.printed(&[], &format!("{}(exit)\n", setting.command()), interrupt)?.is_empty();
+            let is_taken =
+                safe.printed(&[], &format!("{}(exit)\n", setting.command()), interrupt)?.is_empty();
             regular.extend(is_taken.then_some(setting));
         }
         Ok(regular)
     }
 
     /// What it prints for a script, with further arguments.
-    fn printed(&self, arguments: &[&str], script: &str, interrupt: &Interrupt) -> Result<String, ProcessError> {
+    fn printed(
+        &self,
+        arguments: &[&str],
+        script: &str,
+        interrupt: &Interrupt,
+    ) -> Result<String, ProcessError> {
         let mut solver = self.clone();
         solver.profile.arguments.extend(arguments.iter().map(|&argument| argument.to_owned()));
         Ok(solver.solve(script, &Limits::cpu(LIST_SECONDS), interrupt)?.1.stdout_text())
@@ -93,15 +127,18 @@ fn of_z3(list: &str) -> Vec<Setting> {
         }
         let Some((name, rest)) = line.trim().split_once(' ') else { continue };
         let name = format!("{module}.{name}");
-        let values: Vec<String> = match rest.strip_suffix(')').and_then(|it| it.split_once(" (default: ")) {
-            _ if !SOLVING_MODULES.contains(&module) || !is_solving(&name) => continue,
-            Some(("(bool)", default)) => vec![(default == "false").to_string()],
-            Some(("(unsigned int)", default)) => match default.parse() {
-                Ok(default @ 1..=LARGEST_CHOICE) => (0..default).map(|value| value.to_string()).collect(),
+        let values: Vec<String> =
+            match rest.strip_suffix(')').and_then(|it| it.split_once(" (default: ")) {
+                _ if !SOLVING_MODULES.contains(&module) || !is_solving(&name) => continue,
+                Some(("(bool)", default)) => vec![(default == "false").to_string()],
+                Some(("(unsigned int)", default)) => match default.parse() {
+                    Ok(default @ 1..=LARGEST_CHOICE) => {
+                        (0..default).map(|value| value.to_string()).collect()
+                    }
+                    _ => continue,
+                },
                 _ => continue,
-            },
-            _ => continue,
-        };
+            };
         all.extend(values.into_iter().map(|value| Setting { name: name.clone(), value }));
     }
     all
@@ -114,9 +151,11 @@ mod tests {
     #[test]
     fn only_switches_and_choices_of_solving_modules_are_changed() {
         let list = "Global parameters\n    model (bool) (default: true)\n\
-            [module] pp, description: printer\n    decimal (bool) (default: false)\n\
-            [module] smt, description: solver\n    mbqi (bool) (default: true)\n    mbqi.trace (bool) (default: false)\n\
-            \x20   relevancy (unsigned int) (default: 2)\n    qi.max_instances (unsigned int) (default: 4294967295)\n";
+                    [module] pp, description: printer\n    decimal (bool) (default: false)\n\
+                    [module] smt, description: solver\n    mbqi (bool) (default: true)\n    \
+                    mbqi.trace (bool) (default: false)\n\
+                    \x20   relevancy (unsigned int) (default: 2)\n    qi.max_instances (unsigned \
+                    int) (default: 4294967295)\n";
         let commands: Vec<String> = of_z3(list).iter().map(Setting::command).collect();
         let expected = ["smt.mbqi false", "smt.relevancy 0", "smt.relevancy 1"];
         assert_eq!(commands, expected.map(|it| format!("(set-option :{it})")));

@@ -1,7 +1,8 @@
-//! Z3's other way to be asked, `(check-sat-using TACTIC)`, as an option of a solver: `check-sat-using=TACTIC`.
+//! Z3's other way to be asked, `(check-sat-using TACTIC)`, as an option of a solver:
+//! `check-sat-using=TACTIC`.
 //!
-//! Scripts stay standard: only the text that such a solver is given has its tactic, so that others can be asked about the
-//! same script, and reducers keep the tactic whatever they do.
+//! Scripts stay standard: only the text that such a solver is given has its tactic, so that others
+//! can be asked about the same script, and reducers keep the tactic whatever they do.
 
 use std::borrow::Cow;
 
@@ -28,9 +29,13 @@ pub fn is_tactic(option: &str) -> bool {
 
 /// The text of a script with each `(check-sat)` asked by a tactic, if there is one.
 pub fn asked<'a>(text: &'a str, tactic: Option<&str>) -> Cow<'a, str> {
-    let Some(tactic) = tactic.filter(|_| text.contains(QUESTION)) else { return Cow::Borrowed(text) };
+    let Some(tactic) = tactic.filter(|_| text.contains(QUESTION)) else {
+        return Cow::Borrowed(text);
+    };
     let question = format!("(check-sat-using {tactic})");
-    let line = |line: &str| if line.trim() == QUESTION { line.replace(QUESTION, &question) } else { line.to_owned() };
+    let line = |line: &str| {
+        if line.trim() == QUESTION { line.replace(QUESTION, &question) } else { line.to_owned() }
+    };
     Cow::Owned(text.split_inclusive('\n').map(line).collect())
 }
 
@@ -48,9 +53,10 @@ mod tests {
 
     #[test]
     fn every_question_of_a_script_is_asked_by_it_and_no_text_is() {
-        let text = "(echo \"(check-sat)\")\n(assert true)\n(check-sat)\n(push 1)\n(check-sat)\n(get-model)\n";
-        let asked_so = "(echo \"(check-sat)\")\n(assert true)\n(check-sat-using smt)\n(push 1)\n(check-sat-using smt)\n\
-            (get-model)\n";
+        let text = "(echo \"(check-sat)\")\n(assert true)\n(check-sat)\n(push 1)\n(check-sat)\n\
+                    (get-model)\n";
+        let asked_so = "(echo \"(check-sat)\")\n(assert true)\n(check-sat-using smt)\n(push 1)\n\
+                        (check-sat-using smt)\n(get-model)\n";
         assert_eq!(asked(text, Some("smt")), asked_so);
         assert_eq!(asked(text, None), text);
     }

@@ -1,7 +1,9 @@
-//! A common subsequence that is long where two traces are nearly alike: a lower bound for the longest one.
+//! A common subsequence that is long where two traces are nearly alike: a lower bound for the
+//! longest one.
 //!
-//! Lines that occur once in both sequences are anchors; a longest increasing run of them is kept, and the gaps
-//! between are treated alike until they are small enough for the exact algorithm (the idea of "patience" diffs).
+//! Lines that occur once in both sequences are anchors; a longest increasing run of them is kept,
+//! and the gaps between are treated alike until they are small enough for the exact algorithm (the
+//! idea of "patience" diffs).
 
 use super::lcs::{Band, Index};
 
@@ -107,7 +109,8 @@ impl Scratch {
     }
 }
 
-/// A longest subsequence of `pairs`, which ascend in the first part, that ascends in the second too.
+/// A longest subsequence of `pairs`, which ascend in the first part, that ascends in the second
+/// too.
 fn longest_increasing(pairs: &[(usize, usize)]) -> Vec<(usize, usize)> {
     // Index of the pair that ends the best run of each length, and of each pair's predecessor.
     let mut ends: Vec<usize> = Vec::new();
@@ -121,8 +124,9 @@ fn longest_increasing(pairs: &[(usize, usize)]) -> Vec<(usize, usize)> {
             ends[length] = index;
         }
     }
-    let mut run: Vec<_> =
-        std::iter::successors(ends.last().copied(), |&index| before[index]).map(|index| pairs[index]).collect();
+    let mut run: Vec<_> = std::iter::successors(ends.last().copied(), |&index| before[index])
+        .map(|index| pairs[index])
+        .collect();
     run.reverse();
     run
 }
@@ -134,7 +138,8 @@ mod tests {
     #[test]
     fn deletions_alone_are_found_exactly() {
         let a: Vec<u32> = (0..60_000).map(|i| if i % 3 == 0 { i } else { i % 50 }).collect();
-        let b: Vec<u32> = a.iter().enumerate().filter(|(i, _)| i % 101 != 7).map(|(_, &token)| token).collect();
+        let b: Vec<u32> =
+            a.iter().enumerate().filter(|(i, _)| i % 101 != 7).map(|(_, &token)| token).collect();
         assert_eq!(lower_bound(&a, &b, 60_000), b.len() as u64);
     }
 

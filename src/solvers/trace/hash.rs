@@ -1,8 +1,9 @@
 //! The hash of a trace line: 64 bits, fast, and the same on every machine and in every run.
 //!
-//! Eight bytes at a time are folded in by a 64 × 64 → 128 bit multiplication whose halves are xored, the
-//! construction of wyhash; the length is mixed in at the end. Lines of equal hash count as equal: with ten million
-//! distinct lines, a pair of different ones collides with a probability below 0.000003. Not for hostile input.
+//! Eight bytes at a time are folded in by a 64 × 64 → 128 bit multiplication whose halves are
+//! xored, the construction of wyhash; the length is mixed in at the end. Lines of equal hash count
+//! as equal: with ten million distinct lines, a pair of different ones collides with a probability
+//! below 0.000003. Not for hostile input.
 
 const SEED: u64 = 0x6d75_6c73_7472_696e; // "mulstrin"
 const FIRST: u64 = 0xa076_1d64_78bd_642f;
@@ -44,8 +45,10 @@ mod tests {
 
     #[test]
     fn near_lines_differ() {
-        let lines: [&[u8]; 6] = [b"", b"\0", b"\0\0", b"[mk-app] #1", b"[mk-app] #2", b"[mk-app] #1\0"];
-        let hashes: std::collections::HashSet<u64> = lines.iter().map(|line| hash_line(line)).collect();
+        let lines: [&[u8]; 6] =
+            [b"", b"\0", b"\0\0", b"[mk-app] #1", b"[mk-app] #2", b"[mk-app] #1\0"];
+        let hashes: std::collections::HashSet<u64> =
+            lines.iter().map(|line| hash_line(line)).collect();
         assert_eq!(hashes.len(), lines.len());
     }
 }

@@ -1,14 +1,16 @@
-//! The exact length of the longest common subsequence of two token sequences, by sparse bit vectors.
+//! The exact length of the longest common subsequence of two token sequences, by sparse bit
+//! vectors.
 //!
-//! The bit-vector recurrence of M. Crochemore, C. Iliopoulos, Y. Pinzon and J. Reid, "A fast and practical bit-vector
-//! algorithm for the longest common subsequence problem" (2001), keeps one bit per position of one sequence and
-//! updates all of them for every token of the other: V ← (V + (V & M)) | (V & ~M), where M marks the positions that
-//! hold the token; zero bits of V count the length. Here only the 64-bit words that M touches are updated, and a
-//! carry jumps straight to the next word that has a zero bit, since words of ones pass it on unchanged. Traces
-//! repeat few lines often, so nearly all words are skipped.
+//! The bit-vector recurrence of M. Crochemore, C. Iliopoulos, Y. Pinzon and J. Reid, "A fast and
+//! practical bit-vector algorithm for the longest common subsequence problem" (2001), keeps one bit
+//! per position of one sequence and updates all of them for every token of the other: V ← (V + (V &
+//! M)) | (V & ~M), where M marks the positions that hold the token; zero bits of V count the
+//! length. Here only the 64-bit words that M touches are updated, and a carry jumps straight to the
+//! next word that has a zero bit, since words of ones pass it on unchanged. Traces repeat few lines
+//! often, so nearly all words are skipped.
 
-/// Positions of `a` within `delete` after, and within `insert` before, the position in `b`: outside of this band no
-/// match can be part of a long enough common subsequence.
+/// Positions of `a` within `delete` after, and within `insert` before, the position in `b`: outside
+/// of this band no match can be part of a long enough common subsequence.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Band {
     /// How many tokens of `a` may stay unmatched.
@@ -73,11 +75,17 @@ impl Index {
 
     /// Number of word updates that [`Index::lcs`] makes for `b` without a band.
     pub(super) fn work(&self, b: &[u32]) -> u64 {
-        b.iter().map(|&token| u64::from(self.start[token as usize + 1] - self.start[token as usize])).sum()
+        b.iter()
+            .map(|&token| u64::from(self.start[token as usize + 1] - self.start[token as usize]))
+            .sum()
     }
 
     /// The word updates that [`Index::lcs`] makes for each of `b` in `band`.
-    pub(super) fn work_within<'a>(&'a self, b: &'a [u32], band: Band) -> impl Iterator<Item = u64> + 'a {
+    pub(super) fn work_within<'a>(
+        &'a self,
+        b: &'a [u32],
+        band: Band,
+    ) -> impl Iterator<Item = u64> + 'a {
         let starts = || self.start[..self.start.len() - 1].to_vec();
         // The band only moves up, at both ends.
         let (mut first, mut behind) = (starts(), starts());
@@ -96,7 +104,8 @@ impl Index {
         })
     }
 
-    /// The length of the longest common subsequence of the indexed sequence and `b`, among the matches in `band`.
+    /// The length of the longest common subsequence of the indexed sequence and `b`, among the
+    /// matches in `band`.
     pub(super) fn lcs(&self, b: &[u32], band: Band) -> u64 {
         let mut bits = Bits::new(self.positions.div_ceil(64));
         let mut first: Vec<u32> = self.start[..self.start.len() - 1].to_vec();
@@ -128,7 +137,8 @@ struct Carry {
     from: usize,
 }
 
-/// The bit vector V, and which of its words have a zero bit: one bit per word, and one bit per 64 words.
+/// The bit vector V, and which of its words have a zero bit: one bit per word, and one bit per 64
+/// words.
 struct Bits {
     words: Vec<u64>,
     open: Vec<u64>,
@@ -138,7 +148,11 @@ struct Bits {
 impl Bits {
     fn new(words: usize) -> Self {
         let groups = words.div_ceil(64);
-        Bits { words: vec![u64::MAX; words], open: vec![0; groups], open_groups: vec![0; groups.div_ceil(64)] }
+        Bits {
+            words: vec![u64::MAX; words],
+            open: vec![0; groups],
+            open_groups: vec![0; groups.div_ceil(64)],
+        }
     }
 
     fn update(&mut self, word: usize, mask: u64, carry: &mut Carry) {
@@ -152,9 +166,12 @@ impl Bits {
         *carry = Carry { pending: first || second, from: word + 1 };
     }
 
-    /// Lets a pending carry close the lowest zero of the words `carry.from..end`; false if there is none.
+    /// Lets a pending carry close the lowest zero of the words `carry.from..end`; false if there is
+    /// none.
     fn settle(&mut self, carry: &Carry, end: usize) -> bool {
-        let Some(word) = self.next_open(carry.from, end).filter(|_| carry.pending) else { return false };
+        let Some(word) = self.next_open(carry.from, end).filter(|_| carry.pending) else {
+            return false;
+        };
         let old = self.words[word];
         self.store(word, old | (old + 1));
         true
@@ -230,15 +247,19 @@ mod tests {
             a in proptest::collection::vec(0u32..1000, 0..600),
             b in proptest::collection::vec(0u32..1000, 0..600),
         ) {
-            let fit = |sequence: Vec<u32>| sequence.into_iter().map(|token| token % tokens as u32).collect::<Vec<_>>();
+            let fit = |sequence: Vec<u32>| {
+                sequence.into_iter().map(|token| token % tokens as u32).collect::<Vec<_>>()
+            };
             let (a, b) = (fit(a), fit(b));
             let expected = table(&a, &b);
             let index = Index::new(&a, tokens);
             prop_assert_eq!(index.lcs(&b, Band::ALL), expected);
             prop_assert_eq!(index.work_within(&b, Band::ALL).sum::<u64>(), index.work(&b));
-            // A band that a common subsequence of this length, or one that is 3 shorter, cannot leave.
+            // A band that a common subsequence of this length, or one that is 3 shorter, cannot
+            // leave.
             for known in [expected, expected.saturating_sub(3)] {
-                let band = Band { delete: a.len() - known as usize, insert: b.len() - known as usize };
+                let band =
+                    Band { delete: a.len() - known as usize, insert: b.len() - known as usize };
                 prop_assert_eq!(index.lcs(&b, band), expected);
             }
         }

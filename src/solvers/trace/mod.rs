@@ -1,10 +1,11 @@
 //! Trace logs of solvers and their similarity (Eq. 3 of the `MulStringFuzz` paper).
 //!
-//! A log is never stored as text: [`read_trace`] consumes the pipe a solver writes to and keeps interned hashes of
-//! lines: 4 bytes a line, and 8 for each that is different from all before. [`similarity()`] compares two logs exactly, by
-//! their longest common subsequence, in less than 30 bytes for each line of the two while it works. A campaign keeps the
-//! traces of living individuals only, population and offspring: 80 logs of a million lines take some 320 MB, and three
-//! times that if no line occurs twice. `trace.max-lines` bounds each.
+//! A log is never stored as text: [`read_trace`] consumes the pipe a solver writes to and keeps
+//! interned hashes of lines: 4 bytes a line, and 8 for each that is different from all before.
+//! [`similarity()`] compares two logs exactly, by their longest common subsequence, in less than 30
+//! bytes for each line of the two while it works. A campaign keeps the traces of living individuals
+//! only, population and offspring: 80 logs of a million lines take some 320 MB, and three times
+//! that if no line occurs twice. `trace.max-lines` bounds each.
 
 mod anchors;
 mod hash;
@@ -45,7 +46,8 @@ impl Trace {
         self.dictionary.len()
     }
 
-    /// The lines in order, each as its 64-bit hash: equal lines have equal hashes, in every trace and on every machine.
+    /// The lines in order, each as its 64-bit hash: equal lines have equal hashes, in every trace
+    /// and on every machine.
     pub fn line_hashes(&self) -> impl ExactSizeIterator<Item = u64> + '_ {
         self.tokens.iter().map(|&token| self.dictionary[token as usize])
     }
@@ -55,8 +57,8 @@ impl Trace {
         size_of_val(&self.tokens[..]) + size_of_val(&self.dictionary[..])
     }
 
-    /// From tokens in any numbering; sorts the dictionary, so that two traces' can be merged, and equal traces are
-    /// equal values.
+    /// From tokens in any numbering; sorts the dictionary, so that two traces' can be merged, and
+    /// equal traces are equal values.
     fn from_interned(mut tokens: Vec<u32>, distinct: Vec<u64>) -> Self {
         let mut order: Vec<(u64, u32)> = distinct.into_iter().zip(0..).collect();
         order.sort_unstable();

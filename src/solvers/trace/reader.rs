@@ -12,13 +12,16 @@ use super::hash::hash_line;
 
 /// Which part of a line is compared.
 ///
-/// Measured on traces of Z3 4.8.10 (z3str3, `rlimit=15000`) of 28 random string formulas with traces below 1.5 MB: 84
-/// pairs of structural twins (variables renamed, two variables swapped, or one literal changed) against 378 pairs of
-/// independent formulas. The similarity of a twin pair is above that of a different pair (area under the ROC curve)
-/// with 0.9895 for `Raw` and 0.9890 for `Ids`: a tie. Against 28 formulas with one assertion replaced it is 0.978 and
-/// 0.987. `Ids` makes different traces alike (mean similarity 0.29 against 0.09) and long ones far more expensive to
+/// Measured on traces of Z3 4.8.10 (z3str3, `rlimit=15000`) of 28 random string formulas with
+/// traces below 1.5 MB: 84 pairs of structural twins (variables renamed, two variables swapped, or
+/// one literal changed) against 378 pairs of independent formulas. The similarity of a twin pair is
+/// above that of a different pair (area under the ROC curve) with 0.9895 for `Raw` and 0.9890 for
+/// `Ids`: a tie. Against 28 formulas with one assertion replaced it is 0.978 and 0.987. `Ids` makes
+/// different traces alike (mean similarity 0.29 against 0.09) and long ones far more expensive to
 /// compare, since few distinct lines are left. So `Raw`, which is the paper's, is the default.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, clap::ValueEnum)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, clap::ValueEnum,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum TraceLines {
     /// The line as printed, as in the paper.
@@ -30,17 +33,23 @@ pub enum TraceLines {
 
 /// Bytes that are read at a time: the size to which Linux lets a pipe grow.
 const CHUNK: usize = 1 << 20;
-/// Lines that are hashed before they are looked up: the lookups of a batch wait for memory side by side.
+/// Lines that are hashed before they are looked up: the lookups of a batch wait for memory side by
+/// side.
 const BATCH: usize = 256;
 /// Distinct lines that a trace can hold; the rest of a longer one is ignored.
 const DISTINCT_LIMIT: usize = u32::MAX as usize - BATCH;
 
-/// Reads `source` to its end, or to `max_lines` complete lines. The source is dropped then, which closes a pipe, so
-/// that a solver that goes on writing is ended by `SIGPIPE`. An incomplete last line (of a killed solver) is left out.
+/// Reads `source` to its end, or to `max_lines` complete lines. The source is dropped then, which
+/// closes a pipe, so that a solver that goes on writing is ended by `SIGPIPE`. An incomplete last
+/// line (of a killed solver) is left out.
 ///
 /// # Errors
 /// When reading fails, other than by interruption.
-pub fn read_trace(source: impl Read, lines: TraceLines, max_lines: Option<u64>) -> io::Result<Trace> {
+pub fn read_trace(
+    source: impl Read,
+    lines: TraceLines,
+    max_lines: Option<u64>,
+) -> io::Result<Trace> {
     read_trace_and_texts(source, lines, max_lines, None)
 }
 
@@ -89,7 +98,8 @@ pub fn read_trace_and_texts(
 pub struct LineTexts(FxHashMap<u64, Box<str>>);
 
 impl LineTexts {
-    /// The text of the line with this hash; empty if it is not known. What is not UTF-8 is replaced.
+    /// The text of the line with this hash; empty if it is not known. What is not UTF-8 is
+    /// replaced.
     pub fn of(&self, hash: u64) -> &str {
         self.0.get(&hash).map_or("", |text| text)
     }
@@ -112,7 +122,16 @@ struct Collector<'a> {
 impl<'a> Collector<'a> {
     fn new(lines: TraceLines, left: u64, texts: Option<&'a mut LineTexts>) -> Self {
         let (tokens, distinct, pending, normalised) = Default::default();
-        Collector { lines, left, tokens, distinct, index: HashTable::new(), pending, normalised, texts }
+        Collector {
+            lines,
+            left,
+            tokens,
+            distinct,
+            index: HashTable::new(),
+            pending,
+            normalised,
+            texts,
+        }
     }
 
     fn is_full(&self) -> bool {
@@ -216,7 +235,8 @@ mod tests {
         #[test]
         fn chunks_do_not_matter(text in "[ab\n]{0,60}", step in 1usize..9) {
             let whole = read_trace(text.as_bytes(), TraceLines::Raw, None).expect("readable");
-            let slow = read_trace(Slow(text.as_bytes(), step), TraceLines::Raw, None).expect("readable");
+            let slow =
+                read_trace(Slow(text.as_bytes(), step), TraceLines::Raw, None).expect("readable");
             prop_assert_eq!(&whole, &slow);
             prop_assert_eq!(whole.len(), text.matches('\n').count() as u64);
         }

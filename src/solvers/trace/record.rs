@@ -13,8 +13,9 @@ pub struct TraceDamaged;
 const COMPRESSION_LEVEL: i32 = 3;
 
 impl Trace {
-    /// Encodes compactly: number of distinct lines and of lines (64 bits each), hashes in the order of their first
-    /// occurrence (64 bits each), tokens in that numbering (32 bits each), all little-endian and compressed with zstd.
+    /// Encodes compactly: number of distinct lines and of lines (64 bits each), hashes in the order
+    /// of their first occurrence (64 bits each), tokens in that numbering (32 bits each), all
+    /// little-endian and compressed with zstd.
     pub fn encode(&self) -> Vec<u8> {
         let mut number = vec![u32::MAX; self.dictionary.len()];
         let mut hashes = Vec::with_capacity(8 * self.dictionary.len());
@@ -44,43 +45,58 @@ impl Trace {
         Self::decode_at_most(bytes, u64::MAX)
     }
 
-    /// Decodes what [`Trace::encode`] made of a trace of so many lines. What a few bytes claim to be is never larger.
+    /// Decodes what [`Trace::encode`] made of a trace of so many lines. What a few bytes claim to
+    /// be is never larger.
     ///
     /// # Errors
     /// [`TraceDamaged`] when the bytes are anything else.
     pub fn decode_of_length(bytes: &[u8], lines: u64) -> Result<Self, TraceDamaged> {
         // Two lengths, a token a line, and a hash for each that is different from all others.
         let largest = lines.saturating_mul(12).saturating_add(16);
-        Self::decode_at_most(bytes, largest).and_then(|it| if it.len() == lines { Ok(it) } else { Err(TraceDamaged) })
+        Self::decode_at_most(bytes, largest)
+            .and_then(|it| if it.len() == lines { Ok(it) } else { Err(TraceDamaged) })
     }
 
     fn decode_at_most(bytes: &[u8], largest: u64) -> Result<Self, TraceDamaged> {
         let mut plain = Vec::new();
         let decoder = zstd::Decoder::new(bytes).map_err(|_| TraceDamaged)?;
-        decoder.take(largest.saturating_add(1)).read_to_end(&mut plain).map_err(|_| TraceDamaged)?;
+        decoder
+            .take(largest.saturating_add(1))
+            .read_to_end(&mut plain)
+            .map_err(|_| TraceDamaged)?;
         if plain.len() as u64 > largest {
             return Err(TraceDamaged);
         }
         let (distinct, rest) = take_length(&plain)?;
         let (lines, rest) = take_length(rest)?;
-        let split = distinct.checked_mul(8).filter(|&split| split <= rest.len()).ok_or(TraceDamaged)?;
+        let split =
+            distinct.checked_mul(8).filter(|&split| split <= rest.len()).ok_or(TraceDamaged)?;
         let (hashes, tokens) = rest.split_at(split);
         if Some(tokens.len()) != lines.checked_mul(4) {
             return Err(TraceDamaged);
         }
-        let hashes: Vec<u64> = hashes.as_chunks::<8>().0.iter().map(|hash| u64::from_le_bytes(*hash)).collect();
-        let tokens: Vec<u32> = tokens.as_chunks::<4>().0.iter().map(|token| u32::from_le_bytes(*token)).collect();
+        let hashes: Vec<u64> =
+            hashes.as_chunks::<8>().0.iter().map(|hash| u64::from_le_bytes(*hash)).collect();
+        let tokens: Vec<u32> =
+            tokens.as_chunks::<4>().0.iter().map(|token| u32::from_le_bytes(*token)).collect();
         if distinct_in_order(&tokens) != Some(distinct) {
             return Err(TraceDamaged);
         }
         let trace = Trace::from_interned(tokens, hashes);
-        if trace.dictionary.is_sorted_by(|left, right| left < right) { Ok(trace) } else { Err(TraceDamaged) }
+        if trace.dictionary.is_sorted_by(|left, right| left < right) {
+            Ok(trace)
+        } else {
+            Err(TraceDamaged)
+        }
     }
 }
 
 /// How many distinct tokens there are, if they are numbered in the order of their first occurrence.
 fn distinct_in_order(tokens: &[u32]) -> Option<usize> {
-    tokens.iter().map(|&token| token as usize).try_fold(0, |seen, token| (token <= seen).then(|| seen.max(token + 1)))
+    tokens
+        .iter()
+        .map(|&token| token as usize)
+        .try_fold(0, |seen, token| (token <= seen).then(|| seen.max(token + 1)))
 }
 
 fn take_length(bytes: &[u8]) -> Result<(usize, &[u8]), TraceDamaged> {
@@ -99,9 +115,11 @@ mod tests {
     fn a_record_has_the_hashes_of_its_lines_and_no_others() {
         let lines = |hashes: &[u64], tokens: &[u32]| {
             let lengths = [hashes.len() as u64, tokens.len() as u64];
-            let mut plain: Vec<u8> = lengths.iter().chain(hashes).flat_map(|number| number.to_le_bytes()).collect();
+            let mut plain: Vec<u8> =
+                lengths.iter().chain(hashes).flat_map(|number| number.to_le_bytes()).collect();
             plain.extend(tokens.iter().flat_map(|token| token.to_le_bytes()));
-            Trace::decode(&zstd::bulk::compress(&plain, 1).expect("compressible")).map(|trace| trace.len())
+            Trace::decode(&zstd::bulk::compress(&plain, 1).expect("compressible"))
+                .map(|trace| trace.len())
         };
         assert_eq!(lines(&[9, 7], &[0, 1, 0]), Ok(3));
         assert_eq!(lines(&[9, 7], &[]), Err(TraceDamaged));
@@ -124,7 +142,10 @@ mod tests {
             let (bytes, lines) = (trace.encode(), trace.len());
             prop_assert_eq!(Trace::decode_of_length(&bytes, lines), Ok(trace));
             prop_assert_eq!(Trace::decode_of_length(&bytes, lines + more), Err(TraceDamaged));
-            prop_assert_eq!(Trace::decode_of_length(&bytes, lines.saturating_sub(more)).is_ok(), lines == 0);
+            prop_assert_eq!(
+                Trace::decode_of_length(&bytes, lines.saturating_sub(more)).is_ok(),
+                lines == 0
+            );
         }
 
         #[test]

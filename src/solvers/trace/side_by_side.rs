@@ -10,7 +10,8 @@ use crate::support::number::counted;
 
 /// Common lines that are shown before and after a difference.
 const CONTEXT: usize = 3;
-/// Rows of a difference that are shown at its beginning and at its end; what is between them is counted.
+/// Rows of a difference that are shown at its beginning and at its end; what is between them is
+/// counted.
 const ENDS: usize = 10;
 /// The fewest columns of a side's text.
 const NARROWEST: usize = 8;
@@ -21,19 +22,23 @@ pub struct Marked {
     /// The rows, each ended by a line feed.
     pub text: String,
     /// Lines that are marked as common. Of long traces that differ much it may be fewer than
-    /// [`common_lines`](super::common_lines), which is exact: finding a longest alignment would take hours.
+    /// [`common_lines`](super::common_lines), which is exact: finding a longest alignment would
+    /// take hours.
     pub common: u64,
 }
 
-/// Lays out `first` and `second` side by side in `width` columns: numbers and texts of the lines, and between them `=`
-/// where the line is common to both, `|` where both have another one, `<` or `>` where only one has a line. Common lines
-/// far from a difference, and the middles of long differences, are left out and counted.
+/// Lays out `first` and `second` side by side in `width` columns: numbers and texts of the lines,
+/// and between them `=` where the line is common to both, `|` where both have another one, `<` or
+/// `>` where only one has a line. Common lines far from a difference, and the middles of long
+/// differences, are left out and counted.
 pub fn side_by_side(first: &Trace, second: &Trace, texts: &LineTexts, width: usize) -> Marked {
-    let (first, second) = (first.line_hashes().collect::<Vec<_>>(), second.line_hashes().collect::<Vec<_>>());
+    let (first, second) =
+        (first.line_hashes().collect::<Vec<_>>(), second.line_hashes().collect::<Vec<_>>());
     let digits = first.len().max(second.len()).to_string().len();
     // A space before the mark and one behind it, and one behind each number.
     let column = (width.saturating_sub(2 * digits + 5) / 2).max(NARROWEST);
-    let mut layout = Layout { first: &first, second: &second, texts, digits, column, text: String::new() };
+    let mut layout =
+        Layout { first: &first, second: &second, texts, digits, column, text: String::new() };
     let pieces = capture_diff_slices(Algorithm::Myers, &first, &second);
     let mut common = 0;
     for (number, piece) in pieces.iter().enumerate() {
@@ -61,7 +66,8 @@ struct Layout<'a> {
 impl Layout<'_> {
     /// Common lines, `after` a difference, `before` one, or both.
     fn common(&mut self, piece: &DiffOp, after: bool, before: bool) {
-        let (old, new, lines) = (piece.old_range().start, piece.new_range().start, piece.old_range().len());
+        let (old, new, lines) =
+            (piece.old_range().start, piece.new_range().start, piece.old_range().len());
         let (head, tail) = (if after { CONTEXT } else { 0 }, if before { CONTEXT } else { 0 });
         // Leaving out a single line saves nothing.
         let elided = lines.saturating_sub(head + tail);
@@ -93,7 +99,9 @@ impl Layout<'_> {
                 self.elided(&match (left_out(old), left_out(new)) {
                     (one, 0) => format!("{} more of the first", counted(one, "line")),
                     (0, other) => format!("{} more of the second", counted(other, "line")),
-                    (one, other) => format!("{} more of the first, {other} of the second", counted(one, "line")),
+                    (one, other) => {
+                        format!("{} more of the first, {other} of the second", counted(one, "line"))
+                    }
                 });
             }
         }
@@ -105,8 +113,11 @@ impl Layout<'_> {
             Some(line) => (format!("{}", line + 1), fitted(self.texts.of(of[line]), column)),
             None => (String::new(), String::new()),
         };
-        let ((left_number, left), (right_number, right)) = (side(one, self.first), side(other, self.second));
-        let row = format!("{left_number:>digits$} {left:<column$} {mark} {right_number:>digits$} {right}");
+        let ((left_number, left), (right_number, right)) =
+            (side(one, self.first), side(other, self.second));
+        let row = format!(
+            "{left_number:>digits$} {left:<column$} {mark} {right_number:>digits$} {right}"
+        );
         // A string cannot fail to be written to; so below.
         let _ = writeln!(self.text, "{}", row.trim_end());
     }
@@ -135,7 +146,8 @@ mod tests {
     fn laid_out(first: &str, second: &str, width: usize) -> Marked {
         let mut texts = LineTexts::default();
         let mut read = |text: &str| {
-            read_trace_and_texts(text.as_bytes(), TraceLines::Raw, None, Some(&mut texts)).expect("reading from memory")
+            read_trace_and_texts(text.as_bytes(), TraceLines::Raw, None, Some(&mut texts))
+                .expect("reading from memory")
         };
         let (first, second) = (read(first), read(second));
         let marked = side_by_side(&first, &second, &texts, width);
@@ -159,7 +171,8 @@ mod tests {
 
     #[test]
     fn a_narrow_terminal_cuts_long_lines() {
-        let marked = laid_out("[mk-app] #17 str.replace_all #14 #15\n", "[mk-app] #18 str\tx\n", 40);
+        let marked =
+            laid_out("[mk-app] #17 str.replace_all #14 #15\n", "[mk-app] #18 str\tx\n", 40);
         insta::assert_snapshot!(marked.text, @r"
         1 [mk-app] #17 st… | 1 [mk-app] #18 st…
         ");
@@ -167,9 +180,13 @@ mod tests {
 
     #[test]
     fn long_runs_are_counted() {
-        let numbered =
-            |range: Range<u32>, word: &str| range.map(|n| word.to_owned() + &n.to_string() + "\n").collect::<String>();
-        let first = numbered(0..12, "same ") + "here\n" + &numbered(12..16, "same ") + &numbered(0..30, "only ");
+        let numbered = |range: Range<u32>, word: &str| {
+            range.map(|n| word.to_owned() + &n.to_string() + "\n").collect::<String>()
+        };
+        let first = numbered(0..12, "same ")
+            + "here\n"
+            + &numbered(12..16, "same ")
+            + &numbered(0..30, "only ");
         let second = numbered(0..12, "same ") + "there\n" + &numbered(12..16, "same ");
         insta::assert_snapshot!(laid_out(&first, &second, 40).text, @r"
          ⋮ (9 common lines)
@@ -204,7 +221,10 @@ mod tests {
         47 only 29          <
         ");
         let nothing = laid_out("a\n", "a\n", 80);
-        assert_eq!((nothing.text.as_str(), nothing.common), ("1 a                                    = 1 a\n", 1));
+        assert_eq!(
+            (nothing.text.as_str(), nothing.common),
+            ("1 a                                    = 1 a\n", 1)
+        );
         assert_eq!(laid_out("a\nb\n", "a\nb\n", 80).text, "⋮ (2 common lines)\n");
     }
 }

@@ -13,8 +13,9 @@ const SAMPLE_WORK: u64 = 10_000_000;
 /// Marks a line that the other trace does not have.
 const ABSENT: u32 = u32::MAX;
 
-/// sim(a, b) = 2 · ‖a ∩ b‖ / (‖a‖ + ‖b‖) of Eq. 3, from 0 to 1, where ‖a ∩ b‖ is the number of lines that
-/// [`common_lines`] finds. Identical traces have 1, and so have two empty ones. Symmetric, deterministic.
+/// sim(a, b) = 2 · ‖a ∩ b‖ / (‖a‖ + ‖b‖) of Eq. 3, from 0 to 1, where ‖a ∩ b‖ is the number of
+/// lines that [`common_lines`] finds. Identical traces have 1, and so have two empty ones.
+/// Symmetric, deterministic.
 ///
 /// Take care to compare traces of the same [`TraceLines`](super::TraceLines) only.
 pub fn similarity(a: &Trace, b: &Trace) -> f64 {
@@ -27,13 +28,14 @@ pub fn share(common: u64, (a, b): (u64, u64)) -> f64 {
     if lines == 0 { 1.0 } else { 2.0 * common as f64 / lines as f64 }
 }
 
-/// The length of the longest common subsequence of the lines: what `diff --minimal` leaves unchanged. Always exact,
-/// whatever the sizes.
+/// The length of the longest common subsequence of the lines: what `diff --minimal` leaves
+/// unchanged. Always exact, whatever the sizes.
 pub fn common_lines(a: &Trace, b: &Trace) -> u64 {
     Comparison::of(a, b).common_lines()
 }
 
-/// Two traces, as far as they can be compared in time proportional to their lines: what is left to be done is known.
+/// Two traces, as far as they can be compared in time proportional to their lines: what is left to
+/// be done is known.
 #[derive(Debug)]
 pub struct Comparison {
     /// Common lines that are found already.
@@ -58,7 +60,8 @@ impl Comparison {
         }
         let (mut left, mut right, tokens) = shared(a, b);
         let mut found = 0;
-        // Trimming may leave lines that only one side has, and leaving them out may allow more trimming.
+        // Trimming may leave lines that only one side has, and leaving them out may allow more
+        // trimming.
         loop {
             let (a, b, trimmed) = trim(&left, &right);
             found += trimmed;
@@ -76,13 +79,17 @@ impl Comparison {
         Comparison { found: found + more, rest }
     }
 
-    /// How many words of 64 lines are updated to find the rest: what takes long, where few different lines are repeated in
-    /// traces that are not alike, and is then about proportional to the product of the two lengths.
+    /// How many words of 64 lines are updated to find the rest: what takes long, where few
+    /// different lines are repeated in traces that are not alike, and is then about proportional to
+    /// the product of the two lengths.
     pub fn work(&self) -> u64 {
-        self.rest.as_ref().map_or(0, |Rest { index, long, band }| index.work_within(long, *band).sum())
+        self.rest
+            .as_ref()
+            .map_or(0, |Rest { index, long, band }| index.work_within(long, *band).sum())
     }
 
-    /// About how many seconds finding the rest takes on this machine: a small part of it is done, and its time taken.
+    /// About how many seconds finding the rest takes on this machine: a small part of it is done,
+    /// and its time taken.
     pub fn seconds(&self) -> f64 {
         let Some(Rest { index, long, band }) = &self.rest else { return 0.0 };
         let (mut sample, mut lines) = (0, 0);
@@ -100,11 +107,13 @@ impl Comparison {
 
     /// The number of common lines.
     pub fn common_lines(&self) -> u64 {
-        self.found + self.rest.as_ref().map_or(0, |Rest { index, long, band }| index.lcs(long, *band))
+        self.found
+            + self.rest.as_ref().map_or(0, |Rest { index, long, band }| index.lcs(long, *band))
     }
 }
 
-/// The longest common subsequence of sequences without common ends: its length where that is known at once, or what is left.
+/// The longest common subsequence of sequences without common ends: its length where that is known
+/// at once, or what is left.
 fn longest(short: &[u32], long: Vec<u32>, tokens: usize) -> (u64, Option<Rest>) {
     if short.is_empty() {
         return (0, None);
@@ -113,7 +122,8 @@ fn longest(short: &[u32], long: Vec<u32>, tokens: usize) -> (u64, Option<Rest>) 
     if index.work(&long) <= FREE_WORK {
         return (0, Some(Rest { index, long, band: Band::ALL }));
     }
-    // Long and alike: the more is known to be common, the narrower the band that has to be searched.
+    // Long and alike: the more is known to be common, the narrower the band that has to be
+    // searched.
     let least = lower_bound(short, &long, tokens);
     if least == upper_bound(short, &long, tokens) {
         return (least, None);
@@ -138,7 +148,8 @@ fn upper_bound(a: &[u32], b: &[u32], tokens: usize) -> u64 {
     common
 }
 
-/// The lines that both traces have, in a numbering of their own, and how many different ones there are.
+/// The lines that both traces have, in a numbering of their own, and how many different ones there
+/// are.
 fn shared(a: &Trace, b: &Trace) -> (Vec<u32>, Vec<u32>, usize) {
     let mut number_a = vec![ABSENT; a.dictionary.len()];
     let mut number_b = vec![ABSENT; b.dictionary.len()];
@@ -153,7 +164,11 @@ fn shared(a: &Trace, b: &Trace) -> (Vec<u32>, Vec<u32>, usize) {
         at_b += usize::from(of_b <= of_a);
     }
     let renumber = |tokens: &[u32], number: &[u32]| -> Vec<u32> {
-        tokens.iter().map(|&token| number[token as usize]).filter(|&token| token != ABSENT).collect()
+        tokens
+            .iter()
+            .map(|&token| number[token as usize])
+            .filter(|&token| token != ABSENT)
+            .collect()
     };
     (renumber(&a.tokens, &number_a), renumber(&b.tokens, &number_b), tokens as usize)
 }
@@ -167,7 +182,9 @@ fn in_both(a: &[u32], b: &[u32], tokens: usize) -> (Vec<u32>, Vec<u32>) {
     for &token in b {
         sides[token as usize] |= 2;
     }
-    let keep = |sequence: &[u32]| sequence.iter().copied().filter(|&token| sides[token as usize] == 3).collect();
+    let keep = |sequence: &[u32]| {
+        sequence.iter().copied().filter(|&token| sides[token as usize] == 3).collect()
+    };
     (keep(a), keep(b))
 }
 
@@ -200,8 +217,12 @@ mod tests {
     #[test]
     fn near_identical_giants_are_exact_by_the_band() {
         // Frequent lines in plenty, so that the free work does not suffice; changes on both sides.
-        let a: Vec<u32> = (0..300_000u32).map(|i| if i % 5 == 0 { 100 + i / 5 % 40_000 } else { i % 7 }).collect();
-        let edited = |step: usize| a.iter().enumerate().filter(move |(i, _)| i % step != 3).map(|(_, &token)| token);
+        let a: Vec<u32> = (0..300_000u32)
+            .map(|i| if i % 5 == 0 { 100 + i / 5 % 40_000 } else { i % 7 })
+            .collect();
+        let edited = |step: usize| {
+            a.iter().enumerate().filter(move |(i, _)| i % step != 3).map(|(_, &token)| token)
+        };
         let (x, y): (Vec<u32>, Vec<u32>) = (edited(997).collect(), edited(1009).collect());
         let index = Index::new(&x, 40_100);
         assert!(index.work(&y) > FREE_WORK);
@@ -213,28 +234,49 @@ mod tests {
 
     #[test]
     fn what_is_left_to_do_is_known_beforehand() {
-        let lines = |step: u32| (0..4000).map(|i| (i * step % 7).to_string()).collect::<Vec<_>>().join("\n") + "\n";
+        let lines = |step: u32| {
+            (0..4000).map(|i| (i * step % 7).to_string()).collect::<Vec<_>>().join("\n") + "\n"
+        };
         let (a, b) = (trace(&lines(3)), trace(&lines(5)));
         let comparison = Comparison::of(&a, &b);
-        // Seven lines: each is in every word of the other trace, of which trimming may have taken a line or two.
+        // Seven lines: each is in every word of the other trace, of which trimming may have taken a
+        // line or two.
         let words = 4000_u64.div_ceil(64);
-        assert!((words * 3900..=words * 4000).contains(&comparison.work()), "{}", comparison.work());
+        assert!(
+            (words * 3900..=words * 4000).contains(&comparison.work()),
+            "{}",
+            comparison.work()
+        );
         assert!(comparison.seconds() > 0.0);
         assert_eq!(comparison.common_lines(), common_lines(&b, &a));
-        assert_eq!((Comparison::of(&a, &a).work(), Comparison::of(&a, &a).common_lines()), (0, 4000));
+        assert_eq!(
+            (Comparison::of(&a, &a).work(), Comparison::of(&a, &a).common_lines()),
+            (0, 4000)
+        );
     }
 
     proptest! {
         #[test]
         fn equals_another_implementation(a in "[a-f\n]{0,120}", b in "[a-f\n]{0,120}") {
             // Single letters as lines.
-            let lines = |text: &str| text.chars().filter(|letter| *letter != '\n').flat_map(|letter| [letter, '\n']).collect::<String>();
+            let lines = |text: &str| {
+                text.chars()
+                    .filter(|letter| *letter != '\n')
+                    .flat_map(|letter| [letter, '\n'])
+                    .collect::<String>()
+            };
             let (a, b) = (lines(&a), lines(&b));
-            let (x, y): (Vec<char>, Vec<char>) = (a.chars().filter(|c| *c != '\n').collect(), b.chars().filter(|c| *c != '\n').collect());
-            let equal = similar::capture_diff_slices(similar::Algorithm::Lcs, &x, &y).iter().map(|op| match op {
-                similar::DiffOp::Equal { len, .. } => *len as u64,
-                _ => 0,
-            }).sum::<u64>();
+            let (x, y): (Vec<char>, Vec<char>) = (
+                a.chars().filter(|c| *c != '\n').collect(),
+                b.chars().filter(|c| *c != '\n').collect(),
+            );
+            let equal = similar::capture_diff_slices(similar::Algorithm::Lcs, &x, &y)
+                .iter()
+                .map(|op| match op {
+                    similar::DiffOp::Equal { len, .. } => *len as u64,
+                    _ => 0,
+                })
+                .sum::<u64>();
             prop_assert_eq!(common_lines(&trace(&a), &trace(&b)), equal);
             prop_assert_eq!(common_lines(&trace(&b), &trace(&a)), equal);
         }

@@ -1,4 +1,5 @@
-//! The run directory itself: its layout, its lock, and that nothing in it is ever overwritten by accident.
+//! The run directory itself: its layout, its lock, and that nothing in it is ever overwritten by
+//! accident.
 
 use std::fs::File;
 use std::io::{Read, Write};
@@ -85,10 +86,11 @@ pub mod names {
 }
 
 /// The folders of a run directory.
-const FOLDERS: [&str; 4] = [names::POPULATION, names::DEFECTS, names::CANDIDATES, names::OBSERVATIONS];
+const FOLDERS: [&str; 4] =
+    [names::POPULATION, names::DEFECTS, names::CANDIDATES, names::OBSERVATIONS];
 
-/// Who looks whether a directory is in use holds its lock for a moment, and so does a solver that a killed run was about to
-/// start, on a busy machine for longer: the lock is tried for two seconds.
+/// Who looks whether a directory is in use holds its lock for a moment, and so does a solver that a
+/// killed run was about to start, on a busy machine for longer: the lock is tried for two seconds.
 const LOCK_TRIES: u32 = 40;
 /// Between two tries.
 const LOCK_PAUSE: Duration = Duration::from_millis(50);
@@ -102,8 +104,8 @@ pub struct RunDirectory {
 }
 
 impl RunDirectory {
-    /// Whether a new run may be recorded in `root`: it must not exist, be empty, or hold only what a run left that was
-    /// killed before it began.
+    /// Whether a new run may be recorded in `root`: it must not exist, be empty, or hold only what
+    /// a run left that was killed before it began.
     ///
     /// # Errors
     /// [`RecordError::Exists`] if it holds anything else; [`RecordError::Read`].
@@ -111,7 +113,9 @@ impl RunDirectory {
         let entries = match std::fs::read_dir(root) {
             Ok(entries) => entries,
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(()),
-            Err(error) if error.kind() == std::io::ErrorKind::NotADirectory && !root.exists() => return Ok(()),
+            Err(error) if error.kind() == std::io::ErrorKind::NotADirectory && !root.exists() => {
+                return Ok(());
+            }
             Err(_) if root.exists() => return Err(RecordError::Exists { path: root.to_owned() }),
             Err(source) => return Err(RecordError::Read { path: root.to_owned(), source }),
         };
@@ -119,7 +123,8 @@ impl RunDirectory {
             let name = entry.map_err(RecordError::read(root))?.file_name();
             let name = name.to_string_lossy();
             let name = name.strip_suffix(UNFINISHED).unwrap_or(&name);
-            let before = [names::LOCK, names::LOG, names::ENVIRONMENT, names::SCREENING, version::FILE];
+            let before =
+                [names::LOCK, names::LOG, names::ENVIRONMENT, names::SCREENING, version::FILE];
             // Of the configuration only the file that would have become it.
             let left_behind = FOLDERS.iter().chain(&before).any(|own| name == *own)
                 || (name == names::STORE && root.join(names::LOG).exists())
@@ -161,7 +166,8 @@ impl RunDirectory {
         Self::locked(root)
     }
 
-    /// Makes a folder that is laid out in another way, such as a hunt's, or opens it, to work in it alone.
+    /// Makes a folder that is laid out in another way, such as a hunt's, or opens it, to work in it
+    /// alone.
     ///
     /// # Errors
     /// [`RecordError::Locked`], [`RecordError::Write`].
@@ -191,7 +197,8 @@ impl RunDirectory {
 
     fn locked(root: &Path) -> Result<Self, RecordError> {
         let path = root.join(names::LOCK);
-        let opened = File::options().read(true).write(true).create(true).truncate(false).open(&path);
+        let opened =
+            File::options().read(true).write(true).create(true).truncate(false).open(&path);
         let mut file = opened.map_err(RecordError::write(&path))?;
         for _ in 0..LOCK_TRIES {
             match Flock::lock(file, FlockArg::LockExclusiveNonblock) {
@@ -203,10 +210,15 @@ impl RunDirectory {
         Self::with_lock(root, &path, Flock::lock(file, FlockArg::LockExclusiveNonblock))
     }
 
-    fn with_lock(root: &Path, path: &Path, outcome: Result<Flock<File>, (File, Errno)>) -> Result<Self, RecordError> {
+    fn with_lock(
+        root: &Path,
+        path: &Path,
+        outcome: Result<Flock<File>, (File, Errno)>,
+    ) -> Result<Self, RecordError> {
         match outcome {
             Ok(mut lock) => {
-                let written = lock.set_len(0).and_then(|()| writeln!(lock, "{}", std::process::id()));
+                let written =
+                    lock.set_len(0).and_then(|()| writeln!(lock, "{}", std::process::id()));
                 written.map_err(RecordError::write(path))?;
                 Ok(RunDirectory { root: root.to_owned(), _lock: lock })
             }
@@ -214,9 +226,14 @@ impl RunDirectory {
                 let mut process = String::new();
                 // The number is only for the message.
                 drop(file.read_to_string(&mut process));
-                Err(RecordError::Locked { path: root.to_owned(), process: process.trim().to_owned() })
+                Err(RecordError::Locked {
+                    path: root.to_owned(),
+                    process: process.trim().to_owned(),
+                })
             }
-            Err((_, errno)) => Err(RecordError::Write { path: path.to_owned(), source: errno.into() }),
+            Err((_, errno)) => {
+                Err(RecordError::Write { path: path.to_owned(), source: errno.into() })
+            }
         }
     }
 
@@ -242,7 +259,11 @@ impl RunDirectory {
     ///
     /// # Errors
     /// [`RecordError::Write`]; what was there stays.
-    pub(crate) fn write_json(&self, name: &str, value: &impl serde::Serialize) -> Result<(), RecordError> {
+    pub(crate) fn write_json(
+        &self,
+        name: &str,
+        value: &impl serde::Serialize,
+    ) -> Result<(), RecordError> {
         let json = serde_json::to_vec_pretty(value);
         let mut json = json.map_err(|error| RecordError::damaged(&self.path(name), error))?;
         json.push(b'\n');
@@ -269,7 +290,10 @@ mod tests {
         let first = RunDirectory::create(&root).unwrap();
         first.write(names::CONFIG, b"").unwrap();
         let message = RunDirectory::open(&root).unwrap_err().to_string();
-        assert!(message.ends_with(&format!("is in use by process {}", std::process::id())), "{message}");
+        assert!(
+            message.ends_with(&format!("is in use by process {}", std::process::id())),
+            "{message}"
+        );
         drop(first);
         assert!(RunDirectory::open(&root).is_ok());
     }

@@ -7,7 +7,10 @@ use std::path::{Path, PathBuf};
 #[derive(Debug, thiserror::Error)]
 pub enum RecordError {
     /// The folder already holds something; nothing in it was touched.
-    #[error("{path} already exists; continue that run with --resume {path}, or choose another folder for --out")]
+    #[error(
+        "{path} already exists; continue that run with --resume {path}, or choose another folder \
+         for --out"
+    )]
     Exists {
         /// The folder.
         path: PathBuf,
@@ -53,7 +56,10 @@ pub enum RecordError {
         reason: String,
     },
     /// A replay needs an evaluation that was not recorded.
-    #[error("{path} holds no evaluation of individual {id} (generation {generation}): a replay cannot run solvers")]
+    #[error(
+        "{path} holds no evaluation of individual {id} (generation {generation}): a replay cannot \
+         run solvers"
+    )]
     NotRecorded {
         /// The record.
         path: PathBuf,
@@ -63,7 +69,9 @@ pub enum RecordError {
         generation: u32,
     },
     /// A replay needs a similarity that was not recorded.
-    #[error("{path} holds no similarity of individuals {one} and {other}: a replay cannot run solvers")]
+    #[error(
+        "{path} holds no similarity of individuals {one} and {other}: a replay cannot run solvers"
+    )]
     NoSimilarity {
         /// The record.
         path: PathBuf,

@@ -11,7 +11,8 @@ use crate::support::failure::NotWritten;
 /// What the name of a file ends in that would have replaced another one.
 pub(crate) const UNFINISHED: &str = ".new";
 
-/// Replaces a file as a whole: a reader, and whoever comes after a crash, sees the old content or the new, never a part.
+/// Replaces a file as a whole: a reader, and whoever comes after a crash, sees the old content or
+/// the new, never a part.
 ///
 /// # Errors
 /// [`RecordError::Write`]; the old content stays.
@@ -19,19 +20,23 @@ pub fn write_atomically(path: &Path, content: &[u8]) -> Result<(), RecordError> 
     let new = unfinished(path);
     let written = write_synced(&new, content).and_then(|()| std::fs::rename(&new, path));
     if let Err(source) = written {
-        // The half-written file is of no use to anybody; that it cannot be removed either changes nothing.
+        // The half-written file is of no use to anybody; that it cannot be removed either changes
+        // nothing.
         drop(std::fs::remove_file(&new));
         return Err(RecordError::Write { path: path.to_owned(), source });
     }
     if let Some(folder) = path.parent() {
         // A bare name is in the working directory.
         let folder = if folder.as_os_str().is_empty() { Path::new(".") } else { folder };
-        File::open(folder).and_then(|folder| folder.sync_all()).map_err(RecordError::write(path))?;
+        File::open(folder)
+            .and_then(|folder| folder.sync_all())
+            .map_err(RecordError::write(path))?;
     }
     Ok(())
 }
 
-/// Whether [`write_atomically`] can replace this file: for a verb that writes it only after a long time.
+/// Whether [`write_atomically`] can replace this file: for a verb that writes it only after a long
+/// time.
 ///
 /// # Errors
 /// [`RecordError::Write`]
@@ -68,7 +73,8 @@ pub(crate) struct AppendFile {
 impl AppendFile {
     /// Opens the file, or makes it.
     pub(crate) fn open(path: &Path) -> Result<Self, RecordError> {
-        let options = OpenOptions::new().read(true).write(true).create(true).truncate(false).open(path);
+        let options =
+            OpenOptions::new().read(true).write(true).create(true).truncate(false).open(path);
         let file = options.map_err(RecordError::write(path))?;
         let length = file.metadata().map_err(RecordError::read(path))?.len();
         Ok(AppendFile { path: path.to_owned(), file, length })
@@ -96,7 +102,8 @@ impl AppendFile {
         self.overwrite_from(self.length, bytes)
     }
 
-    /// Replaces everything from `offset` on, by one write if the new end is not shorter than the old.
+    /// Replaces everything from `offset` on, by one write if the new end is not shorter than the
+    /// old.
     pub(crate) fn overwrite_from(&mut self, offset: u64, bytes: &[u8]) -> Result<(), RecordError> {
         let end = offset + bytes.len() as u64;
         let written = self
@@ -104,7 +111,8 @@ impl AppendFile {
             .write_all_at(bytes, offset)
             .and_then(|()| if end < self.length { self.file.set_len(end) } else { Ok(()) });
         if let Err(source) = written {
-            // Taking back is all that can be done; a torn end that stays is repaired when the run is resumed.
+            // Taking back is all that can be done; a torn end that stays is repaired when the run
+            // is resumed.
             drop(self.file.set_len(self.length.max(offset)));
             return Err(RecordError::Write { path: self.path.clone(), source });
         }

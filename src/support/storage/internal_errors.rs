@@ -1,4 +1,5 @@
-//! Scripts on which this program itself failed: kept, so that the failure can be repeated and reported.
+//! Scripts on which this program itself failed: kept, so that the failure can be repeated and
+//! reported.
 
 use std::fs;
 use std::path::Path;
@@ -35,8 +36,12 @@ mod tests {
         let folder = tempfile::tempdir().expect("a folder");
         let errors = folder.path().join("internal-errors");
         assert_eq!(count(&errors), 0);
-        keep(&errors, "7", "index out of bounds\n(src/x.rs:1)", "(check-sat)\n").expect("it is written");
+        keep(&errors, "7", "index out of bounds\n(src/x.rs:1)", "(check-sat)\n")
+            .expect("it is written");
         let text = fs::read_to_string(errors.join("7.smt2")).expect("it is there");
-        assert_eq!((text.as_str(), count(&errors)), ("; index out of bounds\n; (src/x.rs:1)\n(check-sat)\n", 1));
+        assert_eq!(
+            (text.as_str(), count(&errors)),
+            ("; index out of bounds\n; (src/x.rs:1)\n(check-sat)\n", 1)
+        );
     }
 }

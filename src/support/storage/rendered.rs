@@ -1,4 +1,5 @@
-//! Folders whose files are made from a record again and again. Files that users put beside them stay.
+//! Folders whose files are made from a record again and again. Files that users put beside them
+//! stay.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -8,16 +9,22 @@ use super::error::RecordError;
 use super::file::write_atomically;
 use super::version;
 
-/// Writes the files that differ, by their names below `folder`. Removes those `optional` names, and files in them, that are
-/// not among the files.
-pub(crate) fn write(folder: &Path, files: &BTreeMap<String, String>, optional: &[&str]) -> Result<(), RecordError> {
+/// Writes the files that differ, by their names below `folder`. Removes those `optional` names, and
+/// files in them, that are not among the files.
+pub(crate) fn write(
+    folder: &Path,
+    files: &BTreeMap<String, String>,
+    optional: &[&str],
+) -> Result<(), RecordError> {
     for (name, text) in files {
         write_if_changed(&folder.join(name), text.as_bytes())?;
     }
-    keep_only(folder, |name| !optional.contains(&name) || files.keys().any(|file| Path::new(file).starts_with(name)))?;
-    optional
-        .iter()
-        .try_for_each(|below| keep_only(&folder.join(below), |name| files.contains_key(&format!("{below}/{name}"))))
+    keep_only(folder, |name| {
+        !optional.contains(&name) || files.keys().any(|file| Path::new(file).starts_with(name))
+    })?;
+    optional.iter().try_for_each(|below| {
+        keep_only(&folder.join(below), |name| files.contains_key(&format!("{below}/{name}")))
+    })
 }
 
 pub(crate) fn write_if_changed(path: &Path, content: &[u8]) -> Result<(), RecordError> {
@@ -35,7 +42,8 @@ pub(crate) fn keep_only(folder: &Path, is_kept: impl Fn(&str) -> bool) -> Result
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         let path = entry.path();
         if !is_kept(&entry.file_name().to_string_lossy()) {
-            let removed = if path.is_dir() { fs::remove_dir_all(&path) } else { fs::remove_file(&path) };
+            let removed =
+                if path.is_dir() { fs::remove_dir_all(&path) } else { fs::remove_file(&path) };
             removed.map_err(RecordError::write(&path))?;
         }
     }
@@ -45,7 +53,8 @@ pub(crate) fn keep_only(folder: &Path, is_kept: impl Fn(&str) -> bool) -> Result
 /// Moves these entries of a folder to the first free `FOLDER-N`, and returns that.
 pub(crate) fn set_aside(folder: &Path, names: &[&str]) -> Result<PathBuf, RecordError> {
     let name = folder.file_name().unwrap_or_default().to_string_lossy();
-    let mut numbered = (1..u32::MAX).map(|number| folder.with_file_name(format!("{name}-{number}")));
+    let mut numbered =
+        (1..u32::MAX).map(|number| folder.with_file_name(format!("{name}-{number}")));
     let aside = numbered.find(|path| !path.exists()).unwrap_or_default();
     fs::create_dir(&aside).map_err(RecordError::write(&aside))?;
     version::stamp(&aside)?;

@@ -23,8 +23,8 @@ pub struct Table<R> {
 }
 
 impl<R: Row> Table<R> {
-    /// Opens the table, or makes one with a header. A last line without its newline is what a killed process left of a
-    /// row, and is cut off.
+    /// Opens the table, or makes one with a header. A last line without its newline is what a
+    /// killed process left of a row, and is cut off.
     ///
     /// # Errors
     /// [`RecordError`] if the file cannot be read or written.
@@ -60,23 +60,33 @@ impl<R: Row> Table<R> {
     }
 
     /// Replaces all rows from a position on. A row is an `R`, or an `R` and its further columns.
-    pub(crate) fn replace_from(&mut self, position: u64, rows: &[impl Serialize]) -> Result<(), RecordError> {
+    pub(crate) fn replace_from(
+        &mut self,
+        position: u64,
+        rows: &[impl Serialize],
+    ) -> Result<(), RecordError> {
         let lines = lines(rows, self.file.path())?;
         self.file.overwrite_from(position, &lines)
     }
 
-    /// Keeps the rows for which `keep` says so, up to the first for which it does not; answers how many are left.
+    /// Keeps the rows for which `keep` says so, up to the first for which it does not; answers how
+    /// many are left.
     pub(crate) fn keep_while(&mut self, keep: impl Fn(&R) -> bool) -> Result<u64, RecordError>
     where
         R: DeserializeOwned,
     {
-        let content = std::fs::File::open(self.file.path()).map_err(RecordError::read(self.file.path()))?;
+        let content =
+            std::fs::File::open(self.file.path()).map_err(RecordError::read(self.file.path()))?;
         let mut reader = csv::Reader::from_reader(content);
         let mut kept = 0;
         let mut record = csv::StringRecord::new();
-        let headers = reader.headers().map_err(|error| RecordError::damaged(self.file.path(), error))?.clone();
+        let headers = reader
+            .headers()
+            .map_err(|error| RecordError::damaged(self.file.path(), error))?
+            .clone();
         let mut end = reader.position().byte();
-        // A row that cannot be read was torn by a kill while its generation's end was written; the rest goes with it.
+        // A row that cannot be read was torn by a kill while its generation's end was written; the
+        // rest goes with it.
         while let Ok(true) = reader.read_record(&mut record) {
             let Ok(row) = record.deserialize::<R>(Some(&headers)) else { break };
             if !keep(&row) {
@@ -90,8 +100,12 @@ impl<R: Row> Table<R> {
     }
 }
 
-/// How many bytes of a file of this length are whole lines. `read` gives a part of it; only its end is read.
-pub(crate) fn whole_lines<E>(length: u64, read: impl Fn(u64, usize) -> Result<Vec<u8>, E>) -> Result<u64, E> {
+/// How many bytes of a file of this length are whole lines. `read` gives a part of it; only its end
+/// is read.
+pub(crate) fn whole_lines<E>(
+    length: u64,
+    read: impl Fn(u64, usize) -> Result<Vec<u8>, E>,
+) -> Result<u64, E> {
     const STRETCH: u64 = 1 << 16;
     let mut end = length;
     while end > 0 {
@@ -145,7 +159,10 @@ mod tests {
         std::fs::write(&path, "id,text\n1,a\n2,\"b\nc\"\n3,").unwrap();
         let mut table: Table<Pair> = Table::open(&path).unwrap();
         table.append(&pair(3, "d, e")).unwrap();
-        assert_eq!(std::fs::read_to_string(&path).unwrap(), "id,text\n1,a\n2,\"b\nc\"\n3,\"d, e\"\n");
+        assert_eq!(
+            std::fs::read_to_string(&path).unwrap(),
+            "id,text\n1,a\n2,\"b\nc\"\n3,\"d, e\"\n"
+        );
     }
 
     #[test]
@@ -160,7 +177,10 @@ mod tests {
         let position = table.position();
         table.append(&pair(3, "y")).unwrap();
         table.replace_from(position, &[pair(3, "longer"), pair(4, "z")]).unwrap();
-        assert_eq!(std::fs::read_to_string(&path).unwrap(), "id,text\n0,x\n1,x\n2,x\n3,longer\n4,z\n");
+        assert_eq!(
+            std::fs::read_to_string(&path).unwrap(),
+            "id,text\n0,x\n1,x\n2,x\n3,longer\n4,z\n"
+        );
     }
 
     #[test]

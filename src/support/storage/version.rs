@@ -1,6 +1,7 @@
 //! The format version of a stored folder: a run, a hunt, a triage or an experiment.
 //!
-//! Formats 1 and 2 have no file that says so. They differ only in what format 2 adds, so one reader serves both.
+//! Formats 1 and 2 have no file that says so. They differ only in what format 2 adds, so one reader
+//! serves both.
 
 use std::io;
 use std::path::Path;
@@ -21,7 +22,8 @@ pub(crate) fn check(folder: &Path) -> Result<(), RecordError> {
     match read(folder)? {
         Some(format) if format > CURRENT => {
             let why = format!(
-                "it has format {format}, written by a newer mulstringfuzz; this one reads formats 1 to {CURRENT}: upgrade it"
+                "it has format {format}, written by a newer mulstringfuzz; this one reads formats \
+                 1 to {CURRENT}: upgrade it"
             );
             Err(RecordError::read(folder)(io::Error::new(io::ErrorKind::Unsupported, why)))
         }
@@ -43,10 +45,12 @@ pub(crate) fn stamp(folder: &Path) -> Result<(), RecordError> {
 
 /// Whether a file of this name is the version, or was to become it.
 pub(crate) fn is_own(name: &std::ffi::OsStr) -> bool {
-    name.to_str().is_some_and(|name| name.strip_suffix(super::file::UNFINISHED).unwrap_or(name) == FILE)
+    name.to_str()
+        .is_some_and(|name| name.strip_suffix(super::file::UNFINISHED).unwrap_or(name) == FILE)
 }
 
-/// The number. A user's folder of scripts may have a file of this name, so one that does not name this program says nothing.
+/// The number. A user's folder of scripts may have a file of this name, so one that does not name
+/// this program says nothing.
 fn read(folder: &Path) -> Result<Option<u32>, RecordError> {
     let path = folder.join(FILE);
     if !path.is_file() {
@@ -59,9 +63,9 @@ fn read(folder: &Path) -> Result<Option<u32>, RecordError> {
         return Ok(None);
     }
     let number = words.next().and_then(|word| word.parse().ok());
-    number
-        .map(Some)
-        .ok_or_else(|| RecordError::damaged(&path, format!("expected a line like `mulstringfuzz {CURRENT}`")))
+    number.map(Some).ok_or_else(|| {
+        RecordError::damaged(&path, format!("expected a line like `mulstringfuzz {CURRENT}`"))
+    })
 }
 
 #[cfg(test)]

@@ -1,6 +1,8 @@
 //! What damage to the record costs: what was damaged is made again, and everything else is used.
 
-use crate::support::scripted::{Options, assert_same_results, config, read, replay, resume, resume_counting, run};
+use crate::support::scripted::{
+    Options, assert_same_results, config, read, replay, resume, resume_counting, run,
+};
 use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -46,7 +48,8 @@ impl Runs {
     /// The frame that ends this generation.
     fn end_of(&self, generation: u32) -> Range<usize> {
         let is_end = |text: &str| {
-            text.contains("\"kind\":\"generation\"") && text.contains(&format!("\"generation\":{generation},"))
+            text.contains("\"kind\":\"generation\"")
+                && text.contains(&format!("\"generation\":{generation},"))
         };
         frames(&self.begun).into_iter().find(|(_, text)| is_end(text)).expect("a frame").0
     }
@@ -117,15 +120,18 @@ fn a_changed_byte_in_the_log_costs_no_more_than_its_frame() {
         ("end of the generation before the last", runs.end_of(2)),
     ];
     for (what, frame) in &frames {
-        for (part, place) in [("mark", frame.start), ("length", frame.start + 5), ("body", frame.end - 1)] {
+        for (part, place) in
+            [("mark", frame.start), ("length", frame.start + 5), ("body", frame.end - 1)]
+        {
             for checkpoint in [true, false] {
                 let name = format!("{what}, {part}, {checkpoint}");
                 let root = runs.copy(&name, checkpoint);
                 let damaged = flip(&root, place);
-                let (_, made) =
-                    resume_counting(&root, ON, &Options::default()).unwrap_or_else(|error| panic!("{name}: {error}"));
+                let (_, made) = resume_counting(&root, ON, &Options::default())
+                    .unwrap_or_else(|error| panic!("{name}: {error}"));
                 assert_same_results(&runs.whole, &root);
-                // With the checkpoint, the dead are of no use any more. Without, who lost a similarity is traced again.
+                // With the checkpoint, the dead are of no use any more. Without, who lost a
+                // similarity is traced again.
                 let most = match (*what, checkpoint) {
                     ("of the dead", true) => 0,
                     ("of the living" | "of the dead", _) => 1,
@@ -147,10 +153,12 @@ fn a_changed_byte_anywhere_leaves_a_run_that_can_be_resumed() {
     for (number, place) in (1..length).step_by(length / 12).enumerate() {
         let root = runs.copy(&format!("{number}"), number % 2 == 0);
         flip(&root, place);
-        resume(&root, ON, &Options::default()).unwrap_or_else(|error| panic!("byte {place}: {error}"));
+        resume(&root, ON, &Options::default())
+            .unwrap_or_else(|error| panic!("byte {place}: {error}"));
         assert_same_results(&runs.whole, &root);
         // And once more, with the damage still in the file.
-        resume(&root, ON, &Options::default()).unwrap_or_else(|error| panic!("byte {place} again: {error}"));
+        resume(&root, ON, &Options::default())
+            .unwrap_or_else(|error| panic!("byte {place} again: {error}"));
         assert_same_results(&runs.whole, &root);
     }
 }
@@ -190,13 +198,16 @@ fn lost_traces_are_made_again() {
                 let bytes = fs::read(trace(living[0])).unwrap();
                 fs::write(trace(living[0]), &bytes[..bytes.len() / 2]).unwrap();
             }
-            "swapped" => fs::write(trace(living[0]), zstd::encode_all([0; 4096].as_slice(), 3).unwrap()).unwrap(),
+            "swapped" => {
+                fs::write(trace(living[0]), zstd::encode_all([0; 4096].as_slice(), 3).unwrap())
+                    .unwrap()
+            }
             _ => {
                 fs::remove_dir_all(root.join("observations/traces")).unwrap();
             }
         }
-        let (_, made) =
-            resume_counting(&root, ON, &Options::default()).unwrap_or_else(|error| panic!("{what}: {error}"));
+        let (_, made) = resume_counting(&root, ON, &Options::default())
+            .unwrap_or_else(|error| panic!("{what}: {error}"));
         assert_same_results(&runs.whole, &root);
         let most = if what == "all" { 2 * living.len() as u32 } else { 1 };
         assert!(what != "all" || made > runs.second_half, "{made} evaluations");
@@ -221,7 +232,8 @@ fn with_another_script(bytes: &[u8]) -> Vec<u8> {
     use sha2::Digest;
     let number = |at: usize| u32::from_le_bytes(bytes[at..at + 4].try_into().unwrap()) as usize;
     let (head, body) = bytes[20..].split_at(number(4));
-    let head = String::from_utf8(head.to_vec()).unwrap().replacen("(assert", "(asserted", 1).into_bytes();
+    let head =
+        String::from_utf8(head.to_vec()).unwrap().replacen("(assert", "(asserted", 1).into_bytes();
     let checksum = sha2::Sha256::new().chain_update(&head).chain_update(body).finalize();
     let lengths = [head.len() as u32, body.len() as u32].map(u32::to_le_bytes).concat();
     [b"msf1", lengths.as_slice(), &checksum[..8], &head, body].concat()
@@ -241,9 +253,11 @@ fn a_lost_evaluation_that_shows_something_else_makes_another_run_which_is_sound(
         }
         resume(&root, ON, &unsteady).unwrap();
         others += u32::from(read(&root, "generations.csv") != read(&runs.whole, "generations.csv"));
-        // What is recorded of it is enough to make it again, and to go on with it from its log alone.
+        // What is recorded of it is enough to make it again, and to go on with it from its log
+        // alone.
         let replayed = runs.folder.path().join(format!("replay {id}"));
-        replay(&root, &replayed, &Options::default()).unwrap_or_else(|error| panic!("individual {id}: {error}"));
+        replay(&root, &replayed, &Options::default())
+            .unwrap_or_else(|error| panic!("individual {id}: {error}"));
         assert_same_results(&root, &replayed);
         fs::remove_file(root.join("checkpoint")).unwrap();
         let (_, made) = resume_counting(&root, ON, &Options::default()).unwrap();
@@ -264,9 +278,11 @@ fn a_living_individual_whose_lost_evaluation_shows_something_else_goes_on_as_it_
         assert!(read(&root, "evaluations.csv").starts_with(&rows), "what was over by then stays");
         // Without the checkpoint, the run is one in which it always showed what it shows now.
         fs::remove_file(root.join("checkpoint")).unwrap();
-        resume(&root, ON, &Options::default()).unwrap_or_else(|error| panic!("individual {id}: {error}"));
+        resume(&root, ON, &Options::default())
+            .unwrap_or_else(|error| panic!("individual {id}: {error}"));
         let replayed = runs.folder.path().join(format!("replay {id}"));
-        replay(&root, &replayed, &Options::default()).unwrap_or_else(|error| panic!("individual {id}: {error}"));
+        replay(&root, &replayed, &Options::default())
+            .unwrap_or_else(|error| panic!("individual {id}: {error}"));
         assert_same_results(&root, &replayed);
     }
 }
@@ -277,7 +293,9 @@ fn a_replay_of_a_log_that_has_lost_something_says_so() {
     for (name, frame) in [("evaluation", runs.frame_of(4)), ("generation", runs.end_of(1))] {
         let root = runs.copy(name, true);
         flip(&root, frame.end - 1);
-        let error = replay(&root, &runs.folder.path().join(format!("{name} again")), &Options::default()).unwrap_err();
+        let error =
+            replay(&root, &runs.folder.path().join(format!("{name} again")), &Options::default())
+                .unwrap_err();
         assert!(error.to_string().contains("a replay cannot run solvers"), "{name}: {error}");
     }
 }

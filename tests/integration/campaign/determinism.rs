@@ -13,7 +13,10 @@ fn one_job_and_four_write_the_same_results() {
     let first = run(&one, &config, &Options { jobs: 1, ..Options::default() }).unwrap();
     let second = run(&four, &config, &Options { jobs: 4, pause, ..Options::default() }).unwrap();
     assert_same_results(&one, &four);
-    assert_eq!(first.summary.hypervolume.map(f64::to_bits), second.summary.hypervolume.map(f64::to_bits));
+    assert_eq!(
+        first.summary.hypervolume.map(f64::to_bits),
+        second.summary.hypervolume.map(f64::to_bits)
+    );
     insta::assert_snapshot!("generations", read(&one, "generations.csv"));
     insta::assert_snapshot!("front", read(&one, "front.csv"));
 }
@@ -22,13 +25,17 @@ fn one_job_and_four_write_the_same_results() {
 fn every_variant_runs_and_keeps_the_population_full() {
     let folder = tempfile::tempdir().unwrap();
     // An archive of elites is as large as it has cells.
-    for variant in Variant::ALL.into_iter().filter(|variant| variant.strategy() != Strategy::Elites) {
+    for variant in Variant::ALL.into_iter().filter(|variant| variant.strategy() != Strategy::Elites)
+    {
         let root = folder.path().join(variant.name());
         let config = config(&format!("population = 8\ngenerations = 3\nvariant = '{variant}'"));
         let report = run(&root, &config, &Options::default()).unwrap();
         assert_eq!(report.summary.population, 8, "{variant}");
         assert_eq!(report.summary.generations, 3, "{variant}");
-        assert!(report.summary.total_lines > Some(0) && report.summary.hypervolume > Some(0.0), "{variant}");
+        assert!(
+            report.summary.total_lines > Some(0) && report.summary.hypervolume > Some(0.0),
+            "{variant}"
+        );
         assert_eq!(std::fs::read_dir(root.join("population")).unwrap().count(), 8, "{variant}");
         let evaluations = read(&root, "evaluations.csv");
         assert_eq!(evaluations.lines().count() as u64, report.summary.evaluations + 1, "{variant}");
@@ -46,14 +53,16 @@ fn an_archive_of_elites_grows_by_cells_and_has_a_bound() {
     let folder = tempfile::tempdir().unwrap();
     let sizes = |population: u32, generations: u32| -> Vec<u64> {
         let root = folder.path().join(format!("{population}-{generations}"));
-        let config =
-            config(&format!("population = {population}\ngenerations = {generations}\nvariant = 'diverse'\nseed = 2"));
+        let config = config(&format!(
+            "population = {population}\ngenerations = {generations}\nvariant = 'diverse'\nseed = 2"
+        ));
         let report = run(&root, &config, &Options::default()).unwrap();
         let written = std::fs::read_dir(root.join("population")).unwrap().count() as u64;
         assert_eq!(report.summary.population, written);
         let rows = read(&root, "generations.csv");
         let mut reader = csv::Reader::from_reader(rows.as_bytes());
-        let column = reader.headers().unwrap().iter().position(|header| header == "population").unwrap();
+        let column =
+            reader.headers().unwrap().iter().position(|header| header == "population").unwrap();
         reader.records().map(|row| row.unwrap()[column].parse().unwrap()).collect()
     };
     let few = sizes(20, 6);
@@ -66,13 +75,16 @@ fn transformers_mutate_in_our_own_variants_alone() {
     let folder = tempfile::tempdir().unwrap();
     for (variant, expected) in [("default", false), ("swarm", true), ("diverse", true)] {
         let root = folder.path().join(variant);
-        let config = config(&format!("population = 20\ngenerations = 8\nmutation = 1.0\nvariant = '{variant}'"));
+        let config = config(&format!(
+            "population = 20\ngenerations = 8\nmutation = 1.0\nvariant = '{variant}'"
+        ));
         run(&root, &config, &Options::default()).unwrap();
         let evaluations = read(&root, "evaluations.csv");
-        let transformed = [",multiply,", ",reverse,", ",graft,", ",fuzz,", ",rotate,", ",translate,"]
-            .into_iter()
-            .filter(|name| evaluations.contains(name))
-            .count();
+        let transformed =
+            [",multiply,", ",reverse,", ",graft,", ",fuzz,", ",rotate,", ",translate,"]
+                .into_iter()
+                .filter(|name| evaluations.contains(name))
+                .count();
         assert_eq!(transformed > 2, expected, "{variant}: {transformed}");
     }
 }
@@ -92,8 +104,13 @@ fn a_part_of_each_generation_of_our_own_variants_is_fresh_and_of_no_other() {
                 .filter(|row| row[1] == generation.to_string() && row[3] == "generated")
                 .map(|row| row[2].parse().unwrap())
                 .collect();
-            // The last slots are theirs; a child of which nothing new could be made is fresh too, but rare.
-            assert_eq!(fresh, (20 - immigrants..20).collect::<Vec<u32>>(), "{variant}, generation {generation}");
+            // The last slots are theirs; a child of which nothing new could be made is fresh too,
+            // but rare.
+            assert_eq!(
+                fresh,
+                (20 - immigrants..20).collect::<Vec<u32>>(),
+                "{variant}, generation {generation}"
+            );
         }
     }
 }
@@ -105,8 +122,9 @@ fn the_columns_begin_as_the_contract_says_and_ranks_are_filled_in() {
     run(&root, &config("population = 6\ngenerations = 2"), &Options::default()).unwrap();
     let evaluations = read(&root, "evaluations.csv");
     assert!(evaluations.starts_with(
-        "id,generation,slot,origin,operator,parents,target_result,target_seconds,reference_result,reference_seconds,\
-         t_score,coverage_score,lines_covered,complexity,bytes,trace_lines,rank,crowding"
+        "id,generation,slot,origin,operator,parents,target_result,target_seconds,reference_result,\
+         reference_seconds,t_score,coverage_score,lines_covered,complexity,bytes,trace_lines,rank,\
+         crowding"
     ));
     let mut reader = csv::Reader::from_reader(evaluations.as_bytes());
     let headers = reader.headers().unwrap().clone();
@@ -115,7 +133,10 @@ fn the_columns_begin_as_the_contract_says_and_ranks_are_filled_in() {
     for row in reader.records() {
         let row = row.unwrap();
         assert_eq!(row[column("rank")].is_empty(), &row[column("valid")] == "false", "{row:?}");
-        assert!(fingerprints.insert(row[column("fingerprint")].to_owned()), "evaluated twice: {row:?}");
+        assert!(
+            fingerprints.insert(row[column("fingerprint")].to_owned()),
+            "evaluated twice: {row:?}"
+        );
         if &row[column("valid")] == "false" {
             assert_eq!(&row[column("survives")], "false");
         }
@@ -131,7 +152,12 @@ fn paper_coverage_and_scores_at_birth_are_other_searches() {
         .enumerate()
         .map(|(place, coverage)| {
             let root = folder.path().join(place.to_string());
-            run(&root, &config(&format!("population = 10\ngenerations = 4\n{coverage}")), &Options::default()).unwrap();
+            run(
+                &root,
+                &config(&format!("population = 10\ngenerations = 4\n{coverage}")),
+                &Options::default(),
+            )
+            .unwrap();
             read(&root, "front.csv")
         })
         .collect();

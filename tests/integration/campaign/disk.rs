@@ -67,6 +67,7 @@ fn a_file_in_the_way_is_a_write_error() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("file");
     std::fs::write(&file, "x").unwrap();
-    let error = run(&file.join("run"), &config("generations = 1"), &Options::default()).unwrap_err();
+    let error =
+        run(&file.join("run"), &config("generations = 1"), &Options::default()).unwrap_err();
     assert!(matches!(&error, CampaignError::Record(error) if error.is_write()), "{error}");
 }

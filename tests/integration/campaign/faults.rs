@@ -1,4 +1,5 @@
-//! Whatever change of its folder fails, or is the last one: what was recorded before stays, and the run goes on from there.
+//! Whatever change of its folder fails, or is the last one: what was recorded before stays, and the
+//! run goes on from there.
 
 use super::learning::Teacher;
 use crate::support::faults::{Kind, at_change};
@@ -39,7 +40,12 @@ impl Confirm for Doubter {
             command: "reference".into(),
             seed: None,
             limit_seconds: 2.0,
-            timed: Timed { answer: Answer::Sat, cpu_seconds: 0.001, wall_seconds: 0.001, peak_memory_bytes: 0 },
+            timed: Timed {
+                answer: Answer::Sat,
+                cpu_seconds: 0.001,
+                wall_seconds: 0.001,
+                peak_memory_bytes: 0,
+            },
         };
         assert!(known.len() <= 1, "a run that was made is not made again");
         if known.is_empty() {
@@ -47,7 +53,11 @@ impl Confirm for Doubter {
         }
         let is_even = script.assertions().count().is_multiple_of(2);
         let reason = if is_even { Reason::TargetEnds(Answer::Sat) } else { Reason::Unverified };
-        Ok(Verdict::NotConfirmed(Box::new(NotConfirmed { reason, runs: vec![run], contradictions: vec![] })))
+        Ok(Verdict::NotConfirmed(Box::new(NotConfirmed {
+            reason,
+            runs: vec![run],
+            contradictions: vec![],
+        })))
     }
 
     fn report(&self, _: &Script, _: &Confirmed) -> String {
@@ -55,11 +65,17 @@ impl Confirm for Doubter {
     }
 }
 
-/// Begins the run, or goes on with it. One thread: the changes of its folder have the same order each time.
+/// Begins the run, or goes on with it. One thread: the changes of its folder have the same order
+/// each time.
 fn go_on(root: &Path) -> Result<Report, CampaignError> {
     let teacher = Teacher::default();
-    let options = Options { jobs: 1, learn: Some(&teacher), confirm: Some(&Doubter), ..Options::default() };
-    if root.join("config.toml").exists() { resume(root, "", &options) } else { run(root, &config(CONFIG), &options) }
+    let options =
+        Options { jobs: 1, learn: Some(&teacher), confirm: Some(&Doubter), ..Options::default() };
+    if root.join("config.toml").exists() {
+        resume(root, "", &options)
+    } else {
+        run(root, &config(CONFIG), &options)
+    }
 }
 
 /// Not a test by itself: what the child process does.
@@ -99,14 +115,16 @@ fn suspicions(root: &Path) -> Vec<(String, usize)> {
     found
 }
 
-/// Lets each change in turn be faulty, in a new run and in the one that goes on with it, and the run end without a fault.
+/// Lets each change in turn be faulty, in a new run and in the one that goes on with it, and the
+/// run end without a fault.
 fn each_change(kind: Kind, is_told: impl Fn(ExitStatus) -> bool) {
     let folder = folder_in_memory();
     let whole = folder.path().join("whole");
     go_on(&whole).unwrap();
     assert!(!read_lessons(&whole).unwrap().is_empty() && suspicions(&whole).len() > 1);
     let mut faults = 0;
-    // What changes nothing that counts, such as a file that is removed in passing, may fail untold: a few in a row at most.
+    // What changes nothing that counts, such as a file that is removed in passing, may fail untold:
+    // a few in a row at most.
     let mut untold = 0;
     for at in 1.. {
         let home = folder_in_memory();
@@ -121,7 +139,10 @@ fn each_change(kind: Kind, is_told: impl Fn(ExitStatus) -> bool) {
         if root.exists() {
             // In what the first fault left.
             let again = with_fault(&root, 1 + at % 23, kind);
-            assert!(again.success() || is_told(again), "{kind:?} at change {at}, and again: {again}");
+            assert!(
+                again.success() || is_told(again),
+                "{kind:?} at change {at}, and again: {again}"
+            );
         }
         go_on(&root).unwrap_or_else(|error| panic!("{kind:?} at change {at}: {error}"));
         assert_same_results(&whole, &root);

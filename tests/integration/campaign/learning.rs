@@ -1,4 +1,5 @@
-//! What is learned of defects is kept out of what is bred, and is replayed and resumed like everything else.
+//! What is learned of defects is kept out of what is bred, and is replayed and resumed like
+//! everything else.
 
 use crate::support::scripted::{Options, assert_same_results, config, read, replay, resume, run};
 use mulstringfuzz::campaign::{Learn, Learned};
@@ -35,11 +36,22 @@ impl Teacher {
 }
 
 impl Learn for Teacher {
-    fn learn(&self, script: &Script, name: &str, known: &[Pattern], _: &Interrupt) -> Result<Learned, OracleError> {
+    fn learn(
+        &self,
+        script: &Script,
+        name: &str,
+        known: &[Pattern],
+        _: &Interrupt,
+    ) -> Result<Learned, OracleError> {
         self.lessons.fetch_add(1, Ordering::Relaxed);
         std::thread::sleep(self.pause);
-        assert!(known.iter().all(|pattern| !pattern.occurs(script)), "what is known is out of the way");
-        let named = |text: &&str| known::read(&text.replace("NAME", name), "culprit").expect("a pattern").remove(0);
+        assert!(
+            known.iter().all(|pattern| !pattern.occurs(script)),
+            "what is known is out of the way"
+        );
+        let named = |text: &&str| {
+            known::read(&text.replace("NAME", name), "culprit").expect("a pattern").remove(0)
+        };
         let culprit = CULPRITS.iter().map(named).find(|pattern| pattern.occurs(script));
         let trial = culprit.map(|pattern| Trial { pattern, slow: 10, tried: 12 });
         Ok(Learned { core: Some(script.clone()), trial, solver_seconds: 1.0, ..Learned::default() })
@@ -63,7 +75,8 @@ fn what_is_known_is_taken_out_of_nearly_all_that_is_bred_and_a_replay_knows_it_t
     let path = |name: &str| folder.path().join(name);
     let teacher = Teacher::default();
     let options = || Options { learn: Some(&teacher), ..Options::default() };
-    let report = run(&path("run"), &config(&format!("{LEARNING}generations = 10")), &options()).unwrap();
+    let report =
+        run(&path("run"), &config(&format!("{LEARNING}generations = 10")), &options()).unwrap();
     let known = patterns(&path("run"));
     assert!(known.len() >= 2, "{}", read(&path("run"), names::KNOWN));
     assert_eq!(report.summary.learned_patterns, known.len() as u64);
@@ -108,13 +121,20 @@ fn without_learning_nothing_is_learned_and_what_a_user_knows_is_taken_out_from_t
     let teacher = Teacher::default();
     let options = || Options { learn: Some(&teacher), ..Options::default() };
     run(&path("paper"), &config("population = 12\nseed = 3\ngenerations = 3"), &options()).unwrap();
-    assert!(!path("paper").join(names::KNOWN).exists() && teacher.lessons.load(Ordering::Relaxed) == 0);
+    assert!(
+        !path("paper").join(names::KNOWN).exists() && teacher.lessons.load(Ordering::Relaxed) == 0
+    );
     let known = CULPRITS[2].replace("NAME", "len");
     let told = format!("population = 800\nseed = 3\ngenerations = 0\nknown = ['{known}']");
     run(&path("known"), &config(&told), &options()).unwrap();
     let evaluations = read(&path("known"), names::EVALUATIONS);
     assert!(evaluations.matches(",neutralise,").count() > 2, "{evaluations}");
-    let (glances, whole) =
-        (evaluations.matches(",timeout,1.25,").count(), evaluations.matches(",timeout,5.003,").count());
-    assert!(glances > 0 && glances < whole, "what still holds it is only glanced at: {glances} of {whole}");
+    let (glances, whole) = (
+        evaluations.matches(",timeout,1.25,").count(),
+        evaluations.matches(",timeout,5.003,").count(),
+    );
+    assert!(
+        glances > 0 && glances < whole,
+        "what still holds it is only glanced at: {glances} of {whole}"
+    );
 }

@@ -1,6 +1,8 @@
 //! A replay writes the same bytes from the record alone.
 
-use crate::support::scripted::{Options, assert_same_results, config, read, replay, resume, resume_counting, run};
+use crate::support::scripted::{
+    Options, assert_same_results, config, read, replay, resume, resume_counting, run,
+};
 use crate::support::timing::{option, with_enough_time};
 use mulstringfuzz::campaign::{CampaignError, StopReason};
 use mulstringfuzz::record::RecordError;
@@ -11,12 +13,14 @@ fn replays_at_one_and_two_jobs_write_the_same_bytes() {
     let folder = tempfile::tempdir().unwrap();
     for variant in ["default", "stringfuzz", "default-crowding", "swarm", "diverse"] {
         let path = |name: &str| folder.path().join(format!("{variant}-{name}"));
-        let config =
-            config(&format!("population = 8\ngenerations = 4\nvariant = '{variant}'\n[coverage]\nmode = 'paper'"));
+        let config = config(&format!(
+            "population = 8\ngenerations = 4\nvariant = '{variant}'\n[coverage]\nmode = 'paper'"
+        ));
         run(&path("run"), &config, &Options::default()).unwrap();
         for jobs in [1, 2] {
             let out = path(&format!("replay{jobs}"));
-            let report = replay(&path("run"), &out, &Options { jobs, ..Options::default() }).unwrap();
+            let report =
+                replay(&path("run"), &out, &Options { jobs, ..Options::default() }).unwrap();
             assert_eq!(report.reason, StopReason::Replayed);
             assert_same_results(&path("run"), &out);
         }
@@ -40,14 +44,18 @@ fn runs_without_counts_are_recorded_as_such_earn_no_reward_and_replay() {
     let (mut lost, mut survived) = (0, 0);
     for row in reader.records() {
         let row = row.unwrap();
-        let has_counts = &row[column("valid")] == "true" && &row[column("target_result")] != "timeout";
+        let has_counts =
+            &row[column("valid")] == "true" && &row[column("target_result")] != "timeout";
         assert_eq!(row[column("lines_covered")].is_empty(), !has_counts, "{row:?}");
         assert_eq!(row[column("coverage_score")].is_empty(), !has_counts, "{row:?}");
         let timeout = &row[column("target_result")] == "timeout";
         lost += usize::from(timeout);
         survived += usize::from(timeout && &row[column("survives")] == "true");
     }
-    assert!(lost > 0 && survived > 0, "a slow instance counts for its time: {survived} of {lost} survive");
+    assert!(
+        lost > 0 && survived > 0,
+        "a slow instance counts for its time: {survived} of {lost} survive"
+    );
 }
 
 #[test]
@@ -55,7 +63,8 @@ fn a_run_that_stopped_within_a_generation_replays_and_resumes() {
     let options = Options { pause: Duration::from_millis(8), ..Options::default() };
     let (folder, report) = with_enough_time(Duration::from_millis(120), |budget| {
         let folder = tempfile::tempdir().unwrap();
-        let config = config(&format!("population = 12\nbudget = '{}'\ngenerations = 5000", option(budget)));
+        let config =
+            config(&format!("population = 12\nbudget = '{}'\ngenerations = 5000", option(budget)));
         let report = run(&folder.path().join("run"), &config, &options).unwrap();
         assert_eq!(report.reason, StopReason::Budget);
         (report.summary.evaluations > 0).then_some((folder, report))
@@ -67,8 +76,10 @@ fn a_run_that_stopped_within_a_generation_replays_and_resumes() {
     // Resumed to a fixed number of generations, it is the run that never stopped.
     let more = format!("budget = '1h'\ngenerations = {}", generations + 2);
     resume(&path("run"), &more, &Options::default()).unwrap();
-    let whole =
-        crate::support::scripted::config(&format!("population = 12\nbudget = '1h'\ngenerations = {}", generations + 2));
+    let whole = crate::support::scripted::config(&format!(
+        "population = 12\nbudget = '1h'\ngenerations = {}",
+        generations + 2
+    ));
     run(&path("whole"), &whole, &Options::default()).unwrap();
     assert_same_results(&path("run"), &path("whole"));
 }
@@ -77,7 +88,9 @@ fn a_run_that_stopped_within_a_generation_replays_and_resumes() {
 fn a_limit_of_evaluations_is_exact_and_replays() {
     let folder = tempfile::tempdir().unwrap();
     let path = |name: &str| folder.path().join(name);
-    let report = run(&path("run"), &config("population = 8\nevaluations = 21"), &Options::default()).unwrap();
+    let report =
+        run(&path("run"), &config("population = 8\nevaluations = 21"), &Options::default())
+            .unwrap();
     assert_eq!((report.reason, report.summary.evaluations), (StopReason::Evaluations, 21));
     resume(&path("run"), "evaluations = 30", &Options::default()).unwrap();
     assert_eq!(read(&path("run"), "evaluations.csv").lines().count(), 31);
@@ -94,7 +107,13 @@ fn a_missing_record_is_named() {
     let text = read(&path("run"), "config.toml").replace("seed = 0", "seed = 1");
     std::fs::write(path("run").join("config.toml"), text).unwrap();
     let error = replay(&path("run"), &path("replay"), &Options::default()).unwrap_err();
-    assert!(matches!(error, CampaignError::Record(RecordError::NotRecorded { id: 0, generation: 0, .. })), "{error}");
+    assert!(
+        matches!(
+            error,
+            CampaignError::Record(RecordError::NotRecorded { id: 0, generation: 0, .. })
+        ),
+        "{error}"
+    );
     assert!(error.to_string().contains("a replay cannot run solvers"));
 }
 
@@ -115,7 +134,11 @@ fn a_replay_and_a_resumed_run_use_the_recorded_scripts() {
         replay(&path("run"), &path("replay"), &Options::default()).unwrap();
         assert_same_results(&path("run"), &path("replay"));
         std::fs::remove_file(path("run").join("checkpoint")).unwrap();
-        assert_eq!(resume_counting(&path("run"), "", &Options::default()).unwrap().1, 0, "nothing is evaluated again");
+        assert_eq!(
+            resume_counting(&path("run"), "", &Options::default()).unwrap().1,
+            0,
+            "nothing is evaluated again"
+        );
         assert_same_results(&path("run"), &path("replay"));
     }
 }
@@ -129,7 +152,9 @@ fn scripts_that_are_damaged_or_lost_are_bred_again() {
     let whole = std::fs::read(&file).unwrap();
     let mut changed = whole.clone();
     changed[whole.len() / 2] ^= 1;
-    for (name, bytes) in [("changed", &changed[..]), ("cut", &whole[..whole.len() / 3]), ("empty", &[])] {
+    for (name, bytes) in
+        [("changed", &changed[..]), ("cut", &whole[..whole.len() / 3]), ("empty", &[])]
+    {
         std::fs::write(&file, bytes).unwrap();
         replay(&path("run"), &path(name), &Options::default()).unwrap();
         assert_same_results(&path("run"), &path(name));

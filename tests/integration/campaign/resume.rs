@@ -17,7 +17,8 @@ const CONFIG: &str = "population = 10\ngenerations = 8\nseed = 5\nlearn = true";
 fn child() {
     let Some(root) = std::env::var_os(VARIABLE).map(PathBuf::from) else { return };
     let teacher = Teacher::pausing(Duration::from_millis(6));
-    let options = Options { pause: Duration::from_millis(4), learn: Some(&teacher), ..Options::default() };
+    let options =
+        Options { pause: Duration::from_millis(4), learn: Some(&teacher), ..Options::default() };
     let begun = root.join("config.toml").exists();
     let result = if begun { resume(&root, "", &options) } else { begin(&root, &options) };
     result.unwrap();
@@ -112,7 +113,9 @@ fn a_resumed_run_of_our_own_variants_is_the_run_that_never_stopped() {
         let folder = tempfile::tempdir().unwrap();
         let path = |name: &str| folder.path().join(name);
         let to = |generations: u32| {
-            config(&format!("population = 12\nseed = 4\nvariant = '{variant}'\ngenerations = {generations}"))
+            config(&format!(
+                "population = 12\nseed = 4\nvariant = '{variant}'\ngenerations = {generations}"
+            ))
         };
         run(&path("whole"), &to(9), &Options::default()).unwrap();
         for name in ["from the checkpoint", "from the log"] {
@@ -131,11 +134,16 @@ fn a_resumed_run_counts_on() {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().join("run");
     let pause = Duration::from_millis(5);
-    let first =
-        run(&root, &config("population = 6\ngenerations = 2"), &Options { pause, ..Options::default() }).unwrap();
+    let first = run(
+        &root,
+        &config("population = 6\ngenerations = 2"),
+        &Options { pause, ..Options::default() },
+    )
+    .unwrap();
     let log = ObservationLog::read(&root.join("observations/log")).unwrap();
     let second = resume(&root, "generations = 3", &Options::default()).unwrap();
-    // What the first run had used when it recorded its last evaluation: the resumed run's clock goes on from there.
+    // What the first run had used when it recorded its last evaluation: the resumed run's clock
+    // goes on from there.
     assert!(log.spent().wall_seconds > 0.0);
     assert!(second.summary.wall_seconds >= log.spent().wall_seconds);
     assert!(second.summary.total_core_seconds >= log.spent().core_seconds);

@@ -1,6 +1,8 @@
 //! Why a run stops, and what it leaves.
 
-use crate::support::scripted::{Fault, Options, assert_same_results, config, read, replay, resume, run};
+use crate::support::scripted::{
+    Fault, Options, assert_same_results, config, read, replay, resume, run,
+};
 use crate::support::timing::{option, wait_until, with_enough_time};
 use mulstringfuzz::campaign::{Confirm, StopReason};
 use mulstringfuzz::evaluate::individual::Timed;
@@ -18,7 +20,12 @@ fn a_budget_is_kept_and_results_are_complete() {
     let options = Options { pause: Duration::from_millis(20), ..Options::default() };
     let root = with_enough_time(Duration::from_millis(400), |budget| {
         let (root, started) = (folder.path().join(option(budget)), Instant::now());
-        let report = run(&root, &config(&format!("population = 10\nbudget = '{}'", option(budget))), &options).unwrap();
+        let report = run(
+            &root,
+            &config(&format!("population = 10\nbudget = '{}'", option(budget))),
+            &options,
+        )
+        .unwrap();
         assert_eq!(report.reason, StopReason::Budget);
         assert!(started.elapsed() >= budget);
         (report.summary.evaluations > 0).then_some(root)
@@ -67,8 +74,14 @@ fn column(root: &std::path::Path, file: &str, name: &str) -> Vec<f64> {
 #[test]
 fn a_solver_budget_counts_what_the_variant_needs_and_ends_within_the_generation() {
     let folder = tempfile::tempdir().unwrap();
-    // An evaluation takes 0.3 s of observed runs and 0.05 s of the reference, which not all searches need.
-    let needs = [("default", 0.35), ("only-time", 0.3), ("stringfuzz", 0.0), ("stringfuzz-runtime-difference", 0.05)];
+    // An evaluation takes 0.3 s of observed runs and 0.05 s of the reference, which not all
+    // searches need.
+    let needs = [
+        ("default", 0.35),
+        ("only-time", 0.3),
+        ("stringfuzz", 0.0),
+        ("stringfuzz-runtime-difference", 0.05),
+    ];
     for (variant, needed) in needs {
         let root = folder.path().join(variant);
         let text = format!("population = 10\nsolver-budget = '40s'\nvariant = '{variant}'");
@@ -79,15 +92,24 @@ fn a_solver_budget_counts_what_the_variant_needs_and_ends_within_the_generation(
         let total: f64 = charged.iter().sum();
         let before = column(&root, "generations.csv", "charged_seconds");
         let before = before.len().checked_sub(2).map_or(0.0, |last_but_one| before[last_but_one]);
-        assert!(total >= 40.0 && before < 40.0, "{variant}: {before} before the last generation, {total} after");
+        assert!(
+            total >= 40.0 && before < 40.0,
+            "{variant}: {before} before the last generation, {total} after"
+        );
         assert!((report.summary.charged_seconds - total).abs() < 1e-9);
         let solver = column(&root, "evaluations.csv", "solver_seconds");
         for (charged, solver) in charged.iter().zip(&solver) {
-            assert!((solver - charged - (0.35 - needed)).abs() < 1e-9, "{variant}: {charged} of {solver}");
+            assert!(
+                (solver - charged - (0.35 - needed)).abs() < 1e-9,
+                "{variant}: {charged} of {solver}"
+            );
         }
         let more = crate::support::scripted::resume(&root, "", &options).unwrap();
         assert_eq!(more.reason, StopReason::Budget);
-        assert_eq!(more.summary.evaluations, report.summary.evaluations, "a spent budget pays for nothing more");
+        assert_eq!(
+            more.summary.evaluations, report.summary.evaluations,
+            "a spent budget pays for nothing more"
+        );
         let again = folder.path().join(format!("{variant}-again"));
         crate::support::scripted::replay(&root, &again, &options).unwrap();
         assert_eq!(read(&root, "generations.csv"), read(&again, "generations.csv"));
@@ -118,8 +140,12 @@ fn an_interrupt_leaves_results_and_a_run_to_resume() {
 fn stagnation_ends_a_run() {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().join("run");
-    let report =
-        run(&root, &config("population = 4\nstagnation = 3\nvariant = 'stringfuzz'"), &Options::default()).unwrap();
+    let report = run(
+        &root,
+        &config("population = 4\nstagnation = 3\nvariant = 'stringfuzz'"),
+        &Options::default(),
+    )
+    .unwrap();
     assert_eq!(report.reason, StopReason::Stagnation);
 }
 
@@ -143,12 +169,21 @@ impl Confirm for Sceptic {
             command: "reference".into(),
             seed: None,
             limit_seconds: 2.0,
-            timed: Timed { answer: Answer::Sat, cpu_seconds: 0.001, wall_seconds: 0.001, peak_memory_bytes: 0 },
+            timed: Timed {
+                answer: Answer::Sat,
+                cpu_seconds: 0.001,
+                wall_seconds: 0.001,
+                peak_memory_bytes: 0,
+            },
         };
         on_run(&run);
         let first = self.0.fetch_add(1, Ordering::Relaxed) == 0;
         let reason = if first { Reason::TargetEnds(Answer::Sat) } else { Reason::Unverified };
-        Ok(Verdict::NotConfirmed(Box::new(NotConfirmed { reason, runs: vec![run], contradictions: vec![] })))
+        Ok(Verdict::NotConfirmed(Box::new(NotConfirmed {
+            reason,
+            runs: vec![run],
+            contradictions: vec![],
+        })))
     }
 
     fn report(&self, _: &Script, _: &Confirmed) -> String {
@@ -163,8 +198,10 @@ fn candidates_are_saved_at_once_and_confirmed_within_the_share() {
     let sceptic = Sceptic::default();
     let options = Options { confirm: Some(&sceptic), ..Options::default() };
     let report = run(&root, &config("population = 20\ngenerations = 3"), &options).unwrap();
-    let folders: Vec<_> =
-        std::fs::read_dir(root.join("candidates")).unwrap().map(|entry| entry.unwrap().path()).collect();
+    let folders: Vec<_> = std::fs::read_dir(root.join("candidates"))
+        .unwrap()
+        .map(|entry| entry.unwrap().path())
+        .collect();
     assert!(folders.len() > 1, "the scripted solver times out on one script of ten");
     for folder in &folders {
         for name in ["instance.smt2", "runs.csv", "report.md", "defect.json"] {
@@ -175,7 +212,10 @@ fn candidates_are_saved_at_once_and_confirmed_within_the_share() {
     assert_eq!(report.summary.candidates, folders.len() as u64 - 1);
     assert_eq!(report.summary.defects, 0, "nothing was confirmed");
     let runs = read(&root, "candidates/001/runs.csv");
-    assert!(runs.starts_with("purpose,solver,version,command,seed,limit_seconds,answer,cpu_seconds"), "{runs}");
+    assert!(
+        runs.starts_with("purpose,solver,version,command,seed,limit_seconds,answer,cpu_seconds"),
+        "{runs}"
+    );
     assert_eq!(runs.matches("\nsearch,").count(), 2, "{runs}");
     assert!(runs.contains("\nreference 1,reference,1"), "{runs}");
 }
@@ -189,13 +229,19 @@ fn a_replay_takes_over_how_confirmations_ended() {
     let before = run(&root, &config("population = 20\ngenerations = 3"), &options).unwrap().summary;
     let asked = sceptic.0.load(Ordering::Relaxed);
     let after = replay(&root, &again, &Options { jobs: 1, ..Options::default() }).unwrap().summary;
-    assert_eq!((after.defects, after.candidates, after.refuted), (before.defects, before.candidates, before.refuted));
+    assert_eq!(
+        (after.defects, after.candidates, after.refuted),
+        (before.defects, before.candidates, before.refuted)
+    );
     assert_eq!(after.evaluations_per_minute, 0.0, "nothing ran whose speed could be told");
     assert_eq!(sceptic.0.load(Ordering::Relaxed), asked, "nobody is asked again");
     let refuted = |root: &std::path::Path| {
-        let folders = std::fs::read_dir(root.join("candidates")).unwrap().map(|entry| entry.unwrap().path());
+        let folders =
+            std::fs::read_dir(root.join("candidates")).unwrap().map(|entry| entry.unwrap().path());
         let mut states = folders.map(|folder| read(&folder, "defect.json"));
-        states.find(|state| state.contains("refuted")).map(|state| state.lines().skip(2).collect::<String>())
+        states
+            .find(|state| state.contains("refuted"))
+            .map(|state| state.lines().skip(2).collect::<String>())
     };
     assert_eq!(refuted(&root), refuted(&again));
     assert!(refuted(&again).is_some());
@@ -210,8 +256,10 @@ fn a_fault_of_ours_on_some_individuals_ends_nothing_and_keeps_their_scripts() {
     assert_eq!(report.reason, StopReason::Generations);
     let failed = report.summary.internal_errors;
     assert!(failed > 0 && report.summary.invalid >= failed, "{:?}", report.summary);
-    let scripts: Vec<_> =
-        std::fs::read_dir(root.join("internal-errors")).unwrap().map(|entry| entry.unwrap().path()).collect();
+    let scripts: Vec<_> = std::fs::read_dir(root.join("internal-errors"))
+        .unwrap()
+        .map(|entry| entry.unwrap().path())
+        .collect();
     assert_eq!(scripts.len() as u64, failed);
     let script = std::fs::read_to_string(&scripts[0]).unwrap();
     assert!(script.starts_with("; a fault of ours") && script.contains("(check-sat)"), "{script}");
@@ -224,12 +272,17 @@ fn a_run_whose_reference_refuses_everything_ends_with_its_words() {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().join("run");
     let options = Options { fault: Fault::Refuses, ..Options::default() };
-    let error = run(&root, &config("population = 20\ngenerations = 3"), &options).unwrap_err().to_string();
+    let error =
+        run(&root, &config("population = 20\ngenerations = 3"), &options).unwrap_err().to_string();
     assert_eq!(
         error,
-        "the reference refuses 20 of 20 scripts of generation 0; its last message: error ((error \"no such option\"))"
+        "the reference refuses 20 of 20 scripts of generation 0; its last message: error ((error \
+         \"no such option\"))"
     );
-    assert!(read(&root, "summary.json").contains("\"stop_reason\": \"failed\""), "what was measured is kept");
+    assert!(
+        read(&root, "summary.json").contains("\"stop_reason\": \"failed\""),
+        "what was measured is kept"
+    );
     // Somebody has mended the reference: what was refused stays so, and the run goes on.
     let report = resume(&root, "", &Options::default()).unwrap();
     assert_eq!(report.reason, StopReason::Generations);
@@ -240,8 +293,12 @@ fn no_share_still_owes_one_confirmation() {
     let folder = tempfile::tempdir().unwrap();
     let sceptic = Sceptic::default();
     let options = Options { confirm: Some(&sceptic), ..Options::default() };
-    run(&folder.path().join("run"), &config("population = 20\ngenerations = 3\n[confirm]\nshare = 0.0"), &options)
-        .unwrap();
+    run(
+        &folder.path().join("run"),
+        &config("population = 20\ngenerations = 3\n[confirm]\nshare = 0.0"),
+        &options,
+    )
+    .unwrap();
     assert_eq!(sceptic.0.load(Ordering::Relaxed), 1);
 }
 
@@ -254,7 +311,12 @@ fn seeds_come_first_and_the_rest_is_generated() {
     let script = parse(text, "a.smt2", &ParseOptions::default()).unwrap();
     // The same seed under another name is one individual.
     let seeds = vec![("a.smt2".to_owned(), script.clone()), ("b.smt2".to_owned(), script)];
-    run(&root, &config("population = 5\ngenerations = 0"), &Options { seeds, ..Options::default() }).unwrap();
+    run(
+        &root,
+        &config("population = 5\ngenerations = 0"),
+        &Options { seeds, ..Options::default() },
+    )
+    .unwrap();
     let rows = read(&root, "evaluations.csv");
     assert_eq!(rows.lines().filter(|row| row.contains(",seed,")).count(), 1, "{rows}");
     assert_eq!(rows.lines().filter(|row| row.contains(",generated,")).count(), 4, "{rows}");

@@ -24,9 +24,12 @@ pub(crate) fn opinions(solver: &Solver, equations: &[&str]) -> Vec<Opinion> {
     while opinions.len() < equations.len() {
         let first = opinions.len();
         let text = script(&equations[first..]);
-        let (answer, run) = solver.solve(&text, &Limits::cpu(CPU_SECONDS), &Interrupt::new()).expect("the solver runs");
+        let (answer, run) = solver
+            .solve(&text, &Limits::cpu(CPU_SECONDS), &Interrupt::new())
+            .expect("the solver runs");
         // The part before the first mark is about options.
-        let sections: Vec<String> = run.stdout_text().split("@equation").skip(1).map(str::to_owned).collect();
+        let sections: Vec<String> =
+            run.stdout_text().split("@equation").skip(1).map(str::to_owned).collect();
         for section in &sections {
             opinions.push(opinion(&run, section, &answer));
         }

@@ -42,13 +42,22 @@ impl Tally {
     /// The table, and below it what needs an explanation.
     pub(crate) fn shown(&self, domain: &str) -> String {
         let mut text = format!("{domain}\n");
-        text += "operator            drawn occurs free gave-up 3 of 3 2 of 3 1 of 3 none contradicted\n";
+        text += "operator            drawn occurs free gave-up 3 of 3 2 of 3 1 of 3 none \
+                 contradicted\n";
         let mut all = Counts::default();
         let line = |text: &mut String, name: &str, counts: &Counts| {
-            let Counts { drawn, occurs, free, gave_up, confirmed: [none, one, two, three], contradicted } = counts;
+            let Counts {
+                drawn,
+                occurs,
+                free,
+                gave_up,
+                confirmed: [none, one, two, three],
+                contradicted,
+            } = counts;
             writeln!(
                 text,
-                "{name:<19} {drawn:>5} {occurs:>6} {free:>4} {gave_up:>7} {three:>6} {two:>6} {one:>6} {none:>4} {contradicted:>12}"
+                "{name:<19} {drawn:>5} {occurs:>6} {free:>4} {gave_up:>7} {three:>6} {two:>6} \
+                 {one:>6} {none:>4} {contradicted:>12}"
             )
             .expect("a text");
         };
@@ -65,7 +74,8 @@ impl Tally {
         }
         line(&mut text, "all", &all);
         for Contradiction { solver, equation, fault } in &self.contradictions {
-            writeln!(text, "{solver} contradicts {equation}: {}", fault.unwrap_or("NOT EXPLAINED")).expect("a text");
+            writeln!(text, "{solver} contradicts {equation}: {}", fault.unwrap_or("NOT EXPLAINED"))
+                .expect("a text");
         }
         for ((solver, why), (count, example)) in &self.unsure {
             writeln!(text, "{solver} is unsure {count} times: {why}: {example}").expect("a text");

@@ -15,14 +15,23 @@ const NO_SEARCH: &str = "--generations 0 --pop 2 --no-confirm --no-triage --no-h
 #[test]
 fn the_default_search_replays_and_goes_on_as_it_began() {
     let left = left();
-    assert!(left.read("work/config.toml").contains(r#"variant = "diverse""#), "the release could not name it");
+    assert!(
+        left.read("work/config.toml").contains(r#"variant = "diverse""#),
+        "the release could not name it"
+    );
     assert_eq!(left.printed_json("status work")["runs"][0]["variant"], "work");
     left.assert_replays("work", "again");
-    assert_eq!(left.printed_json(&format!("fuzz --config work/config.toml {NO_SEARCH} --out same"))["variant"], "work");
+    assert_eq!(
+        left.printed_json(&format!("fuzz --config work/config.toml {NO_SEARCH} --out same"))["variant"],
+        "work"
+    );
 
     left.assert_resumes("work");
     std::fs::rename(left.path("work/config.toml"), left.path("copy.toml")).expect("a move");
-    assert_eq!(left.printed_json(&format!("fuzz --config copy.toml {NO_SEARCH} --out copy"))["variant"], "work");
+    assert_eq!(
+        left.printed_json(&format!("fuzz --config copy.toml {NO_SEARCH} --out copy"))["variant"],
+        "work"
+    );
     assert!(left.read("copy/config.toml").contains(r#"further-references = ["small-models"]"#));
 }
 

@@ -1,6 +1,8 @@
-//! Promise 1 for the program: every subcommand, flag, exit code, file name, JSON key and CSV column of a release is still there.
+//! Promise 1 for the program: every subcommand, flag, exit code, file name, JSON key and CSV column
+//! of a release is still there.
 //!
-//! An interface is a list of lines. The snapshots beside this file are those of the releases; they never change.
+//! An interface is a list of lines. The snapshots beside this file are those of the releases; they
+//! never change.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -13,17 +15,28 @@ use super::{Left, RELEASES, files, fixtures};
 
 type Interface = BTreeSet<String>;
 
-/// What the first release offered and the second replaced, so that no program can offer both: the beginnings of such lines, each
-/// with the words by which `docs/reference/releases.md` gives its upgrade step.
+/// What the first release offered and the second replaced, so that no program can offer both: the
+/// beginnings of such lines, each with the words by which `docs/reference/releases.md` gives its
+/// upgrade step.
 const REPLACED: [(&str, &str); 3] = [
     ("key TRIAGE/triage.json []", "`triage.json`"),
     ("key printed/triage.json []", "`triage --json`"),
     ("place searches/tables/results.csv", "`tables/results.csv`"),
 ];
 
-/// Objects whose keys chance decides: names of solvers, seeds and answers, and which law of growth fits.
-const MAPS: [&str; 9] =
-    [".answers", ".answers.*", ".accused", ".accused.*", ".logics", ".logics.*", ".findings", ".asked", ".law"];
+/// Objects whose keys chance decides: names of solvers, seeds and answers, and which law of growth
+/// fits.
+const MAPS: [&str; 9] = [
+    ".answers",
+    ".answers.*",
+    ".accused",
+    ".accused.*",
+    ".logics",
+    ".logics.*",
+    ".findings",
+    ".asked",
+    ".law",
+];
 
 /// The folders whose contents chance decides.
 const BY_CHANCE: [&str; 2] = ["default", "work"];
@@ -35,24 +48,42 @@ fn interface(folder: &Path) -> Interface {
         let path = file.strip_prefix(folder).expect("inside").to_str().expect("UTF-8");
         let text = || fs::read_to_string(&file).expect("text");
         if let Some(name) = path.strip_prefix("help/mulstringfuzz") {
-            options(&format!("mulstringfuzz{}", name.trim_end_matches(".txt").replace('_', " ")), &text(), &mut lines);
+            options(
+                &format!("mulstringfuzz{}", name.trim_end_matches(".txt").replace('_', " ")),
+                &text(),
+                &mut lines,
+            );
         } else if path == "exit-codes.txt" {
             lines.extend(text().lines().map(|line| format!("exit {line}")));
         } else if let Some(name) = public_name(path) {
             lines.insert(format!("file {name}"));
             match file.extension().and_then(|extension| extension.to_str()) {
-                Some("json") => keys(&format!("key {name} "), &serde_json::from_str(&text()).expect(path), &mut lines),
-                // Every release that has a defect store says that its lines may change with the format.
-                Some("jsonl") if !path.ends_with("log.jsonl") && !path.ends_with("defects.jsonl") => {
+                Some("json") => keys(
+                    &format!("key {name} "),
+                    &serde_json::from_str(&text()).expect(path),
+                    &mut lines,
+                ),
+                // Every release that has a defect store says that its lines may change with the
+                // format.
+                Some("jsonl")
+                    if !path.ends_with("log.jsonl") && !path.ends_with("defects.jsonl") =>
+                {
                     for line in text().lines() {
-                        keys(&format!("key {name} "), &serde_json::from_str(line).expect(path), &mut lines);
+                        keys(
+                            &format!("key {name} "),
+                            &serde_json::from_str(line).expect(path),
+                            &mut lines,
+                        );
                     }
                 }
                 Some("csv") => {
                     let text = text();
                     let header = text.lines().next().unwrap_or_default().split(',');
                     for (column, place) in header.zip(1..) {
-                        lines.extend([format!("column {name} {column}"), format!("place {name} {place:02} {column}")]);
+                        lines.extend([
+                            format!("column {name} {column}"),
+                            format!("place {name} {place:02} {column}"),
+                        ]);
                     }
                 }
                 _ => {}
@@ -62,8 +93,9 @@ fn interface(folder: &Path) -> Interface {
     lines
 }
 
-/// The name of a file without what chance decides: its number or hash, and which run, hunt or triage has it. None of files that only
-/// this program reads, and of the folders whose contents are chance.
+/// The name of a file without what chance decides: its number or hash, and which run, hunt or
+/// triage has it. None of files that only this program reads, and of the folders whose contents are
+/// chance.
 fn public_name(path: &str) -> Option<String> {
     let steps: Vec<&str> = path.split('/').collect();
     if steps.contains(&"observations")
@@ -74,13 +106,20 @@ fn public_name(path: &str) -> Option<String> {
         return None;
     }
     if let ["exported", name] = steps[..] {
-        return Some(format!("exported/fuzz-HASH.{}", name.strip_prefix("fuzz-")?.split_once('.')?.1));
+        return Some(format!(
+            "exported/fuzz-HASH.{}",
+            name.strip_prefix("fuzz-")?.split_once('.')?.1
+        ));
     }
     let last = |name: &str| steps.iter().rposition(|step| *step == name);
     let (kind, rest) = match (last("hunt"), last("triage"), &steps[..]) {
         (Some(at), ..) => ("HUNT", &steps[at + 1..]),
         (_, Some(at), _) => ("TRIAGE", &steps[at + 1..]),
-        (.., ["paper" | "confirmed" | "witnessed", rest @ ..] | ["searches", "runs", _, _, rest @ ..]) => ("RUN", rest),
+        (
+            ..,
+            ["paper" | "confirmed" | "witnessed", rest @ ..]
+            | ["searches", "runs", _, _, rest @ ..],
+        ) => ("RUN", rest),
         _ => (steps[0], &steps[1..]),
     };
     let numbered = |step: &&str| match step.find(|character: char| !character.is_ascii_digit()) {
@@ -104,16 +143,23 @@ fn options(command: &str, help: &str, lines: &mut Interface) {
                 lines.insert(format!("flag {command} {option}{value}"));
             }
         }
-        let listed = text.split_once("[possible values: ").map(|(_, list)| list.trim_end_matches(']'));
-        let values =
-            listed.or_else(|| text.strip_prefix("- ")?.split(':').next()).into_iter().flat_map(|list| list.split(", "));
-        lines.extend(values.map(|value| format!("value {command} {option} {}", value.trim_end_matches(','))));
+        let listed =
+            text.split_once("[possible values: ").map(|(_, list)| list.trim_end_matches(']'));
+        let values = listed
+            .or_else(|| text.strip_prefix("- ")?.split(':').next())
+            .into_iter()
+            .flat_map(|list| list.split(", "));
+        lines.extend(
+            values.map(|value| format!("value {command} {option} {}", value.trim_end_matches(','))),
+        );
     }
 }
 
 fn keys(path: &str, value: &Value, lines: &mut Interface) {
     match value {
-        Value::Array(items) => items.iter().for_each(|item| keys(&format!("{path}[]"), item, lines)),
+        Value::Array(items) => {
+            items.iter().for_each(|item| keys(&format!("{path}[]"), item, lines))
+        }
         Value::Object(fields) => {
             let is_map = MAPS.iter().any(|map| path.ends_with(map));
             for (key, inner) in fields {
@@ -129,17 +175,26 @@ fn keys(path: &str, value: &Value, lines: &mut Interface) {
 #[test]
 fn the_recorded_lists_are_those_of_the_releases() {
     for left in Left::by_every_release() {
-        insta::assert_snapshot!(left.release, Vec::from_iter(interface(left.folder.path())).join("\n"));
+        insta::assert_snapshot!(
+            left.release,
+            Vec::from_iter(interface(left.folder.path())).join("\n")
+        );
     }
 }
 
 /// What the releases have that `today` lacks, of the lines that begin with one of `kinds`.
 fn lost(today: &Interface, kinds: &[&str]) -> Vec<String> {
     let lost_of = |release| {
-        let is_replaced = |line: &str| release == RELEASES[0] && REPLACED.iter().any(|(old, _)| line.starts_with(old));
+        let is_replaced = |line: &str| {
+            release == RELEASES[0] && REPLACED.iter().any(|(old, _)| line.starts_with(old))
+        };
         let recorded = interface(Left::by(release).folder.path());
-        let lost = recorded.difference(today).filter(|line| kinds.iter().any(|kind| line.starts_with(kind)));
-        lost.filter(|line| !is_replaced(line)).map(|line| format!("{release}: {line}")).collect::<Vec<_>>()
+        let lost = recorded
+            .difference(today)
+            .filter(|line| kinds.iter().any(|kind| line.starts_with(kind)));
+        lost.filter(|line| !is_replaced(line))
+            .map(|line| format!("{release}: {line}"))
+            .collect::<Vec<_>>()
     };
     RELEASES.into_iter().flat_map(lost_of).collect()
 }
@@ -150,7 +205,12 @@ fn today(arguments: &[&str]) -> Interface {
     let program = Path::new(env!("CARGO_BIN_EXE_mulstringfuzz")).parent().expect("a folder");
     let path = format!("{}:{}", program.display(), std::env::var("PATH").expect("a PATH"));
     let mut scenario = Command::new(fixtures().join("scenario.sh"));
-    let ended = scenario.args(arguments).current_dir(folder.path()).env("PATH", path).output().expect("it starts");
+    let ended = scenario
+        .args(arguments)
+        .current_dir(folder.path())
+        .env("PATH", path)
+        .output()
+        .expect("it starts");
     assert!(ended.status.success(), "{}", String::from_utf8_lossy(&ended.stderr));
     interface(folder.path())
 }
@@ -171,6 +231,9 @@ fn every_exit_code_file_key_and_column_of_a_release_is_still_there() {
 fn what_cannot_be_kept_has_an_upgrade_step() {
     let manual = include_str!("../../../docs/reference/releases.md");
     for (line, words) in REPLACED {
-        assert!(manual.contains(words), "docs/reference/releases.md does not say what to do about {line}");
+        assert!(
+            manual.contains(words),
+            "docs/reference/releases.md does not say what to do about {line}"
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! Promise 1 for the library: what the first release offered and a later one had moved or removed. `scripts/api.sh` compares
-//! everything else with the last release.
+//! Promise 1 for the library: what the first release offered and a later one had moved or removed.
+//! `scripts/api.sh` compares everything else with the last release.
 
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::path::Path;
@@ -59,9 +59,13 @@ fn items_of_the_first_release_work_at_their_paths() {
     assert_eq!(Ink::Alarm.light(), [0xd5, 0x5e, 0x00]);
     assert!(BEYOND_THE_STANDARD.iter().all(|name| REJECTED_BY_PAPER_PAIR.contains(name)));
     let text = SelfTest::Strings.script();
-    assert_eq!(text, "(set-logic ALL)\n(declare-fun x () String)\n(assert (= x \"a\"))\n(check-sat)\n");
+    assert_eq!(
+        text,
+        "(set-logic ALL)\n(declare-fun x () String)\n(assert (= x \"a\"))\n(check-sat)\n"
+    );
     assert_eq!(questions_only(&read(&format!("{text}(get-model)"))), questions_only(&read(text)));
-    let list = overview(&[], 1, &[("quick".into(), "it is answered".into())], Some("It was stopped."));
+    let list =
+        overview(&[], 1, &[("quick".into(), "it is answered".into())], Some("It was stopped."));
     assert!(list.contains("it is answered") && list.ends_with("It was stopped.\n"), "{list}");
 }
 
@@ -80,7 +84,8 @@ fn methods_of_the_first_release_read_its_results() {
 fn the_string_generator_needs_no_trait_in_scope() {
     let fragment = Fragment::paper();
     let generator = StringGenerator::new(Parameters::default(), &fragment);
-    let (mut script, mut reused) = (generator.generate(&mut rng_for(1, 0, 0)), read("(assert true)"));
+    let (mut script, mut reused) =
+        (generator.generate(&mut rng_for(1, 0, 0)), read("(assert true)"));
     generator.generate_into(&mut reused, &mut rng_for(1, 0, 0));
     assert_eq!(script, reused);
     assert_eq!(fragment.admits(&script), Ok(()));
@@ -89,7 +94,9 @@ fn the_string_generator_needs_no_trait_in_scope() {
     let (terms, (variable, _)) = (&mut script.terms, scope.all().next().expect("a variable"));
     let assertion = generator.assertion(terms, &scope, rng);
     assert_eq!(terms.sort(assertion), Sort::BOOL);
-    let using = generator.assertion_using(terms, &scope, variable, rng).expect("an operator takes its sort");
+    let using = generator
+        .assertion_using(terms, &scope, variable, rng)
+        .expect("an operator takes its sort");
     assert!(terms.contains(using, variable));
     let number = generator.term(terms, &scope, Sort::INT, 2, rng).expect("a sort of the logic");
     assert_eq!(terms.sort(number), Sort::INT);
@@ -99,10 +106,12 @@ fn the_string_generator_needs_no_trait_in_scope() {
 fn a_pool_builds_regular_languages_and_answers_questions_about_them() {
     let word = |text: &str| text.chars().map(u32::from).collect::<Vec<u32>>();
     let (mut pool, budget) = (Regexes::new(), &mut Budget::default());
-    let (a, b, both) = (pool.literal(&word("a")), pool.literal(&word("b")), pool.range(&word("a"), &word("b")));
+    let (a, b, both) =
+        (pool.literal(&word("a")), pool.literal(&word("b")), pool.range(&word("a"), &word("b")));
     assert_eq!(pool.union(&[a, b]), both);
     assert_eq!(pool.complement(Regex::NONE), Regex::ALL);
-    let (ab, only_b, neither) = (pool.concat(&[a, b]), pool.difference(both, a), pool.intersection(&[a, b]));
+    let (ab, only_b, neither) =
+        (pool.concat(&[a, b]), pool.difference(both, a), pool.intersection(&[a, b]));
     assert_eq!(pool.equivalent(only_b, b, budget), Ok(true));
     assert_eq!(pool.is_empty(neither, budget), Ok(true));
     assert_eq!(pool.derivative(a, u32::from('a'), budget), Ok(Regex::EPSILON));
@@ -126,15 +135,23 @@ fn a_pool_builds_regular_languages_and_answers_questions_about_them() {
 #[test]
 fn storm_lists_its_usable_seeds_and_begins_with_the_model_that_is_set() {
     let seeds = vec![
-        ("overloaded".to_owned(), read("(declare-const x Int)(reset)(declare-const x Bool)(assert x)")),
-        ("usable".to_owned(), read("(declare-const n Int)(assert (let ((m n)) (> m 7)))(check-sat)")),
+        (
+            "overloaded".to_owned(),
+            read("(declare-const x Int)(reset)(declare-const x Bool)(assert x)"),
+        ),
+        (
+            "usable".to_owned(),
+            read("(declare-const n Int)(assert (let ((m n)) (> m 7)))(check-sat)"),
+        ),
     ];
-    let settings = StormSettings { bounds: Bounds::default(), incremental: 0.0, instances: None, seed: 1 };
+    let settings =
+        StormSettings { bounds: Bounds::default(), incremental: 0.0, instances: None, seed: 1 };
     let mut storm = Storm::new(&seeds, settings);
     let [(name, script)] = storm.prepared() else { panic!("one seed is usable") };
     assert_eq!((name.as_str(), script), ("usable", &read("(declare-const n Int)(assert (> n 7))")));
 
-    let (n, value, mut model) = (Symbol::new("n"), Value::Int(123_456.into()), Interpretation::new());
+    let (n, value, mut model) =
+        (Symbol::new("n"), Value::Int(123_456.into()), Interpretation::new());
     model.set(n, value.clone());
     storm.set_model(0, model);
     let has_the_model = |round| {
@@ -149,7 +166,8 @@ fn storm_lists_its_usable_seeds_and_begins_with_the_model_that_is_set() {
 fn a_formula_of_storm_has_three_fields() {
     let seed = read("(declare-const p Bool)(assert p)");
     let term = seed.assertions().next().expect("an assertion");
-    let pools = Pools::of(seed, Bounds::default(), |_| Some(true), &mut rng_for(1, 0, 0)).expect("a fragment");
+    let pools = Pools::of(seed, Bounds::default(), |_| Some(true), &mut rng_for(1, 0, 0))
+        .expect("a fragment");
     assert_eq!(pools.initial(), [Formula { term, holds: true, depth: 0 }]);
 }
 
@@ -179,14 +197,19 @@ fn a_chart_has_a_frame_and_the_font_measures_texts() {
     assert_eq!([top, right, bottom].map(f64::round), [12.0, 370.0, 254.0]);
 
     let letters = Letters::built_in().expect("the font");
-    assert!((22.0..31.0).contains(&letters.width("1.0 s", 12.0)), "{}", letters.width("1.0 s", 12.0));
+    assert!(
+        (22.0..31.0).contains(&letters.width("1.0 s", 12.0)),
+        "{}",
+        letters.width("1.0 s", 12.0)
+    );
     assert!(letters.width("i", 12.0) < letters.width("m", 12.0));
     assert!(PngError::from(ab_glyph::InvalidFont).to_string().ends_with("the font cannot be read"));
 }
 
 #[test]
 fn configurations_of_hunts_are_compared() {
-    let spec = Spec::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments/storm.toml")).expect("a spec");
+    let spec = Spec::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments/storm.toml"))
+        .expect("a spec");
     let plan = spec.plan("smoke").expect("a plan");
     let Runs::Hunts(hunts) = &plan.runs else { panic!("hunts") };
     let config = hunts.config(&plan.arms[0]).expect("a configuration");

@@ -10,7 +10,8 @@ use super::{Left, files};
 use crate::support::installed::{built, solver};
 
 /// The runs that a release left.
-const RUNS: [&str; 4] = ["paper", "default", "searches/runs/no-coverage/001", "searches/runs/stringfuzz/001"];
+const RUNS: [&str; 4] =
+    ["paper", "default", "searches/runs/no-coverage/001", "searches/runs/stringfuzz/001"];
 /// Limits at which the stored defects are slow.
 const LIMITS: &str = "--limit 400ms --confirm-limit 400ms --no-explain";
 
@@ -18,8 +19,9 @@ impl Left {
     /// The files below a folder, if it is there, with their bytes.
     fn contents(&self, folder: &str) -> BTreeMap<PathBuf, Vec<u8>> {
         let root = self.path(folder);
-        let read =
-            |file: PathBuf| (file.strip_prefix(&root).expect("inside").to_owned(), fs::read(&file).expect("a file"));
+        let read = |file: PathBuf| {
+            (file.strip_prefix(&root).expect("inside").to_owned(), fs::read(&file).expect("a file"))
+        };
         root.is_dir().then(|| files(&root)).into_iter().flatten().map(read).collect()
     }
 
@@ -28,7 +30,8 @@ impl Left {
         fs::read_dir(self.path(folder)).map_or(0, Iterator::count)
     }
 
-    /// Leaves a run as if it had been killed: without its results, and without the end of its last generation.
+    /// Leaves a run as if it had been killed: without its results, and without the end of its last
+    /// generation.
     pub(super) fn kill(&self, run: &str) {
         for name in ["summary.json", "front.csv", "coverage.csv"] {
             fs::remove_file(self.path(run).join(name)).expect("a result");
@@ -46,26 +49,41 @@ impl Left {
         fs::write(self.path(run).join("observations/log"), &log[..last]).expect("writable");
     }
 
-    /// Lets today's program breed other scripts for a run than its release did, as another generator would.
+    /// Lets today's program breed other scripts for a run than its release did, as another
+    /// generator would.
     fn breed_others(&self, run: &str) {
         let config = self.read(&format!("{run}/config.toml"));
         assert!(config.contains("\nseed = "));
-        fs::write(self.path(run).join("config.toml"), config.replace("\nseed = ", "\nseed = 1")).expect("writable");
+        fs::write(self.path(run).join("config.toml"), config.replace("\nseed = ", "\nseed = 1"))
+            .expect("writable");
     }
 
     /// Resumes a run for five further evaluations, and checks that nothing of it is lost.
     pub(super) fn assert_resumes(&self, run: &str) {
         let rows = self.read(&format!("{run}/evaluations.csv"));
-        let found = |left: &Left| left.count(&format!("{run}/defects")) + left.count(&format!("{run}/candidates"));
+        let found = |left: &Left| {
+            left.count(&format!("{run}/defects")) + left.count(&format!("{run}/candidates"))
+        };
         let (defects, before, wanted) =
             (self.contents(&format!("{run}/defects")), found(self), rows.lines().count() - 1 + 5);
         let summary = self.printed_json(&format!(
-            "fuzz --resume {run} --evaluations {wanted} --generations 99 --solver-budget 1h --no-confirm --no-triage --no-hunt"
+            "fuzz --resume {run} --evaluations {wanted} --generations 99 --solver-budget 1h \
+             --no-confirm --no-triage --no-hunt"
         ));
         let after = self.read(&format!("{run}/evaluations.csv"));
-        assert!(measured(&after).starts_with(&measured(&rows)), "{run}: the evaluations stay:\n{rows}\n{after}");
-        assert_eq!((&summary["evaluations"], after.lines().count() - 1), (&wanted.into(), wanted), "{run}");
-        assert!(found(self) >= before && self.contents(&format!("{run}/defects")) == defects, "{run}");
+        assert!(
+            measured(&after).starts_with(&measured(&rows)),
+            "{run}: the evaluations stay:\n{rows}\n{after}"
+        );
+        assert_eq!(
+            (&summary["evaluations"], after.lines().count() - 1),
+            (&wanted.into(), wanted),
+            "{run}"
+        );
+        assert!(
+            found(self) >= before && self.contents(&format!("{run}/defects")) == defects,
+            "{run}"
+        );
         assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 5\n");
         self.assert_replays(run, &format!("{}-resumed", run.replace('/', "-")));
     }
@@ -74,17 +92,32 @@ impl Left {
         let stored = self.contents(run);
         let summary = self.printed_json(&format!("fuzz --replay {run} --out {out}"));
         assert!(self.contents(run) == stored, "{run}: a replay changes nothing of it");
-        for table in ["evaluations.csv", "generations.csv", "front.csv", "coverage.csv", "suspects.csv"] {
-            assert_eq!(self.read(&format!("{out}/{table}")), self.read(&format!("{run}/{table}")), "{run}: {table}");
+        for table in
+            ["evaluations.csv", "generations.csv", "front.csv", "coverage.csv", "suspects.csv"]
+        {
+            assert_eq!(
+                self.read(&format!("{out}/{table}")),
+                self.read(&format!("{run}/{table}")),
+                "{run}: {table}"
+            );
         }
         for folder in ["population", "defects", "suspects"] {
             assert!(
-                self.contents(&format!("{out}/{folder}")) == self.contents(&format!("{run}/{folder}")),
+                self.contents(&format!("{out}/{folder}"))
+                    == self.contents(&format!("{run}/{folder}")),
                 "{run}: {folder}"
             );
         }
         let recorded = self.json(&format!("{run}/summary.json"));
-        for key in ["evaluations", "generations", "population", "front_size", "mean_t_score", "defects", "candidates"] {
+        for key in [
+            "evaluations",
+            "generations",
+            "population",
+            "front_size",
+            "mean_t_score",
+            "defects",
+            "candidates",
+        ] {
             assert_eq!(summary[key], recorded[key], "{run}: {key}");
         }
         assert_eq!(summary["stop_reason"], "replayed");
@@ -97,14 +130,20 @@ fn length(list: &Value) -> usize {
 
 /// The rows of a table, each by the names of its columns.
 fn cells(table: &str) -> Vec<BTreeMap<String, String>> {
-    csv::Reader::from_reader(table.as_bytes()).deserialize().map(|row| row.expect("a row")).collect()
+    csv::Reader::from_reader(table.as_bytes())
+        .deserialize()
+        .map(|row| row.expect("a row"))
+        .collect()
 }
 
-/// The rows of `evaluations.csv` without what selection fills in: a generation that is completed is ranked anew.
+/// The rows of `evaluations.csv` without what selection fills in: a generation that is completed is
+/// ranked anew.
 fn measured(table: &str) -> Vec<BTreeMap<String, String>> {
     let mut rows = cells(table);
     for row in &mut rows {
-        row.retain(|column, _| !["rank", "crowding", "survives", "coverage_score"].contains(&column.as_str()));
+        row.retain(|column, _| {
+            !["rank", "crowding", "survives", "coverage_score"].contains(&column.as_str())
+        });
     }
     rows
 }
@@ -120,7 +159,11 @@ fn status_sees_every_run_and_hunt() {
     for left in Left::by_every_release() {
         let all = &left.printed_json("status .")["runs"];
         let of = |folder: &str| {
-            let found = all.as_array().expect("a list").iter().find(|each| each["folder"] == format!("./{folder}"));
+            let found = all
+                .as_array()
+                .expect("a list")
+                .iter()
+                .find(|each| each["folder"] == format!("./{folder}"));
             found.unwrap_or_else(|| panic!("{folder} is missing: {all:#}"))
         };
         for run in RUNS {
@@ -133,7 +176,10 @@ fn status_sees_every_run_and_hunt() {
         }
         for hunt in ["hunt", "hunts/runs/reduction/cut/001/hunt"] {
             let outcome = left.json(&format!("{hunt}/hunt.json"));
-            assert_eq!((&of(hunt)["instances"], &of(hunt)["findings"]), (&outcome["instances"], &1.into()));
+            assert_eq!(
+                (&of(hunt)["instances"], &of(hunt)["findings"]),
+                (&outcome["instances"], &1.into())
+            );
             assert_eq!(of(hunt)["phase"], "finished");
         }
     }
@@ -144,14 +190,24 @@ fn a_report_shows_every_run_and_defect() {
     for left in Left::by_every_release() {
         for (folder, runs) in [("paper", 1), ("default", 1), ("searches", 2)] {
             let written = left.printed_json(&format!("report {folder}"));
-            assert_eq!((&written["runs"], &written["unfinished"]), (&runs.into(), &0.into()), "{folder}");
+            assert_eq!(
+                (&written["runs"], &written["unfinished"]),
+                (&runs.into(), &0.into()),
+                "{folder}"
+            );
         }
         let drawn = |report: &Value| report["drawn"].as_array().expect("a list").clone();
         let today = drawn(&left.printed_json("report paper"));
-        assert!(drawn(&left.json("printed/report.json")).iter().all(|plot| today.contains(plot)), "{today:?}");
+        assert!(
+            drawn(&left.json("printed/report.json")).iter().all(|plot| today.contains(plot)),
+            "{today:?}"
+        );
         let page = left.read("default/report/report.html");
         let card = page.split("<article>").nth(1).expect("a defect");
-        assert!(card.contains("str.contains") && card.contains("times as fast"), "the defect, as its triage judged it");
+        assert!(
+            card.contains("str.contains") && card.contains("times as fast"),
+            "the defect, as its triage judged it"
+        );
     }
 }
 
@@ -172,12 +228,16 @@ fn a_replay_does_not_depend_on_what_is_bred_today() {
             left.assert_replays(run, &format!("{run}-replay"));
         }
         let rows = left.read("paper/evaluations.csv");
-        fs::write(left.path("paper/evaluations.csv"), rows.replacen(",timeout,", ",unsat,", 1)).expect("writable");
+        fs::write(left.path("paper/evaluations.csv"), rows.replacen(",timeout,", ",unsat,", 1))
+            .expect("writable");
         let replay = left.run("fuzz --replay paper --out changed");
         // A run that has all its scripts is repeated from its log, and then compared.
         let has_scripts = left.path("paper/format").exists();
-        let (said, words) =
-            if has_scripts { (&replay.stdout, "NOT those of paper") } else { (&replay.stderr, "is not as in the log") };
+        let (said, words) = if has_scripts {
+            (&replay.stdout, "NOT those of paper")
+        } else {
+            (&replay.stderr, "is not as in the log")
+        };
         assert!(String::from_utf8_lossy(said).contains(words), "{replay:?}");
     }
 }
@@ -202,11 +262,16 @@ fn a_run_that_was_killed_resumes_and_replays() {
             left.kill(run);
             left.breed_others(run);
             let replayed = left.printed_json(&format!("fuzz --replay {run} --out replay-{number}"));
-            // A run that has all its scripts is repeated up to its last finished generation. Older ones are taken over whole.
-            let (is_repeated, finished) =
-                (left.path(run).join("format").exists(), cells(&left.read(&format!("{run}/generations.csv"))).len());
+            // A run that has all its scripts is repeated up to its last finished generation. Older
+            // ones are taken over whole.
+            let (is_repeated, finished) = (
+                left.path(run).join("format").exists(),
+                cells(&left.read(&format!("{run}/generations.csv"))).len(),
+            );
             let mut rows = cells(&left.read(&format!("{run}/evaluations.csv")));
-            rows.retain(|row| !is_repeated || row["generation"].parse::<usize>().expect("a number") < finished);
+            rows.retain(|row| {
+                !is_repeated || row["generation"].parse::<usize>().expect("a number") < finished
+            });
             assert_eq!(replayed["evaluations"], rows.len(), "{run}");
             // Without its checkpoint, such a run may have kept no script at all.
             let has_scripts = left.path(run).join("checkpoint").exists();
@@ -226,7 +291,9 @@ fn damage_to_an_old_run_costs_no_evaluation() {
             let left = Left::by(release);
             left.breed_others("default");
             match damage {
-                "member" => emptied(files(&left.path("default/population")).last().expect("a member")),
+                "member" => {
+                    emptied(files(&left.path("default/population")).last().expect("a member"))
+                }
                 "population" => files(&left.path("default/population")).iter().for_each(emptied),
                 "row" => {
                     let rows = left.read("default/generations.csv") + "x,y\n";
@@ -234,13 +301,17 @@ fn damage_to_an_old_run_costs_no_evaluation() {
                 }
                 "checkpoint" => emptied(&left.path("default/checkpoint")),
                 _ => {
-                    left.printed("fuzz --resume default --solver-budget 1ms --no-confirm --no-triage --no-hunt");
+                    left.printed(
+                        "fuzz --resume default --solver-budget 1ms --no-confirm --no-triage \
+                         --no-hunt",
+                    );
                     emptied(&left.path("default/checkpoint"));
                 }
             }
             let rows = left.read("default/evaluations.csv");
-            let summary =
-                left.printed_json("fuzz --resume default --solver-budget 1ms --no-confirm --no-triage --no-hunt");
+            let summary = left.printed_json(
+                "fuzz --resume default --solver-budget 1ms --no-confirm --no-triage --no-hunt",
+            );
             assert_eq!(measured(&left.read("default/evaluations.csv")), measured(&rows));
             assert!(summary["population"].as_u64() > Some(0), "{summary}");
         }
@@ -249,8 +320,12 @@ fn damage_to_an_old_run_costs_no_evaluation() {
     let left = Left::by(super::RELEASES[0]);
     let rows = left.read("default/evaluations.csv");
     fs::write(left.path("default/evaluations.csv"), &rows[..rows.len() / 4]).expect("writable");
-    let (generations, refused) = (left.read("default/generations.csv"), left.run("fuzz --resume default"));
-    assert!(String::from_utf8_lossy(&refused.stderr).contains("evaluations.csv is damaged"), "{refused:?}");
+    let (generations, refused) =
+        (left.read("default/generations.csv"), left.run("fuzz --resume default"));
+    assert!(
+        String::from_utf8_lossy(&refused.stderr).contains("evaluations.csv is damaged"),
+        "{refused:?}"
+    );
     assert_eq!(left.read("default/generations.csv"), generations);
 }
 
@@ -259,7 +334,8 @@ fn a_run_with_coverage_resumes_on_a_new_build_of_the_same_lines() {
     get_solvers();
     let notes = built("z3str3-gcov").notes().expect("it is instrumented");
     // The stored runs counted the lines that GCC 12.2 compiles.
-    let is_same_compiler = &fs::read(notes.join("shell/main.gcno")).expect("notes")[4..8] == b"*22B";
+    let is_same_compiler =
+        &fs::read(notes.join("shell/main.gcno")).expect("notes")[4..8] == b"*22B";
     for left in Left::by_every_release() {
         if is_same_compiler {
             let lines = left.json("paper/summary.json")["total_lines"].as_u64();
@@ -267,7 +343,10 @@ fn a_run_with_coverage_resumes_on_a_new_build_of_the_same_lines() {
             assert!(left.json("paper/summary.json")["total_lines"].as_u64() >= lines);
         } else {
             let refused = left.run("fuzz --resume paper");
-            assert!(String::from_utf8_lossy(&refused.stderr).contains("it has other lines"), "{refused:?}");
+            assert!(
+                String::from_utf8_lossy(&refused.stderr).contains("it has other lines"),
+                "{refused:?}"
+            );
         }
     }
 }
@@ -281,7 +360,10 @@ fn a_hunt_goes_on_or_says_why_it_cannot() {
             assert_eq!(left.printed_json("hunt --resume hunt -n 15")["instances"], 15);
         } else {
             let refused = left.run("hunt --resume hunt");
-            assert!(String::from_utf8_lossy(&refused.stderr).contains("start a new hunt"), "{refused:?}");
+            assert!(
+                String::from_utf8_lossy(&refused.stderr).contains("start a new hunt"),
+                "{refused:?}"
+            );
         }
         let after = left.contents("hunt/findings");
         assert!(findings.iter().all(|(name, bytes)| after.get(name) == Some(bytes)));
@@ -293,11 +375,14 @@ fn a_triage_reads_every_candidate_and_defect() {
     get_solvers();
     for left in Left::by_every_release() {
         for run in ["paper", "default"] {
-            let triage = left.printed_json(&format!("triage {run} {LIMITS} --budget 1ms --out {run}-triage"));
-            let stored = left.count(&format!("{run}/defects")) + left.count(&format!("{run}/candidates"));
+            let triage = left
+                .printed_json(&format!("triage {run} {LIMITS} --budget 1ms --out {run}-triage"));
+            let stored =
+                left.count(&format!("{run}/defects")) + left.count(&format!("{run}/candidates"));
             assert_eq!(triage["instances"], stored, "{triage:#}");
         }
-        let triage = left.printed_json(&format!("triage confirmed {LIMITS} --out confirmed-triage"));
+        let triage =
+            left.printed_json(&format!("triage confirmed {LIMITS} --out confirmed-triage"));
         assert!(triage["defects"][0]["confirmed"].is_object(), "{triage:#}");
         // In its own folder a triage goes on, even without a budget to confirm anything again.
         let again = left.printed_json(&format!("triage seeds {LIMITS} --budget 1ms --out triage"));
@@ -310,14 +395,24 @@ fn what_a_run_or_triage_found_is_known() {
     get_solvers();
     for left in Left::by_every_release() {
         for known in ["triage", "default"] {
-            let triage = left.printed_json(&format!("triage seeds --known {known} {LIMITS} --out after-{known}"));
-            assert_eq!((length(&triage["defects"]), length(&triage["dropped"])), (0, 1), "{known}: {triage:#}");
+            let triage = left.printed_json(&format!(
+                "triage seeds --known {known} {LIMITS} --out after-{known}"
+            ));
+            assert_eq!(
+                (length(&triage["defects"]), length(&triage["dropped"])),
+                (0, 1),
+                "{known}: {triage:#}"
+            );
             let out = format!("without-{known}");
             left.printed(&format!(
-                "fuzz --known {known} --instrumented none --seeds seeds --pop 1 --generations 0 --limit 400ms --no-hunt --out {out}"
+                "fuzz --known {known} --instrumented none --seeds seeds --pop 1 --generations 0 \
+                 --limit 400ms --no-hunt --out {out}"
             ));
             let rows = left.read(&format!("{out}/evaluations.csv"));
-            assert!(rows.contains(",seed,neutralise,"), "{known}: the known defect is taken out of the seed: {rows}");
+            assert!(
+                rows.contains(",seed,neutralise,"),
+                "{known}: the known defect is taken out of the seed: {rows}"
+            );
         }
         let both = left.path("both");
         fs::create_dir(&both).expect("a folder");
@@ -325,14 +420,20 @@ fn what_a_run_or_triage_found_is_known() {
         fs::create_dir_all(both.join("new/clusters/001")).expect("a folder");
         let pattern = "(define-fun other ((s String)) String (str.at s 1))";
         fs::write(both.join("new/clusters/001/pattern.smt2"), pattern).expect("writable");
-        left.printed("fuzz --known both --instrumented none --pop 1 --generations 0 --limit 400ms --no-hunt --no-confirm --out mixed");
+        left.printed(
+            "fuzz --known both --instrumented none --pop 1 --generations 0 --limit 400ms \
+             --no-hunt --no-confirm --out mixed",
+        );
         assert_eq!(
             left.read("mixed/config.toml").matches("define-fun").count(),
             2,
             "a pattern hides no other folder's defect"
         );
         // A run that confirmed nothing is accepted, too.
-        left.printed("fuzz --known paper --instrumented none --pop 1 --generations 0 --limit 400ms --no-hunt --no-confirm --out fresh");
+        left.printed(
+            "fuzz --known paper --instrumented none --pop 1 --generations 0 --limit 400ms \
+             --no-hunt --no-confirm --out fresh",
+        );
     }
 }
 
@@ -340,9 +441,17 @@ fn what_a_run_or_triage_found_is_known() {
 fn a_matrix_has_every_defect_and_finding() {
     get_solvers();
     for left in Left::by_every_release() {
-        for (folder, below) in [("default", "defects"), ("triage", "clusters"), ("hunt", "findings")] {
-            let matrix = left.printed_json(&format!("matrix {folder} --solver z3seq --solver cvc4@1.8 --limit 400ms"));
-            assert_eq!(length(&matrix["rows"]), left.count(&format!("{folder}/{below}")), "{folder}: {matrix:#}");
+        for (folder, below) in
+            [("default", "defects"), ("triage", "clusters"), ("hunt", "findings")]
+        {
+            let matrix = left.printed_json(&format!(
+                "matrix {folder} --solver z3seq --solver cvc4@1.8 --limit 400ms"
+            ));
+            assert_eq!(
+                length(&matrix["rows"]),
+                left.count(&format!("{folder}/{below}")),
+                "{folder}: {matrix:#}"
+            );
         }
     }
 }
@@ -354,20 +463,27 @@ fn an_experiment_has_the_tables_that_it_had() {
             let before = left.contents(&format!("{experiment}/tables"));
             let status = left.printed_json(&format!("experiment status {experiment}"));
             assert!(
-                status["runs"].as_array().expect("runs").iter().all(|run| run["phase"] == "finished"),
+                status["runs"]
+                    .as_array()
+                    .expect("runs")
+                    .iter()
+                    .all(|run| run["phase"] == "finished"),
                 "{status:#}"
             );
-            left.printed(&format!("experiment run {experiment}.toml --scale tiny --out {experiment}"));
+            left.printed(&format!(
+                "experiment run {experiment}.toml --scale tiny --out {experiment}"
+            ));
             left.printed(&format!("experiment tables {experiment}"));
-            for (name, bytes) in before.iter().filter(|(name, _)| name.extension().is_some_and(|it| it == "csv")) {
+            for (name, bytes) in
+                before.iter().filter(|(name, _)| name.extension().is_some_and(|it| it == "csv"))
+            {
                 let after = left.read(&format!("{experiment}/tables/{}", name.display()));
                 let before = String::from_utf8_lossy(bytes);
                 let (old, new) = (cells(&before), cells(&after));
                 assert_eq!(old.len(), new.len(), "{}", name.display());
-                let kept = old
-                    .iter()
-                    .zip(&new)
-                    .all(|(old, new)| old.iter().all(|(column, cell)| new.get(column) == Some(cell)));
+                let kept = old.iter().zip(&new).all(|(old, new)| {
+                    old.iter().all(|(column, cell)| new.get(column) == Some(cell))
+                });
                 assert!(kept, "{}:\n{before}\n{after}", name.display());
             }
         }
@@ -401,7 +517,10 @@ fn a_newer_format_is_refused_and_left_as_it_is() {
     ] {
         let refused = left.run(words);
         let said = String::from_utf8_lossy(&refused.stderr);
-        assert!(refused.status.code() == Some(2) && said.contains("it has format 6"), "{words}: {said}");
+        assert!(
+            refused.status.code() == Some(2) && said.contains("it has format 6"),
+            "{words}: {said}"
+        );
     }
     assert!(left.contents("") == before);
 }

@@ -11,7 +11,8 @@ const BROWSERS: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "c
 
 fn browser() -> PathBuf {
     let folders = std::env::var_os("PATH").unwrap_or_default();
-    let mut places = std::env::split_paths(&folders).flat_map(|folder| BROWSERS.map(|name| folder.join(name)));
+    let mut places =
+        std::env::split_paths(&folders).flat_map(|folder| BROWSERS.map(|name| folder.join(name)));
     places
         .find(|place| place.is_file())
         .expect("Chromium is installed: run scripts/requirements.sh --tests as root, or install it")
@@ -21,7 +22,14 @@ fn browser() -> PathBuf {
 fn load(page: &Path, query: &str, width: u32, arguments: &[&str]) -> Output {
     let profile = tempfile::tempdir().expect("a scratch folder");
     let output = Command::new(browser())
-        .args(["--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--hide-scrollbars"])
+        .args([
+            "--headless",
+            "--no-sandbox",
+            "--disable-gpu",
+            "--disable-quic",
+            "--no-first-run",
+            "--hide-scrollbars",
+        ])
         .args(["--disable-background-networking", "--disable-component-update", "--disable-sync"])
         .arg(format!("--user-data-dir={}", profile.path().display()))
         .arg(format!("--window-size={width},2400"))
@@ -41,7 +49,8 @@ fn attribute(document: &str, name: &str) -> Option<u32> {
 
 /// Mean and spread (greatest minus least) of a picture's bytes.
 fn brightness(picture: &Path) -> (u64, u8) {
-    let decoder = png::Decoder::new(std::io::BufReader::new(fs::File::open(picture).expect("a screenshot")));
+    let decoder =
+        png::Decoder::new(std::io::BufReader::new(fs::File::open(picture).expect("a screenshot")));
     let mut reader = decoder.read_info().expect("a PNG file");
     let mut pixels = vec![0; reader.output_buffer_size().expect("its size")];
     let frame = reader.next_frame(&mut pixels).expect("its pixels");
@@ -70,7 +79,11 @@ fn a_browser_shows_every_plot_without_an_error_in_both_themes() {
         let says = |name: &str| attribute(&document, name);
         assert_eq!(says("errors"), Some(0), "no script failed at a width of {width}");
         let plots = u32::try_from(written.drawn.len()).expect("a few");
-        assert_eq!((says("plots"), says("plots-seen")), (Some(plots), Some(plots)), "each plot has a size");
+        assert_eq!(
+            (says("plots"), says("plots-seen")),
+            (Some(plots), Some(plots)),
+            "each plot has a size"
+        );
         assert_eq!(says("overflow"), Some(0), "nothing sticks out at a width of {width}");
         assert!(
             document.contains("<th scope=\"col\"><button type=\"button\">arm</button></th>"),
@@ -79,25 +92,36 @@ fn a_browser_shows_every_plot_without_an_error_in_both_themes() {
     }
     // Chromium has no window below 500 px, but a frame can be as narrow as a phone.
     let phone = page.with_file_name("phone.html");
-    let copy = "Object.assign(document.documentElement.dataset, frames[0].document.documentElement.dataset, { width: frames[0].innerWidth })";
+    let copy = "Object.assign(document.documentElement.dataset, \
+                frames[0].document.documentElement.dataset, { width: frames[0].innerWidth })";
     let name = page.file_name().expect("a name").display();
-    fs::write(&phone, format!("<html><body onload='{copy}'><iframe src='{name}' width=400 height=2000></iframe>"))
-        .expect("a frame");
+    fs::write(
+        &phone,
+        format!("<html><body onload='{copy}'><iframe src='{name}' width=400 height=2000></iframe>"),
+    )
+    .expect("a frame");
     let output = load(&phone, "", 500, &["--allow-file-access-from-files", "--dump-dom"]);
     let says = |name| attribute(&String::from_utf8_lossy(&output.stdout), name);
     assert_eq!(["width", "errors", "overflow"].map(says), [400, 0, 0].map(Some));
     let sorted = folder.path().join("report/sorted.html");
-    let click = "<script>addEventListener('load', () => { const sort = text => [...document.querySelectorAll('th button')]\
-                 .find(button => button.textContent === text).click(); sort('arm'); sort('arm'); });</script></body>";
+    let click = "<script>addEventListener('load', () => { const sort = text => \
+                 [...document.querySelectorAll('th button')].find(button => button.textContent \
+                 === text).click(); sort('arm'); sort('arm'); });</script></body>";
     let html = fs::read_to_string(&page).expect("the page");
     fs::write(&sorted, html.replace("</body>", click)).expect("a copy");
-    let document = String::from_utf8_lossy(&load(&sorted, "", 1280, &["--dump-dom"]).stdout).into_owned();
+    let document =
+        String::from_utf8_lossy(&load(&sorted, "", 1280, &["--dump-dom"]).stdout).into_owned();
     let rows = document.split("aria-sort=\"descending\"").nth(1).expect("a sorted table");
     let place = |arm: &str| rows.find(&format!("<td>{arm}</td>")).expect("the arm's row");
     assert!(place("StringFuzz") < place("paper"), "a second click sorts downwards");
     let shot = |theme: &str| {
         let picture = folder.path().join(format!("{theme}.png"));
-        load(&page, &format!("?theme={theme}"), 1280, &[&format!("--screenshot={}", picture.display())]);
+        load(
+            &page,
+            &format!("?theme={theme}"),
+            1280,
+            &[&format!("--screenshot={}", picture.display())],
+        );
         brightness(&picture)
     };
     let (light, dark) = (shot("light"), shot("dark"));

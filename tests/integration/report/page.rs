@@ -8,23 +8,40 @@ use assert_cmd::Command;
 use mulstringfuzz::record::names;
 use mulstringfuzz::report::ReportError;
 
-use super::recorded::{experiment, make_run, make_run_with, make_sized_run, measure_result_set, report, unfinish};
+use super::recorded::{
+    experiment, make_run, make_run_with, make_sized_run, measure_result_set, report, unfinish,
+};
 use crate::support::folder::has;
 
 /// Every plot, with the titles of its axes.
 const FIGURES: [(&str, &[&str]); 15] = [
-    ("pareto-space", &["t-score [normalised]", "lines covered [normalised]", "simplicity [1 = least complex]"]),
+    (
+        "pareto-space",
+        &["t-score [normalised]", "lines covered [normalised]", "simplicity [1 = least complex]"],
+    ),
     ("pareto-time-lines", &["t-score [s]", "lines covered [lines]"]),
     ("pareto-time-complexity", &["t-score [s]", "complexity [nodes and assertions]"]),
     ("pareto-lines-complexity", &["lines covered [lines]", "complexity [nodes and assertions]"]),
     ("cdf", &["CPU time of the target [s]", "share of the result set solved [1]", "limit 10 s"]),
     ("cactus", &["instances solved [count]", "CPU time per instance [s]"]),
     ("convergence-t-score", &["mean t-score [s]", "solver CPU time charged to the search [s]"]),
-    ("convergence-lines", &["lines covered by the run [lines]", "solver CPU time charged to the search [s]"]),
-    ("convergence-hypervolume", &["hypervolume [1000 lines]", "solver CPU time charged to the search [s]"]),
-    ("convergence-timeouts", &["members that time out [count]", "solver CPU time charged to the search [s]"]),
+    (
+        "convergence-lines",
+        &["lines covered by the run [lines]", "solver CPU time charged to the search [s]"],
+    ),
+    (
+        "convergence-hypervolume",
+        &["hypervolume [1000 lines]", "solver CPU time charged to the search [s]"],
+    ),
+    (
+        "convergence-timeouts",
+        &["members that time out [count]", "solver CPU time charged to the search [s]"],
+    ),
     ("convergence-generations", &["mean t-score [s]", "generation [count]"]),
-    ("scatter", &["CPU time of the target, z3str3 [s]", "CPU time of the reference, cvc4 [s]", "100\u{d7}"]),
+    (
+        "scatter",
+        &["CPU time of the target, z3str3 [s]", "CPU time of the reference, cvc4 [s]", "100\u{d7}"],
+    ),
     ("operators", &["of offspring [%]", "beat its parents"]),
     ("solver-time", &["share of solver CPU time [%]"]),
     ("evaluations", &["evaluations [count]", "solver CPU time charged to the search [s]"]),
@@ -51,14 +68,20 @@ fn an_experiment_is_reported_with_every_plot_and_nothing_is_loaded() {
     assert_eq!(written.missing, []);
     for (name, titles) in FIGURES {
         assert!(page.contains(&format!("<figure id=\"{name}\"")), "{name} is on the page");
-        let svg = fs::read_to_string(written.plots.join(format!("{name}.svg"))).expect("the drawing");
-        let drawing = roxmltree::Document::parse(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let svg =
+            fs::read_to_string(written.plots.join(format!("{name}.svg"))).expect("the drawing");
+        let drawing =
+            roxmltree::Document::parse(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
         let texts: Vec<&str> = drawing.descendants().filter_map(|node| node.text()).collect();
         for title in titles {
             assert!(texts.contains(title), "{name} says {title:?}: {texts:?}");
         }
         let picture = fs::read(written.plots.join(format!("{name}.png"))).expect("the picture");
-        assert!(picture.starts_with(b"\x89PNG") && picture.len() > 5000, "{name}: {} bytes", picture.len());
+        assert!(
+            picture.starts_with(b"\x89PNG") && picture.len() > 5000,
+            "{name}: {} bytes",
+            picture.len()
+        );
         let data = fs::read_to_string(written.plots.join(format!("{name}.csv"))).expect("the data");
         assert!(data.starts_with("arm,") && data.lines().count() > 2, "{name}: {data:.200}");
     }
@@ -66,14 +89,25 @@ fn an_experiment_is_reported_with_every_plot_and_nothing_is_loaded() {
     for load in ["http://", "https://", "src=", "@import", "url(", "<link", "<iframe"] {
         assert!(!page.contains(load), "the page loads nothing: {load}");
     }
-    assert!(page.contains("title = &#39;&lt;b&gt;two arms&lt;/b&gt;&#39;"), "text from files is escaped");
+    assert!(
+        page.contains("title = &#39;&lt;b&gt;two arms&lt;/b&gt;&#39;"),
+        "text from files is escaped"
+    );
     assert!(page.contains("<h1>&lt;b&gt;two arms"), "the plan's title is the page's");
-    for table in ["<h3>&lt;b&gt;two arms&lt;/b&gt;</h3>", "<summary>Num_timeout against paper</summary>", "A12"] {
+    for table in [
+        "<h3>&lt;b&gt;two arms&lt;/b&gt;</h3>",
+        "<summary>Num_timeout against paper</summary>",
+        "A12",
+    ] {
         assert!(page.contains(table), "{table}");
     }
-    let place = |name: &str| page.find(&format!("<td>{name}</td>")).unwrap_or_else(|| panic!("{name}"));
+    let place =
+        |name: &str| page.find(&format!("<td>{name}</td>")).unwrap_or_else(|| panic!("{name}"));
     assert!(place("StringFuzz") < place("paper"), "arms come in the order of the plan");
-    assert!(page.contains("href=\"../runs/stringfuzz/002/evaluations.csv\""), "raw files are linked");
+    assert!(
+        page.contains("href=\"../runs/stringfuzz/002/evaluations.csv\""),
+        "raw files are linked"
+    );
     assert!(page.len() < 2_000_000, "{} bytes", page.len());
 }
 
@@ -97,15 +131,26 @@ fn plots_show_an_arms_label_unless_it_would_not_tell_the_arm_apart_and_their_dat
         let escaped = shown.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
         has(
             &page,
-            &[&format!("2 runs of {escaped}; 2 runs of"), &format!("<td>stringfuzz/001</td><td>{escaped}</td>")],
+            &[
+                &format!("2 runs of {escaped}; 2 runs of"),
+                &format!("<td>stringfuzz/001</td><td>{escaped}</td>"),
+            ],
         );
         assert!(!page.contains("<i>A"), "a label stays text");
         for (name, _) in FIGURES {
-            let read = |kind: &str| fs::read_to_string(written.plots.join(format!("{name}.{kind}"))).expect("a plot");
+            let read = |kind: &str| {
+                fs::read_to_string(written.plots.join(format!("{name}.{kind}"))).expect("a plot")
+            };
             let svg = read("svg");
             let drawing = roxmltree::Document::parse(&svg).expect("a drawing");
-            let mut texts = drawing.descendants().filter(|node| node.has_tag_name("text")).filter_map(|it| it.text());
-            assert!(texts.any(|text| text.starts_with(shown)), "{name} shows {label:?} as {shown:?}");
+            let mut texts = drawing
+                .descendants()
+                .filter(|node| node.has_tag_name("text"))
+                .filter_map(|it| it.text());
+            assert!(
+                texts.any(|text| text.starts_with(shown)),
+                "{name} shows {label:?} as {shown:?}"
+            );
             assert!(read("csv").contains("\nstringfuzz,"), "{name}");
         }
     }
@@ -121,10 +166,17 @@ fn a_result_set_counts_when_all_of_it_was_measured_and_a_stopped_run_is_not_fini
     let some: Vec<&str> = table.lines().take(4).collect();
     fs::write(root.join(names::RESULT_SET), some.join("\n") + "\n").unwrap();
     let summary = fs::read_to_string(root.join(names::SUMMARY)).unwrap();
-    fs::write(root.join(names::SUMMARY), summary.replace("\"generations\",\n", "\"interrupted\",\n")).unwrap();
+    fs::write(
+        root.join(names::SUMMARY),
+        summary.replace("\"generations\",\n", "\"interrupted\",\n"),
+    )
+    .unwrap();
     let (written, page) = report(&[&root], &root.join("report"));
     assert_eq!((written.runs, written.unfinished), (1, 1));
-    assert!(page.contains("so the times come from the search: run."), "half a result set is no result set");
+    assert!(
+        page.contains("so the times come from the search: run."),
+        "half a result set is no result set"
+    );
     assert!(page.contains("/12</b><span>timeouts in result sets"), "all twelve members count");
     assert!(page.contains("Interrupted or failed before their budget was used: run."));
 }
@@ -148,7 +200,10 @@ fn population_sizes_are_compared_where_they_differ() {
         let data = fs::read_to_string(written.plots.join(format!("{name}.csv"))).unwrap();
         assert_eq!(data.lines().count(), 5, "{data}");
     }
-    assert!(page.contains("relative to population-12"), "no plan: the first arm by name is the baseline");
+    assert!(
+        page.contains("relative to population-12"),
+        "no plan: the first arm by name is the baseline"
+    );
 }
 
 #[test]
@@ -160,7 +215,9 @@ fn different_budgets_are_comparable_if_the_runs_got_the_same_solver_time() {
         make_run_with(&root, &format!("population = 12\n{}", stops[number]));
         root
     });
-    let warns = |other| report(&[&first, other], &folder.path().join("report")).1.contains("differ in the budget");
+    let warns = |other| {
+        report(&[&first, other], &folder.path().join("report")).1.contains("differ in the budget")
+    };
     assert_eq!((warns(&alike), warns(&shorter)), (false, true));
 }
 
@@ -190,11 +247,20 @@ fn a_run_that_is_not_finished_is_reported_as_far_as_it_came() {
     unfinish(&other);
     let (written, page) = report(&[&one, &other], &folder.path().join("out"));
     assert_eq!((written.arms, written.runs, written.unfinished), (2, 2, 1));
-    assert!(page.contains("Not finished; shown as far as recorded: other."), "the warning names it");
+    assert!(
+        page.contains("Not finished; shown as far as recorded: other."),
+        "the warning names it"
+    );
     assert_eq!(written.missing, [], "the last checkpoint's population stands in for the final one");
     let times = fs::read_to_string(written.plots.join("cdf.csv")).unwrap();
-    assert!(times.lines().any(|line| line.starts_with("default,") && line.contains(",10,timeout,10,")), "{times}");
-    assert!(times.lines().any(|line| line.starts_with("random,") && line.contains(",5,")), "{times}");
+    assert!(
+        times.lines().any(|line| line.starts_with("default,") && line.contains(",10,timeout,10,")),
+        "{times}"
+    );
+    assert!(
+        times.lines().any(|line| line.starts_with("random,") && line.contains(",5,")),
+        "{times}"
+    );
 }
 
 #[test]
@@ -203,7 +269,13 @@ fn plots_without_data_say_why() {
     let root = folder.path().join("run");
     make_run(&root, "default", 1);
     unfinish(&root);
-    let header = fs::read_to_string(root.join(names::EVALUATIONS)).unwrap().lines().next().unwrap().to_owned() + "\n";
+    let header = fs::read_to_string(root.join(names::EVALUATIONS))
+        .unwrap()
+        .lines()
+        .next()
+        .unwrap()
+        .to_owned()
+        + "\n";
     fs::write(root.join(names::EVALUATIONS), header).unwrap();
     fs::remove_file(root.join(names::GENERATIONS)).unwrap();
     fs::remove_file(root.join(names::CHECKPOINT)).unwrap();
@@ -240,9 +312,10 @@ fn what_a_hunt_found_is_shown_with_its_instance_and_a_run_without_a_hunt_says_no
     make_run(&root, "default", 1);
     assert!(!report(&[&root], &root.join("report")).1.contains("Wrong answers"));
     let defect = serde_json::json!({
-        "number": "001", "kind": "refutation-unsoundness", "solvers": ["slow"], "because": "slow answers <unsat>",
-        "evidence": ["(= a b) is true"], "seed": "suspects/000001.smt2", "instance": 1, "times": 3, "bytes": 42,
-        "lines": 3, "bytes_before": 99,
+        "number": "001", "kind": "refutation-unsoundness", "solvers": ["slow"],
+        "because": "slow answers <unsat>", "evidence": ["(= a b) is true"],
+        "seed": "suspects/000001.smt2", "instance": 1, "times": 3, "bytes": 42, "lines": 3,
+        "bytes_before": 99,
     });
     let hunt = serde_json::json!({ "complete": true, "instances": 4, "defects": [defect] });
     let finding = root.join(names::HUNT).join("findings/001");
@@ -251,30 +324,50 @@ fn what_a_hunt_found_is_shown_with_its_instance_and_a_run_without_a_hunt_says_no
     fs::write(finding.join("reduced.smt2"), "(assert (str.< \"needle\" \"\"))\n").unwrap();
     let (_, page) = report(&[&root], &root.join("report"));
     assert!(page.contains("Wrong answers, invalid models and crashes"));
-    assert!(page.contains("slow answers &lt;unsat&gt;") && page.contains("needle") && page.contains("(= a b) is true"));
+    assert!(
+        page.contains("slow answers &lt;unsat&gt;")
+            && page.contains("needle")
+            && page.contains("(= a b) is true")
+    );
     fs::remove_file(finding.join("reduced.smt2")).unwrap();
     let (_, page) = report(&[&root], &root.join("report"));
-    assert!(!page.contains("needle") && page.contains("Its file no longer exists.") && page.contains("(= a b)"));
+    assert!(
+        !page.contains("needle")
+            && page.contains("Its file no longer exists.")
+            && page.contains("(= a b)")
+    );
 }
 
 /// A triage of one run: a confirmed defect of two instances, and one that is probably the same.
 fn add_triage(root: &Path) {
     let defect = |number: u32, confirmed: bool, like: serde_json::Value, members: &[&str]| {
-        let members: Vec<_> = members.iter().map(|name| serde_json::json!({ "name": name })).collect();
-        let severity = serde_json::json!({ "class": if confirmed { 3 } else { 0 }, "ratio": if confirmed { 412.0 } else { 0.0 },
-                                "complexity": 5 });
+        let members: Vec<_> =
+            members.iter().map(|name| serde_json::json!({ "name": name })).collect();
+        let severity = serde_json::json!({
+            "class": if confirmed { 3 } else { 0 },
+            "ratio": if confirmed { 412.0 } else { 0.0 },
+            "complexity": 5
+        });
         serde_json::json!({
-            "number": number, "severity": severity, "instance": format!("(assert (= \"small{number}\" (str.substr a 0 b)))\n"),
-            "members": members, "like": like, "confirmed": confirmed.then_some(serde_json::json!({ "answer": "sat" })),
+            "number": number, "severity": severity,
+            "instance": format!("(assert (= \"small{number}\" (str.substr a 0 b)))\n"),
+            "members": members, "like": like,
+            "confirmed": confirmed.then_some(serde_json::json!({ "answer": "sat" })),
         })
     };
     let like = serde_json::json!({ "number": 1, "because": "the same operators: `str.substr`" });
-    let defects = [defect(1, true, serde_json::Value::Null, &["001", "004"]), defect(2, false, like, &["007"])];
-    let triage = serde_json::json!({ "instances": 3, "defects": defects, "dropped": [], "stopped": "budget" });
+    let defects = [
+        defect(1, true, serde_json::Value::Null, &["001", "004"]),
+        defect(2, false, like, &["007"]),
+    ];
+    let triage = serde_json::json!({
+        "instances": 3, "defects": defects, "dropped": [], "stopped": "budget"
+    });
     for number in ["001", "002"] {
         let folder = root.join("triage/clusters").join(number);
         fs::create_dir_all(&folder).unwrap();
-        fs::write(folder.join("instance.smt2"), format!("(assert (= \"large{number}\" a))\n")).unwrap();
+        fs::write(folder.join("instance.smt2"), format!("(assert (= \"large{number}\" a))\n"))
+            .unwrap();
     }
     fs::write(root.join("triage/triage.json"), triage.to_string()).unwrap();
 }
@@ -289,8 +382,14 @@ fn distinct_defects_come_first_reduced_and_what_was_found_is_folded() {
     add_triage(&root);
     let (_, page) = report(&[&root], &root.join("report"));
     let place = |text: &str| page.find(text).unwrap_or_else(|| panic!("{text}"));
-    assert!(page.contains("has 1 confirmed performance defect;") && page.contains("<b>1</b><span>confirmed defect<"));
-    assert!(page.contains("<article><h3>001</h3>") && page.contains("whose triage was stopped early: run."));
+    assert!(
+        page.contains("has 1 confirmed performance defect;")
+            && page.contains("<b>1</b><span>confirmed defect<")
+    );
+    assert!(
+        page.contains("<article><h3>001</h3>")
+            && page.contains("whose triage was stopped early: run.")
+    );
     let order = [
         "small1",
         "large001",
@@ -300,14 +399,23 @@ fn distinct_defects_come_first_reduced_and_what_was_found_is_folded() {
         "<figure id=\"cdf",
         "<table",
     ];
-    assert!(order.windows(2).all(|pair| place(pair[0]) < place(pair[1])), "the reduced instance comes first");
-    assert!(page.contains("Found as 001, 004.") && page.contains("Probably the same as 001: the same operators"));
+    assert!(
+        order.windows(2).all(|pair| place(pair[0]) < place(pair[1])),
+        "the reduced instance comes first"
+    );
+    assert!(
+        page.contains("Found as 001, 004.")
+            && page.contains("Probably the same as 001: the same operators")
+    );
     assert!(before.contains("0 confirmed, ") && !page.contains("0 confirmed, "));
     assert!(page.contains("over 412 times as fast") && page.contains("not tried"));
     let triage = fs::read_to_string(root.join("triage/triage.json")).unwrap();
     let list: serde_json::Value = serde_json::from_str(&triage).unwrap();
     fs::write(root.join("triage/triage.json"), list["defects"].to_string()).unwrap();
-    assert!(report(&[&root], &root.join("report")).1.contains("<article><h3>001</h3>"), "as it once was written");
+    assert!(
+        report(&[&root], &root.join("report")).1.contains("<article><h3>001</h3>"),
+        "as it once was written"
+    );
 }
 
 #[test]
@@ -318,10 +426,17 @@ fn a_defect_links_to_the_files_that_it_has_and_shows_its_releases() {
     add_triage(&root);
     let page = || report(&[&root], &root.join("report")).1;
     assert!(!page().contains("flame graph") && page().contains("No other release was compared."));
-    let cell = |verdict| serde_json::json!({ "result": "sat", "detail": "", "seconds": 1.0, "verdict": verdict });
-    let row =
-        serde_json::json!({ "instance": "", "cells": (["answers", "unclear", "slow"].map(cell)), "regressed": true });
-    let versions = serde_json::json!({ "measure": "time", "solvers": ["z3@1", "z3@2", "z3@3"], "limit_seconds": 1.0, "rows": [row] });
+    let cell = |verdict| {
+        serde_json::json!({
+            "result": "sat", "detail": "", "seconds": 1.0, "verdict": verdict
+        })
+    };
+    let row = serde_json::json!({
+        "instance": "", "cells": (["answers", "unclear", "slow"].map(cell)), "regressed": true
+    });
+    let versions = serde_json::json!({
+        "measure": "time", "solvers": ["z3@1", "z3@2", "z3@3"], "limit_seconds": 1.0, "rows": [row]
+    });
     let json = serde_json::json!({ "versions": versions }).to_string();
     for (name, text) in [("report.md", ""), ("flamegraph.svg", ""), ("report.json", &json)] {
         fs::write(root.join("triage/clusters/001").join(name), text).unwrap();
@@ -335,12 +450,15 @@ fn a_defect_links_to_the_files_that_it_has_and_shows_its_releases() {
         ],
     );
     let comparison = serde_json::json!({
-        "other": "z3@1", "forms": 10, "are_seeds": true, "limit_seconds": 1.0, "target_fails": 6, "other_fails": 4,
+        "other": "z3@1", "forms": 10, "are_seeds": true, "limit_seconds": 1.0, "target_fails": 6,
+        "other_fails": 4,
         "significant": false,
     });
     let json = serde_json::json!({ "versions": versions, "comparison": comparison }).to_string();
     fs::write(root.join("triage/clusters/001/report.json"), json).unwrap();
-    assert!(page().contains("The difference to z3@1 may be luck.") && !page().contains("Not affected"));
+    assert!(
+        page().contains("The difference to z3@1 may be luck.") && !page().contains("Not affected")
+    );
 }
 
 #[test]
@@ -352,14 +470,21 @@ fn a_caption_has_at_most_two_sentences_and_the_papers_search_is_called_paper() {
     let third = folder.path().join("third");
     make_run(&third, "random", 1);
     let (written, page) = report(&[&one, &other, &third], &folder.path().join("out"));
-    let captions: Vec<&str> = page.split("<figcaption>").skip(1).filter_map(|it| it.split(" <span").next()).collect();
+    let captions: Vec<&str> =
+        page.split("<figcaption>").skip(1).filter_map(|it| it.split(" <span").next()).collect();
     assert_eq!(captions.len(), written.drawn.len());
     for caption in captions {
-        assert!(caption.replace("Fig. ", "").replace("Eq. ", "").split(". ").count() <= 2, "{caption}");
+        assert!(
+            caption.replace("Fig. ", "").replace("Eq. ", "").split(". ").count() <= 2,
+            "{caption}"
+        );
     }
     let cdf = fs::read_to_string(written.plots.join("cdf.svg")).unwrap();
     assert!(cdf.contains(">paper") && !cdf.contains("default") && page.contains("<td>paper</td>"));
-    assert!(fs::read_to_string(written.plots.join("cdf.csv")).unwrap().contains("\ndefault,"), "programs read this");
+    assert!(
+        fs::read_to_string(written.plots.join("cdf.csv")).unwrap().contains("\ndefault,"),
+        "programs read this"
+    );
 }
 
 #[test]
@@ -373,13 +498,18 @@ fn a_run_with_coverage_has_its_front_in_three_objectives_beside_a_run_without() 
     let mut changed = csv::Writer::from_writer(Vec::new());
     changed.write_record(&headings).unwrap();
     for row in table.records().map(Result::unwrap) {
-        let cells = headings.iter().zip(&row).map(|(name, cell)| if name == "lines_covered" { "" } else { cell });
+        let cells = headings
+            .iter()
+            .zip(&row)
+            .map(|(name, cell)| if name == "lines_covered" { "" } else { cell });
         changed.write_record(cells).unwrap();
     }
     fs::write(without.join(names::EVALUATIONS), changed.into_inner().unwrap()).unwrap();
     let (written, page) = report(&[&without, &with], &folder.path().join("out"));
     let plot = |name: &str| fs::read_to_string(written.plots.join(format!("{name}.svg"))).unwrap();
-    assert!(plot("pareto-space").contains("lines covered") && !plot("pareto-space").contains("random"));
+    assert!(
+        plot("pareto-space").contains("lines covered") && !plot("pareto-space").contains("random")
+    );
     has(&plot("pareto-time-complexity"), &[">with, individual", ">without, individual"]);
     has(&page, &["leave out the runs that did not measure it this way: without."]);
 }
@@ -396,7 +526,11 @@ fn a_cluster_whose_folder_was_cleared_away_is_named_and_the_others_are_reported_
     let said = String::from_utf8(said).unwrap();
     assert!(said.contains("triage/clusters/001 is reported without its instance.smt2"), "{said}");
     let page = fs::read_to_string(root.join("report/report.html")).unwrap();
-    assert!(page.contains("small1") && page.contains("large002") && page.contains("Its file no longer exists."));
+    assert!(
+        page.contains("small1")
+            && page.contains("large002")
+            && page.contains("Its file no longer exists.")
+    );
 }
 
 #[test]
@@ -405,14 +539,24 @@ fn solver_time_is_that_of_the_whole_run_and_lines_are_told_where_they_are_counte
     let root = folder.path().join("run");
     make_run(&root, "default", 1);
     let path = root.join(names::SUMMARY);
-    let mut summary: serde_json::Value = serde_json::from_str(&fs::read_to_string(&path).unwrap()).unwrap();
+    let mut summary: serde_json::Value =
+        serde_json::from_str(&fs::read_to_string(&path).unwrap()).unwrap();
     summary["solver_core_seconds"] = 359_700.0.into();
     fs::write(&path, summary.to_string()).unwrap();
     let (_, page) = report(&[&root], &root.join("report"));
-    assert!(page.contains("<b>99.9 h</b><span>solver CPU time</span><small>of which "), "all of it");
-    assert!(page.contains("lines of the target covered") && page.contains("plots/convergence-lines.svg"));
-    let mut rows: Vec<String> =
-        fs::read_to_string(root.join(names::GENERATIONS)).unwrap().lines().map(str::to_owned).collect();
+    assert!(
+        page.contains("<b>99.9 h</b><span>solver CPU time</span><small>of which "),
+        "all of it"
+    );
+    assert!(
+        page.contains("lines of the target covered")
+            && page.contains("plots/convergence-lines.svg")
+    );
+    let mut rows: Vec<String> = fs::read_to_string(root.join(names::GENERATIONS))
+        .unwrap()
+        .lines()
+        .map(str::to_owned)
+        .collect();
     let column = rows[0].split(',').position(|name| name == "total_lines").expect("the column");
     for row in &mut rows[1..] {
         let mut cells: Vec<&str> = row.split(',').collect();
@@ -433,15 +577,19 @@ fn solver_time_is_that_of_the_whole_run_and_lines_are_told_where_they_are_counte
     let both = folder.path().join("both");
     report(&[&root, &counted], &both);
     let lines = fs::read_to_string(both.join("plots/convergence-lines.csv")).unwrap();
-    assert!(lines.contains("only-time") && !lines.contains("default"), "no curve at 0 beside a real one: {lines}");
+    assert!(
+        lines.contains("only-time") && !lines.contains("default"),
+        "no curve at 0 beside a real one: {lines}"
+    );
 }
 
 #[test]
 fn damage_is_named_and_other_folders_are_refused() {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().join("run");
-    let refused =
-        |path: &Path| mulstringfuzz::report::write(&[path.to_owned()], &folder.path().join("out")).unwrap_err();
+    let refused = |path: &Path| {
+        mulstringfuzz::report::write(&[path.to_owned()], &folder.path().join("out")).unwrap_err()
+    };
     assert!(matches!(refused(folder.path()), ReportError::NotResults { .. }));
     make_run(&root, "default", 1);
     let rows = fs::read_to_string(root.join(names::GENERATIONS)).unwrap();
@@ -458,7 +606,8 @@ fn the_verb_says_where_the_report_is() {
     let (one, other) = (folder.path().join("one"), folder.path().join("other"));
     make_run(&one, "default", 1);
     make_run(&other, "default", 2);
-    let program = || Command::cargo_bin("mulstringfuzz").expect("the program is built with its tests");
+    let program =
+        || Command::cargo_bin("mulstringfuzz").expect("the program is built with its tests");
     let output = program().args(["report", "--json"]).arg(&one).output().unwrap();
     let row: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
     assert_eq!(row["report"], one.join("report/report.html").display().to_string());
@@ -466,6 +615,12 @@ fn the_verb_says_where_the_report_is() {
     let output = program().arg("report").args([&one, &other]).output().unwrap();
     assert_eq!(output.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&output.stderr).contains("--out"), "{output:?}");
-    let output = program().arg("report").args([&one, &other]).arg("--out").arg("/dev/null/no").output().unwrap();
+    let output = program()
+        .arg("report")
+        .args([&one, &other])
+        .arg("--out")
+        .arg("/dev/null/no")
+        .output()
+        .unwrap();
     assert_eq!(output.status.code(), Some(4), "{output:?}");
 }

@@ -14,19 +14,24 @@ const RESULT_LIMIT: f64 = 10.0;
 
 /// A plan whose arms are not in the order of their names, and whose title is no HTML.
 const PLAN: &str = "title = '<b>two arms</b>'\nreproduces = ''\nbaseline = 'default'\n\
-    compute = ['results', 'comparison']\nscale = 'test'\nseed = 1\nrepeats = 2\nmeasure-limit = '10s'\n\
-    [settings]\npopulation = 12\ngenerations = 5\n\
-    [[arm]]\nname = 'stringfuzz'\nlabel = 'StringFuzz'\nsettings = { variant = 'stringfuzz' }\n\
-    [[arm]]\nname = 'default'\nsettings = { variant = 'default' }\n";
+                    compute = ['results', 'comparison']\nscale = 'test'\nseed = 1\nrepeats = 2\n\
+                    measure-limit = '10s'\n[settings]\npopulation = 12\ngenerations = 5\n[[arm]]\n\
+                    name = 'stringfuzz'\nlabel = 'StringFuzz'\n\
+                    settings = { variant = 'stringfuzz' }\n[[arm]]\nname = 'default'\n\
+                    settings = { variant = 'default' }\n";
 
 /// Makes a finished run with a limit of 5 s and these lines of settings.
 pub(crate) fn make_run_with(root: &Path, settings: &str) {
-    run(root, &config(&format!("{settings}\nlimit = \"5s\"\n")), &Options::default()).expect("a run");
+    run(root, &config(&format!("{settings}\nlimit = \"5s\"\n")), &Options::default())
+        .expect("a run");
 }
 
 /// Makes a finished run.
 pub(crate) fn make_run(root: &Path, variant: &str, seed: u64) {
-    make_run_with(root, &format!("population = 12\ngenerations = 5\nseed = {seed}\nvariant = \"{variant}\""));
+    make_run_with(
+        root,
+        &format!("population = 12\ngenerations = 5\nseed = {seed}\nvariant = \"{variant}\""),
+    );
 }
 
 /// Makes a finished run of the default variant with a population of this size.
@@ -50,19 +55,26 @@ pub(crate) fn experiment() -> tempfile::TempDir {
     folder
 }
 
-/// Adds the table of a result set measured at a higher limit: every third member is solved after twice its number in
-/// hundredths of a second.
+/// Adds the table of a result set measured at a higher limit: every third member is solved after
+/// twice its number in hundredths of a second.
 pub(crate) fn measure_result_set(root: &Path) {
-    let header = "id,limit_seconds,target_result,target_seconds,target_memory_bytes,reference_result,\
-                  reference_seconds,reference_memory_bytes\n";
+    let header = "id,limit_seconds,target_result,target_seconds,target_memory_bytes,\
+                  reference_result,reference_seconds,reference_memory_bytes\n";
     let mut table = header.to_owned();
     for entry in fs::read_dir(root.join(names::POPULATION)).expect("the population") {
         let path = entry.expect("an entry").path();
-        let id: u32 =
-            path.file_stem().and_then(|stem| stem.to_str()).and_then(|stem| stem.parse().ok()).expect("a number");
-        let (answer, seconds) =
-            if id.is_multiple_of(3) { ("sat", f64::from(id + 1) / 50.0) } else { ("timeout", RESULT_LIMIT) };
-        writeln!(table, "{id},{RESULT_LIMIT},{answer},{seconds},1,sat,0.05,1").expect("writing into memory");
+        let id: u32 = path
+            .file_stem()
+            .and_then(|stem| stem.to_str())
+            .and_then(|stem| stem.parse().ok())
+            .expect("a number");
+        let (answer, seconds) = if id.is_multiple_of(3) {
+            ("sat", f64::from(id + 1) / 50.0)
+        } else {
+            ("timeout", RESULT_LIMIT)
+        };
+        writeln!(table, "{id},{RESULT_LIMIT},{answer},{seconds},1,sat,0.05,1")
+            .expect("writing into memory");
     }
     fs::write(root.join(names::RESULT_SET), table).expect("a table");
 }

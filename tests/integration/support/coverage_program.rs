@@ -14,8 +14,8 @@ const MAIN_CPP: &str = include_str!("../../coverage_program/main.cpp");
 const OTHER_CPP: &str = include_str!("../../coverage_program/other.cpp");
 const POINT_C: &str = include_str!("../../coverage_program/point.c");
 
-/// A built program: its folder has `stock`, `stock-no-pie`, `stock-stripped` and `stock-static` (the ordinary gcov
-/// runtime), `shared` and `shared-pie` (ours).
+/// A built program: its folder has `stock`, `stock-no-pie`, `stock-stripped` and `stock-static`
+/// (the ordinary gcov runtime), `shared` and `shared-pie` (ours).
 pub(crate) struct Program {
     folder: PathBuf,
     _scratch: Option<tempfile::TempDir>,
@@ -32,8 +32,10 @@ impl Program {
 
     /// One for tests that do not change it: it is built only once for all of them.
     pub(crate) fn shared(gcc: &Gcc, optimisation: &str) -> Program {
-        let runtime =
-            [include_str!("../../../gcov-tools/runtime.c"), include_str!("../../../gcov-tools/shared_counters.h")];
+        let runtime = [
+            include_str!("../../../gcov-tools/runtime.c"),
+            include_str!("../../../gcov-tools/shared_counters.h"),
+        ];
         let sources = [SHAPES_H, MAIN_CPP, OTHER_CPP, POINT_C, include_str!("coverage_program.rs")];
         let at = |folder: PathBuf| Program { folder, _scratch: None };
         let inputs = (gcc, optimisation, sources, runtime);
@@ -51,9 +53,12 @@ impl Program {
     }
 
     fn compile(&self, Gcc { compiler, .. }: &Gcc, optimisation: &str) {
-        for (name, text) in
-            [("shapes.h", SHAPES_H), ("main.cpp", MAIN_CPP), ("other.cpp", OTHER_CPP), ("point.c", POINT_C)]
-        {
+        for (name, text) in [
+            ("shapes.h", SHAPES_H),
+            ("main.cpp", MAIN_CPP),
+            ("other.cpp", OTHER_CPP),
+            ("point.c", POINT_C),
+        ] {
             fs::write(self.path().join(name), text).expect("a source file");
         }
         let runtime = Path::new(env!("CARGO_MANIFEST_DIR")).join("gcov-tools/runtime.c");
@@ -64,11 +69,22 @@ impl Program {
         let runtime = runtime.to_str().expect("a UTF-8 path");
         self.run(compiler, &["-x", "c", "-O2", "-Wall", "-Wextra", "-Werror", "-c", runtime]);
         let objects = ["main.o", "other.o", "point.o"];
-        for (name, flag) in [("", "-pie"), ("-no-pie", "-no-pie"), ("-stripped", "-s"), ("-static", "-static")] {
-            self.run(compiler, &[&objects[..], &["--coverage", flag, "-o", &format!("stock{name}")]].concat());
+        for (name, flag) in
+            [("", "-pie"), ("-no-pie", "-no-pie"), ("-stripped", "-s"), ("-static", "-static")]
+        {
+            self.run(
+                compiler,
+                &[&objects[..], &["--coverage", flag, "-o", &format!("stock{name}")]].concat(),
+            );
         }
-        self.run(compiler, &[&objects[..], &["runtime.o", "--coverage", "-no-pie", "-o", "shared"]].concat());
-        self.run(compiler, &[&objects[..], &["runtime.o", "--coverage", "-pie", "-o", "shared-pie"]].concat());
+        self.run(
+            compiler,
+            &[&objects[..], &["runtime.o", "--coverage", "-no-pie", "-o", "shared"]].concat(),
+        );
+        self.run(
+            compiler,
+            &[&objects[..], &["runtime.o", "--coverage", "-pie", "-o", "shared-pie"]].concat(),
+        );
     }
 
     pub(crate) fn run(&self, command: &str, arguments: &[&str]) {
@@ -83,13 +99,17 @@ impl Program {
     /// A program of which one unit is in a shared library; its name.
     pub(crate) fn link_with_library(&self) -> &'static str {
         let compiler = compiler().compiler;
-        self.run(&compiler, &["-g0", "-fPIC", "--coverage", "-shared", "other.cpp", "-o", "libother.so"]);
+        self.run(
+            &compiler,
+            &["-g0", "-fPIC", "--coverage", "-shared", "other.cpp", "-o", "libother.so"],
+        );
         let objects = ["main.o", "point.o", "libother.so", "-Wl,-rpath,$ORIGIN"];
         self.run(&compiler, &[&objects[..], &["--coverage", "-o", "with-library"]].concat());
         "with-library"
     }
 
-    /// Runs the program with the ordinary runtime; its data files are in the folder that is returned.
+    /// Runs the program with the ordinary runtime; its data files are in the folder that is
+    /// returned.
     pub(crate) fn stock_run(&self, point: Option<&str>) -> tempfile::TempDir {
         let data = tempfile::tempdir().expect("a scratch folder");
         let mut command = Command::new(self.path().join("stock"));

@@ -16,8 +16,7 @@ pub(crate) const GENERATIONS: u64 = 4;
 /// The runs, in the order of the plan.
 pub(crate) const RUNS: [&str; 4] = ["default/001", "random/001", "default/002", "random/002"];
 /// A script that Z3str3 does not answer.
-pub(crate) const SLOW: &str =
-    r#"(declare-fun a () String)(declare-fun b () Int)(assert (= "a" (str.substr a 0 b)))(check-sat)"#;
+pub(crate) const SLOW: &str = r#"(declare-fun a () String)(declare-fun b () Int)(assert (= "a" (str.substr a 0 b)))(check-sat)"#;
 
 /// The experiment with this CPU limit of the search.
 pub(crate) fn spec(limit: &str) -> String {
@@ -50,7 +49,8 @@ settings = {{ variant = "random" }}
     )
 }
 
-/// An experiment's files: its specification and its folder, whose name is one that shells and Slurm trip over.
+/// An experiment's files: its specification and its folder, whose name is one that shells and Slurm
+/// trip over.
 pub(crate) struct Experiment {
     scratch: tempfile::TempDir,
 }
@@ -78,7 +78,8 @@ impl Experiment {
     /// Adds an arm at the end of the specification.
     pub(crate) fn add_arm(&self, name: &str) {
         let text = fs::read_to_string(self.spec()).expect("the specification");
-        fs::write(self.spec(), format!("{text}\n[[arm]]\nname = \"{name}\"\n")).expect("the specification");
+        fs::write(self.spec(), format!("{text}\n[[arm]]\nname = \"{name}\"\n"))
+            .expect("the specification");
     }
 
     fn spec(&self) -> PathBuf {
@@ -101,7 +102,11 @@ impl Experiment {
     /// `experiment VERB` of this experiment with further arguments.
     pub(crate) fn command(&self, verb: &str, further: &[&str]) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-        command.args(["experiment", verb]).arg(self.spec()).args(["--scale", "tiny", "--out"]).arg(self.folder());
+        command
+            .args(["experiment", verb])
+            .arg(self.spec())
+            .args(["--scale", "tiny", "--out"])
+            .arg(self.folder());
         command.args(further);
         command
     }
@@ -122,24 +127,30 @@ impl Experiment {
     pub(crate) fn worker(&self, run: &str) -> Option<i32> {
         let folder = self.run_folder(run);
         let in_use = mulstringfuzz::record::RunDirectory::is_in_use(&folder);
-        in_use.then(|| fs::read_to_string(folder.join(names::LOCK)).ok()?.trim().parse().ok()).flatten()
+        in_use
+            .then(|| fs::read_to_string(folder.join(names::LOCK)).ok()?.trim().parse().ok())
+            .flatten()
     }
 
     pub(crate) fn generations(&self, run: &str) -> Vec<GenerationRow> {
         read_rows(&self.run_folder(run).join(names::GENERATIONS)).unwrap_or_default()
     }
 
-    /// What a run has recorded for good: the rows of finished generations, and its log of observations.
+    /// What a run has recorded for good: the rows of finished generations, and its log of
+    /// observations.
     pub(crate) fn recorded(&self, run: &str) -> Recorded {
         let folder = self.run_folder(run);
         let rows = fs::read_to_string(folder.join(names::EVALUATIONS)).unwrap_or_default();
         let generations = self.generations(run).len();
         let finished = |line: &&str| {
             let generation = line.split(',').nth(1);
-            generation.is_none_or(|text| text.parse().map_or(true, |generation: usize| generation < generations))
+            generation.is_none_or(|text| {
+                text.parse().map_or(true, |generation: usize| generation < generations)
+            })
         };
         let rows: Vec<String> = rows.lines().take_while(finished).map(str::to_owned).collect();
-        let log = fs::read(folder.join(names::OBSERVATIONS).join(mulstringfuzz::record::OBSERVATION_LOG));
+        let log =
+            fs::read(folder.join(names::OBSERVATIONS).join(mulstringfuzz::record::OBSERVATION_LOG));
         Recorded { rows, log: log.unwrap_or_default() }
     }
 
@@ -148,25 +159,36 @@ impl Experiment {
         let mut found = BTreeSet::new();
         for arm in fs::read_dir(self.folder().join("runs")).expect("runs").flatten() {
             for run in fs::read_dir(arm.path()).expect("an arm").flatten() {
-                found.insert(format!("{}/{}", arm.file_name().display(), run.file_name().display()));
+                found.insert(format!(
+                    "{}/{}",
+                    arm.file_name().display(),
+                    run.file_name().display()
+                ));
             }
         }
         assert_eq!(found, RUNS.map(str::to_owned).into(), "the runs that were planned");
         for run in RUNS {
             let folder = self.run_folder(run);
-            let rows: Vec<EvaluationRow> = read_rows(&folder.join(names::EVALUATIONS)).expect("evaluations");
+            let rows: Vec<EvaluationRow> =
+                read_rows(&folder.join(names::EVALUATIONS)).expect("evaluations");
             let ids: Vec<u64> = rows.iter().map(|row| u64::from(row.id)).collect();
             // Bred but never evaluated are duplicates of others, so that numbers may be left out.
-            assert!(ids.is_sorted_by(|one, next| one < next), "{run}: each evaluation once: {ids:?}");
+            assert!(
+                ids.is_sorted_by(|one, next| one < next),
+                "{run}: each evaluation once: {ids:?}"
+            );
             assert_eq!(ids.len() as u64, POPULATION * (GENERATIONS + 1), "{run}: {ids:?}");
             let generations = self.generations(run);
-            let numbers: Vec<u64> = generations.iter().map(|row| u64::from(row.generation)).collect();
+            let numbers: Vec<u64> =
+                generations.iter().map(|row| u64::from(row.generation)).collect();
             assert_eq!(numbers, (0..=GENERATIONS).collect::<Vec<_>>(), "{run}");
             let total = generations.last().map(|row| row.total_evaluations);
             assert_eq!(total, Some(ids.len() as u64), "{run}");
-            let measured: Vec<ResultRow> = read_rows(&folder.join(names::RESULT_SET)).expect("a result set");
+            let measured: Vec<ResultRow> =
+                read_rows(&folder.join(names::RESULT_SET)).expect("a result set");
             let measured: Vec<u32> = measured.iter().map(|row| row.id).collect();
-            let population: Vec<u32> = read_population(&folder).expect("a population").into_keys().collect();
+            let population: Vec<u32> =
+                read_population(&folder).expect("a population").into_keys().collect();
             assert_eq!(measured, population, "{run}: every member is measured once");
         }
         for row in self.status() {
@@ -180,7 +202,10 @@ impl Experiment {
         let tables = self.folder().join("tables");
         let results = fs::read_to_string(tables.join("results.csv")).expect("the first table");
         for arm in ["default", "random"] {
-            assert!(results.lines().any(|line| line.starts_with(&format!("{arm},2,"))), "two runs of {arm}: {results}");
+            assert!(
+                results.lines().any(|line| line.starts_with(&format!("{arm},2,"))),
+                "two runs of {arm}: {results}"
+            );
         }
         let markdown = fs::read_to_string(tables.join("tables.md")).expect("all tables");
         assert!(markdown.contains("4 of 4 runs are finished"), "{markdown}");
@@ -210,7 +235,10 @@ impl Recorded {
     pub(crate) fn assert_begins(&self, later: &Recorded) {
         assert!(self.has_generation(), "a generation is recorded: {self:?}");
         assert_eq!(self.rows, later.rows[..self.rows.len()]);
-        assert!(self.log.len() > 100 && later.log.starts_with(&self.log), "no observation is lost or made again");
+        assert!(
+            self.log.len() > 100 && later.log.starts_with(&self.log),
+            "no observation is lost or made again"
+        );
     }
 }
 
@@ -233,7 +261,8 @@ pub(crate) fn until<T>(
 
 /// What a command printed.
 pub(crate) fn text(output: &Output) -> String {
-    let streams = [&output.stdout, &output.stderr].map(|stream| String::from_utf8_lossy(stream).into_owned());
+    let streams =
+        [&output.stdout, &output.stderr].map(|stream| String::from_utf8_lossy(stream).into_owned());
     format!("{}\n{}", output.status, streams.join("\n"))
 }
 
@@ -242,6 +271,8 @@ pub(crate) fn logs(folder: &Path) -> String {
     let mut files: Vec<PathBuf> =
         fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()).collect();
     files.sort();
-    let show = |path: &PathBuf| format!("== {}\n{}", path.display(), fs::read_to_string(path).unwrap_or_default());
+    let show = |path: &PathBuf| {
+        format!("== {}\n{}", path.display(), fs::read_to_string(path).unwrap_or_default())
+    };
     files.iter().map(show).collect::<Vec<_>>().join("\n")
 }

@@ -1,5 +1,5 @@
-//! Faults of the machine, made to order: a library (`tests/faults/faults.c`) that is preloaded into our program and lets the N-th change of
-//! a folder fail, or be the last one.
+//! Faults of the machine, made to order: a library (`tests/faults/faults.c`) that is preloaded into
+//! our program and lets the N-th change of a folder fail, or be the last one.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -30,10 +30,14 @@ impl Kind {
     }
 }
 
-/// Lets the `at`-th change below `folder` that the command's process makes, counted from 1, be faulty.
+/// Lets the `at`-th change below `folder` that the command's process makes, counted from 1, be
+/// faulty.
 pub(crate) fn at_change(command: &mut Command, folder: &Path, at: u32, kind: Kind) {
     let folder = folder.canonicalize().expect("a folder that is there");
-    command.env("LD_PRELOAD", library()).env("FAULTS_UNDER", folder).env("FAULTS_AT", at.to_string());
+    command
+        .env("LD_PRELOAD", library())
+        .env("FAULTS_UNDER", folder)
+        .env("FAULTS_AT", at.to_string());
     command.env("FAULTS_KIND", kind.name());
 }
 
@@ -42,7 +46,8 @@ pub(crate) fn with_jumping_calendar(command: &mut Command, seconds: u32) {
     command.env("LD_PRELOAD", library()).env("FAULTS_CLOCK", seconds.to_string());
 }
 
-/// Lets the machine seem to have slept for one hour for each byte of a file: the clocks that go on in a sleep are ahead.
+/// Lets the machine seem to have slept for one hour for each byte of a file: the clocks that go on
+/// in a sleep are ahead.
 pub(crate) fn with_sleeping_machine(command: &mut Command, hours: &Path) {
     command.env("LD_PRELOAD", library()).env("FAULTS_SLEPT", hours);
 }

@@ -1,4 +1,5 @@
-//! Programs in C and C++ that tests need: compiled once for all tests and processes, and again when their sources change.
+//! Programs in C and C++ that tests need: compiled once for all tests and processes, and again when
+//! their sources change.
 
 use std::fs;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
@@ -25,7 +26,11 @@ pub(crate) fn built_once(name: &str, inputs: impl Hash, build: impl FnOnce(&Path
 pub(crate) fn compiled_c(name: &str, source: &str, flags: &[&str]) -> PathBuf {
     let folder = built_once(name, (source, flags), |folder| {
         fs::write(folder.join("source.c"), source).expect("a file");
-        let status = Command::new("gcc").args(["-O1", "source.c", "-o", name]).args(flags).current_dir(folder).status();
+        let status = Command::new("gcc")
+            .args(["-O1", "source.c", "-o", name])
+            .args(flags)
+            .current_dir(folder)
+            .status();
         assert!(status.expect("gcc starts").success(), "{name}");
     });
     folder.join(name)

@@ -27,7 +27,8 @@ pub(crate) fn solver(name: &str) -> Solver {
         interrupt: &Interrupt::new(),
         jobs: 1,
     };
-    provide(&name.parse().expect("a solver's name"), &setup).unwrap_or_else(|error| panic!("{name}: {error}"))
+    provide(&name.parse().expect("a solver's name"), &setup)
+        .unwrap_or_else(|error| panic!("{name}: {error}"))
 }
 
 /// A solver that `setup` must have built before: that takes too long for a test.
@@ -47,7 +48,9 @@ pub(crate) fn map_folder() -> PathBuf {
 
 /// What two solvers both accept.
 pub(crate) fn fragment(target: &Solver, reference: &Solver) -> Fragment {
-    let rejects = [target, reference].into_iter().flat_map(|solver| solver.profile.rejects.values().flatten());
+    let rejects = [target, reference]
+        .into_iter()
+        .flat_map(|solver| solver.profile.rejects.values().flatten());
     let known = rejects.map(String::as_str).filter(|name| OperatorSet::from_names([*name]).is_ok());
     let dialects = [target.profile.dialect, reference.profile.dialect];
     Fragment::for_pair(known, &dialects, "QF_S").expect("known names")
@@ -62,10 +65,11 @@ pub(crate) fn random_scripts(target: &Solver, reference: &Solver) -> impl Iterat
 /// A script over an integer `n` and strings `s` and `t`.
 pub(crate) fn script(assertions: &str) -> Script {
     let text = format!(
-        "(set-logic QF_S)\n(declare-fun n () Int)\n(declare-fun s () String)\n(declare-fun t () String)\n{assertions}\n\
-         (check-sat)\n"
+        "(set-logic QF_S)\n(declare-fun n () Int)\n(declare-fun s () String)\n\
+         (declare-fun t () String)\n{assertions}\n(check-sat)\n"
     );
-    parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib25) }).expect("the script is sound")
+    parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib25) })
+        .expect("the script is sound")
 }
 
 /// The script in the solver's dialect.

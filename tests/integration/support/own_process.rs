@@ -21,12 +21,15 @@ fn exactly(test: &str) -> Command {
     command
 }
 
-/// For a test that looks at all that its process holds. Under `cargo test`, where tests share a process, it runs the calling
-/// test in a new one and answers true: the caller has passed, and returns.
+/// For a test that looks at all that its process holds. Under `cargo test`, where tests share a
+/// process, it runs the calling test in a new one and answers true: the caller has passed, and
+/// returns.
 pub(crate) fn passed_in_own_process() -> bool {
     let thread = std::thread::current();
     let is_alone = std::env::var(ALONE.0).is_ok_and(|mode| mode == ALONE.1);
-    let Some(test) = thread.name().filter(|name| *name != "main" && !is_alone) else { return false };
+    let Some(test) = thread.name().filter(|name| *name != "main" && !is_alone) else {
+        return false;
+    };
     let ended = exactly(test).output().expect("we start");
     let printed = String::from_utf8_lossy(&ended.stdout);
     assert!(ended.status.success() && printed.contains("1 passed"), "{printed}");

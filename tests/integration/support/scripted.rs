@@ -6,7 +6,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
-use mulstringfuzz::campaign::{Campaign, CampaignError, Confirm, Learn, Quiet, Report, Reserve, Setup, Source};
+use mulstringfuzz::campaign::{
+    Campaign, CampaignError, Confirm, Learn, Quiet, Report, Reserve, Setup, Source,
+};
 use mulstringfuzz::config::{Config, Settings};
 use mulstringfuzz::coverage::{LineCounts, LineSlot};
 use mulstringfuzz::evaluate::individual::{Individual, Observation, Timed};
@@ -15,7 +17,9 @@ use mulstringfuzz::generator::stringfuzz::Stringbreak;
 use mulstringfuzz::generator::{Generator, Grammar, Parameters, StringGenerator, Swarm};
 use mulstringfuzz::oracle::machine::Machine;
 use mulstringfuzz::record::format::{Environment, LineTable};
-use mulstringfuzz::record::{OBSERVATION_LOG, ObservationLog, Recorder, RunDirectory, names, read_lines};
+use mulstringfuzz::record::{
+    OBSERVATION_LOG, ObservationLog, Recorder, RunDirectory, names, read_lines,
+};
 use mulstringfuzz::search::Strategy;
 use mulstringfuzz::smtlib::dialect::Dialect;
 use mulstringfuzz::smtlib::fragment::Fragment;
@@ -65,7 +69,11 @@ fn timed(answer: Answer, cpu_seconds: f64) -> Timed {
 }
 
 impl Evaluate for Scripted {
-    fn observe(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
+    fn observe(
+        &self,
+        individual: &Individual,
+        interrupt: &Interrupt,
+    ) -> Result<Observation, EvaluateError> {
         let draw = |purpose: u64| mix(individual.fingerprint as u64 ^ mix(purpose));
         let fraction = |purpose: u64| (draw(purpose) >> 11) as f64 / (1_u64 << 53) as f64;
         self.count.fetch_add(1, Ordering::Relaxed);
@@ -81,7 +89,9 @@ impl Evaluate for Scripted {
             _ => timed(Answer::Sat, 0.1 * fraction(2).powi(3) * 50.0),
         };
         let reference = match draw(3) {
-            _ if self.fault == Fault::Refuses => Answer::Rejected("(error \"no such option\")".into()),
+            _ if self.fault == Fault::Refuses => {
+                Answer::Rejected("(error \"no such option\")".into())
+            }
             draw if draw.is_multiple_of(7) => Answer::Unknown("x".into()),
             // Every so often the two contradict each other.
             draw if draw.is_multiple_of(5) => Answer::Unsat,
@@ -94,7 +104,9 @@ impl Evaluate for Scripted {
             .filter(|line| draw(u64::from(*line / 20) + 10) % 3 == 0)
             .map(|line| (LineSlot::new(line), 1 + draw(u64::from(line)) % 50))
             .collect();
-        let log = (0..200).fold(String::new(), |log, line| log + &format!("event {}\n", draw(line / 10 + 5000) % 4));
+        let log = (0..200).fold(String::new(), |log, line| {
+            log + &format!("event {}\n", draw(line / 10 + 5000) % 4)
+        });
         let trace = read_trace(log.as_bytes(), TraceLines::Raw, None).expect("reading from memory");
         let solver_seconds = target.cpu_seconds + reference.cpu_seconds + 0.3;
         Ok(Observation {
@@ -106,12 +118,17 @@ impl Evaluate for Scripted {
         })
     }
 
-    fn glance(&self, individual: &Individual, interrupt: &Interrupt) -> Result<Observation, EvaluateError> {
+    fn glance(
+        &self,
+        individual: &Individual,
+        interrupt: &Interrupt,
+    ) -> Result<Observation, EvaluateError> {
         let mut observation = self.observe(individual, interrupt)?;
         if observation.target.answer == Answer::Timeout {
             let solver_seconds = 1.25 + observation.reference.cpu_seconds;
             let target = timed(Answer::Timeout, 1.25);
-            observation = Observation { target, coverage: None, trace: None, solver_seconds, ..observation };
+            observation =
+                Observation { target, coverage: None, trace: None, solver_seconds, ..observation };
         }
         Ok(observation)
     }
@@ -217,19 +234,29 @@ fn scripted(options: &Options<'_>) -> Scripted {
 }
 
 /// A new run.
-pub(crate) fn run(root: &Path, config: &Config, options: &Options<'_>) -> Result<Report, CampaignError> {
+pub(crate) fn run(
+    root: &Path,
+    config: &Config,
+    options: &Options<'_>,
+) -> Result<Report, CampaignError> {
     let lines = lines();
     let evaluate = scripted(options);
-    let source = Source::Solvers { evaluate: &evaluate, confirm: options.confirm, learn: options.learn };
+    let source =
+        Source::Solvers { evaluate: &evaluate, confirm: options.confirm, learn: options.learn };
     with_setup(config, options, source, &lines, |setup| {
         let directory = RunDirectory::create(root)?;
-        let recorder = Recorder::create(directory, config, &environment(options.jobs), &lines, &[])?;
+        let recorder =
+            Recorder::create(directory, config, &environment(options.jobs), &lines, &[])?;
         Campaign::new(setup, recorder).run()
     })
 }
 
 /// Goes on with a run.
-pub(crate) fn resume(root: &Path, settings: &str, options: &Options<'_>) -> Result<Report, CampaignError> {
+pub(crate) fn resume(
+    root: &Path,
+    settings: &str,
+    options: &Options<'_>,
+) -> Result<Report, CampaignError> {
     resume_counting(root, settings, options).map(|(report, _)| report)
 }
 
@@ -240,27 +267,36 @@ pub(crate) fn resume_counting(
     options: &Options<'_>,
 ) -> Result<(Report, u32), CampaignError> {
     let directory = RunDirectory::open(root)?;
-    let before = Config::resolve(Settings::read(&root.join(names::CONFIG)).expect("settings")).expect("configuration");
+    let before = Config::resolve(Settings::read(&root.join(names::CONFIG)).expect("settings"))
+        .expect("configuration");
     let settings: Settings = toml::from_str(settings).expect("settings");
     let config = settings.resuming(&before).expect("a change that is allowed");
     let lines = read_lines(root)?;
     let evaluate = scripted(options);
-    let source = Source::Solvers { evaluate: &evaluate, confirm: options.confirm, learn: options.learn };
+    let source =
+        Source::Solvers { evaluate: &evaluate, confirm: options.confirm, learn: options.learn };
     with_setup(&config, options, source, &lines, |setup| {
         let (recorder, checkpoint) = Recorder::resume(directory, setup.config)?;
-        let report = Campaign::resumed(setup, recorder, checkpoint.unwrap_or_default().as_ref())?.run()?;
+        let report =
+            Campaign::resumed(setup, recorder, checkpoint.unwrap_or_default().as_ref())?.run()?;
         Ok((report, evaluate.count.load(Ordering::Relaxed)))
     })
 }
 
 /// Replays a run.
-pub(crate) fn replay(root: &Path, out: &Path, options: &Options<'_>) -> Result<Report, CampaignError> {
-    let config = Config::resolve(Settings::read(&root.join(names::CONFIG)).expect("settings")).expect("configuration");
+pub(crate) fn replay(
+    root: &Path,
+    out: &Path,
+    options: &Options<'_>,
+) -> Result<Report, CampaignError> {
+    let config = Config::resolve(Settings::read(&root.join(names::CONFIG)).expect("settings"))
+        .expect("configuration");
     let lines = read_lines(root)?;
     let log = ObservationLog::read(&root.join(names::OBSERVATIONS).join(OBSERVATION_LOG))?;
     with_setup(&config, options, Source::Replay(&log), &lines, |setup| {
         let directory = RunDirectory::create(out)?;
-        let recorder = Recorder::create(directory, &config, &environment(options.jobs), &lines, &[])?;
+        let recorder =
+            Recorder::create(directory, &config, &environment(options.jobs), &lines, &[])?;
         Campaign::new(setup, recorder).run()
     })
 }
@@ -272,10 +308,18 @@ pub(crate) fn read(root: &Path, name: &str) -> String {
 
 /// What must not depend on jobs, kills and replays: file names with their contents.
 pub(crate) fn results(root: &Path) -> BTreeMap<String, String> {
-    let tables = [names::GENERATIONS, names::FRONT, names::COVERAGE, names::EVALUATIONS, names::SUSPECT_TABLE];
-    let mut results: BTreeMap<String, String> = tables.map(|name| (name.to_owned(), read(root, name))).into();
+    let tables = [
+        names::GENERATIONS,
+        names::FRONT,
+        names::COVERAGE,
+        names::EVALUATIONS,
+        names::SUSPECT_TABLE,
+    ];
+    let mut results: BTreeMap<String, String> =
+        tables.map(|name| (name.to_owned(), read(root, name))).into();
     for name in [names::KNOWN, "populations.csv"] {
-        results.extend(std::fs::read_to_string(root.join(name)).map(|text| (name.to_owned(), text)));
+        results
+            .extend(std::fs::read_to_string(root.join(name)).map(|text| (name.to_owned(), text)));
     }
     for folder in [names::POPULATION, names::SUSPECTS] {
         for entry in std::fs::read_dir(root.join(folder)).expect("a folder of the run") {

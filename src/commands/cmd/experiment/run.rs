@@ -34,8 +34,8 @@ pub struct RunArgs {
     /// Runs at once on this machine, one core each [default: all cores]
     #[arg(long, short, value_name = "N", value_parser = positive::<NonZeroUsize>)]
     jobs: Option<NonZeroUsize>,
-    /// Arms of the specification to run, separated by commas. The baseline is always run, and so are arms that were
-    /// started earlier [default: all]
+    /// Arms of the specification to run, separated by commas. The baseline is always run, and so
+    /// are arms that were started earlier [default: all]
     #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     arms: Vec<String>,
     /// Runs per arm; overrides the scale. More can be added later
@@ -47,13 +47,15 @@ pub struct RunArgs {
     /// The reference solver; overrides the specification
     #[arg(long, value_name = "SOLVER")]
     reference: Option<String>,
-    /// The instrumented build of the target, or the solver whose coverage is measured; overrides the specification
+    /// The instrumented build of the target, or the solver whose coverage is measured; overrides
+    /// the specification
     #[arg(long, value_name = "SOLVER")]
     instrumented: Option<String>,
     /// Seed scripts, or folders of them, for a coverage experiment; overrides the specification
     #[arg(long, short = 'i', value_name = "PATH", num_args = 1..)]
     seeds: Option<Vec<PathBuf>>,
-    /// CPU time limit of each solver run in a search, hunt or coverage measurement; overrides the scale
+    /// CPU time limit of each solver run in a search, hunt or coverage measurement; overrides the
+    /// scale
     #[arg(long, value_name = "TIME", value_parser = parse_duration)]
     limit: Option<Duration>,
     /// Solver CPU time for each run; overrides the scale
@@ -111,13 +113,19 @@ impl RunArgs {
     fn request(&self) -> RunRequest {
         let engine = match self.engine {
             Engine::Local => job::Engine::Local { jobs: self.jobs },
-            Engine::Slurm => job::Engine::Slurm { options: self.slurm.options(), wait: self.slurm.wait },
+            Engine::Slurm => {
+                job::Engine::Slurm { options: self.slurm.options(), wait: self.slurm.wait }
+            }
         };
         RunRequest { engine, profiles: self.profiles.clone(), json: self.json }
     }
 }
 
 /// Runs the experiment; the first table goes to `output`.
-pub(super) fn run(args: &RunArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+pub(super) fn run(
+    args: &RunArgs,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<Status> {
     job::run(&args.request(), &args.folder()?, interrupt, output)
 }

@@ -1,4 +1,5 @@
-//! `experiment shows`: whether a script still shows a defect; the test that reducers of others are given.
+//! `experiment shows`: whether a script still shows a defect; the test that reducers of others are
+//! given.
 
 use std::path::PathBuf;
 

@@ -21,7 +21,8 @@ pub(super) struct SlurmArgs {
     /// The partition [default: the cluster's]
     #[arg(long, value_name = "NAME")]
     slurm_partition: Option<String>,
-    /// Time limit of each job. A run that reaches it is requeued and resumes. Must not exceed the partition's limit
+    /// Time limit of each job. A run that reaches it is requeued and resumes. Must not exceed the
+    /// partition's limit
     #[arg(long, value_name = "TIME", default_value = "24h", value_parser = parse_duration)]
     slurm_time: Duration,
     /// Memory per run, in the format of sbatch --mem; a solver may use 8 GB
@@ -64,7 +65,8 @@ pub struct CancelArgs {
 /// Cancels the jobs, and says on `output` which.
 pub(super) fn cancel(args: &CancelArgs, output: &mut dyn Write) -> anyhow::Result<()> {
     let cancelled = slurm::cancel(&args.which.folder()?)?;
-    writeln!(output, "{}", said_of_cancelled(&cancelled, args.json)).context("cannot print the cancelled jobs")
+    writeln!(output, "{}", said_of_cancelled(&cancelled, args.json))
+        .context("cannot print the cancelled jobs")
 }
 
 fn said_of_cancelled(jobs: &[u64], json: bool) -> String {

@@ -19,5 +19,7 @@ pub struct StatusArgs {
 
 /// Prints the status to `output`.
 pub(super) fn run(args: &StatusArgs, output: &mut dyn Write) -> anyhow::Result<()> {
-    output.write_all(status(&args.which.folder()?, args.json)?.as_bytes()).context("cannot write the status")
+    output
+        .write_all(status(&args.which.folder()?, args.json)?.as_bytes())
+        .context("cannot write the status")
 }

@@ -29,7 +29,9 @@ pub(super) fn run(args: &TablesArgs, output: &mut dyn Write) -> anyhow::Result<(
     let tables = Tables::of(&folder)?;
     let all = &tables.all;
     let names = || all.iter().map(|table| table.name.as_str()).collect::<Vec<_>>().join(", ");
-    if let Some(unknown) = args.only.iter().find(|name| all.iter().all(|table| table.name != **name)) {
+    if let Some(unknown) =
+        args.only.iter().find(|name| all.iter().all(|table| table.name != **name))
+    {
         anyhow::bail!("there is no table `{unknown}`; there are {}", names());
     }
     let wanted = |name: &str| args.only.is_empty() || args.only.iter().any(|only| only == name);

@@ -23,7 +23,13 @@ pub struct TaskArgs {
     #[arg(long, value_name = "RUN", required_unless_present = "index")]
     run: Option<String>,
     /// Scripts at once in a campaign's search and in the measurement of its result set
-    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>
+    )]
     jobs: NonZeroUsize,
     /// If another process holds the run directory's lock, wait this long instead of failing
     #[arg(long, value_name = "TIME", value_parser = parse_duration)]

@@ -11,7 +11,9 @@ pub(super) struct GeneralKind(pub(super) String);
 
 /// A name that the layered formulas have too stays theirs, as it was released.
 fn names() -> impl Iterator<Item = &'static str> {
-    parts::generator_names().into_iter().filter(|name| !parts::of(name).is_empty() && Preset::named(name).is_none())
+    parts::generator_names()
+        .into_iter()
+        .filter(|name| !parts::of(name).is_empty() && Preset::named(name).is_none())
 }
 
 fn about(name: &str) -> String {
@@ -19,14 +21,18 @@ fn about(name: &str) -> String {
         (ALL, _) => "General: any of the general kinds".to_owned(),
         (MIXED, _) => "General: several theories in one script".to_owned(),
         ("incremental", _) => "General: several theories, with push and pop".to_owned(),
-        (_, parts) => format!("General: {}", parts.iter().map(|part| part.logic).collect::<Vec<_>>().join(", ")),
+        (_, parts) => format!(
+            "General: {}",
+            parts.iter().map(|part| part.logic).collect::<Vec<_>>().join(", ")
+        ),
     }
 }
 
 impl FromArgMatches for GeneralKind {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
         let name = matches.subcommand_name().map(str::to_owned);
-        name.map(GeneralKind).ok_or_else(|| clap::Error::new(clap::error::ErrorKind::MissingSubcommand))
+        name.map(GeneralKind)
+            .ok_or_else(|| clap::Error::new(clap::error::ErrorKind::MissingSubcommand))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {

@@ -32,7 +32,8 @@ fn missing() -> clap::Error {
 impl Subcommand for LayeredKind {
     fn augment_subcommands(command: Command) -> Command {
         PRESETS.iter().fold(command, |command, preset| {
-            command.subcommand(Parameters::augment_args(Command::new(preset.name)).about(preset.about))
+            command
+                .subcommand(Parameters::augment_args(Command::new(preset.name)).about(preset.about))
         })
     }
 

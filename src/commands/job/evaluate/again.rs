@@ -1,4 +1,5 @@
-//! What counters are needed for, not counts of lines: each script is run once more, without a trace.
+//! What counters are needed for, not counts of lines: each script is run once more, without a
+//! trace.
 
 use std::path::Path;
 use std::sync::{Mutex, PoisonError};
@@ -37,7 +38,9 @@ pub(super) fn run_again(
     let coverage = Mutex::new(CumulativeCoverage::new(&instrumented.map, &flow));
     let add = |Input { file, script, .. }: &Input| -> anyhow::Result<()> {
         match evaluator.observe.counters(script, interrupt)? {
-            Some(counters) => coverage.lock().unwrap_or_else(PoisonError::into_inner).add(&counters),
+            Some(counters) => {
+                coverage.lock().unwrap_or_else(PoisonError::into_inner).add(&counters)
+            }
             None => say!("no counters for {}: the totals exclude it", file.display()),
         }
         Ok(())
@@ -54,7 +57,8 @@ fn write_coverage(
     folder: &Path,
     interrupt: &Interrupt,
 ) -> anyhow::Result<()> {
-    let counters = evaluator.observe.counters(script, interrupt)?.context("the run left no counters")?;
+    let counters =
+        evaluator.observe.counters(script, interrupt)?.context("the run left no counters")?;
     let notes = instrumented.solver.notes().unwrap_or_default();
     Ok(write_data_folder(&counters, &instrumented.map, &notes, folder)?)
 }

@@ -43,7 +43,10 @@ fn print_row(row: &Row, output: &mut dyn Write) -> std::io::Result<()> {
     let lines = [
         ("target_result", format!("{} {}", row.target_result, row.detail).trim_end().to_owned()),
         ("target_seconds", optional(row.target_seconds.map(seconds))),
-        ("reference_result", format!("{} {}", row.reference_result, row.reference_detail).trim_end().to_owned()),
+        (
+            "reference_result",
+            format!("{} {}", row.reference_result, row.reference_detail).trim_end().to_owned(),
+        ),
         ("reference_seconds", optional(row.reference_seconds.map(seconds))),
         ("t_score", format!("{:.5}", row.t_score)),
         ("coverage_score", optional(row.coverage_score.map(|score| format!("{score:.0}")))),
@@ -62,7 +65,8 @@ fn print_row(row: &Row, output: &mut dyn Write) -> std::io::Result<()> {
 /// Prints the totals for people.
 fn print_totals(totals: &CoverageTotals, output: &mut dyn Write) -> std::io::Result<()> {
     writeln!(output, "together")?;
-    let shares = [("lines", totals.lines), ("functions", totals.functions), ("branches", totals.branches)];
+    let shares =
+        [("lines", totals.lines), ("functions", totals.functions), ("branches", totals.branches)];
     shares.iter().try_for_each(|(name, share)| writeln!(output, "  {name:<18} {share}"))
 }
 
@@ -74,7 +78,8 @@ mod tests {
     #[test]
     fn totals_are_printed_under_the_rows() {
         let share = |covered| Share { covered, total: 1000 };
-        let totals = CoverageTotals { lines: share(172), functions: share(165), branches: share(106) };
+        let totals =
+            CoverageTotals { lines: share(172), functions: share(165), branches: share(106) };
         let mut output = Vec::new();
         print_totals(&totals, &mut output).expect("memory");
         insta::assert_snapshot!(String::from_utf8(output).expect("text"), @r"

@@ -60,7 +60,8 @@ pub fn run(
     let failures = match &request.engine {
         Engine::Local { jobs } => request.run_here(*jobs, folder, &console, interrupt),
         Engine::Slurm { options, wait } => {
-            let submitted = Slurm { worker: request.worker()?, options: options.clone() }.submit(folder)?;
+            let submitted =
+                Slurm { worker: request.worker()?, options: options.clone() }.submit(folder)?;
             write!(output, "{submitted}").context("cannot print the submitted jobs")?;
             if !wait && !Overview::read(folder)?.is_finished() {
                 console.close();
@@ -92,10 +93,14 @@ impl RunRequest {
         interrupt: &Interrupt,
     ) -> anyhow::Result<Vec<Failure>> {
         if !Overview::read(folder)?.is_finished() {
-            folder.plan.kind.prepare(&folder.plan, &Subcommands { profiles: self.profiles.as_deref(), interrupt })?;
+            folder.plan.kind.prepare(
+                &folder.plan,
+                &Subcommands { profiles: self.profiles.as_deref(), interrupt },
+            )?;
         }
         let cores = || crate::support::threads::cores().get();
-        let local = Local { worker: self.worker()?, jobs: jobs.map_or_else(cores, NonZeroUsize::get) };
+        let local =
+            Local { worker: self.worker()?, jobs: jobs.map_or_else(cores, NonZeroUsize::get) };
         Ok(local.run_tasks(folder, interrupt, &mut watch(console))?)
     }
 
@@ -112,7 +117,9 @@ impl RunRequest {
         if overview.count(Phase::Finished) > 0 {
             let tables = Tables::of(folder)?;
             let written = tables.write()?;
-            output.write_all(tables.headline(self.json)?.as_bytes()).context("cannot write the table")?;
+            output
+                .write_all(tables.headline(self.json)?.as_bytes())
+                .context("cannot write the table")?;
             let place = written.first().and_then(|file| file.parent()).unwrap_or(folder.root());
             tracing::info!(tables = %place.display(), "tables written");
         }
@@ -122,7 +129,8 @@ impl RunRequest {
         }
         if let Some(Failure { task, reason, code }) = failures.first() {
             let message = format!(
-                "{} of {} runs failed, {task} first: {reason}; run the same command again to resume them",
+                "{} of {} runs failed, {task} first: {reason}; run the same command again to \
+                 resume them",
                 failures.len(),
                 overview.tasks.len()
             );
@@ -130,17 +138,26 @@ impl RunRequest {
         }
         if !overview.is_finished() {
             let left = overview.tasks.len() - overview.count(Phase::Finished);
-            console.say(&format!("{left} runs are in progress in other processes; see `experiment status`"));
+            console.say(&format!(
+                "{left} runs are in progress in other processes; see `experiment status`"
+            ));
         }
         Ok(Status::Done)
     }
 }
 
 /// Waits until all jobs are over; failures are the runs that are not finished then.
-fn wait_for_jobs(folder: &ExperimentFolder, console: &Console, interrupt: &Interrupt) -> anyhow::Result<Vec<Failure>> {
+fn wait_for_jobs(
+    folder: &ExperimentFolder,
+    console: &Console,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Vec<Failure>> {
     wait(folder, interrupt, &mut watch(console))?;
     if interrupt.is_set() {
-        console.say("the jobs stay in the queue: `experiment status` shows them, `experiment cancel` removes them");
+        console.say(
+            "the jobs stay in the queue: `experiment status` shows them, `experiment cancel` \
+             removes them",
+        );
         return Ok(Vec::new());
     }
     Ok(slurm::failures(folder)?)

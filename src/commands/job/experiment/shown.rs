@@ -12,6 +12,10 @@ impl Shown {
     /// # Errors
     /// Why it does not; also a file that cannot be read, and a solver that cannot be run.
     pub fn check(&self, file: &Path, interrupt: &Interrupt) -> anyhow::Result<()> {
-        self.check_with(file, &Subcommands { profiles: self.profiles.as_deref(), interrupt }, interrupt)
+        self.check_with(
+            file,
+            &Subcommands { profiles: self.profiles.as_deref(), interrupt },
+            interrupt,
+        )
     }
 }

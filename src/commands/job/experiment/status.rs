@@ -15,7 +15,10 @@ pub fn status(folder: &ExperimentFolder, json: bool) -> anyhow::Result<String> {
 /// What Slurm says, if jobs were submitted and it can be asked.
 fn queue(folder: &ExperimentFolder) -> Option<Queue> {
     Queue::read(folder).unwrap_or_else(|error| {
-        say!("the state of the jobs is not known ({error}); showing the state of the run directories instead");
+        say!(
+            "the state of the jobs is not known ({error}); showing the state of the run \
+             directories instead"
+        );
         None
     })
 }

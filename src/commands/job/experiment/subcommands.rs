@@ -81,7 +81,12 @@ impl Jobs for Subcommands<'_> {
         report.map(drop)
     }
 
-    fn triage(&self, root: &Path, budget: Duration, confirm_limit: Option<Duration>) -> anyhow::Result<List> {
+    fn triage(
+        &self,
+        root: &Path,
+        budget: Duration,
+        confirm_limit: Option<Duration>,
+    ) -> anyhow::Result<List> {
         let (config, _) = recorded(root)?;
         let request = TriageRequest {
             confirm_limit,

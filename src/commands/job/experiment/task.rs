@@ -27,7 +27,8 @@ pub struct TaskRequest {
     pub profiles: Option<PathBuf>,
 }
 
-/// Runs the task on one core. Whatever it finds done stays; whenever it is stopped, the next call goes on.
+/// Runs the task on one core. Whatever it finds done stays; whenever it is stopped, the next call
+/// goes on.
 ///
 /// # Errors
 /// No such task, a solver that is missing, or a result that cannot be written.
@@ -36,7 +37,11 @@ pub fn run(args: &TaskRequest, interrupt: &Interrupt) -> anyhow::Result<Status> 
 }
 
 /// Like [`run`], but a campaign searches and measures `jobs` scripts at once.
-pub(crate) fn run_with(args: &TaskRequest, jobs: NonZeroUsize, interrupt: &Interrupt) -> anyhow::Result<Status> {
+pub(crate) fn run_with(
+    args: &TaskRequest,
+    jobs: NonZeroUsize,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Status> {
     let folder = ExperimentFolder::read(&args.folder)?;
     let plan = &folder.plan;
     let task = match (&args.run, args.index) {

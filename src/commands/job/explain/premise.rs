@@ -1,5 +1,5 @@
-//! What an explanation takes for granted, asked before it begins: the script is slow, the reference answers it, and the
-//! relative is fast.
+//! What an explanation takes for granted, asked before it begins: the script is slow, the reference
+//! answers it, and the relative is fast.
 
 use anyhow::bail;
 
@@ -26,7 +26,12 @@ pub(super) fn check(
 ) -> anyhow::Result<Timed> {
     let file = args.file.display();
     let ask = |prover: &InstalledProver, script: &Script| -> Result<Timed, OracleError> {
-        Ok(prover.ask(&Question { script, seed: None, limit: args.limit, check_model: false }, interrupt)?.timed)
+        Ok(prover
+            .ask(
+                &Question { script, seed: None, limit: args.limit, check_model: false },
+                interrupt,
+            )?
+            .timed)
     };
     let slow = ask(target, script)?;
     if let Some(refusal) = refusal(target.name(), &slow.answer) {
@@ -35,14 +40,20 @@ pub(super) fn check(
     // An unstable script may end in `unknown`, and its other form in an answer.
     if !ran_out(&slow, args.limit) && (slow.answer.is_solved() || relative.is_none()) {
         let Timed { answer, cpu_seconds, .. } = &slow;
-        tracing::warn!("{file} is not slow for {}: {answer} after {cpu_seconds:.2} s of CPU time", target.name());
+        tracing::warn!(
+            "{file} is not slow for {}: {answer} after {cpu_seconds:.2} s of CPU time",
+            target.name()
+        );
     }
     // An unstable script is explained with one solver.
     if reference.name() != target.name()
         && let Timed { answer, cpu_seconds, .. } = ask(reference, script)?
         && !answer.is_solved()
     {
-        tracing::warn!("{} does not answer {file}: {answer} after {cpu_seconds:.2} s of CPU time", reference.name());
+        tracing::warn!(
+            "{} does not answer {file}: {answer} after {cpu_seconds:.2} s of CPU time",
+            reference.name()
+        );
     }
     let Some((relative, against)) = relative.zip(args.against.as_ref()) else { return Ok(slow) };
     let against = against.display();
@@ -56,7 +67,10 @@ pub(super) fn check(
     }
     if !fast.answer.is_solved() {
         let Timed { answer, cpu_seconds, .. } = &fast;
-        tracing::warn!("{against} is not fast for {}: {answer} after {cpu_seconds:.2} s of CPU time", target.name());
+        tracing::warn!(
+            "{against} is not fast for {}: {answer} after {cpu_seconds:.2} s of CPU time",
+            target.name()
+        );
     }
     Ok(slow)
 }

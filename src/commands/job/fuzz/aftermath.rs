@@ -1,4 +1,5 @@
-//! What came of a run after its search, as its folders have it: of this process, or of an earlier one.
+//! What came of a run after its search, as its folders have it: of this process, or of an earlier
+//! one.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -16,13 +17,16 @@ use crate::support::storage::{RunDirectory, names, read_json};
 /// What may fail a job, beside the summary's defects.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Failures {
-    /// New wrong answers, wrong models and crashes of the run's two solvers, and fixed defects that fail again.
+    /// New wrong answers, wrong models and crashes of the run's two solvers, and fixed defects that
+    /// fail again.
     pub(crate) others: usize,
-    /// New defects and findings in which the target is worse than the reference, and fixed defects that fail again.
+    /// New defects and findings in which the target is worse than the reference, and fixed defects
+    /// that fail again.
     pub(crate) regressions: usize,
 }
 
-/// Completes a run's summary by its triage and hunt, and writes it. `tally` has the counts if the store has changed since the search.
+/// Completes a run's summary by its triage and hunt, and writes it. `tally` has the counts if the
+/// store has changed since the search.
 ///
 /// # Errors
 /// When a record cannot be read or written.
@@ -36,17 +40,22 @@ pub(in crate::commands::job) fn recount(
         (summary.defects, summary.candidates, summary.refuted) = (defects, candidates, refuted);
     }
     if root.join(names::TRIAGE).join(LIST).is_file() {
-        (aftermath.distinct_defects, aftermath.untriaged_defects) = (Some(summary.defects), Some(0));
+        (aftermath.distinct_defects, aftermath.untriaged_defects) =
+            (Some(summary.defects), Some(0));
         aftermath.triage = Some(format!("{}/{LIST}", names::TRIAGE));
     }
     let (earlier, (config, environment)) = (Earlier::read(root)?, recorded(root)?);
-    let solvers =
-        [label(&config.target, "target", &environment)?, label(&config.reference, "reference", &environment)?];
+    let solvers = [
+        label(&config.target, "target", &environment)?,
+        label(&config.reference, "reference", &environment)?,
+    ];
     let (pair, mut new) = (Pair { target: &solvers[0], reference: &solvers[1] }, Vec::new());
     let (mut wrong, mut unreduced) = (0, 0);
     if let Some(outcome) = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))? {
         // The hunt of an older run has findings about helper solvers among the others.
-        let is_own = |defect: &&Defect| defect.kind.is_wrong() && defect.solvers.iter().any(|it| solvers.contains(it));
+        let is_own = |defect: &&Defect| {
+            defect.kind.is_wrong() && defect.solvers.iter().any(|it| solvers.contains(it))
+        };
         let own: Vec<&Defect> = outcome.defects.iter().filter(is_own).collect();
         wrong = own.iter().filter(|it| !earlier.has_finding(it)).count();
         unreduced = own.iter().filter(|it| news::is_unreduced(it)).count();
@@ -64,11 +73,19 @@ pub(in crate::commands::job) fn recount(
     }
     job_summary::write(run, summary, &new, unreduced, &earlier)?;
     let regressions = new.iter().filter(|it| it.no_regression.is_none()).count();
-    Ok(Failures { others: wrong + earlier.returned().count(), regressions: regressions + earlier.regressed().count() })
+    Ok(Failures {
+        others: wrong + earlier.returned().count(),
+        regressions: regressions + earlier.regressed().count(),
+    })
 }
 
-/// What the run's solver in this role is called in the record of a hunt: its name with its version and options.
-pub(in crate::commands::job) fn label(named: &str, role: &str, environment: &Environment) -> anyhow::Result<String> {
+/// What the run's solver in this role is called in the record of a hunt: its name with its version
+/// and options.
+pub(in crate::commands::job) fn label(
+    named: &str,
+    role: &str,
+    environment: &Environment,
+) -> anyhow::Result<String> {
     let mut spec = SolverSpec::parse(named)?;
     if let Some(solver) = environment.solvers.get(role) {
         spec.version = Some(solver.version.parse()?);
@@ -82,14 +99,16 @@ pub(super) fn whose(root: &Path) -> Option<String> {
     let (config, environment) = recorded(root).ok()?;
     let target = label(&config.target, "target", &environment).ok()?;
     let mut counts = BTreeMap::<&String, usize>::new();
-    for solver in outcome.defects.iter().filter(|it| it.like.is_none() && it.kind.is_wrong()).flat_map(|it| &it.solvers)
+    for solver in outcome
+        .defects
+        .iter()
+        .filter(|it| it.like.is_none() && it.kind.is_wrong())
+        .flat_map(|it| &it.solvers)
     {
         *counts.entry(solver).or_default() += 1;
     }
     let own = counts.remove(&target).map_or_else(|| "none".to_owned(), |count| count.to_string());
-    Some(
-        counts
-            .iter()
-            .fold(format!("{own} in your target"), |said, (solver, count)| format!("{said}, {count} in {solver}")),
-    )
+    Some(counts.iter().fold(format!("{own} in your target"), |said, (solver, count)| {
+        format!("{said}, {count} in {solver}")
+    }))
 }

@@ -1,5 +1,5 @@
-//! What a run does after its search, within its budget: a triage of what it suspects, a hunt among its suspects, and one
-//! summary of all.
+//! What a run does after its search, within its budget: a triage of what it suspects, a hunt among
+//! its suspects, and one summary of all.
 
 use std::num::NonZeroUsize;
 use std::path::Path;
@@ -21,13 +21,14 @@ use crate::support::storage::{RunDirectory, names};
 const TRIAGE_SHARE: f64 = 0.1;
 /// And its hunt.
 const HUNT_SHARE: f64 = 0.05;
-/// What the two may take at least of a run without a budget of wall time, so that a short run's first defect is reduced and
-/// explained too.
+/// What the two may take at least of a run without a budget of wall time, so that a short run's
+/// first defect is reduced and explained too.
 const LEAST_TRIAGE: Duration = Duration::from_mins(2);
 const LEAST_HUNT: Duration = Duration::from_mins(1);
 /// With less time than this left, nothing is begun.
 const TOO_LITTLE: Duration = Duration::from_secs(1);
-/// Of the time that is left after the search, the part that is kept for the hunt while there are suspects.
+/// Of the time that is left after the search, the part that is kept for the hunt while there are
+/// suspects.
 const HUNT_OF_REST: f64 = 0.3;
 
 /// What a triage or a hunt may take.
@@ -55,7 +56,8 @@ pub(crate) struct Afterwards<'a> {
 }
 
 impl Afterwards<'_> {
-    /// The parts of the budget that the search leaves to what comes after it; `confirms` says whether anything is confirmed.
+    /// The parts of the budget that the search leaves to what comes after it; `confirms` says
+    /// whether anything is confirmed.
     pub(crate) fn reserve(&self, confirms: bool) -> Reserve {
         Reserve {
             triage: if self.triages && confirms { TRIAGE_SHARE } else { 0.0 },
@@ -63,10 +65,12 @@ impl Afterwards<'_> {
         }
     }
 
-    /// Triages and hunts as far as there is time, and completes the summary by what came of it, or of what an earlier process did.
+    /// Triages and hunts as far as there is time, and completes the summary by what came of it, or
+    /// of what an earlier process did.
     ///
     /// # Errors
-    /// When a solver is missing, or results cannot be written; those of the run itself are safe already.
+    /// When a solver is missing, or results cannot be written; those of the run itself are safe
+    /// already.
     pub(super) fn of(
         &self,
         root: &Path,
@@ -85,7 +89,8 @@ impl Afterwards<'_> {
         Ok((summary, failures))
     }
 
-    /// Lets the run's store advance within the allowance, and writes `triage/`. Without an allowance, it only writes.
+    /// Lets the run's store advance within the allowance, and writes `triage/`. Without an
+    /// allowance, it only writes.
     fn triage(
         &self,
         run: &mut RunFolders,
@@ -98,23 +103,41 @@ impl Afterwards<'_> {
             jobs: self.jobs,
             ..TriageRequest::of_run(run.root(), config, self.profiles)?
         };
-        triaged(&request, Some(run), interrupt, allowance.map_or(Some(Instant::now()), |it| it.deadline)).map(drop)
+        triaged(
+            &request,
+            Some(run),
+            interrupt,
+            allowance.map_or(Some(Instant::now()), |it| it.deadline),
+        )
+        .map(drop)
     }
 
-    fn triage_and_hunt(&self, run: &mut RunFolders, summary: &Summary, interrupt: &Interrupt) -> anyhow::Result<()> {
+    fn triage_and_hunt(
+        &self,
+        run: &mut RunFolders,
+        summary: &Summary,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<()> {
         let root = &run.root().to_owned();
         let (config, _) = recorded(root)?;
         let time = Time::of(self.jobs, &config, summary);
         let suspects = if self.hunts { unjudged(root)? } else { Vec::new() };
         // A list that is there must not fall behind the run.
-        let wants_list =
-            (self.triages && summary.defects + summary.candidates > 0) || root.join(names::TRIAGE).is_dir();
+        let wants_list = (self.triages && summary.defects + summary.candidates > 0)
+            || root.join(names::TRIAGE).is_dir();
         if wants_list && config.confirm.enabled && !interrupt.is_set() {
-            self.triage(run, &config, time.for_triage(suspects.is_empty()).filter(|_| self.triages), interrupt)?;
+            self.triage(
+                run,
+                &config,
+                time.for_triage(suspects.is_empty()).filter(|_| self.triages),
+                interrupt,
+            )?;
         }
         if !suspects.is_empty() && !interrupt.is_set() {
             match time.for_hunt() {
-                Some(allowance) => judge_suspects(root, &suspects, allowance, self.profiles, interrupt)?,
+                Some(allowance) => {
+                    judge_suspects(root, &suspects, allowance, self.profiles, interrupt)?
+                }
                 None => say!("hunt: skipped, because the budget is used up"),
             }
         }
@@ -133,10 +156,15 @@ struct Time {
 
 impl Time {
     fn of(jobs: NonZeroUsize, config: &RunConfig, summary: &Summary) -> Self {
-        let seconds = |seconds: f64| Duration::try_from_secs_f64(seconds.max(0.0)).unwrap_or_default();
-        // What came after the search before the run was resumed counts, so that no resumption has the grace anew.
+        let seconds =
+            |seconds: f64| Duration::try_from_secs_f64(seconds.max(0.0)).unwrap_or_default();
+        // What came after the search before the run was resumed counts, so that no resumption has
+        // the grace anew.
         let spent = summary.wall_seconds + summary.afterwards_seconds;
-        let left = config.stop.budget.map(|budget| (budget + grace(budget)).saturating_sub(seconds(spent)));
+        let left = config
+            .stop
+            .budget
+            .map(|budget| (budget + grace(budget)).saturating_sub(seconds(spent)));
         Time {
             end: left.and_then(|left| Instant::now().checked_add(left)),
             spent: seconds(summary.total_core_seconds),
@@ -155,7 +183,8 @@ impl Time {
         self.allowance(1.0, self.spent.mul_f64(HUNT_SHARE).max(LEAST_HUNT))
     }
 
-    /// This part of the time that is left, or without a budget of wall time `otherwise` of CPU time.
+    /// This part of the time that is left, or without a budget of wall time `otherwise` of CPU
+    /// time.
     fn allowance(&self, part: f64, otherwise: Duration) -> Option<Allowance> {
         let Some(end) = self.end else {
             return Some(Allowance { cpu: otherwise, deadline: None, jobs: self.jobs });
@@ -163,7 +192,11 @@ impl Time {
         let now = Instant::now();
         let left = end.saturating_duration_since(now).mul_f64(part);
         let cpu = left * u32::try_from(self.jobs.get()).unwrap_or(u32::MAX);
-        (left >= TOO_LITTLE).then(|| Allowance { cpu, deadline: now.checked_add(left), jobs: self.jobs })
+        (left >= TOO_LITTLE).then(|| Allowance {
+            cpu,
+            deadline: now.checked_add(left),
+            jobs: self.jobs,
+        })
     }
 }
 
@@ -197,7 +230,8 @@ mod tests {
     #[test]
     fn without_a_budget_of_wall_time_both_take_a_share_of_what_the_run_took() {
         let free = time(None);
-        let (triage, hunt) = (free.for_triage(false).expect("always"), free.for_hunt().expect("always"));
+        let (triage, hunt) =
+            (free.for_triage(false).expect("always"), free.for_hunt().expect("always"));
         assert_eq!((triage.cpu, triage.deadline), (Duration::from_mins(10), None));
         assert_eq!((hunt.cpu, hunt.deadline), (Duration::from_mins(5), None));
         let short = Time { spent: Duration::ZERO, ..free };

@@ -12,13 +12,15 @@ use crate::compat::run::{migration, old_replay};
 use crate::defects::store::import::Scope;
 use crate::defects::store::{Examine, Store};
 use crate::fuzzing::campaign::{
-    Campaign, CampaignError, Extensions, Generators, Report, Reserve, Setup, Source, fragment_of, restore,
+    Campaign, CampaignError, Extensions, Generators, Report, Reserve, Setup, Source, fragment_of,
+    restore,
 };
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::blocks::{read_code, write_code};
 use crate::fuzzing::record::format::{Aftermath, LineTable};
 use crate::fuzzing::record::{
-    Journal, OBSERVATION_LOG, ObservationLog, Recorder, TOLD, check_ladder, read_lines, read_seeds, read_summary,
+    Journal, OBSERVATION_LOG, ObservationLog, Recorder, TOLD, check_ladder, read_lines, read_seeds,
+    read_summary,
 };
 use crate::fuzzing::search::Variant;
 use crate::fuzzing::search::reach::CodeMap;
@@ -54,7 +56,11 @@ impl Asked<'_> {
     pub(crate) fn with_defaults(self) -> Self {
         let mut defaults = self.options.unless_told();
         defaults.variant = self.options.guided_default().or(defaults.variant);
-        Asked { has_default_variant: self.options.variant.is_none(), options: self.options.or(defaults), ..self }
+        Asked {
+            has_default_variant: self.options.variant.is_none(),
+            options: self.options.or(defaults),
+            ..self
+        }
     }
 }
 
@@ -74,9 +80,24 @@ struct Ground<'a> {
 }
 
 impl Ground<'_> {
-    fn setup<T>(self, source: Source<'_>, work: impl FnOnce(Setup<'_>) -> anyhow::Result<T>) -> anyhow::Result<T> {
-        let Ground { config, extensions, general, lines, code, breakpoints, seeds, jobs, reserve, interrupt, console } =
-            self;
+    fn setup<T>(
+        self,
+        source: Source<'_>,
+        work: impl FnOnce(Setup<'_>) -> anyhow::Result<T>,
+    ) -> anyhow::Result<T> {
+        let Ground {
+            config,
+            extensions,
+            general,
+            lines,
+            code,
+            breakpoints,
+            seeds,
+            jobs,
+            reserve,
+            interrupt,
+            console,
+        } = self;
         let fragment = fragment_of(config)?;
         let generators = Generators::of(config, &fragment, general);
         let RunConfig { target, reference, variant, seed, .. } = config;
@@ -104,26 +125,39 @@ impl Ground<'_> {
 }
 
 /// Begins a campaign, recorded in `out`.
-pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console: &Console) -> anyhow::Result<Report> {
-    let Asked { options, has_default_variant, extensions, known, scope, profiles, jobs, reserve } = asked;
+pub(crate) fn begin(
+    asked: Asked<'_>,
+    out: &Path,
+    interrupt: &Interrupt,
+    console: &Console,
+) -> anyhow::Result<Report> {
+    let Asked { options, has_default_variant, extensions, known, scope, profiles, jobs, reserve } =
+        asked;
     let mut earlier = Earlier::at(known, scope)?;
-    let mut config = RunConfig::resolve(RunOptions { seed: options.seed.or(earlier.next_seed), ..options })?;
+    let mut config =
+        RunConfig::resolve(RunOptions { seed: options.seed.or(earlier.next_seed), ..options })?;
     if config.added != extensions.names() {
-        console.warn("warning: the configuration names parts that a program had added; this run does without them");
+        console.warn(
+            "warning: the configuration names parts that a program had added; this run does \
+             without them",
+        );
         config.added = extensions.names();
     }
     load_theories(&config)?;
-    // Whatever the user got wrong must not leave a folder in the way of the next try, so that it is made last.
+    // Whatever the user got wrong must not leave a folder in the way of the next try, so that it is
+    // made last.
     RunDirectory::check_free(out)?;
     config.check_new()?;
     let roles = Roles::find(&config, profiles, interrupt)?;
     complete(&mut config, &roles, console)?;
     let accepted = fragment_of(&config)?;
     extensions.check_generators(&accepted)?;
-    let seeds = config.seeds.as_ref().map(|folder| seeds::read(folder, &accepted, console)).transpose()?;
+    let seeds =
+        config.seeds.as_ref().map(|folder| seeds::read(folder, &accepted, console)).transpose()?;
     let mut seeds = seeds.unwrap_or_default();
     seeds.splice(0..0, seeds::of_earlier(&earlier, &config, &accepted, console)?);
-    let (notes, lines, environment) = (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
+    let (notes, lines, environment) =
+        (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
     let mut bench = roles.into_bench(&config, jobs)?;
     let mut store = Store::new(out, bench.session.setting());
     known.iter().try_for_each(|path| add_known(&mut store, path, scope))?;
@@ -134,8 +168,10 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
         // It would have no feedback, and `work` can follow the solver's counters.
         config.variant = Variant::Work;
     }
-    config.screening =
-        config.ladder.then(|| bench.calibrated(&config, &general, earlier.small_scripts, interrupt)).transpose()?;
+    config.screening = config
+        .ladder
+        .then(|| bench.calibrated(&config, &general, earlier.small_scripts, interrupt))
+        .transpose()?;
     let bench = bench.screening(&config, interrupt);
     earlier.recheck(&mut store, &bench.session, interrupt)?;
     let directory = RunDirectory::create(out)?;
@@ -153,13 +189,24 @@ pub(crate) fn begin(asked: Asked<'_>, out: &Path, interrupt: &Interrupt, console
     }
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
     let (code, breakpoints) = (code.as_ref(), bench.breakpoints.as_ref());
-    Ground { config, extensions, general, lines, code, breakpoints, seeds, jobs, reserve, interrupt, console }.setup(
-        bench.source(config),
-        |setup| {
-            let recorder = Recorder::begin(directory, config, &environment, lines, &seeds::texts(seeds))?;
-            Campaign::new(setup, recorder).run().map_err(CampaignError::into_cause)
-        },
-    )
+    Ground {
+        config,
+        extensions,
+        general,
+        lines,
+        code,
+        breakpoints,
+        seeds,
+        jobs,
+        reserve,
+        interrupt,
+        console,
+    }
+    .setup(bench.source(config), |setup| {
+        let recorder =
+            Recorder::begin(directory, config, &environment, lines, &seeds::texts(seeds))?;
+        Campaign::new(setup, recorder).run().map_err(CampaignError::into_cause)
+    })
 }
 
 /// Adds to a new run's configuration what its solvers decide.
@@ -171,7 +218,8 @@ fn complete(config: &mut RunConfig, roles: &Roles, console: &Console) -> anyhow:
     config.resolved = Some(roles.resolved(config));
     if config.crowds_by_traces() != config.variant.uses_traces() {
         let solver = roles.traced(config.observe_runs).label();
-        console.say(&format!("{solver} writes no trace: crowding is by distance between objectives"));
+        console
+            .say(&format!("{solver} writes no trace: crowding is by distance between objectives"));
     }
     Ok(())
 }
@@ -202,8 +250,10 @@ pub(crate) fn resume(
         _ => false,
     };
     if let Some(asked) = options.variant.take_if(is_old_name) {
-        console
-            .say(&format!("warning: the run began with the variant {variant} and keeps it; {asked} needs a new run"));
+        console.say(&format!(
+            "warning: the run began with the variant {variant} and keeps it; {asked} needs a new \
+             run"
+        ));
     }
     let config = options.resuming(&before)?;
     load_theories(&config)?;
@@ -215,8 +265,8 @@ pub(crate) fn resume(
     let (lines, seeds) = (read_lines(root)?, seeds::parse_recorded(&read_seeds(root)?)?);
     anyhow::ensure!(
         roles.lines().has_same_lines(&lines),
-        "the instrumented solver is not the build that the run began with: its lines differ; build the same \
-         sources with the same compiler, or begin a new run"
+        "the instrumented solver is not the build that the run began with: its lines differ; \
+         build the same sources with the same compiler, or begin a new run"
     );
     Journal::open(&directory)?;
     let mut bench = roles.into_bench(&config, jobs)?.screening(&config, interrupt);
@@ -225,24 +275,37 @@ pub(crate) fn resume(
     let (code, breakpoints) = (code.as_ref(), bench.breakpoints.as_ref());
     let general = bench.general(&config, &mut Answers::read(root), interrupt)?;
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
-    Ground { config, extensions, general, lines, code, breakpoints, seeds, jobs, reserve, interrupt, console }.setup(
-        bench.source(config),
-        |setup| {
-            let directory = migration::migrate(setup, directory).map_err(CampaignError::into_cause)?;
-            let (mut recorder, checkpoint) = Recorder::reopen(directory, config)?;
-            recorder.notes().iter().for_each(|note| console.warn(note));
-            let checkpoint = checkpoint.unwrap_or_else(|error| {
-                console.warn(&format!("{error}; going through the recorded evaluations instead"));
-                tracing::info!(target: TOLD, %error, "the checkpoint is of no use");
-                None
-            });
-            let state = restore::resumed(checkpoint.as_ref(), &setup, &mut recorder);
-            state.and_then(|state| Campaign::in_state(setup, recorder, state).run()).map_err(CampaignError::into_cause)
-        },
-    )
+    Ground {
+        config,
+        extensions,
+        general,
+        lines,
+        code,
+        breakpoints,
+        seeds,
+        jobs,
+        reserve,
+        interrupt,
+        console,
+    }
+    .setup(bench.source(config), |setup| {
+        let directory = migration::migrate(setup, directory).map_err(CampaignError::into_cause)?;
+        let (mut recorder, checkpoint) = Recorder::reopen(directory, config)?;
+        recorder.notes().iter().for_each(|note| console.warn(note));
+        let checkpoint = checkpoint.unwrap_or_else(|error| {
+            console.warn(&format!("{error}; going through the recorded evaluations instead"));
+            tracing::info!(target: TOLD, %error, "the checkpoint is of no use");
+            None
+        });
+        let state = restore::resumed(checkpoint.as_ref(), &setup, &mut recorder);
+        state
+            .and_then(|state| Campaign::in_state(setup, recorder, state).run())
+            .map_err(CampaignError::into_cause)
+    })
 }
 
-/// Runs the campaign that is recorded in `root` again on its recorded evaluations; the new record goes to `out`.
+/// Runs the campaign that is recorded in `root` again on its recorded evaluations; the new record
+/// goes to `out`.
 pub(crate) fn replay(
     root: &Path,
     out: &Path,
@@ -263,7 +326,8 @@ pub(crate) fn replay(
     let directory = RunDirectory::create(out)?;
     Journal::open(&directory)?;
     write_code(&directory, code)?;
-    let Aftermath { triage, hunt, .. } = read_summary(root)?.map(|summary| summary.aftermath).unwrap_or_default();
+    let Aftermath { triage, hunt, .. } =
+        read_summary(root)?.map(|summary| summary.aftermath).unwrap_or_default();
     for found in [("triage", triage), ("hunt", hunt)] {
         if let (what, Some(place)) = found {
             let place = root.join(place);
@@ -277,8 +341,24 @@ pub(crate) fn replay(
     environment.jobs = jobs;
     let general = General::unasked(&config.generator, &fragment_of(&config)?);
     let (config, lines, seeds, reserve) = (&config, &lines, &seeds, Reserve::default());
-    Ground { config, extensions, general, lines, code, breakpoints, seeds, jobs, reserve, interrupt, console }
-        .setup(Source::Replay(&log), |setup| {
-            old_replay::replay(setup, &log, Recorder::begin(directory, config, &environment, lines, &texts)?)
-        })
+    Ground {
+        config,
+        extensions,
+        general,
+        lines,
+        code,
+        breakpoints,
+        seeds,
+        jobs,
+        reserve,
+        interrupt,
+        console,
+    }
+    .setup(Source::Replay(&log), |setup| {
+        old_replay::replay(
+            setup,
+            &log,
+            Recorder::begin(directory, config, &environment, lines, &texts)?,
+        )
+    })
 }

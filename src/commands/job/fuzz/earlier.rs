@@ -37,11 +37,13 @@ pub(super) struct Earlier {
     runs: Vec<Run>,
     /// Whether the run has begun with what they left unconfirmed.
     takes_over: bool,
-    /// Which of their causes are known. With the confirmed ones only, nothing but a regression fails the job.
+    /// Which of their causes are known. With the confirmed ones only, nothing but a regression
+    /// fails the job.
     pub(super) scope: Scope,
     /// Their defects by name.
     pub(super) defects: BTreeMap<String, KnownDefect>,
-    /// Their wrong answers, wrong models and crashes: the shape of each, and what similar ones share.
+    /// Their wrong answers, wrong models and crashes: the shape of each, and what similar ones
+    /// share.
     findings: Vec<Mark>,
     /// Those of them that were reduced and showed twice. Only they hide a regression.
     settled: Vec<Mark>,
@@ -117,17 +119,21 @@ impl Earlier {
         self.next_seed = self.next_seed.max(Some(config.seed.wrapping_add(1) % (1 << 63)));
         let generations = summary.map_or(0, |summary| summary.generations);
         // After some nights the smallest scripts are worth another try.
-        let reached =
-            config.screening.map(|it| it.small_skipped.wrapping_add(generations.wrapping_mul(it.small_slots) as u16));
+        let reached = config.screening.map(|it| {
+            it.small_skipped.wrapping_add(generations.wrapping_mul(it.small_slots) as u16)
+        });
         self.small_scripts = self.small_scripts.max(reached.unwrap_or(0));
         self.add(&path.join(names::HUNT))
     }
 
-    /// The names and texts of the scripts that a run with this generator begins with. The latest corpus has taken in the
-    /// earlier ones, unless its run was cut short, so the one with the most blocks comes too.
+    /// The names and texts of the scripts that a run with this generator begins with. The latest
+    /// corpus has taken in the earlier ones, unless its run was cut short, so the one with the most
+    /// blocks comes too.
     pub(super) fn corpus(&self, generator: &str) -> anyhow::Result<Vec<(String, String)>> {
-        let fitting = || self.runs.iter().filter(|it| it.generator == generator && it.blocks.is_some());
-        let chosen = [fitting().max_by_key(|it| it.started_at), fitting().max_by_key(|it| it.blocks)];
+        let fitting =
+            || self.runs.iter().filter(|it| it.generator == generator && it.blocks.is_some());
+        let chosen =
+            [fitting().max_by_key(|it| it.started_at), fitting().max_by_key(|it| it.blocks)];
         let roots: BTreeSet<&PathBuf> = chosen.into_iter().flatten().map(|it| &it.root).collect();
         let corpora: Result<Vec<_>, _> = roots.into_iter().map(|root| read_corpus(root)).collect();
         Ok(corpora?.into_iter().flatten().collect())
@@ -161,10 +167,12 @@ impl Earlier {
         self.defects.iter().filter(|(_, it)| it.returned)
     }
 
-    /// The defects that have returned, and not by luck: the file of each in the run's folder, and its name.
+    /// The defects that have returned, and not by luck: the file of each in the run's folder, and
+    /// its name.
     pub(super) fn regressed(&self) -> impl Iterator<Item = (String, &String, &KnownDefect)> {
         let numbered = (1..).zip(self.returned().filter(|(_, it)| !it.by_luck));
-        numbered.map(|(number, (name, it))| (format!("{}/{number:03}.smt2", names::RETURNED), name, it))
+        numbered
+            .map(|(number, (name, it))| (format!("{}/{number:03}.smt2", names::RETURNED), name, it))
     }
 
     pub(super) fn has_finding(&self, finding: &Defect) -> bool {

@@ -20,7 +20,8 @@ const MOST_SHOWN: usize = 4096;
 /// So few changed functions tell where a regression lies.
 const MOST_NAMED: usize = 10;
 
-/// Writes both. `news` come in the order in which they are shown, and leave out so many `unreduced` wrong results.
+/// Writes both. `news` come in the order in which they are shown, and leave out so many `unreduced`
+/// wrong results.
 pub(super) fn write(
     run: &RunDirectory,
     summary: &Summary,
@@ -29,7 +30,11 @@ pub(super) fn write(
     earlier: &Earlier,
 ) -> anyhow::Result<()> {
     let short = |text: &str| with_short_names(text, &[&summary.target, &summary.reference]);
-    let search = if summary.is_final() { Outcome::Passed } else { Outcome::Skipped(summary.stop_reason.clone()) };
+    let search = if summary.is_final() {
+        Outcome::Passed
+    } else {
+        Outcome::Skipped(summary.stop_reason.clone())
+    };
     let mut page = Page { run, text: heading(summary, news, earlier), cases: Vec::new() };
     page.text.extend(unexamined(summary, unreduced));
     page.case("search", search);
@@ -37,8 +42,13 @@ pub(super) fn write(
         page.failure(&format!("New {}", new.name), new);
     }
     for (file, name, KnownDefect { cause, .. }) in earlier.regressed() {
-        let again =
-            New { name: name.clone(), why: cause.clone(), symptom: None, script: run.path(&file), no_regression: None };
+        let again = New {
+            name: name.clone(),
+            why: cause.clone(),
+            symptom: None,
+            script: run.path(&file),
+            no_regression: None,
+        };
         page.failure(&format!("Fails again, {}", plain(name)), &again);
     }
     page.others(news, earlier.scope);
@@ -87,12 +97,16 @@ impl Page<'_> {
     }
 
     fn script(&self, new: &New) -> String {
-        let script = std::fs::read_to_string(&new.script).ok().filter(|text| text.len() <= MOST_SHOWN);
+        let script =
+            std::fs::read_to_string(&new.script).ok().filter(|text| text.len() <= MOST_SHOWN);
         format!("; {}\n{}", self.place(new), script.unwrap_or_default())
     }
 
     fn failed(&self, new: &New) -> Outcome {
-        let why = new.symptom.as_ref().map_or_else(|| new.why.clone(), |symptom| format!("{symptom}: {}", new.why));
+        let why = new
+            .symptom
+            .as_ref()
+            .map_or_else(|| new.why.clone(), |symptom| format!("{symptom}: {}", new.why));
         Outcome::Failed { why, text: self.script(new) }
     }
 
@@ -104,11 +118,21 @@ impl Page<'_> {
     }
 
     fn others(&mut self, news: &[New], scope: Scope) {
-        for (place, (new, because)) in news.iter().filter_map(|it| Some((it, it.no_regression?))).enumerate() {
-            let (heading, file) = (if place == 0 { "\n## Not regressions\n\n" } else { "" }, code(&self.place(new)));
-            let _ = writeln!(self.text, "{heading}- {}, because {because}: {} ({file})", new.name, new.why);
+        for (place, (new, because)) in
+            news.iter().filter_map(|it| Some((it, it.no_regression?))).enumerate()
+        {
+            let (heading, file) =
+                (if place == 0 { "\n## Not regressions\n\n" } else { "" }, code(&self.place(new)));
+            let _ = writeln!(
+                self.text,
+                "{heading}- {}, because {because}: {} ({file})",
+                new.name, new.why
+            );
             let skipped = Outcome::Skipped(format!("no regression: {because}"));
-            self.case(&new.name, if scope == Scope::Confirmed { skipped } else { self.failed(new) });
+            self.case(
+                &new.name,
+                if scope == Scope::Confirmed { skipped } else { self.failed(new) },
+            );
         }
     }
 
@@ -122,7 +146,10 @@ impl Page<'_> {
                 _ => "still fails",
             };
             let _ = writeln!(self.text, "{heading}- {state}: {cause} ({})", plain(name));
-            self.case(name, if *fixed { Outcome::Passed } else { Outcome::Skipped(format!("known: {cause}")) });
+            self.case(
+                name,
+                if *fixed { Outcome::Passed } else { Outcome::Skipped(format!("known: {cause}")) },
+            );
         }
     }
 
@@ -132,7 +159,11 @@ impl Page<'_> {
             self.text.extend(missed.map(|it| format!("- {it}, see `{}`\n", names::CHANGED)));
             if (1..=MOST_NAMED).contains(&changed.len()) {
                 let names: Vec<String> = changed.iter().map(|name| code(name)).collect();
-                let _ = writeln!(self.text, "- the target's code differs from the reference's in {}", names.join(", "));
+                let _ = writeln!(
+                    self.text,
+                    "- the target's code differs from the reference's in {}",
+                    names.join(", ")
+                );
             }
         }
     }

@@ -1,4 +1,5 @@
-//! What a run has found that no earlier one had, each cause once, and whether the target is worse than the reference in it.
+//! What a run has found that no earlier one had, each cause once, and whether the target is worse
+//! than the reference in it.
 
 use std::path::{Path, PathBuf};
 
@@ -56,14 +57,26 @@ pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<
         let Report { title, cause, comparison, confirmed, severity } =
             read_json(&file).ok().flatten().unwrap_or_default();
         let no_regression = match (comparison, confirmed) {
-            (Some(it), _) if it.is_unstable_in_both() => Some("it is unstable in the reference too"),
-            (Some(it), _) if !it.significant => Some("the target answers it with other seeds or names"),
-            (None, Some(it)) if it.reference != pair.reference => Some("only a further reference answers it"),
+            (Some(it), _) if it.is_unstable_in_both() => {
+                Some("it is unstable in the reference too")
+            }
+            (Some(it), _) if !it.significant => {
+                Some("the target answers it with other seeds or names")
+            }
+            (None, Some(it)) if it.reference != pair.reference => {
+                Some("only a further reference answers it")
+            }
             _ => None,
         };
         let why = cause.map_or_else(|| "slow".to_owned(), |it| in_brief(&it));
         let symptom = title.map(|it| plain(&it));
-        let new = New { name: format!("defect {}", defect.name), why, symptom, script: defect.best(), no_regression };
+        let new = New {
+            name: format!("defect {}", defect.name),
+            why,
+            symptom,
+            script: defect.best(),
+            no_regression,
+        };
         all.push((severity.map_or(0.0, |it| it.ratio), new));
     }
     all.sort_by(|one, other| other.0.total_cmp(&one.0));
@@ -72,14 +85,25 @@ pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<
 
 fn in_brief(cause: &CauseReport) -> String {
     let stuck = cause.function.as_ref().map(|_| format!("stuck in {}", cause.function_cell()));
-    let onset = cause.onset.as_ref().map(|it| format!("{} answers and {} does not", it.good, it.bad));
+    let onset =
+        cause.onset.as_ref().map(|it| format!("{} answers and {} does not", it.good, it.bad));
     let since = cause.culprit.as_ref().map(ToString::to_string).or(onset).map(|it| plain(&it));
     let change = cause.changed_function.as_ref().map(|it| format!("the change is in {}", code(it)));
-    [Some(cause.summary.clone()), change, stuck, since].into_iter().flatten().collect::<Vec<_>>().join("; ")
+    [Some(cause.summary.clone()), change, stuck, since]
+        .into_iter()
+        .flatten()
+        .collect::<Vec<_>>()
+        .join("; ")
 }
 
-/// The wrong results among a hunt's findings, with the crashes last. Alike ones are one, whichever of the two solvers has them.
-pub(super) fn findings(hunt: &Path, found: &[&Defect], pair: Pair<'_>, earlier: &Earlier) -> Vec<New> {
+/// The wrong results among a hunt's findings, with the crashes last. Alike ones are one, whichever
+/// of the two solvers has them.
+pub(super) fn findings(
+    hunt: &Path,
+    found: &[&Defect],
+    pair: Pair<'_>,
+    earlier: &Earlier,
+) -> Vec<New> {
     let mut groups: Vec<Vec<&Defect>> = Vec::new();
     for &finding in found.iter().filter(|it| !is_unreduced(it) && !earlier.has_settled(it)) {
         match groups.iter_mut().find(|group| are_alike(group[0], finding)) {
@@ -94,7 +118,10 @@ pub(super) fn findings(hunt: &Path, found: &[&Defect], pair: Pair<'_>, earlier: 
         let first = own.unwrap_or(&group[0]);
         let no_regression = match own {
             None => Some("only the reference has it"),
-            Some(own) if group.iter().any(|it| is_in(it, pair.reference)) || fails_alike(own, hunt, pair) => {
+            Some(own)
+                if group.iter().any(|it| is_in(it, pair.reference))
+                    || fails_alike(own, hunt, pair) =>
+            {
                 Some("the reference has it too")
             }
             Some(_) if group.iter().all(|it| it.once) => Some("it did not show a second time"),
@@ -112,7 +139,8 @@ pub(super) fn findings(hunt: &Path, found: &[&Defect], pair: Pair<'_>, earlier: 
     groups.iter().map(new).collect()
 }
 
-/// Whether the reference did the same wrong thing as the target when all solvers were asked about the reduced script.
+/// Whether the reference did the same wrong thing as the target when all solvers were asked about
+/// the reduced script.
 fn fails_alike(finding: &Defect, hunt: &Path, pair: Pair<'_>) -> bool {
     #[derive(Deserialize)]
     struct Record {
@@ -149,9 +177,14 @@ mod tests {
 
     fn finding(number: &str, solver: &str, operator: &str) -> Defect {
         serde_json::from_value(json!({
-            "number": number, "kind": "invalid-model", "solvers": [solver], "because": "", "evidence": [], "seed": "",
-            "instance": 0, "times": 1, "bytes": 1, "lines": 1, "bytes_before": 1,
-            "likeness": { "direction": "wrong-model", "solvers": [solver], "about": { "operators": [operator] } },
+            "number": number, "kind": "invalid-model", "solvers": [solver], "because": "",
+            "evidence": [], "seed": "", "instance": 0, "times": 1, "bytes": 1, "lines": 1,
+            "bytes_before": 1,
+            "likeness": {
+                "direction": "wrong-model",
+                "solvers": [solver],
+                "about": { "operators": [operator] }
+            },
         }))
         .expect("a finding")
     }
@@ -172,16 +205,30 @@ mod tests {
         let hunt = tempfile::tempdir().expect("a folder");
         let wrong = |solver| {
             json!({
-                "solver": solver, "version": "", "command": "", "answers": ["sat"], "model": "", "verdict": ModelVerdict::None,
-                "own_check": Answer::InvalidModel(String::new()), "check_seconds": 0.0,
-                "timed": { "answer": Answer::Sat, "cpu_seconds": 0.0, "wall_seconds": 0.0, "peak_memory_bytes": 0 },
+                "solver": solver, "version": "", "command": "", "answers": ["sat"], "model": "",
+                "verdict": ModelVerdict::None, "own_check": Answer::InvalidModel(String::new()),
+                "check_seconds": 0.0,
+                "timed": {
+                    "answer": Answer::Sat,
+                    "cpu_seconds": 0.0,
+                    "wall_seconds": 0.0,
+                    "peak_memory_bytes": 0
+                },
             })
         };
         let folder = all[5].folder(hunt.path());
         std::fs::create_dir_all(&folder).expect("a folder");
-        std::fs::write(folder.join(FINDING_JSON), json!({ "testimonies": [wrong("new"), wrong("old")] }).to_string())
-            .expect("a file");
-        let news = findings(hunt.path(), &found, Pair { target: "new", reference: "old" }, &Earlier::default());
+        std::fs::write(
+            folder.join(FINDING_JSON),
+            json!({ "testimonies": [wrong("new"), wrong("old")] }).to_string(),
+        )
+        .expect("a file");
+        let news = findings(
+            hunt.path(),
+            &found,
+            Pair { target: "new", reference: "old" },
+            &Earlier::default(),
+        );
         assert_eq!(
             news.iter().map(|it| (it.name.as_str(), it.no_regression)).collect::<Vec<_>>(),
             [

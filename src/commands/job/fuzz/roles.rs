@@ -27,9 +27,11 @@ pub(super) fn logic_of(config: &RunConfig) -> &'static str {
     generator::logic_of(&config.generator).unwrap_or(generator::general::parts::LOGIC)
 }
 
-/// Refuses a solver whose profile rejects a theory that the logic is about: it would refuse every script.
+/// Refuses a solver whose profile rejects a theory that the logic is about: it would refuse every
+/// script.
 fn check_theories(solver: &Solver, logic: &str) -> Result<(), SolverUnusable> {
-    /// What a logic's name contains, the theory, what people call it, and a generator of that theory alone.
+    /// What a logic's name contains, the theory, what people call it, and a generator of that
+    /// theory alone.
     const THEORIES: [[&str; 4]; 5] = [
         ["_S", "Strings", "strings", "strings"],
         ["BV", "BitVectors", "bit-vectors", "qf-bv"],
@@ -38,11 +40,15 @@ fn check_theories(solver: &Solver, logic: &str) -> Result<(), SolverUnusable> {
         ["FP", "FloatingPoint", "floating-point numbers", "qf-fp"],
     ];
     let lacks = |theory: &str| solver.profile.rejects.values().flatten().any(|name| name == theory);
-    let Some([_, _, missing, _]) = THEORIES.iter().find(|[part, theory, ..]| logic.contains(part) && lacks(theory))
+    let Some([_, _, missing, _]) =
+        THEORIES.iter().find(|[part, theory, ..]| logic.contains(part) && lacks(theory))
     else {
         return Ok(());
     };
-    let other = THEORIES.iter().find(|[_, theory, ..]| !lacks(theory)).map_or("qf-uf", |[.., generator]| generator);
+    let other = THEORIES
+        .iter()
+        .find(|[_, theory, ..]| !lacks(theory))
+        .map_or("qf-uf", |[.., generator]| generator);
     Err(SolverUnusable(format!(
         "{} has no {missing}: choose another logic, such as --generator {other}",
         solver.label()
@@ -63,12 +69,17 @@ pub(super) struct Roles {
 }
 
 impl Roles {
-    /// Finds the solvers that a configuration names, and lets each show that it does all that its profile says.
+    /// Finds the solvers that a configuration names, and lets each show that it does all that its
+    /// profile says.
     ///
     /// # Errors
-    /// A solver that is not installed, or does not work with its options; the instrumented one too, but as
-    /// [`instrumented::for_run`] says.
-    pub(super) fn find(config: &RunConfig, profiles: Option<&Path>, interrupt: &Interrupt) -> anyhow::Result<Self> {
+    /// A solver that is not installed, or does not work with its options; the instrumented one too,
+    /// but as [`instrumented::for_run`] says.
+    pub(super) fn find(
+        config: &RunConfig,
+        profiles: Option<&Path>,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<Self> {
         let cache = Cache::locate()?;
         let known = known_profiles(profiles, &cache)?;
         let get = |name: &str| -> anyhow::Result<Solver> {
@@ -78,7 +89,9 @@ impl Roles {
         };
         let target = get(&config.target)?;
         let reference = get(&config.reference)?;
-        [&target, &reference].into_iter().try_for_each(|solver| check_theories(solver, logic_of(config)))?;
+        [&target, &reference]
+            .into_iter()
+            .try_for_each(|solver| check_theories(solver, logic_of(config)))?;
         let further = further_references(&config.further_references, |name| {
             let solver = get(name)?;
             check_theories(&solver, logic_of(config))?;
@@ -86,7 +99,10 @@ impl Roles {
         })?;
         let mut notes = Vec::new();
         if target.is_same_as(&reference) {
-            notes.push(format!("{} is both target and reference: it cannot be slower than itself", target.label()));
+            notes.push(format!(
+                "{} is both target and reference: it cannot be slower than itself",
+                target.label()
+            ));
         }
         let instrumented = match config.instrumented.as_deref() {
             Some(NOT_INSTRUMENTED) => None,
@@ -95,7 +111,9 @@ impl Roles {
             None => instrumented::for_run(&target, &known, &cache, &mut notes)?,
         };
         let coverage = cache.folder().join("coverage");
-        let instrumented = instrumented.map(|solver| Instrumented::open(solver, &coverage, interrupt)).transpose()?;
+        let instrumented = instrumented
+            .map(|solver| Instrumented::open(solver, &coverage, interrupt))
+            .transpose()?;
         let verifiers = verifiers(&known, &cache, [&target, &reference]);
         let between = installed_between(&reference, &target, &known, &cache);
         Ok(Roles { target, reference, further, instrumented, verifiers, between, notes })
@@ -104,8 +122,17 @@ impl Roles {
     /// Puts them to work.
     pub(super) fn into_bench(self, config: &RunConfig, jobs: usize) -> anyhow::Result<Bench> {
         let Roles { target, reference, further, instrumented, verifiers, between, .. } = self;
-        let fragment = shared_fragment(&target, &reference, generator::logic_of(&config.generator).unwrap_or(LOGIC))?;
-        Bench::new(Solvers { target, reference, further, verifiers, between, fragment }, instrumented, config, jobs)
+        let fragment = shared_fragment(
+            &target,
+            &reference,
+            generator::logic_of(&config.generator).unwrap_or(LOGIC),
+        )?;
+        Bench::new(
+            Solvers { target, reference, further, verifiers, between, fragment },
+            instrumented,
+            config,
+            jobs,
+        )
     }
 
     /// What the user should know of the solvers before the run begins.
@@ -113,9 +140,12 @@ impl Roles {
         &self.notes
     }
 
-    /// Writes the versions of target and references into a configuration where a name alone may mean another one tomorrow.
+    /// Writes the versions of target and references into a configuration where a name alone may
+    /// mean another one tomorrow.
     pub(super) fn pin(&self, config: &mut RunConfig) {
-        for (solver, name) in [(&self.target, &mut config.target), (&self.reference, &mut config.reference)] {
+        for (solver, name) in
+            [(&self.target, &mut config.target), (&self.reference, &mut config.reference)]
+        {
             if solver.profile.follows.is_some() {
                 *name = solver.label();
             }
@@ -129,9 +159,12 @@ impl Roles {
         }
     }
 
-    /// The instrumented solver's name, or the word for none: what the run goes on with when it is resumed.
+    /// The instrumented solver's name, or the word for none: what the run goes on with when it is
+    /// resumed.
     pub(super) fn instrumented_name(&self) -> String {
-        self.instrumented.as_ref().map_or_else(|| NOT_INSTRUMENTED.to_owned(), |it| it.solver.spec.to_string())
+        self.instrumented
+            .as_ref()
+            .map_or_else(|| NOT_INSTRUMENTED.to_owned(), |it| it.solver.spec.to_string())
     }
 
     /// The limit that observed runs give themselves; 0 for none.
@@ -155,7 +188,8 @@ impl Roles {
         }
     }
 
-    /// The solver that writes the traces: the instrumented one if one run yields both, else the target.
+    /// The solver that writes the traces: the instrumented one if one run yields both, else the
+    /// target.
     pub(super) fn traced(&self, runs: Fusion) -> &Solver {
         let fused = self.instrumented.as_ref().filter(|_| runs == Fusion::Fused);
         fused.map_or(&self.target, |instrumented| &instrumented.solver)
@@ -163,12 +197,15 @@ impl Roles {
 
     /// The instrumented solver's lines; an empty table without one.
     pub(super) fn lines(&self) -> LineTable {
-        self.instrumented.as_ref().map_or_else(LineTable::default, |instrumented| LineTable::from(&*instrumented.map))
+        self.instrumented
+            .as_ref()
+            .map_or_else(LineTable::default, |instrumented| LineTable::from(&*instrumented.map))
     }
 
     /// What the results are measured with.
     pub(super) fn environment(&self, jobs: usize) -> Environment {
-        let seconds = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
+        let seconds =
+            SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
         Environment {
             version: env!("CARGO_PKG_VERSION").to_owned(),
             command: std::env::args().collect(),
@@ -186,16 +223,25 @@ impl Roles {
 
     /// The solvers with the names of their roles.
     fn solvers(&self) -> impl Iterator<Item = (String, &Solver)> {
-        let instrumented = self.instrumented.as_ref().map(|instrumented| ("instrumented", &instrumented.solver));
-        let named = [("target", &self.target), ("reference", &self.reference)].into_iter().chain(instrumented);
-        let further = self.further.iter().zip(2..).filter_map(|(reference, number): (_, u32)| match reference {
-            Reference::Solver(prover) => Some((format!("reference-{number}"), prover.solver())),
-            Reference::ModelSearch => None,
-        });
+        let instrumented =
+            self.instrumented.as_ref().map(|instrumented| ("instrumented", &instrumented.solver));
+        let named = [("target", &self.target), ("reference", &self.reference)]
+            .into_iter()
+            .chain(instrumented);
+        let further =
+            self.further.iter().zip(2..).filter_map(
+                |(reference, number): (_, u32)| match reference {
+                    Reference::Solver(prover) => {
+                        Some((format!("reference-{number}"), prover.solver()))
+                    }
+                    Reference::ModelSearch => None,
+                },
+            );
         named.map(|(role, solver)| (role.to_owned(), solver)).chain(further)
     }
 
-    /// Checks that the solvers are those of an earlier run: measurements of different versions do not mix.
+    /// Checks that the solvers are those of an earlier run: measurements of different versions do
+    /// not mix.
     ///
     /// # Errors
     /// Names the role that differs.

@@ -23,14 +23,23 @@ const DIALECT: Dialect = Dialect::SmtLib26;
 /// More skipped files than these get one line together.
 const MOST_LISTED: usize = 3;
 
-/// The scripts below a folder, or one script, in the order of their names, normalised. Those that cannot be seeds are left out, and
-/// the user is told why.
+/// The scripts below a folder, or one script, in the order of their names, normalised. Those that
+/// cannot be seeds are left out, and the user is told why.
 ///
 /// # Errors
 /// When the folder cannot be read, has no scripts, or none of them can be a seed.
-pub(super) fn read(folder: &Path, fragment: &Fragment, console: &Console) -> anyhow::Result<Vec<(String, Script)>> {
-    let files = scripts_at(folder).with_context(|| format!("cannot read the seeds in {}", folder.display()))?;
-    anyhow::ensure!(!files.is_empty(), "there are no seeds in {}: no file ends in .smt2", folder.display());
+pub(super) fn read(
+    folder: &Path,
+    fragment: &Fragment,
+    console: &Console,
+) -> anyhow::Result<Vec<(String, Script)>> {
+    let files = scripts_at(folder)
+        .with_context(|| format!("cannot read the seeds in {}", folder.display()))?;
+    anyhow::ensure!(
+        !files.is_empty(),
+        "there are no seeds in {}: no file ends in .smt2",
+        folder.display()
+    );
     let (mut seeds, mut skipped) = (Vec::new(), Vec::new());
     let mut taken = BTreeSet::new();
     for path in &files {
@@ -43,18 +52,29 @@ pub(super) fn read(folder: &Path, fragment: &Fragment, console: &Console) -> any
             Ok(script) => seeds.push((name, script)),
             Err(reason) => {
                 tracing::info!(file = name, reason = format!("{reason:#}"), "not a seed");
-                skipped.push(format!("{} is not used as a seed: {reason:#}", shown(path, folder).display()));
+                skipped.push(format!(
+                    "{} is not used as a seed: {reason:#}",
+                    shown(path, folder).display()
+                ));
             }
         }
     }
     if skipped.len() > MOST_LISTED {
-        let (count, all, first) = (skipped.len(), files.len(), skipped[0].lines().next().unwrap_or_default());
-        skipped = vec![format!("{count} of {all} files are skipped, and -v lists them; for example, {first}")];
+        let (count, all, first) =
+            (skipped.len(), files.len(), skipped[0].lines().next().unwrap_or_default());
+        skipped = vec![format!(
+            "{count} of {all} files are skipped, and -v lists them; for example, {first}"
+        )];
     }
     for line in &skipped {
         console.say(line);
     }
-    anyhow::ensure!(!seeds.is_empty(), "none of the {} files in {} can be a seed", files.len(), folder.display());
+    anyhow::ensure!(
+        !seeds.is_empty(),
+        "none of the {} files in {} can be a seed",
+        files.len(),
+        folder.display()
+    );
     Ok(seeds)
 }
 
@@ -70,14 +90,19 @@ fn name_of(path: &Path, folder: &Path) -> String {
     let name = shown(path, folder);
     // `a.smt` and `a.smt2` may lie in one folder.
     let has_other_ending = path != folder && name.extension().is_none_or(|it| it != "smt2");
-    let name = if has_other_ending { name.with_added_extension("smt2") } else { name.with_extension("smt2") };
+    let name = if has_other_ending {
+        name.with_added_extension("smt2")
+    } else {
+        name.with_extension("smt2")
+    };
     name.to_string_lossy().replace('/', "--")
 }
 
 fn seed(path: &Path, fragment: &Fragment) -> anyhow::Result<Script> {
     let name = path.display().to_string();
     let text = input::read(path)?;
-    let script = parse(&text, &name, &ParseOptions { dialect: input::dialect_in_run(path, &text) })?;
+    let script =
+        parse(&text, &name, &ParseOptions { dialect: input::dialect_in_run(path, &text) })?;
     let script = normalise_seed(&script)?;
     check_within(&script, fragment)?;
     Ok(script.compacted())
@@ -97,21 +122,26 @@ pub(super) fn texts(seeds: &[(String, Script)]) -> Vec<(String, String)> {
         .iter()
         .map(|(name, script)| {
             // Every operator of the table can be spelled in the canonical dialect.
-            (name.clone(), printer::print(script, DIALECT, &PrintOptions::default()).unwrap_or_default())
+            (
+                name.clone(),
+                printer::print(script, DIALECT, &PrintOptions::default()).unwrap_or_default(),
+            )
         })
         .collect()
 }
 
-/// What earlier runs pass on, with all its commands: first what is left to confirm, then the corpus. A script that needs their
-/// `--theory` files or solvers is left out.
+/// What earlier runs pass on, with all its commands: first what is left to confirm, then the
+/// corpus. A script that needs their `--theory` files or solvers is left out.
 pub(super) fn of_earlier(
     earlier: &Earlier,
     config: &RunConfig,
     fragment: &Fragment,
     console: &Console,
 ) -> anyhow::Result<Vec<(String, Script)>> {
-    let unconfirmed = (1..).map(|number| format!("unconfirmed-{number:03}.smt2")).zip(earlier.unconfirmed()?);
-    let corpus = if config.wants_blocks() { earlier.corpus(&config.generator)? } else { Vec::new() };
+    let unconfirmed =
+        (1..).map(|number| format!("unconfirmed-{number:03}.smt2")).zip(earlier.unconfirmed()?);
+    let corpus =
+        if config.wants_blocks() { earlier.corpus(&config.generator)? } else { Vec::new() };
     let parts: [(Vec<_>, _); 2] = [
         (unconfirmed.collect(), "that the runs of --known left unconfirmed"),
         (corpus.iter().flat_map(recorded).collect(), "from the corpus of --known"),
@@ -120,7 +150,10 @@ pub(super) fn of_earlier(
     for (mut scripts, origin) in parts {
         scripts.retain(|(_, script)| check_within(script, fragment).is_ok());
         if !scripts.is_empty() {
-            console.say(&format!("the search begins with {} {origin}", counted(scripts.len(), "script")));
+            console.say(&format!(
+                "the search begins with {} {origin}",
+                counted(scripts.len(), "script")
+            ));
         }
         seeds.extend(scripts);
     }

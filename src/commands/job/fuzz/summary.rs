@@ -40,9 +40,13 @@ impl Others {
             (self.unconfirmed, "failed a closer check"),
             (self.unexamined, "not examined yet"),
         ];
-        let shares: Vec<_> =
-            shares.iter().filter(|it| it.0 > 0).map(|(count, what)| format!("{count} {what}")).collect();
-        (!shares.is_empty()).then(|| format!("other scripts that seemed slow: {}", shares.join(", ")))
+        let shares: Vec<_> = shares
+            .iter()
+            .filter(|it| it.0 > 0)
+            .map(|(count, what)| format!("{count} {what}"))
+            .collect();
+        (!shares.is_empty())
+            .then(|| format!("other scripts that seemed slow: {}", shares.join(", ")))
     }
 }
 
@@ -72,7 +76,9 @@ impl Fuzzed {
         found.extend(self.each_defect());
         found.extend(others.line());
         let withdrawn = withdrawn_in(&self.root.join(names::TRIAGE));
-        found.extend(withdrawn.iter().map(|(number, why)| format!("defect {number:03} is withdrawn: {why}")));
+        found.extend(
+            withdrawn.iter().map(|(number, why)| format!("defect {number:03} is withdrawn: {why}")),
+        );
         found.extend(self.known());
         found.extend(self.wrong_answers());
         [searched, found, self.next(others)].map(|lines| lines.join("\n") + "\n").join("\n")
@@ -85,7 +91,10 @@ impl Fuzzed {
             let [theirs, ours] = [source, &self.root].map(|root| root.join(names::EVALUATIONS));
             let same = if is_same_file(&theirs, &ours) { "are" } else { "are NOT" };
             let generations = counted(*generations as usize, "generation");
-            return format!("{scripts} in {generations} replayed; they {same} those of {}", source.display());
+            return format!(
+                "{scripts} in {generations} replayed; they {same} those of {}",
+                source.display()
+            );
         }
         format!("tried {scripts} in {wall_seconds:.0} s; stopped by: {stop_reason}")
     }
@@ -94,18 +103,26 @@ impl Fuzzed {
         let Summary { defects, target, reference, .. } = &self.summary;
         let target = short_name(target, &[target, reference]);
         match *defects as usize {
-            0 => format!("found no defect: {target} was not confirmed to be slow on any new script"),
+            0 => {
+                format!("found no defect: {target} was not confirmed to be slow on any new script")
+            }
             1 => format!("found 1 defect, a cause that makes {target} slow or give up:"),
-            count => format!("found {count} defects, each a cause that makes {target} slow or give up:"),
+            count => {
+                format!("found {count} defects, each a cause that makes {target} slow or give up:")
+            }
         }
     }
 
     fn other_candidates(&self) -> Others {
         let Summary { candidates, refuted, .. } = self.summary;
-        let records = if candidates > 0 { read_records(&self.root).unwrap_or_default() } else { Vec::new() };
-        let open =
-            records.iter().filter(|(_, it)| it.state == DefectState::Candidate).map(|(_, it)| it.reason.as_str());
-        let count = |is_one: fn(&str) -> bool| open.clone().filter(|reason| is_one(reason)).count() as u64;
+        let records =
+            if candidates > 0 { read_records(&self.root).unwrap_or_default() } else { Vec::new() };
+        let open = records
+            .iter()
+            .filter(|(_, it)| it.state == DefectState::Candidate)
+            .map(|(_, it)| it.reason.as_str());
+        let count =
+            |is_one: fn(&str) -> bool| open.clone().filter(|reason| is_one(reason)).count() as u64;
         let explained = count(|reason| reason.starts_with(HAS_CAUSE) || reason.contains(THE_KNOWN));
         let examined = count(|reason| !reason.is_empty());
         Others {
@@ -117,18 +134,29 @@ impl Fuzzed {
 
     /// Which of the known defects are fixed now.
     fn known(&self) -> Vec<String> {
-        let (fixed, open): (Vec<_>, Vec<_>) =
-            Earlier::read(&self.root).unwrap_or_default().defects.into_iter().partition(|(_, it)| it.fixed);
+        let (fixed, open): (Vec<_>, Vec<_>) = Earlier::read(&self.root)
+            .unwrap_or_default()
+            .defects
+            .into_iter()
+            .partition(|(_, it)| it.fixed);
         let (returned, open): (Vec<_>, Vec<_>) = open.into_iter().partition(|(_, it)| it.returned);
-        let returned = returned.iter().map(|(name, it)| format!("fails again: {name}: {}", it.cause));
-        let open = (!open.is_empty()).then(|| format!("not fixed yet: {}", counted(open.len(), "known defect")));
-        fixed.iter().map(|(name, it)| format!("fixed: {name}: {}", it.cause)).chain(returned).chain(open).collect()
+        let returned =
+            returned.iter().map(|(name, it)| format!("fails again: {name}: {}", it.cause));
+        let open = (!open.is_empty())
+            .then(|| format!("not fixed yet: {}", counted(open.len(), "known defect")));
+        fixed
+            .iter()
+            .map(|(name, it)| format!("fixed: {name}: {}", it.cause))
+            .chain(returned)
+            .chain(open)
+            .collect()
     }
 
     /// How much of the target's code the run has reached, and which changed code it has not.
     fn reach(&self) -> Option<Vec<String>> {
         let Reached { code, missed, .. } = Reached::read(&self.root)?;
-        let missed = missed.map(|it| format!("{it}, see {}", self.root.join(names::CHANGED).display()));
+        let missed =
+            missed.map(|it| format!("{it}, see {}", self.root.join(names::CHANGED).display()));
         Some([code].into_iter().chain(missed).collect())
     }
 
@@ -136,25 +164,43 @@ impl Fuzzed {
     fn trivial(&self) -> Option<String> {
         let first = read_config(&self.root).ok()?.rungs()?.first.as_secs_f64();
         let table = self.root.join(names::EVALUATIONS);
-        let (all, rows) = (self.summary.evaluations as usize, each_row::<EvaluationRow>(&table).ok()?);
-        let worked = rows.flatten().filter(|row| row.target_seconds >= first).take(all / 50).count();
-        (all >= 200 && worked < all / 50).then(|| format!("warning: {} of {all} scripts were trivial (under {:.0} ms), so this run says little; try a longer budget, another --generator, or --seeds", all - worked, 1e3 * first))
+        let (all, rows) =
+            (self.summary.evaluations as usize, each_row::<EvaluationRow>(&table).ok()?);
+        let worked =
+            rows.flatten().filter(|row| row.target_seconds >= first).take(all / 50).count();
+        (all >= 200 && worked < all / 50).then(|| {
+            format!(
+                "warning: {} of {all} scripts were trivial (under {:.0} ms), so this run says \
+                 little; try a longer budget, another --generator, or --seeds",
+                all - worked,
+                1e3 * first
+            )
+        })
     }
 
     /// Three lines for each defect: its number and assertions, its cause, and its report.
     fn each_defect(&self) -> Vec<String> {
         let folder = self.root.join(names::DEFECTS);
-        let (causes, defects) = (causes_in(&folder), instances_in(&self.root, false).unwrap_or_default());
+        let (causes, defects) =
+            (causes_in(&folder), instances_in(&self.root, false).unwrap_or_default());
         let mut lines = Vec::new();
         for defect in defects.iter().take(MOST_LISTED) {
-            let assertions = assertions_in_brief(&std::fs::read_to_string(defect.best()).unwrap_or_default());
+            let assertions =
+                assertions_in_brief(&std::fs::read_to_string(defect.best()).unwrap_or_default());
             lines.push(format!("  {} {assertions}", defect.name));
             if let Some(cause) = defect.name.parse().ok().and_then(|number| causes.get(&number)) {
-                let stuck = cause.function.as_ref().map(|name| format!("; stuck in {name}")).unwrap_or_default();
+                let stuck = cause
+                    .function
+                    .as_ref()
+                    .map(|name| format!("; stuck in {name}"))
+                    .unwrap_or_default();
                 let scripts = counted(cause.joined.len(), "script");
                 lines.push(format!("      cause: {}{stuck}; seen in {scripts}", cause.summary));
             }
-            lines.push(format!("      report: {}", folder.join(&defect.name).join(REPORT).display()));
+            lines.push(format!(
+                "      report: {}",
+                folder.join(&defect.name).join(REPORT).display()
+            ));
         }
         let more = defects.len().saturating_sub(MOST_LISTED);
         lines.extend((more > 0).then(|| format!("  {more} more in {}", folder.display())));
@@ -163,36 +209,65 @@ impl Fuzzed {
 
     /// What the hunt made of the scripts that a solver may have answered wrongly.
     fn wrong_answers(&self) -> Vec<String> {
-        let Aftermath { wrong_answers, other_findings, alike_findings, unjudged_suspects, hunt, .. } =
-            &self.summary.aftermath;
+        let Aftermath {
+            wrong_answers,
+            other_findings,
+            alike_findings,
+            unjudged_suspects,
+            hunt,
+            ..
+        } = &self.summary.aftermath;
         let (Some(count), Some(hunt)) = (wrong_answers, hunt) else { return Vec::new() };
         let hunt = self.root.join(hunt);
-        let whose = super::aftermath::whose(&self.root).map(|whose| format!(" ({whose})")).unwrap_or_default();
+        let whose = super::aftermath::whose(&self.root)
+            .map(|whose| format!(" ({whose})"))
+            .unwrap_or_default();
         let found = match count {
             0 => "found no wrong answer, invalid model or crash".to_owned(),
-            1 => format!("found 1 wrong answer, invalid model or crash{whose}, see {}", hunt.display()),
-            _ => format!("found {count} wrong answers, invalid models or crashes{whose}, see {}", hunt.display()),
+            1 => format!(
+                "found 1 wrong answer, invalid model or crash{whose}, see {}",
+                hunt.display()
+            ),
+            _ => format!(
+                "found {count} wrong answers, invalid models or crashes{whose}, see {}",
+                hunt.display()
+            ),
         };
-        let some = |count: &Option<u64>| count.filter(|count| *count > 0).map(|count| count as usize);
-        let others =
-            some(other_findings).map(|count| format!("{} with no solver proven wrong", counted(count, "finding")));
+        let some =
+            |count: &Option<u64>| count.filter(|count| *count > 0).map(|count| count as usize);
+        let others = some(other_findings)
+            .map(|count| format!("{} with no solver proven wrong", counted(count, "finding")));
         let alike = some(alike_findings).map(|count| counted(count, "probable duplicate"));
-        let unjudged = some(unjudged_suspects).map(|count| format!("{} not checked", counted(count, "suspect answer")));
-        let helpers = hunt.join(HELPERS).is_dir().then(|| format!("findings about helper solvers in {HELPERS}/"));
+        let unjudged = some(unjudged_suspects)
+            .map(|count| format!("{} not checked", counted(count, "suspect answer")));
+        let helpers = hunt
+            .join(HELPERS)
+            .is_dir()
+            .then(|| format!("findings about helper solvers in {HELPERS}/"));
         let rest: Vec<String> = [others, alike, unjudged, helpers].into_iter().flatten().collect();
-        let rest = (!rest.is_empty()).then(|| format!("  not counted, in {}: {}", hunt.display(), rest.join(", ")));
+        let rest = (!rest.is_empty())
+            .then(|| format!("  not counted, in {}: {}", hunt.display(), rest.join(", ")));
         [found].into_iter().chain(rest).collect()
     }
 
     /// The paper's measures. A search that stops most solver runs early has no meaningful ones.
     fn result_set(&self) -> Option<String> {
-        let Summary { variant, population, mean_t_score, timeouts, mean_complexity, total_lines, .. } = &self.summary;
-        let lines = total_lines.map_or_else(String::new, |lines| format!(", {lines} lines covered in all"));
+        let Summary {
+            variant,
+            population,
+            mean_t_score,
+            timeouts,
+            mean_complexity,
+            total_lines,
+            ..
+        } = &self.summary;
+        let lines =
+            total_lines.map_or_else(String::new, |lines| format!(", {lines} lines covered in all"));
         let timeouts = counted(*timeouts as usize, "timeout");
         (!variant.parse().is_ok_and(Variant::screens)).then(|| {
             format!(
-                "final population of {population}: {timeouts}, mean t-score {mean_t_score:.3}, mean complexity \
-                 {mean_complexity:.1}{lines}"
+                "final population of {population}: {timeouts}, mean t-score {mean_t_score:.3}, \
+                 mean complexity {mean_complexity:.1}{lines}"
             )
         })
     }
@@ -210,8 +285,8 @@ impl Fuzzed {
         }
         if *killed > 0 {
             lines.push(format!(
-                "warning: the target was killed from outside on {killed} of {evaluations} scripts, so these have no \
-                 result"
+                "warning: the target was killed from outside on {killed} of {evaluations} \
+                 scripts, so these have no result"
             ));
         }
         if *internal_errors > 0 {
@@ -225,7 +300,8 @@ impl Fuzzed {
     fn next(&self, others: Others) -> Vec<String> {
         let Summary { defects, aftermath, .. } = &self.summary;
         let root = quote(&self.root.display().to_string());
-        let list = aftermath.triage.as_ref().filter(|_| *defects > 0).map(|list| self.root.join(list));
+        let list =
+            aftermath.triage.as_ref().filter(|_| *defects > 0).map(|list| self.root.join(list));
         let mut lines = vec!["next:".to_owned()];
         lines.extend(list.map(|list| format!("  read the list of defects: {}", list.display())));
         lines.push(format!("  see the results in a browser: mulstringfuzz report {root}"));
@@ -233,10 +309,13 @@ impl Fuzzed {
             lines.push(format!("  interrupted; resume with: mulstringfuzz fuzz --resume {root}"));
         } else if *defects == 0 && others.unexamined > 0 {
             let out = quote(&self.root.join(names::TRIAGE).display().to_string());
-            lines.push(format!("  check the slow scripts: mulstringfuzz triage {root} --out {out}"));
+            lines
+                .push(format!("  check the slow scripts: mulstringfuzz triage {root} --out {out}"));
         } else if let Some(budget) = self.used_budget() {
             let longer = format_duration(budget.saturating_mul(2));
-            lines.push(format!("  search as long again: mulstringfuzz fuzz --resume {root} --budget {longer}"));
+            lines.push(format!(
+                "  search as long again: mulstringfuzz fuzz --resume {root} --budget {longer}"
+            ));
         }
         lines
     }
@@ -244,7 +323,9 @@ impl Fuzzed {
     /// The wall time that it was given, if nothing else has ended it.
     fn used_budget(&self) -> Option<Duration> {
         let stop = read_config(&self.root).ok()?.stop;
-        stop.budget.filter(|_| self.summary.stop_reason == StopReason::Budget.name() && stop.solver_budget.is_none())
+        stop.budget.filter(|_| {
+            self.summary.stop_reason == StopReason::Budget.name() && stop.solver_budget.is_none()
+        })
     }
 }
 

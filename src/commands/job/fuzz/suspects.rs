@@ -30,11 +30,13 @@ use crate::support::number::counted;
 use crate::support::stderr::say;
 use crate::support::storage::{names, read_json};
 
-/// Judges the suspects of the run in `root` of which no earlier hunt has judged, within `allowance`, the strongest suspicions
-/// first: a run that is resumed goes on with its hunt, and keeps what it has found.
+/// Judges the suspects of the run in `root` of which no earlier hunt has judged, within
+/// `allowance`, the strongest suspicions first: a run that is resumed goes on with its hunt, and
+/// keeps what it has found.
 ///
 /// # Errors
-/// When a solver is missing, or results cannot be written; those of the run itself are safe already.
+/// When a solver is missing, or results cannot be written; those of the run itself are safe
+/// already.
 pub(super) fn judge_suspects(
     root: &Path,
     suspects: &[SuspectRow],
@@ -44,7 +46,10 @@ pub(super) fn judge_suspects(
 ) -> anyhow::Result<()> {
     let (config, _) = recorded(root)?;
     load_theories(&config)?;
-    let resolved = config.resolved.as_ref().context("the configuration does not say what the solvers accept")?;
+    let resolved = config
+        .resolved
+        .as_ref()
+        .context("the configuration does not say what the solvers accept")?;
     let out = root.join(names::HUNT);
     // Those that were judged are no more among the suspects: it begins with the first.
     let mut before = Outcome {
@@ -58,7 +63,8 @@ pub(super) fn judge_suspects(
         defect.shape = format!("{:032x}", shape(&script));
     }
     let suspects = scripts(root, suspects, resolved.target_dialect)?;
-    let (provers, helpers) = provers(&config.target, &config.reference, &config.further_references, profiles)?;
+    let (provers, helpers) =
+        provers(&config.target, &config.reference, &config.further_references, profiles)?;
     let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
     let Allowance { cpu, deadline, jobs } = allowance;
     let pool = crate::support::threads::thread_pool(jobs.get())?;
@@ -77,11 +83,15 @@ pub(super) fn judge_suspects(
         deadline,
     };
     let source = Themselves::new(&suspects);
-    let (outcome, result) = hunted(&source, &provers, &plan, &Screening::Off, keeping, &Unwatched, interrupt)?;
+    let (outcome, result) =
+        hunted(&source, &provers, &plan, &Screening::Off, keeping, &Unwatched, interrupt)?;
     result?;
     let left = unjudged(root)?.len();
     if left > 0 && !interrupt.is_set() {
-        say!("hunt: {} not checked, because the budget was used up", counted(left, "suspect answer"));
+        say!(
+            "hunt: {} not checked, because the budget was used up",
+            counted(left, "suspect answer")
+        );
     }
     let failed = outcome.tally.internal_errors.len() - failures_before;
     if failed > 0 {
@@ -99,7 +109,8 @@ pub(super) fn judge_suspects(
 /// # Errors
 /// When a record cannot be read.
 pub(super) fn unjudged(root: &Path) -> anyhow::Result<Vec<SuspectRow>> {
-    let before = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))?.unwrap_or_default();
+    let before =
+        read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))?.unwrap_or_default();
     let mut rows = read_suspects(root)?;
     rows.retain(|row| !before.tally.asked.contains_key(&name_of(root, row)));
     rows.sort_by_key(|row| (row.suspicion, row.id));
@@ -113,10 +124,15 @@ fn name_of(root: &Path, row: &SuspectRow) -> String {
 }
 
 /// The scripts of these suspects, by their names.
-fn scripts(root: &Path, rows: &[SuspectRow], dialect: Dialect) -> anyhow::Result<Vec<(String, Script)>> {
+fn scripts(
+    root: &Path,
+    rows: &[SuspectRow],
+    dialect: Dialect,
+) -> anyhow::Result<Vec<(String, Script)>> {
     let read = |row: &SuspectRow| {
         let path = suspect_path(root, row.id);
-        let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
+        let text = std::fs::read_to_string(&path)
+            .with_context(|| format!("cannot read {}", path.display()))?;
         let name = name_of(root, row);
         let script = parse(&text, &name, &ParseOptions { dialect: Some(dialect) })?;
         anyhow::Ok((name, script))
@@ -124,7 +140,8 @@ fn scripts(root: &Path, rows: &[SuspectRow], dialect: Dialect) -> anyhow::Result
     rows.iter().map(read).collect()
 }
 
-/// Target and references, and whoever is installed to verify what they say; and the names of those helpers.
+/// Target and references, and whoever is installed to verify what they say; and the names of those
+/// helpers.
 fn provers(
     target: &str,
     reference: &str,

@@ -21,14 +21,16 @@ use crate::support::storage::write_atomically;
 #[command(after_help = "\
 Examples:
   mulstringfuzz export nights/1 --format z3 --out new-tests
-  mulstringfuzz export slow.smt2 --format cvc5 --reference cvc5@1.3.2 --target cvc5@1.4.2 --out new-tests")]
+  mulstringfuzz export slow.smt2 --format cvc5 --reference cvc5@1.3.2 --target cvc5@1.4.2 --out \
+                        new-tests")]
 pub(crate) struct Export {
     #[command(flatten)]
     suite: Suite,
     /// The test suite to write for
     #[arg(long, value_enum)]
     format: Format,
-    /// A good version of the suite's solver. Each test allows ten times its work [default: the defect's reference]
+    /// A good version of the suite's solver. Each test allows ten times its work [default: the
+    /// defect's reference]
     #[arg(long, value_name = "SOLVER")]
     reference: Option<SolverSpec>,
     /// A bad version: a test that it passes gets a warning [default: the defect's target]
@@ -43,7 +45,8 @@ impl Export {
     pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
         let tests = self.suite.tests(false, &[], interrupt)?;
         let (profiles, cache) = (self.suite.profiles()?, Cache::locate()?);
-        let verifiers: Vec<_> = installed_verifiers(&profiles, &cache).map(InstalledProver::new).collect();
+        let verifiers: Vec<_> =
+            installed_verifiers(&profiles, &cache).map(InstalledProver::new).collect();
         let provers: Vec<&dyn Prover> = verifiers.iter().map(|it| it as &dyn Prover).collect();
         let suite = if self.format == Format::Z3 { "z3" } else { "cvc5" };
         let own = verifiers.iter().find(|it| it.solver().spec.name == suite);
@@ -55,29 +58,44 @@ impl Export {
             let solver = find(named.or(recorded)?, &profiles, &cache).ok()?;
             solver.profile.family().starts_with(suite).then(|| InstalledProver::new(solver))
         };
-        let advice = if ["z3", "cvc5"].iter().all(|name| verifiers.iter().any(|it| it.solver().spec.name == *name)) {
+        let advice = if ["z3", "cvc5"]
+            .iter()
+            .all(|name| verifiers.iter().any(|it| it.solver().spec.name == *name))
+        {
             "if you know it, add (set-info :status …) to a copy"
         } else {
-            "`mulstringfuzz setup z3 cvc5` installs more solvers, or add (set-info :status …) to a copy"
+            "`mulstringfuzz setup z3 cvc5` installs more solvers, or add (set-info :status …) to a \
+             copy"
         };
         new_folder(&self.out)?;
         let mut names = BTreeSet::new();
         for test in &tests {
             if test.expected.is_empty() {
-                say!("warning: {} is left out, because it has no query whose answer a test could expect", test.name);
+                say!(
+                    "warning: {} is left out, because it has no query whose answer a test could \
+                     expect",
+                    test.name
+                );
                 continue;
             }
             if !test.fits(self.format) {
-                say!("warning: {} is left out, because its answers may depend on its COMMAND-LINE", test.name);
+                say!(
+                    "warning: {} is left out, because its answers may depend on its COMMAND-LINE",
+                    test.name
+                );
                 continue;
             }
             if own.map_or(Ok(false), |own| test.is_foreign_to(own, interrupt))? {
                 say!("warning: {} is left out, because {suite} cannot read it", test.name);
                 continue;
             }
-            let Some(answers) = test.verified_answers(Judge { provers: &provers, limit: test.limit, interrupt })?
+            let Some(answers) =
+                test.verified_answers(Judge { provers: &provers, limit: test.limit, interrupt })?
             else {
-                say!("warning: {} is left out, because its answer cannot be verified; {advice}", test.name);
+                say!(
+                    "warning: {} is left out, because its answer cannot be verified; {advice}",
+                    test.name
+                );
                 continue;
             };
             let name = test.exported_name();
@@ -86,19 +104,23 @@ impl Export {
             let test = limited.as_ref().unwrap_or(test);
             match (version(self.target.as_ref(), test.found_in.as_ref()), &test.found_in) {
                 (Some(bad), _) if test.passes_in_suite(&bad, &answers, interrupt)? => {
-                    say!("warning: {} passes the test of {}, which therefore guards nothing", bad.name(), test.name);
+                    say!(
+                        "warning: {} passes the test of {}, which therefore guards nothing",
+                        bad.name(),
+                        test.name
+                    );
                 }
                 (None, Some(_)) => say!(
-                    "note: the test of {} was not tried on a bad version, because its target is gone or is not {suite}; \
-                     --target names one",
+                    "note: the test of {} was not tried on a bad version, because its target is \
+                     gone or is not {suite}; --target names one",
                     test.name
                 ),
                 _ => {}
             }
             if limited.is_none() && (test.answered_by.is_some() || self.reference.is_some()) {
                 say!(
-                    "warning: the test of {} has no limit on the work, so a slow solver may pass it; --reference names a \
-                     version of {suite} that answers it",
+                    "warning: the test of {} has no limit on the work, so a slow solver may pass \
+                     it; --reference names a version of {suite} that answers it",
                     test.name
                 );
             }
@@ -115,7 +137,8 @@ impl Export {
         }
         writeln!(
             output,
-            "{tests} for test/regress/cli/regress1/; add these lines to regress_1_tests in test/regress/cli/CMakeLists.txt:"
+            "{tests} for test/regress/cli/regress1/; add these lines to regress_1_tests in \
+             test/regress/cli/CMakeLists.txt:"
         )?;
         Ok(names.iter().try_for_each(|name| writeln!(output, "  regress1/{name}.smt2"))?)
     }

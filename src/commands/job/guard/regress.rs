@@ -34,14 +34,21 @@ pub(crate) struct Regress {
     /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of an executable
     #[arg(long, value_name = "SOLVER")]
     target: SolverSpec,
-    /// For `git bisect run`: exit with 125 if the solver is unusable or refuses a script, and with 128 on bad input
+    /// For `git bisect run`: exit with 125 if the solver is unusable or refuses a script, and with
+    /// 128 on bad input
     #[arg(long)]
     bisect: bool,
     /// Also try up to eight more witnesses of each defect
     #[arg(long)]
     witnesses: bool,
     /// Runs at once
-    #[arg(long, short, value_name = "N", default_value = "1", value_parser = positive::<NonZeroUsize>)]
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>
+    )]
     jobs: NonZeroUsize,
     /// Write the results to this file as XML for CI services
     #[arg(long, value_name = "FILE")]
@@ -52,7 +59,11 @@ pub(crate) struct Regress {
 }
 
 impl Regress {
-    pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+    pub(crate) fn run(
+        &self,
+        interrupt: &Interrupt,
+        output: &mut dyn Write,
+    ) -> anyhow::Result<Status> {
         self.test_all(interrupt, output).map_err(|error| {
             let code = if exit::code(&error) == exit::NO_SOLVER { SKIP } else { STOP };
             if self.bisect && !interrupt.is_set() {
@@ -64,11 +75,14 @@ impl Regress {
     }
 
     fn test_all(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
-        let tests = self.suite.tests(self.witnesses, std::slice::from_ref(&self.target), interrupt)?;
-        let target = InstalledProver::new(provided(&self.target, &self.suite.profiles()?, interrupt)?);
+        let tests =
+            self.suite.tests(self.witnesses, std::slice::from_ref(&self.target), interrupt)?;
+        let target =
+            InstalledProver::new(provided(&self.target, &self.suite.profiles()?, interrupt)?);
         let pool = crate::support::threads::thread_pool(self.jobs.get())?;
-        let results: Vec<Tested> =
-            pool.install(|| tests.par_iter().map(|test| test.run(&target, interrupt)).collect::<Result<_, _>>())?;
+        let results: Vec<Tested> = pool.install(|| {
+            tests.par_iter().map(|test| test.run(&target, interrupt)).collect::<Result<_, _>>()
+        })?;
         let [passed, failed, errors] = [Outcome::Pass, Outcome::Fail, Outcome::Error]
             .map(|it| results.iter().filter(|result| result.outcome == it).count());
         let (mut rows, mut cases) = (Vec::new(), Vec::new());
@@ -81,8 +95,11 @@ impl Regress {
                     test.name
                 )?;
             }
-            rows.push(json!({ "name": test.name, "outcome": outcome, "detail": detail, "seconds": seconds }));
-            let failure = junit::Outcome::Failed { why: detail, text: test.file.display().to_string() };
+            rows.push(json!({
+                "name": test.name, "outcome": outcome, "detail": detail, "seconds": seconds
+            }));
+            let failure =
+                junit::Outcome::Failed { why: detail, text: test.file.display().to_string() };
             cases.push(Case {
                 name: test.name.clone(),
                 outcome: if outcome == Outcome::Pass { junit::Outcome::Passed } else { failure },
@@ -92,17 +109,32 @@ impl Regress {
             writeln!(
                 output,
                 "{:#}",
-                json!({ "target": target.name(), "passed": passed, "failed": failed, "errors": errors, "tests": rows })
+                json!({
+                    "target": target.name(),
+                    "passed": passed,
+                    "failed": failed,
+                    "errors": errors,
+                    "tests": rows
+                })
             )?;
         } else {
-            writeln!(output, "{} passes {passed} of {}", target.name(), counted(tests.len(), "test"))?;
+            writeln!(
+                output,
+                "{} passes {passed} of {}",
+                target.name(),
+                counted(tests.len(), "test")
+            )?;
         }
-        self.junit.iter().try_for_each(|file| write_atomically(file, junit("regress", &cases).as_bytes()))?;
+        self.junit
+            .iter()
+            .try_for_each(|file| write_atomically(file, junit("regress", &cases).as_bytes()))?;
         match (failed, errors) {
             (0, 0) => Ok(Status::Done),
-            (0, _) if self.bisect => {
-                Err(failure::SolverUnusable(format!("{} could not be tested", counted(errors, "script"))).into())
-            }
+            (0, _) if self.bisect => Err(failure::SolverUnusable(format!(
+                "{} could not be tested",
+                counted(errors, "script")
+            ))
+            .into()),
             _ => Ok(Status::DefectsFound),
         }
     }

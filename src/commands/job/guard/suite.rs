@@ -1,4 +1,5 @@
-//! The scripts that a user means by paths: the confirmed defects of runs and triages, the findings of hunts, and scripts.
+//! The scripts that a user means by paths: the confirmed defects of runs and triages, the findings
+//! of hunts, and scripts.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -62,7 +63,8 @@ impl Suite {
             );
         }
         let files_of_user = UsersFiles(Reader::new(solvers, self.profiles.as_deref(), interrupt));
-        suite::Suite { files: &files_of_user, named: &self.paths, limit: self.limit, all_witnesses }.tests(&files)
+        suite::Suite { files: &files_of_user, named: &self.paths, limit: self.limit, all_witnesses }
+            .tests(&files)
     }
 }
 
@@ -95,7 +97,8 @@ fn gather(path: &Path, files: &mut Vec<PathBuf>) -> anyhow::Result<bool> {
         return Ok(true);
     }
     let mut is_result = has_any(path, &[Results::Run, Results::Triage, Results::Hunt]);
-    let only: Option<&[&str]> = is_result.then_some(&[names::DEFECTS, names::RETURNED, CLUSTERS, FINDINGS]);
+    let only: Option<&[&str]> =
+        is_result.then_some(&[names::DEFECTS, names::RETURNED, CLUSTERS, FINDINGS]);
     for below in &entries(path, only)? {
         is_result |= gather(below, files)?;
     }

@@ -1,4 +1,5 @@
-//! The defects of a hunt in the order in which they were found, and by what a finding is told to be one of them.
+//! The defects of a hunt in the order in which they were found, and by what a finding is told to be
+//! one of them.
 
 use std::collections::HashMap;
 
@@ -8,8 +9,8 @@ use crate::defects::hunt::outcome::{Defect, Seen};
 use crate::defects::hunt::plainest::options;
 use crate::defects::oracle::correctness::{Kind, programs};
 
-/// What makes a defect another one before it is made small: the kind, the solvers without their options, the place of a
-/// crash, and the seed.
+/// What makes a defect another one before it is made small: the kind, the solvers without their
+/// options, the place of a crash, and the seed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Key {
     kind: Kind,
@@ -58,9 +59,14 @@ impl Defects {
             defects.put(defect.clone());
         }
         for Seen { defect, kind, place, seed } in seen {
-            let Some(index) = defects.list.iter().position(|each| each.number == *defect) else { continue };
+            let Some(index) = defects.list.iter().position(|each| each.number == *defect) else {
+                continue;
+            };
             let solvers = programs(&defects.list[index].solvers);
-            defects.remember(Key { kind: *kind, solvers, place: place.clone(), seed: seed.clone() }, index);
+            defects.remember(
+                Key { kind: *kind, solvers, place: place.clone(), seed: seed.clone() },
+                index,
+            );
         }
         defects.settle();
         defects
@@ -93,8 +99,8 @@ impl Defects {
         self.shapes.get(&(family(finding.kind), finding.programs(), shape.to_owned())).copied()
     }
 
-    /// Whether a finding that is known to show a defect is a repetition and no more: not if the defect was seen once only, nor
-    /// if it needs more options than the finding does.
+    /// Whether a finding that is known to show a defect is a repetition and no more: not if the
+    /// defect was seen once only, nor if it needs more options than the finding does.
     pub(super) fn is_repeated(&self, index: usize, found: &Found) -> bool {
         let needed = found.finding.solvers.first().map_or(0, |solver| options(solver));
         !self.list[index].once && self.list[index].options <= needed
@@ -105,7 +111,8 @@ impl Defects {
         self.alike.get(likeness?).cloned()
     }
 
-    /// Counts a defect that was met again; several configurations that show it on one instance are met once.
+    /// Counts a defect that was met again; several configurations that show it on one instance are
+    /// met once.
     pub(super) fn repeat(&mut self, index: usize, found: &Found) {
         if self.shown.insert(index, place(found)) != Some(place(found)) {
             self.list[index].times += 1;
@@ -128,7 +135,8 @@ impl Defects {
 
     fn put(&mut self, defect: Defect) {
         let kind = family(defect.found_as.unwrap_or(defect.kind));
-        self.shapes.insert((kind, programs(&defect.solvers), defect.shape.clone()), self.list.len());
+        self.shapes
+            .insert((kind, programs(&defect.solvers), defect.shape.clone()), self.list.len());
         if let Some(likeness) = defect.likeness.clone() {
             self.alike.entry(likeness).or_insert_with(|| defect.number.clone());
         }
@@ -138,7 +146,8 @@ impl Defects {
     /// All is counted. Answers whether there was a new defect.
     pub(super) fn settle(&mut self) -> bool {
         let is_new = self.list.len() > self.unsettled.defects;
-        self.unsettled = Unsettled { defects: self.list.len(), keys: self.order.len(), repeated: Vec::new() };
+        self.unsettled =
+            Unsettled { defects: self.list.len(), keys: self.order.len(), repeated: Vec::new() };
         is_new
     }
 
@@ -160,7 +169,8 @@ fn place(found: &Found) -> (String, u32) {
     (found.case.seed.clone(), found.case.number)
 }
 
-/// The kind without what may change as an instance shrinks: whether another solver says `unsat` where a model is wrong.
+/// The kind without what may change as an instance shrinks: whether another solver says `unsat`
+/// where a model is wrong.
 fn family(kind: Kind) -> Kind {
     if kind == Kind::SolutionUnsoundness { Kind::InvalidModel } else { kind }
 }

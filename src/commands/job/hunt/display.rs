@@ -24,7 +24,12 @@ pub(super) struct Display<'a> {
 
 impl<'a> Display<'a> {
     /// A display of a hunt that came to this before.
-    pub(super) fn new(console: &'a Console, seeds: &'a SeedFiles, args: &HuntRequest, before: &Outcome) -> Self {
+    pub(super) fn new(
+        console: &'a Console,
+        seeds: &'a SeedFiles,
+        args: &HuntRequest,
+        before: &Outcome,
+    ) -> Self {
         console.hunt(|status| {
             status.instances_before = before.tally.instances;
             status.most_instances = Some(args.instances()).filter(|&most| most < u64::MAX);
@@ -33,7 +38,10 @@ impl<'a> Display<'a> {
             status.time = args.time;
         });
         let display = Display { console, seeds, budget: args.budget };
-        display.stands(&State { tally: before.tally.clone(), position: before.position }, &before.defects);
+        display.stands(
+            &State { tally: before.tally.clone(), position: before.position },
+            &before.defects,
+        );
         display
     }
 }
@@ -44,7 +52,8 @@ impl Watch for Display<'_> {
             status.instances += 1;
             for testimony in testimonies {
                 let answer = &testimony.timed.answer;
-                let (timeouts, refusals) = status.solvers.entry(testimony.solver.clone()).or_default();
+                let (timeouts, refusals) =
+                    status.solvers.entry(testimony.solver.clone()).or_default();
                 *timeouts += u64::from(*answer == Answer::Timeout);
                 *refusals += u64::from(answer.is_refusal());
             }
@@ -58,19 +67,26 @@ impl Watch for Display<'_> {
         for defect in defects.iter().filter(|defect| defect.like.is_none()) {
             *distinct.entry(defect.found_as.unwrap_or(defect.kind)).or_default() += 1;
         }
-        let finding = |(kind, all): (&Kind, &u64)| (*kind, (*all, distinct.get(kind).copied().unwrap_or_default()));
+        let finding = |(kind, all): (&Kind, &u64)| {
+            (*kind, (*all, distinct.get(kind).copied().unwrap_or_default()))
+        };
         self.console.hunt(|status| {
             status.instances = tally.instances;
             status.round = position.round;
             status.turn = position.turn;
             status.findings = tally.findings.iter().map(finding).collect();
-            status.solvers = tally.answers.keys().map(|solver| (solver.clone(), troubles(tally, solver))).collect();
+            status.solvers = tally
+                .answers
+                .keys()
+                .map(|solver| (solver.clone(), troubles(tally, solver)))
+                .collect();
             status.budget_left = self.budget.map(|budget| budget.saturating_sub(tally.spent()));
         });
     }
 
     fn minimising(&self, found: Option<&Found>) {
-        self.console.hunt(|status| status.minimising = found.map(|found| found.finding.because.clone()));
+        self.console
+            .hunt(|status| status.minimising = found.map(|found| found.finding.because.clone()));
     }
 
     fn warn(&self, line: &str) {
@@ -84,6 +100,10 @@ impl Watch for Display<'_> {
 
 /// Timeouts and refusals of a solver.
 fn troubles(tally: &Tally, solver: &str) -> (u64, u64) {
-    let timeouts = tally.answers.get(solver).and_then(|answers| answers.get(Answer::Timeout.name()));
-    (timeouts.copied().unwrap_or_default(), tally.refusals.get(solver).map_or(0, |refusals| refusals.count))
+    let timeouts =
+        tally.answers.get(solver).and_then(|answers| answers.get(Answer::Timeout.name()));
+    (
+        timeouts.copied().unwrap_or_default(),
+        tally.refusals.get(solver).map_or(0, |refusals| refusals.count),
+    )
 }

@@ -12,11 +12,15 @@ use crate::solvers::solver::provision::{Cache, known_profiles};
 
 /// What stands above the lists that are printed.
 const HEAD: &str = "\
-# Text lists for `hunt --lists FILE`. They add to the built-in crash detection and cannot turn it off.
+# Text lists for `hunt --lists FILE`. They add to the built-in crash detection and cannot turn it \
+                    off.
 #
-# crash       an output line that contains one of these is a crash message; a signal always counts as a crash
-# ignore      an output that contains one of these is ignored: that solver's result for the instance is discarded
-# duplicates  a finding whose reason or evidence contains one of these is known: it is counted, but not reported
+# crash       an output line that contains one of these is a crash message; a signal always counts \
+                    as a crash
+# ignore      an output that contains one of these is ignored: that solver's result for the \
+                    instance is discarded
+# duplicates  a finding whose reason or evidence contains one of these is known: it is counted, \
+                    but not reported
 #
 # Lists above the first [solver.NAME] apply to all solvers.
 ";
@@ -28,7 +32,8 @@ const HEAD: &str = "\
 pub(super) fn read(file: Option<&Path>) -> anyhow::Result<Lists> {
     let Some(file) = file else { return Ok(Lists::default()) };
     let name = file.display().to_string();
-    let text = crate::smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
+    let text =
+        crate::smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
     Ok(Lists::read(&text, &name)?)
 }
 
@@ -49,8 +54,10 @@ pub fn lists_in_force(file: Option<&Path>, profiles: Option<&Path>) -> anyhow::R
     let mut lists = read(file)?;
     lists.all.crash.splice(0..0, Answer::crash_messages().iter().map(|&text| text.to_owned()));
     let profiles = known_profiles(profiles, &Cache::locate()?)?;
-    let of_profiles: BTreeMap<&str, &[String]> =
-        profiles.iter().map(|profile| (profile.name.as_str(), profile.crashes.as_slice())).collect();
+    let of_profiles: BTreeMap<&str, &[String]> = profiles
+        .iter()
+        .map(|profile| (profile.name.as_str(), profile.crashes.as_slice()))
+        .collect();
     for (name, crashes) in of_profiles.into_iter().filter(|(_, crashes)| !crashes.is_empty()) {
         let texts: &mut Texts = lists.solver.entry(name.to_owned()).or_default();
         texts.crash.splice(0..0, crashes.iter().cloned());

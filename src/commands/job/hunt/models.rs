@@ -63,7 +63,9 @@ fn negated(script: &Script) -> Script {
     let mut negated = script.clone();
     let assertions: Vec<TermId> = script.assertions().collect();
     negated.commands.retain(|command| !matches!(command, Command::Assert(_) | Command::CheckSat));
-    let (Some(and), Some(not)) = (table().canonical("and"), table().canonical("not")) else { return negated };
+    let (Some(and), Some(not)) = (table().canonical("and"), table().canonical("not")) else {
+        return negated;
+    };
     let all = match assertions[..] {
         [only] => only,
         _ => negated.terms.apply(and, &assertions, Sort::BOOL),

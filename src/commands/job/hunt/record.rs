@@ -17,7 +17,9 @@ use crate::defects::hunt::seeds::Seeds;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::fuzzing::config::absolute;
 use crate::support::failure::NotWritten;
-use crate::support::storage::{RecordError, RunDirectory, names as record_names, read_json, version, write_atomically};
+use crate::support::storage::{
+    RecordError, RunDirectory, names as record_names, read_json, version, write_atomically,
+};
 
 /// What `hunt.toml` says.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -43,7 +45,8 @@ struct Recorded {
 /// A hunt that is to begin, or to go on, before its solvers are found.
 #[derive(Debug)]
 pub(super) struct Asked {
-    /// What is asked for; of a hunt that goes on, what was asked for when it began, but for what may change.
+    /// What is asked for; of a hunt that goes on, what was asked for when it began, but for what
+    /// may change.
     pub(super) args: HuntRequest,
     folder: PathBuf,
     seeds: SeedFiles,
@@ -82,7 +85,11 @@ impl Asked {
 
     fn new(args: &HuntRequest, out: &Path) -> anyhow::Result<Self> {
         let is_hunt = out.join(names::CONFIG).is_file();
-        let go_on = if is_hunt { format!("continue with --resume {}, or ", out.display()) } else { String::new() };
+        let go_on = if is_hunt {
+            format!("continue with --resume {}, or ", out.display())
+        } else {
+            String::new()
+        };
         ensure!(is_free(out), "{} exists already: {go_on}name a new folder", out.display());
         let seeds = seeds_of(Path::new(""), args)?;
         let folder = std::env::current_dir().context("there is no working folder")?;
@@ -96,15 +103,20 @@ impl Asked {
         if !file.is_file() {
             ensure!(
                 !out.join(names::HUNT).is_file(),
-                "{} does not record the hunt's options (it has format 1, or belongs to a run), so it cannot be \
-                 resumed; its findings stay readable: start a new hunt with another --out",
+                "{} does not record the hunt's options (it has format 1, or belongs to a run), so \
+                 it cannot be resumed; its findings stay readable: start a new hunt with another \
+                 --out",
                 out.display()
             );
-            return Err(RecordError::NotARun { path: out.to_owned(), missing: names::CONFIG }.into());
+            return Err(
+                RecordError::NotARun { path: out.to_owned(), missing: names::CONFIG }.into()
+            );
         }
         let alone = RunDirectory::claim(out)?;
-        let text = fs::read_to_string(&file).with_context(|| format!("cannot read {}", file.display()))?;
-        let recorded: Recorded = toml::from_str(&text).with_context(|| format!("{} is damaged", file.display()))?;
+        let text =
+            fs::read_to_string(&file).with_context(|| format!("cannot read {}", file.display()))?;
+        let recorded: Recorded =
+            toml::from_str(&text).with_context(|| format!("{} is damaged", file.display()))?;
         let before = read_json::<Outcome>(&out.join(names::HUNT))?.unwrap_or_default();
         recorded.standard_input.iter().for_each(|text| input::restore_standard_input(text));
         let mut seeds = seeds_of(&recorded.folder, &recorded.arguments)?;
@@ -113,7 +125,8 @@ impl Asked {
         }
         ensure!(
             (seeds.count(), seeds.fingerprint()) == (recorded.files, recorded.fingerprint.clone()),
-            "the seed files have changed in number or name since the hunt started: it had {} and now has {}",
+            "the seed files have changed in number or name since the hunt started: it had {} and \
+             now has {}",
             recorded.files,
             seeds.count()
         );
@@ -128,7 +141,13 @@ impl Asked {
             ..own
         };
         let folder = recorded.folder.clone();
-        Ok(Asked { args, folder, seeds, before: Some((recorded, before, alone)), out: out.to_owned() })
+        Ok(Asked {
+            args,
+            folder,
+            seeds,
+            before: Some((recorded, before, alone)),
+            out: out.to_owned(),
+        })
     }
 
     /// Begins, or goes on, with these solvers: from now on there is a folder.
@@ -137,8 +156,10 @@ impl Asked {
     /// Solvers that are not those that the hunt began with, or a folder that cannot be written.
     pub(super) fn begin(self, provers: &[InstalledProver]) -> anyhow::Result<Begun> {
         let Asked { args, folder, seeds, before, out } = self;
-        let versions: BTreeMap<String, String> =
-            provers.iter().map(|prover| (prover.name().to_owned(), prover.version().to_owned())).collect();
+        let versions: BTreeMap<String, String> = provers
+            .iter()
+            .map(|prover| (prover.name().to_owned(), prover.version().to_owned()))
+            .collect();
         let is_resumed = before.is_some();
         let (before, alone) = if let Some((recorded, before, alone)) = before {
             ensure!(
@@ -150,20 +171,29 @@ impl Asked {
             (before, alone)
         } else {
             if let Some(parent) = out.parent() {
-                fs::create_dir_all(parent).map_err(|source| NotWritten { path: parent.to_owned(), source })?;
+                fs::create_dir_all(parent)
+                    .map_err(|source| NotWritten { path: parent.to_owned(), source })?;
             }
             let alone = RunDirectory::claim(&out)?;
-            ensure!(is_free(&out), "{} exists already: another hunt has just started in it", out.display());
+            ensure!(
+                is_free(&out),
+                "{} exists already: another hunt has just started in it",
+                out.display()
+            );
             (Outcome::default(), alone)
         };
         let piped = args.seeds.iter().find(|path| input::is_standard_input(path));
         let standard_input = piped.map(|path| input::read(path)).transpose()?;
         let mut arguments = args.clone();
         // Read again, perhaps, by a process that starts elsewhere.
-        for path in
-            [&mut arguments.profiles, &mut arguments.lists, &mut arguments.options, &mut arguments.mutants.exchange]
-                .into_iter()
-                .flatten()
+        for path in [
+            &mut arguments.profiles,
+            &mut arguments.lists,
+            &mut arguments.options,
+            &mut arguments.mutants.exchange,
+        ]
+        .into_iter()
+        .flatten()
         {
             *path = absolute(path);
         }
@@ -182,7 +212,8 @@ impl Asked {
     }
 }
 
-/// Whether a hunt may begin in this folder: it does not exist, or holds only what a hunt left that was stopped before it began.
+/// Whether a hunt may begin in this folder: it does not exist, or holds only what a hunt left that
+/// was stopped before it began.
 fn is_free(out: &Path) -> bool {
     let Ok(entries) = fs::read_dir(out) else { return !out.exists() };
     let left = [OsStr::new(record_names::LOCK), OsStr::new("hunt.toml.new")];
@@ -196,9 +227,11 @@ fn seeds_of(folder: &Path, args: &HuntRequest) -> anyhow::Result<SeedFiles> {
     ensure!(
         needs_none == args.seeds.is_empty(),
         if needs_none {
-            "--strategy fuzzsmt generates its own formulas: leave out --seeds, or choose another strategy"
+            "--strategy fuzzsmt generates its own formulas: leave out --seeds, or choose another \
+             strategy"
         } else {
-            "--seeds PATH is missing: this strategy needs seed scripts; --strategy fuzzsmt needs none"
+            "--seeds PATH is missing: this strategy needs seed scripts; --strategy fuzzsmt needs \
+             none"
         }
     );
     if needs_none { Ok(SeedFiles::none()) } else { SeedFiles::list(folder, &args.seeds) }
@@ -206,5 +239,9 @@ fn seeds_of(folder: &Path, args: &HuntRequest) -> anyhow::Result<SeedFiles> {
 
 /// Solvers with their versions, for people.
 fn listed(versions: &BTreeMap<String, String>) -> String {
-    versions.iter().map(|(name, version)| format!("{name} ({version})")).collect::<Vec<_>>().join(", ")
+    versions
+        .iter()
+        .map(|(name, version)| format!("{name} ({version})"))
+        .collect::<Vec<_>>()
+        .join(", ")
 }

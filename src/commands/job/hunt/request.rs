@@ -23,10 +23,11 @@ pub struct HuntRequest {
     pub strategy: StrategyName,
     /// A solver, as "NAME OPTION…" or "NAME@VERSION OPTION…"; may be repeated.
     pub solvers: Vec<SolverSpec>,
-    /// A file of sets of options by the names of solvers; for each instance, one of a solver's sets is drawn.
+    /// A file of sets of options by the names of solvers; for each instance, one of a solver's sets
+    /// is drawn.
     pub options: Option<PathBuf>,
-    /// The part of the instances that solvers with tactics in their profiles (Z3) are asked about by one of these,
-    /// (check-sat-using TACTIC); half of them in STORM's published tool.
+    /// The part of the instances that solvers with tactics in their profiles (Z3) are asked about
+    /// by one of these, (check-sat-using TACTIC); half of them in STORM's published tool.
     #[serde(default)]
     pub check_sat_using: f64,
     /// A folder for the findings, which must not exist.
@@ -37,10 +38,12 @@ pub struct HuntRequest {
     pub resume: Option<PathBuf>,
     /// How many instances at most, of a resumed hunt all together.
     pub instances: Option<u64>,
-    /// CPU time of solvers, minimising included, after which no further instance is made; of a resumed hunt all together.
+    /// CPU time of solvers, minimising included, after which no further instance is made; of a
+    /// resumed hunt all together.
     #[serde(with = "duration::optional", default)]
     pub budget: Option<Duration>,
-    /// End after this wall time, 10m or 24h, whatever is being done then; of a resumed hunt all together.
+    /// End after this wall time, 10m or 24h, whatever is being done then; of a resumed hunt all
+    /// together.
     #[serde(with = "duration::optional", default)]
     pub time: Option<Duration>,
     /// End with the first defect of this kind.
@@ -48,10 +51,11 @@ pub struct HuntRequest {
     /// CPU time of each run [default: 8s where seeds are mutated, else 2s].
     #[serde(with = "duration::optional", default)]
     pub limit: Option<Duration>,
-    /// Let the seeds have their turns in a random order, which --seed decides, instead of that of their names.
+    /// Let the seeds have their turns in a random order, which --seed decides, instead of that of
+    /// their names.
     pub shuffle: bool,
-    /// Take this solver's model of each seed, or of its negation, as the first assignment (STORM); the truth is computed
-    /// all the same.
+    /// Take this solver's model of each seed, or of its negation, as the first assignment (STORM);
+    /// the truth is computed all the same.
     pub models_from: Option<SolverSpec>,
     /// STORM's parameters.
     pub storm: StormParameters,
@@ -68,7 +72,8 @@ pub struct HuntRequest {
     pub jobs: NonZeroUsize,
     /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
-    /// A file of texts: of crashes, of outputs to ignore, of findings that are known; see --print-lists.
+    /// A file of texts: of crashes, of outputs to ignore, of findings that are known; see
+    /// --print-lists.
     pub lists: Option<PathBuf>,
 }
 
@@ -78,8 +83,8 @@ impl HuntRequest {
         self.limit.unwrap_or_else(|| self.strategy.limit())
     }
 
-    /// How instances are screened. A limit that the user names holds for every run. Chains of mutants gain nothing by the
-    /// ladder, because a hard mutant's successors are hard too.
+    /// How instances are screened. A limit that the user names holds for every run. Chains of
+    /// mutants gain nothing by the ladder, because a hard mutant's successors are hard too.
     pub(super) fn screening(&self) -> Screening {
         match (self.strategy, self.limit) {
             (StrategyName::None, _) => Screening::Off,

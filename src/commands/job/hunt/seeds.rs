@@ -1,5 +1,5 @@
-//! The seeds of a hunt: the scripts below folders, each read when its turn comes, and which of them old and new solvers read
-//! differently.
+//! The seeds of a hunt: the scripts below folders, each read when its turn comes, and which of them
+//! old and new solvers read differently.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -53,11 +53,15 @@ impl SeedFiles {
         SeedFiles { folder: PathBuf::new(), paths: Vec::new(), ambiguous: Mutex::default() }
     }
 
-    /// The scripts at these paths, folders searched through, in the order of their names. None is opened.
+    /// The scripts at these paths, folders searched through, in the order of their names. None is
+    /// opened.
     ///
     /// # Errors
     /// A path that cannot be searched, or no script at all.
-    pub(in crate::commands::job) fn list(folder: &Path, paths: &[PathBuf]) -> anyhow::Result<SeedFiles> {
+    pub(in crate::commands::job) fn list(
+        folder: &Path,
+        paths: &[PathBuf],
+    ) -> anyhow::Result<SeedFiles> {
         let mut listed = Vec::new();
         for path in paths {
             let there = located(folder, path);
@@ -94,9 +98,11 @@ impl SeedFiles {
         half_of(hash)
     }
 
-    /// Keeps the files that a hunt of format 2 has listed: the `named` ones, and those that end in `.smt2`.
+    /// Keeps the files that a hunt of format 2 has listed: the `named` ones, and those that end in
+    /// `.smt2`.
     pub(super) fn keep_those_of_format_2(&mut self, named: &[PathBuf]) {
-        self.paths.retain(|path| named.contains(path) || path.extension().is_some_and(|it| it == "smt2"));
+        self.paths
+            .retain(|path| named.contains(path) || path.extension().is_some_and(|it| it == "smt2"));
     }
 
     /// A random order of all, which `seed` decides.
@@ -112,15 +118,16 @@ impl SeedFiles {
         let mut ambiguous = self.ambiguous.lock().unwrap_or_else(PoisonError::into_inner);
         let Ambiguous { met, told } = &mut *ambiguous;
         let room = SHOWN_AMBIGUOUS.saturating_sub(*told);
-        let new: Vec<(usize, Dialect)> = met.iter().map(|(seed, dialect)| (*seed, *dialect)).collect();
+        let new: Vec<(usize, Dialect)> =
+            met.iter().map(|(seed, dialect)| (*seed, *dialect)).collect();
         *told += new.len();
         // Those that are told of need not be remembered: each is met in the first round.
         met.clear();
         let line = |(seed, dialect): (usize, Dialect)| {
             format!(
-                "note: {}: solvers of SMT-LIB 2.5 (Z3 4.8.10, CVC4 1.6) and 2.6 read its string literals \
-                 differently. This is a dialect difference, not a defect. It is read as {dialect}, and each solver \
-                 gets its own spelling",
+                "note: {}: solvers of SMT-LIB 2.5 (Z3 4.8.10, CVC4 1.6) and 2.6 read its string \
+                 literals differently. This is a dialect difference, not a defect. It is read as \
+                 {dialect}, and each solver gets its own spelling",
                 self.name(seed)
             )
         };
@@ -153,7 +160,8 @@ impl Seeds for SeedFiles {
         let bytes = bytes(&located(&self.folder, &self.paths[seed]))
             .and_then(text::unpacked)
             .map_err(|error| unreadable(format!("cannot read {name}: {error}")))?;
-        let text = text::cleaned(&bytes, &name, Syntax::SmtLib).map_err(|error| unreadable(error.to_string()))?;
+        let text = text::cleaned(&bytes, &name, Syntax::SmtLib)
+            .map_err(|error| unreadable(error.to_string()))?;
         if text.trim().is_empty() {
             return Err(unreadable(format!("{name}: the file is empty")));
         }

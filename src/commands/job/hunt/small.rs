@@ -31,8 +31,9 @@ impl Small {
 
     /// `smaller` if it is smaller than `script` when it is printed, or else that.
     fn of(script: &Script, smaller: Script, kept: &KeptFinding<'_>, dialect: Dialect) -> Small {
-        let bytes =
-            |script: &Script| print(script, dialect, &PrintOptions::default()).map_or(usize::MAX, |it| it.len());
+        let bytes = |script: &Script| {
+            print(script, dialect, &PrintOptions::default()).map_or(usize::MAX, |it| it.len())
+        };
         let is_smaller = bytes(&smaller) < bytes(script);
         match (is_smaller, kept.is_spent()) {
             (true, false) => Small { script: smaller, seconds: kept.spent(), note: None },
@@ -40,15 +41,22 @@ impl Small {
                 let note = Some("only partly reduced: the budget was used up".to_owned());
                 Small { script: smaller, seconds: kept.spent(), note }
             }
-            (false, true) => Small::not_at_all(script, kept.spent(), Some("the budget was used up")),
+            (false, true) => {
+                Small::not_at_all(script, kept.spent(), Some("the budget was used up"))
+            }
             (false, false) => Small::not_at_all(script, kept.spent(), None),
         }
     }
 }
 
 impl Store<'_> {
-    /// The smallest instance that still shows the finding, by STORM's bounds, then by our reducer, both under the truth.
-    pub(super) fn made_small(&self, found: &Found, left: Option<Duration>) -> anyhow::Result<Small> {
+    /// The smallest instance that still shows the finding, by STORM's bounds, then by our reducer,
+    /// both under the truth.
+    pub(super) fn made_small(
+        &self,
+        found: &Found,
+        left: Option<Duration>,
+    ) -> anyhow::Result<Small> {
         let script = &found.case.script;
         let Keeping { limit, minimise, bounds, seed, .. } = self.keeping;
         if minimise == Minimise::None {
@@ -74,7 +82,9 @@ impl Store<'_> {
             Ok(None) if bounded == *script && !kept.is_spent() && !self.interrupt.is_set() => {
                 Ok(Small::not_at_all(script, kept.spent(), Some("the finding did not reproduce")))
             }
-            Ok(None) | Err(OracleError::Interrupted) => Ok(Small::of(script, bounded, &kept, dialect)),
+            Ok(None) | Err(OracleError::Interrupted) => {
+                Ok(Small::of(script, bounded, &kept, dialect))
+            }
             Err(error) => Err(error.into()),
         }
     }
@@ -103,7 +113,8 @@ mod tests {
         let limit = Duration::from_secs(1);
         let original = script("(declare-const p Bool)(assert p)(check-sat)");
         let larger = script("(declare-const p Bool)(assert (and p p))(check-sat)");
-        let testimony = Testimony::of(&FRAGILE, &original, limit, &Interrupt::new()).expect("nothing is run");
+        let testimony =
+            Testimony::of(&FRAGILE, &original, limit, &Interrupt::new()).expect("nothing is run");
         let finding = Finding {
             kind: Kind::Crash,
             solvers: vec!["fragile".to_owned()],
@@ -112,16 +123,24 @@ mod tests {
         };
         let case = Case::open("seed".to_owned(), 1, original.clone());
         let found = Found { case, testimonies: vec![testimony], finding };
-        let kept = |left| KeptFinding::of(&found, &[&FRAGILE], limit, left).expect("its solver is there");
+        let kept =
+            |left| KeptFinding::of(&found, &[&FRAGILE], limit, left).expect("its solver is there");
         let small = |one: &Script, other: &Script, left| {
             let small = Small::of(one, other.clone(), &kept(left), Dialect::SmtLib26);
             (small.script == *other, small.note)
         };
         let spent = Some(Duration::ZERO);
         let note = |text: &str| Some(text.to_owned());
-        assert_eq!(small(&original, &larger, spent), (false, note("not reduced: the budget was used up")));
+        assert_eq!(
+            small(&original, &larger, spent),
+            (false, note("not reduced: the budget was used up"))
+        );
         assert_eq!(small(&original, &larger, None), (false, None));
         assert_eq!(small(&larger, &original, None), (true, None));
-        assert!(small(&larger, &original, spent).1.is_some_and(|note| note.starts_with("only partly reduced")));
+        assert!(
+            small(&larger, &original, spent)
+                .1
+                .is_some_and(|note| note.starts_with("only partly reduced"))
+        );
     }
 }

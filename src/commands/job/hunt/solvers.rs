@@ -27,7 +27,8 @@ impl Solvers {
     /// Those of the command line, tried with their options.
     ///
     /// # Errors
-    /// A file that cannot be read, or is wrong; a solver that cannot be got, or does not take its options.
+    /// A file that cannot be read, or is wrong; a solver that cannot be got, or does not take its
+    /// options.
     pub(super) fn of(
         args: &HuntRequest,
         profiles: &Profiles,
@@ -50,9 +51,10 @@ impl Solvers {
         let (numbers, kept): (Vec<usize>, Vec<InstalledProver>) =
             distinct(numbers.zip(installed).collect()).into_iter().unzip();
         let by_tactic = |prover: &InstalledProver| prover.solver().spec.tactic().is_some();
-        let numbers: Vec<(usize, bool)> = numbers.into_iter().zip(kept.iter().map(by_tactic)).collect();
-        let configurations =
-            (args.options.is_some() || share > 0.0).then(|| Configurations::with_tactics(&numbers, share, args.seed));
+        let numbers: Vec<(usize, bool)> =
+            numbers.into_iter().zip(kept.iter().map(by_tactic)).collect();
+        let configurations = (args.options.is_some() || share > 0.0)
+            .then(|| Configurations::with_tactics(&numbers, share, args.seed));
         Ok(Solvers { provers: applied(lists, kept), configurations })
     }
 }
@@ -73,11 +75,13 @@ fn by_tactics(plain: &[SolverSpec], profiles: &Profiles) -> Vec<SolverSpec> {
 fn option_sets(file: Option<&Path>, solvers: &[SolverSpec]) -> anyhow::Result<OptionSets> {
     let Some(file) = file else { return Ok(OptionSets::default()) };
     let name = file.display().to_string();
-    let text = crate::smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
+    let text =
+        crate::smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
     Ok(OptionSets::read(&text, &name, solvers)?)
 }
 
-/// The solvers without those that are another one under a second name: a program that agrees with itself says nothing.
+/// The solvers without those that are another one under a second name: a program that agrees with
+/// itself says nothing.
 fn distinct(provers: Vec<(usize, InstalledProver)>) -> Vec<(usize, InstalledProver)> {
     let mut kept: Vec<(usize, InstalledProver)> = Vec::new();
     for (number, prover) in provers {

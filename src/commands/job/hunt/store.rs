@@ -28,7 +28,8 @@ use crate::support::isolate::isolated;
 use crate::support::storage::file::remove_folder;
 use crate::support::storage::{internal_errors, names as record_names, write_atomically};
 
-/// How often the summary is written, but for when there is a new defect: a hunt that is killed repeats what came after.
+/// How often the summary is written, but for when there is a new defect: a hunt that is killed
+/// repeats what came after.
 const SAVE_INTERVAL: Duration = Duration::from_secs(1);
 
 /// CPU time, in limits of a run, for asking configurations with fewer options about a finding.
@@ -71,8 +72,8 @@ pub(super) struct Store<'a> {
 }
 
 impl<'a> Store<'a> {
-    /// A store in a folder that need not exist. What it holds of an earlier hunt stays, but for what that hunt has not
-    /// counted.
+    /// A store in a folder that need not exist. What it holds of an earlier hunt stays, but for
+    /// what that hunt has not counted.
     pub(super) fn create(
         keeping: Keeping,
         provers: &'a [&'a dyn Prover],
@@ -80,11 +81,15 @@ impl<'a> Store<'a> {
         interrupt: &'a Interrupt,
     ) -> anyhow::Result<Self> {
         let folder = keeping.out.join(names::FINDINGS);
-        fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
+        fs::create_dir_all(&folder)
+            .map_err(|source| NotWritten { path: folder.clone(), source })?;
         let Outcome { tally, position, defects, seen, .. } = &keeping.before;
         let state = State { tally: tally.clone(), position: *position };
         let defects = Defects::new(defects, seen);
-        for entry in fs::read_dir(&folder).with_context(|| format!("cannot read {}", folder.display()))?.flatten() {
+        for entry in fs::read_dir(&folder)
+            .with_context(|| format!("cannot read {}", folder.display()))?
+            .flatten()
+        {
             if !defects.list().iter().any(|defect| *defect.number == *entry.file_name()) {
                 remove_folder(&entry.path())?;
             }
@@ -93,17 +98,23 @@ impl<'a> Store<'a> {
         Ok(Store { keeping, provers, interrupt, watch, folder, defects, state, begun, saved: None })
     }
 
-    /// Keeps a finding, or counts it as a repetition; minimising may take what is `left` of CPU time.
+    /// Keeps a finding, or counts it as a repetition; minimising may take what is `left` of CPU
+    /// time.
     fn kept(&mut self, found: &Found, left: Option<Duration>) -> anyhow::Result<Kept> {
         let key = Key::of(found);
-        if let Some(index) = self.defects.known(&key).filter(|&index| self.defects.is_repeated(index, found)) {
+        if let Some(index) =
+            self.defects.known(&key).filter(|&index| self.defects.is_repeated(index, found))
+        {
             self.defects.repeat(index, found);
             return Ok(Kept::default());
         }
         let mut internal_error = None;
         let limit = self.keeping.limit;
-        let allowance = left.map_or(limit * MOST_LIMITS_FOR_OPTIONS, |left| left.min(limit * MOST_LIMITS_FOR_OPTIONS));
-        let plainer = isolated(|| plainest(found, self.provers, (limit, allowance), self.interrupt));
+        let allowance = left.map_or(limit * MOST_LIMITS_FOR_OPTIONS, |left| {
+            left.min(limit * MOST_LIMITS_FOR_OPTIONS)
+        });
+        let plainer =
+            isolated(|| plainest(found, self.provers, (limit, allowance), self.interrupt));
         let (found, asking) = match plainer {
             Ok(Err(OracleError::Interrupted)) => (found.clone(), 0.0),
             Ok(plainer) => plainer?,
@@ -112,7 +123,8 @@ impl<'a> Store<'a> {
                 (found.clone(), 0.0)
             }
         };
-        let (found, left) = (&found, left.map(|left| left.saturating_sub(Duration::from_secs_f64(asking))));
+        let (found, left) =
+            (&found, left.map(|left| left.saturating_sub(Duration::from_secs_f64(asking))));
         let mut small = isolated(|| self.made_small(found, left)).unwrap_or_else(|message| {
             internal_error = Some(InternalError::on(&found.case, message));
             Ok(Small::not_at_all(&found.case.script, 0.0, Some("this program failed on it")))
@@ -133,13 +145,16 @@ impl<'a> Store<'a> {
             return Ok(kept(seconds));
         }
         if self.interrupt.is_set() {
-            small.note.get_or_insert_with(|| "only partly reduced: the hunt was stopped".to_owned());
+            small
+                .note
+                .get_or_insert_with(|| "only partly reduced: the hunt was stopped".to_owned());
         }
         let likeness = Likeness::of(found, shown.script());
         let like = self.defects.like(likeness.as_ref());
         let defect = self.write(found, &shown, small.note, Marks { like, likeness, shape })?;
         let note = defect.size_note.as_ref().map(|note| format!(" ({note})")).unwrap_or_default();
-        self.watch.say(&format!("{}: {}; {} bytes{note}", defect.number, defect.because, defect.bytes));
+        self.watch
+            .say(&format!("{}: {}; {} bytes{note}", defect.number, defect.because, defect.bytes));
         self.defects.add(key, defect, found);
         Ok(kept(seconds))
     }
@@ -147,7 +162,8 @@ impl<'a> Store<'a> {
     /// The dialect of the solver that is wrong.
     pub(super) fn dialect(&self, found: &Found) -> Dialect {
         let guilty = found.finding.solvers.first();
-        let prover = self.provers.iter().find(|prover| Some(prover.name()) == guilty.map(String::as_str));
+        let prover =
+            self.provers.iter().find(|prover| Some(prover.name()) == guilty.map(String::as_str));
         prover.map_or(Dialect::SmtLib26, |prover| prover.dialect())
     }
 
@@ -155,13 +171,16 @@ impl<'a> Store<'a> {
         Judge { provers: self.provers, limit: self.keeping.limit, interrupt: self.interrupt }
     }
 
-    /// The finding on the small instance if all solvers were asked about that and it shows there; else as it was found.
+    /// The finding on the small instance if all solvers were asked about that and it shows there;
+    /// else as it was found.
     fn shown<'f>(&self, found: &'f Found, small: &mut Small) -> anyhow::Result<Shown<'f>> {
         for script in [&small.script, &found.case.script] {
             match Shown::asked(found, script, self.judge(), &mut small.seconds) {
                 Ok(Some(shown)) => return Ok(shown),
                 Ok(None) => {
-                    small.note = Some("not reduced: the reduced script did not reproduce the finding".to_owned());
+                    small.note = Some(
+                        "not reduced: the reduced script did not reproduce the finding".to_owned(),
+                    );
                 }
                 Err(OracleError::Interrupted) => break,
                 Err(error) => return Err(error.into()),
@@ -171,28 +190,40 @@ impl<'a> Store<'a> {
         Ok(Shown::as_found(found, self.provers))
     }
 
-    /// Writes the first finding of each kind about a helper solver. It is neither reduced nor counted as a defect.
+    /// Writes the first finding of each kind about a helper solver. It is neither reduced nor
+    /// counted as a defect.
     fn keep_apart(&self, found: &Found) -> anyhow::Result<()> {
         let folder = self.keeping.out.join(names::HELPERS);
-        let name =
-            internal_errors::file_name(&format!("{}-{}", found.finding.programs().join("-"), found.finding.kind))
-                + ".md";
+        let name = internal_errors::file_name(&format!(
+            "{}-{}",
+            found.finding.programs().join("-"),
+            found.finding.kind
+        )) + ".md";
         if folder.join(&name).exists() {
             return Ok(());
         }
-        fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
+        fs::create_dir_all(&folder)
+            .map_err(|source| NotWritten { path: folder.clone(), source })?;
         write(&folder, &name, &Shown::as_found(found, self.provers).page(self.provers, None)?)
     }
 
     /// Writes a defect's folder.
-    fn write(&self, found: &Found, shown: &Shown<'_>, note: Option<String>, marks: Marks) -> anyhow::Result<Defect> {
+    fn write(
+        &self,
+        found: &Found,
+        shown: &Shown<'_>,
+        note: Option<String>,
+        marks: Marks,
+    ) -> anyhow::Result<Defect> {
         let number = format!("{:03}", self.defects.list().len() + 1);
         let folder = self.folder.join(&number);
         // What a hunt that was killed within a finding left.
         remove_folder(&folder)?;
-        fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
+        fs::create_dir_all(&folder)
+            .map_err(|source| NotWritten { path: folder.clone(), source })?;
         let (finding, assignment) = (shown.finding(), shown.assignment());
-        let (whole, reduced) = (Shown::as_found(found, self.provers).text(self.provers)?, shown.text(self.provers)?);
+        let (whole, reduced) =
+            (Shown::as_found(found, self.provers).text(self.provers)?, shown.text(self.provers)?);
         let defect = Defect {
             number,
             kind: finding.kind,
@@ -246,8 +277,8 @@ impl<'a> Store<'a> {
         Ok(outcome)
     }
 
-    /// Writes all that the hunt came to, and the scripts on which this program itself failed. `ended` is why it is over; none
-    /// if it failed.
+    /// Writes all that the hunt came to, and the scripts on which this program itself failed.
+    /// `ended` is why it is over; none if it failed.
     pub(super) fn finish(mut self, ended: Option<Ended>) -> anyhow::Result<Outcome> {
         self.defects.take_back();
         let outcome = self.summarise(ended)?;
@@ -278,7 +309,10 @@ impl Keeper<anyhow::Error> for Store<'_> {
         if is_new || self.saved.is_none_or(|saved| saved.elapsed() >= SAVE_INTERVAL) {
             // What cannot be written now shows at the end, too.
             if let Err(error) = self.summarise(None) {
-                tracing::warn!(error = format!("{error:#}"), "the hunt so far could not be summarised");
+                tracing::warn!(
+                    error = format!("{error:#}"),
+                    "the hunt so far could not be summarised"
+                );
             }
         }
         Ok(())

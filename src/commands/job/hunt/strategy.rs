@@ -13,7 +13,8 @@ use crate::smt::smtlib::fragment::Fragment;
 use crate::solvers::solver::fragments::readable_fragment;
 use crate::solvers::solver::profile::Profile;
 
-/// What makes instances of `seeds` for these solvers; STORM's first assignments come from `models`, if there are any.
+/// What makes instances of `seeds` for these solvers; STORM's first assignments come from `models`,
+/// if there are any.
 ///
 /// # Errors
 /// A file of rules that cannot be read, or is wrong.
@@ -44,7 +45,11 @@ pub(super) fn source<'a>(
             Box::new(Fresh::new(layered, preset.name, args.fuzzsmt.together.get(), args.seed))
         }
         (_, None) => Box::new(Themselves::new(seeds)),
-        (_, Some(way)) => Box::new(Chains::new(seeds, readable_by(provers)?, args.mutants.settings(way, args.seed)?)),
+        (_, Some(way)) => Box::new(Chains::new(
+            seeds,
+            readable_by(provers)?,
+            args.mutants.settings(way, args.seed)?,
+        )),
     })
 }
 

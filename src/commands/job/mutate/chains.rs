@@ -36,8 +36,11 @@ impl TypeAware {
             return Ok(None);
         }
         let profiles = known_profiles(self.profiles.as_deref(), &Cache::locate()?)?;
-        let known: Vec<Profile> =
-            self.solvers.iter().map(|spec| Ok(profiles.get(spec)?.0)).collect::<anyhow::Result<_>>()?;
+        let known: Vec<Profile> = self
+            .solvers
+            .iter()
+            .map(|spec| Ok(profiles.get(spec)?.0))
+            .collect::<anyhow::Result<_>>()?;
         let known: Vec<&Profile> = known.iter().collect();
         Ok((!known.is_empty()).then(|| readable_fragment(&known)).transpose()?)
     }
@@ -45,18 +48,25 @@ impl TypeAware {
     /// Writes mutants of the script in the file.
     ///
     /// # Errors
-    /// A file that cannot be read or parsed, that nothing applies to, or mutants that cannot be written.
+    /// A file that cannot be read or parsed, that nothing applies to, or mutants that cannot be
+    /// written.
     pub fn write(&self, request: &MutateRequest) -> anyhow::Result<()> {
         let (name, dialect, script) = request.script()?;
-        let fragment = self.fragment()?.unwrap_or_else(|| fragment_of(&script, dialect).in_logic("ALL"));
+        let fragment =
+            self.fragment()?.unwrap_or_else(|| fragment_of(&script, dialect).in_logic("ALL"));
         let seed = Seed::of(&script, &fragment).with_context(|| name.clone())?;
         let chains = self.chains.settings(self.way, request.batch.seed)?;
         if chains.exhaustive {
             return all(request, &seed, &chains.mutation, dialect, &name);
         }
         let options = PrintOptions::default();
-        let walk =
-            || Walk { seed: &seed, settings: &chains.mutation, random: chains.seed, steps: chains.steps, at: None };
+        let walk = || Walk {
+            seed: &seed,
+            settings: &chains.mutation,
+            random: chains.seed,
+            steps: chains.steps,
+            at: None,
+        };
         request.batch.write(walk, |walk, number, text| {
             let chain = walk.to(number).with_context(|| format!("{name}: no mutation applies"))?;
             Ok(print_into(text, chain.script(), dialect, &options)?)
@@ -64,7 +74,8 @@ impl TypeAware {
     }
 }
 
-/// A walk along chains: mutant number N is step N mod the chain's length of a chain that begins with the seed.
+/// A walk along chains: mutant number N is step N mod the chain's length of a chain that begins
+/// with the seed.
 struct Walk<'a> {
     seed: &'a Seed,
     settings: &'a Settings,
@@ -80,10 +91,15 @@ impl<'a> Walk<'a> {
         let steps = self.steps as usize;
         let first = (number - 1) / steps * steps;
         let is_on_the_way = |reached: usize| reached > first && reached <= number;
-        let (reached, mut chain, mut rng) = match self.at.take().filter(|&(reached, ..)| is_on_the_way(reached)) {
-            Some(at) => at,
-            None => (first, self.seed.chain(self.settings), rng_for(self.random, 0, (first / steps) as u32)),
-        };
+        let (reached, mut chain, mut rng) =
+            match self.at.take().filter(|&(reached, ..)| is_on_the_way(reached)) {
+                Some(at) => at,
+                None => (
+                    first,
+                    self.seed.chain(self.settings),
+                    rng_for(self.random, 0, (first / steps) as u32),
+                ),
+            };
         // A step that made nothing is repeated: it draws something else.
         for _ in reached..number {
             (0..ATTEMPTS).any(|_| chain.step(&mut rng)).then_some(())?;
@@ -96,11 +112,19 @@ impl<'a> Walk<'a> {
 const ATTEMPTS: usize = 16;
 
 /// Writes the mutants that are one step away, at most as many as are asked for.
-fn all(request: &MutateRequest, seed: &Seed, settings: &Settings, dialect: Dialect, name: &str) -> anyhow::Result<()> {
+fn all(
+    request: &MutateRequest,
+    seed: &Seed,
+    settings: &Settings,
+    dialect: Dialect,
+    name: &str,
+) -> anyhow::Result<()> {
     let wanted = request.batch.count.get();
     let mut one_step = seed.one_step(settings);
-    let numbers: Vec<u64> =
-        (0..one_step.count()).filter(|&number| one_step.mutant(number).is_some()).take(wanted).collect();
+    let numbers: Vec<u64> = (0..one_step.count())
+        .filter(|&number| one_step.mutant(number).is_some())
+        .take(wanted)
+        .collect();
     if numbers.is_empty() {
         bail!("{name}: no mutation applies");
     }

@@ -17,8 +17,8 @@ const LIMITS: u32 = 10;
 #[derive(Clone, Debug, Default, clap::Args)]
 #[command(next_help_heading = "What else to keep")]
 pub(crate) struct GoodVersion {
-    /// Another solver that must still answer, such as the last good version, so that the reduced script still shows the
-    /// regression
+    /// Another solver that must still answer, such as the last good version, so that the reduced
+    /// script still shows the regression
     #[arg(long, value_name = "SOLVER")]
     pub(super) good: Option<SolverSpec>,
     /// CPU time within which --good must answer [default: ten times the limit]
@@ -33,13 +33,16 @@ impl Workshop<'_> {
         good: &'a InstalledProver,
     ) -> anyhow::Result<StillGood<'a>> {
         let limit = self.good.good_limit.unwrap_or(self.args.limit() * LIMITS);
-        StillGood::of(self.script, property, good, limit, self.meter, self.interrupt)?.map_err(|timed| {
-            anyhow!(
-                "{} is not a good version: {} within {}; choose another --good, or a longer --good-limit",
-                good.name(),
-                timed.answer,
-                format_duration(limit)
-            )
-        })
+        StillGood::of(self.script, property, good, limit, self.meter, self.interrupt)?.map_err(
+            |timed| {
+                anyhow!(
+                    "{} is not a good version: {} within {}; choose another --good, or a longer \
+                     --good-limit",
+                    good.name(),
+                    timed.answer,
+                    format_duration(limit)
+                )
+            },
+        )
     }
 }

@@ -4,7 +4,9 @@ use super::{Keep, Later, ReduceRequest};
 use crate::commands::job::input::{dialect_in_run, with_query};
 use crate::commands::job::users_script::Reader;
 use crate::defects::known::{self, Pattern};
-use crate::defects::oracle::model::{remove_idle_printing, remove_options_of_meaning, remove_printing};
+use crate::defects::oracle::model::{
+    remove_idle_printing, remove_options_of_meaning, remove_printing,
+};
 use crate::defects::reduce::property::Keeps;
 use crate::smt::smtlib::parser::{ParseOptions, parse_lenient};
 use crate::smt::smtlib::script::Script;
@@ -20,8 +22,12 @@ pub(super) fn script(
     known: &[Pattern],
     interrupt: &Interrupt,
 ) -> anyhow::Result<Script> {
-    let (name, options) = (args.file.display().to_string(), ParseOptions { dialect: dialect_in_run(&args.file, text) });
-    let reader = Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
+    let (name, options) = (
+        args.file.display().to_string(),
+        ParseOptions { dialect: dialect_in_run(&args.file, text) },
+    );
+    let reader =
+        Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
     let mut script = match parse_lenient(text, &name, &options) {
         // A user's command has no solver that could vouch for the script.
         Err(_) if !matches!(args.keep, Keep::Script(_)) => reader.whole(&args.file, text)?,
@@ -30,7 +36,11 @@ pub(super) fn script(
     // A solver that has no model to print would seem to refuse the script.
     if args.keep == Keep::Slow && later.is_none() {
         remove_idle_printing(&mut script);
-        script = reader.up_to_slow_command(&args.file, &with_query(&args.file, script)?, args.limit())?;
+        script = reader.up_to_slow_command(
+            &args.file,
+            &with_query(&args.file, script)?,
+            args.limit(),
+        )?;
     } else if matches!(args.keep, Keep::Slow | Keep::Answer(Keeps::Result)) {
         remove_printing(&mut script);
         script = with_query(&args.file, script)?;
@@ -38,9 +48,15 @@ pub(super) fn script(
     if args.keep == Keep::Answer(Keeps::Result) {
         remove_options_of_meaning(&mut script);
     }
-    let Some((without, replaced)) = known::neutralised(&script, known, known::Numbers::Same) else { return Ok(script) };
+    let Some((without, replaced)) = known::neutralised(&script, known, known::Numbers::Same) else {
+        return Ok(script);
+    };
     for (pattern, terms) in replaced {
-        say!("{name}: {} occurs: {} became variables", pattern.name.as_str(), counted(terms, "term"));
+        say!(
+            "{name}: {} occurs: {} became variables",
+            pattern.name.as_str(),
+            counted(terms, "term")
+        );
     }
     Ok(without)
 }

@@ -43,7 +43,8 @@ impl FromStr for Keep {
             "invalid-model" => Ok(Keep::Answer(Keeps::InvalidModel)),
             _ => match text.strip_prefix("script:") {
                 Some(command) if !command.trim().is_empty() => Ok(Keep::Script(command.to_owned())),
-                _ => Err("use slow, unstable, memory, result, crash, invalid-model or script:CMD".to_owned()),
+                _ => Err("use slow, unstable, memory, result, crash, invalid-model or script:CMD"
+                    .to_owned()),
             },
         }
     }

@@ -14,7 +14,8 @@ impl Workshop<'_> {
         trusted: &[InstalledProver],
     ) -> anyhow::Result<Reduced> {
         let args = self.args;
-        let provers: Vec<&dyn Prover> = trusted.iter().map(|prover| prover as &dyn Prover).collect();
+        let provers: Vec<&dyn Prover> =
+            trusted.iter().map(|prover| prover as &dyn Prover).collect();
         let property = Opposed::new(target, provers, args.limit(), self.meter);
         let (query, truth) = match property.truth_by(Rigour::Whole, self.script, self.interrupt)? {
             Ok(truth) => truth,
@@ -26,7 +27,8 @@ impl Workshop<'_> {
         let Some(reduction) = self.reduce(&property, dialect)? else {
             bail!("the solvers do not give the same answer twice")
         };
-        // What the trusted solvers say may have changed. The reduction is done: an interrupt does not lose it.
+        // What the trusted solvers say may have changed. The reduction is done: an interrupt does
+        // not lose it.
         let truth = match property.truth(&reduction.script, self.interrupt) {
             Ok(now) => now.unwrap_or(truth),
             Err(OracleError::Interrupted) => truth,
@@ -34,7 +36,12 @@ impl Workshop<'_> {
         };
         let names: Vec<&str> = trusted.iter().map(Prover::name).collect();
         let says = if names.len() == 1 { "says" } else { "say" };
-        let kept = format!("{} is wrong, because {} {says} {}", target.name(), names.join(", "), truth.name());
+        let kept = format!(
+            "{} is wrong, because {} {says} {}",
+            target.name(),
+            names.join(", "),
+            truth.name()
+        );
         let summary = self.summary(kept, &reduction);
         self.finish(&reduction, dialect, summary)
     }

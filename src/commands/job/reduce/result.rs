@@ -1,4 +1,5 @@
-//! What a reduction leaves: the result, and, of one that was interrupted, the smaller script that is not sure.
+//! What a reduction leaves: the result, and, of one that was interrupted, the smaller script that
+//! is not sure.
 
 use std::path::Path;
 
@@ -21,7 +22,10 @@ use crate::support::storage::{can_write, write_atomically};
 pub(super) fn check_place(args: &ReduceRequest) -> anyhow::Result<()> {
     let Some(out) = &args.out else { return Ok(()) };
     if is_same(out, &args.file) {
-        bail!("--out {} is the script to reduce, and would replace it: choose another file", out.display());
+        bail!(
+            "--out {} is the script to reduce, and would replace it: choose another file",
+            out.display()
+        );
     }
     Ok(can_write(out)?)
 }
@@ -56,7 +60,12 @@ impl Reduced {
 
 impl Workshop<'_> {
     /// Writes the result, and says what was done.
-    pub(super) fn finish(&self, reduction: &Reduction, dialect: Dialect, summary: Summary) -> anyhow::Result<Reduced> {
+    pub(super) fn finish(
+        &self,
+        reduction: &Reduction,
+        dialect: Dialect,
+        summary: Summary,
+    ) -> anyhow::Result<Reduced> {
         self.console.close();
         let mut summary = Summary { total: self.meter.spent(), ..summary };
         let mut text = String::new();
@@ -100,7 +109,8 @@ impl Workshop<'_> {
 }
 
 fn printed(script: &Script, dialect: Dialect) -> anyhow::Result<String> {
-    printer::print(script, dialect, &PrintOptions::default()).context("the result cannot be written in this dialect")
+    printer::print(script, dialect, &PrintOptions::default())
+        .context("the result cannot be written in this dialect")
 }
 
 /// Replaces the file by the script.
@@ -121,6 +131,9 @@ fn remark(text: &str) -> String {
 mod tests {
     #[test]
     fn a_remark_is_no_command() {
-        assert_eq!(super::remark("(check-sat)\n(exit)\n"), "; Smaller, but not verified:\n; (check-sat)\n; (exit)\n");
+        assert_eq!(
+            super::remark("(check-sat)\n(exit)\n"),
+            "; Smaller, but not verified:\n; (check-sat)\n; (exit)\n"
+        );
     }
 }

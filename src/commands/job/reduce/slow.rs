@@ -11,12 +11,15 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::reduce::Ended;
-use crate::defects::reduce::property::{Robustness, Slow, SlowSettings, Symptom, not_quick, refusal};
+use crate::defects::reduce::property::{
+    Robustness, Slow, SlowSettings, Symptom, not_quick, refusal,
+};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::answer::Answer;
 
-/// How many times longer than the limit the target must be slow for the result to count as confirmed.
+/// How many times longer than the limit the target must be slow for the result to count as
+/// confirmed.
 const CONFIRM_FACTOR: u32 = 2;
 /// A reference that needs more than this part of the limit is no quick one: half.
 const LONGEST_REFERENCE_SHARE: u32 = 2;
@@ -26,10 +29,16 @@ const LOOK_SHARE: u32 = 20;
 pub(super) const CONFIRM_RUNS: u32 = 3;
 
 impl Workshop<'_> {
-    pub(super) fn keep_slow(&self, target: &InstalledProver, reference: &InstalledProver) -> anyhow::Result<Reduced> {
+    pub(super) fn keep_slow(
+        &self,
+        target: &InstalledProver,
+        reference: &InstalledProver,
+    ) -> anyhow::Result<Reduced> {
         let args = self.args;
-        let mut settings = SlowSettings { look_share: LOOK_SHARE, ..SlowSettings::new(args.limit()) };
-        settings.reference_limit = args.reference_limit.unwrap_or(args.limit() / LONGEST_REFERENCE_SHARE);
+        let mut settings =
+            SlowSettings { look_share: LOOK_SHARE, ..SlowSettings::new(args.limit()) };
+        settings.reference_limit =
+            args.reference_limit.unwrap_or(args.limit() / LONGEST_REFERENCE_SHARE);
         let answer = Slow::new(target, reference, settings.clone(), self.meter).ask_reference(
             self.script,
             false,
@@ -46,14 +55,18 @@ impl Workshop<'_> {
             settings.reference_limit = self.quick_enough(answer.cpu_seconds);
         }
         settings.status = args.keep_status.then(|| answer.answer.clone());
-        settings.check_models = !args.no_model_check && !reference.solver().profile.check_model.is_empty();
+        settings.check_models =
+            !args.no_model_check && !reference.solver().profile.check_model.is_empty();
         let first = Slow::new(target, reference, settings.clone(), self.meter);
         if settings.check_models && answer.answer == Answer::Sat {
             self.check_model_of_input(&first, reference)?;
         }
         let seeds = args.seeds.filter(|_| target.reacts_to_seed());
         if seeds != args.seeds {
-            tracing::warn!("--seeds is ignored, because the search of {} hardly depends on its seed", target.name());
+            tracing::warn!(
+                "--seeds is ignored, because the search of {} hardly depends on its seed",
+                target.name()
+            );
         }
         let seeds_of_input = match seeds {
             Some(seeds) => Some(first.slow_seeds(self.script, seeds, None, self.interrupt)?),
@@ -63,8 +76,8 @@ impl Workshop<'_> {
             let wanted = args.robust.unwrap_or(seeds.saturating_mul(3).div_ceil(4));
             if of_input < wanted {
                 tracing::warn!(
-                    "the input is slow on {of_input} of {seeds} seeds, so the reduction keeps that many \
-                     instead of {wanted}"
+                    "the input is slow on {of_input} of {seeds} seeds, so the reduction keeps \
+                     that many instead of {wanted}"
                 );
             }
             Robustness { seeds, at_least: wanted.min(of_input) }
@@ -76,10 +89,16 @@ impl Workshop<'_> {
         let Some(reduction) = self.reduce(&property, dialect)? else {
             bail!("{}{}", property.lack(self.script, self.interrupt)?, self.fault());
         };
-        let status = property.settings.status.as_ref().map(|status| format!(" ({})", status.name()));
+        let status =
+            property.settings.status.as_ref().map(|status| format!(" ({})", status.name()));
         let kept = if property.has_held() {
             let how = if is_memory { "takes 1 GB or more" } else { "slow" };
-            format!("{} {how}, {} quick{}", target.name(), reference.name(), status.unwrap_or_default())
+            format!(
+                "{} {how}, {} quick{}",
+                target.name(),
+                reference.name(),
+                status.unwrap_or_default()
+            )
         } else {
             "the whole input, because no script was verified before the stop".to_owned()
         };
@@ -88,7 +107,8 @@ impl Workshop<'_> {
             summary.seeds = seeds;
             summary.slow_seeds_of_input = seeds_of_input;
             match self.judge_result(&property, &reduction.script, &mut summary) {
-                // The reduction is done: it is not lost because nobody waits for what else there is to know of it.
+                // The reduction is done: it is not lost because nobody waits for what else there is
+                // to know of it.
                 Err(error) if matches!(error.downcast_ref(), Some(OracleError::Interrupted)) => {}
                 other => other?,
             }
@@ -96,9 +116,14 @@ impl Workshop<'_> {
         self.finish(&reduction, dialect, summary)
     }
 
-    /// Finds out on how many seeds the result is slow, whether its model holds, and how often it is slow at the confirm
-    /// limit.
-    fn judge_result(&self, slow: &Slow<'_>, script: &Script, summary: &mut Summary) -> anyhow::Result<()> {
+    /// Finds out on how many seeds the result is slow, whether its model holds, and how often it is
+    /// slow at the confirm limit.
+    fn judge_result(
+        &self,
+        slow: &Slow<'_>,
+        script: &Script,
+        summary: &mut Summary,
+    ) -> anyhow::Result<()> {
         self.console.status(&format!("{} bytes: confirming the result", summary.after.bytes));
         if let Some(seeds) = summary.seeds {
             summary.slow_seeds = Some(slow.slow_seeds(script, seeds, None, self.interrupt)?);
@@ -114,39 +139,55 @@ impl Workshop<'_> {
         Ok(())
     }
 
-    /// The reference's limit by default: a tenth of the limit; more if it needs more for the input, which may be large.
+    /// The reference's limit by default: a tenth of the limit; more if it needs more for the input,
+    /// which may be large.
     fn quick_enough(&self, seconds: f64) -> Duration {
         let tenth = self.args.limit() / REFERENCE_SHARE;
         let needed = Duration::from_secs_f64(seconds * 1.5);
         if needed <= tenth {
             return tenth;
         }
-        tracing::info!(seconds, "the reference is not quick on the input, and may be as slow on the result");
+        tracing::info!(
+            seconds,
+            "the reference is not quick on the input, and may be as slow on the result"
+        );
         needed.min(self.args.limit() / LONGEST_REFERENCE_SHARE)
     }
 
-    /// Says if the reference's own check refutes its model of the input: then only a result whose model holds counts.
-    fn check_model_of_input(&self, slow: &Slow<'_>, reference: &InstalledProver) -> anyhow::Result<()> {
+    /// Says if the reference's own check refutes its model of the input: then only a result whose
+    /// model holds counts.
+    fn check_model_of_input(
+        &self,
+        slow: &Slow<'_>,
+        reference: &InstalledProver,
+    ) -> anyhow::Result<()> {
         match slow.ask_reference(self.script, true, self.interrupt)?.answer {
             Answer::Sat => {}
             Answer::InvalidModel(_) => tracing::warn!(
-                "{} answers sat with a model that its own check refutes: the input may be unsat. The input stays \
-                 unreduced unless a smaller script has a valid model; --no-model-check accepts sat without this check",
+                "{} answers sat with a model that its own check refutes: the input may be unsat. \
+                 The input stays unreduced unless a smaller script has a valid model; \
+                 --no-model-check accepts sat without this check",
                 reference.name()
             ),
-            other => tracing::info!("{} cannot check its model of the input: {other}", reference.name()),
+            other => {
+                tracing::info!("{} cannot check its model of the input: {other}", reference.name())
+            }
         }
         Ok(())
     }
 
-    /// In how many of three runs the target is slow at the confirm limit; none are begun once one ends.
+    /// In how many of three runs the target is slow at the confirm limit; none are begun once one
+    /// ends.
     fn confirmed_runs(&self, slow: &Slow<'_>, script: &Script) -> anyhow::Result<Option<u32>> {
         let limit = self.args.confirm_limit.unwrap_or(self.args.limit() * CONFIRM_FACTOR);
         if limit.is_zero() {
             return Ok(None);
         }
         let runs = || {
-            (0..CONFIRM_RUNS).into_par_iter().map(|_| slow.ask_target(script, None, limit, self.interrupt)).collect()
+            (0..CONFIRM_RUNS)
+                .into_par_iter()
+                .map(|_| slow.ask_target(script, None, limit, self.interrupt))
+                .collect()
         };
         let runs: Result<Vec<_>, _> = self.pool.install(runs);
         Ok(Some(runs?.iter().filter(|timed| ran_out(timed, limit)).count() as u32))

@@ -24,7 +24,8 @@ pub(super) struct Summary {
     pub(super) before: Size,
     /// The size of the result.
     pub(super) after: Size,
-    /// Of an interrupted reduction: a smaller script that looks as if it had the property, but may lack it.
+    /// Of an interrupted reduction: a smaller script that looks as if it had the property, but may
+    /// lack it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) unsure: Option<Unsure>,
     /// Assertions of the result.
@@ -35,7 +36,8 @@ pub(super) struct Summary {
     pub(super) spent: Spent,
     /// What was spent in all.
     pub(super) total: Spent,
-    /// Of three runs at the confirm limit, in how many the target was slow; nothing without such runs.
+    /// Of three runs at the confirm limit, in how many the target was slow; nothing without such
+    /// runs.
     pub(super) confirmed_runs: Option<u32>,
     /// Random seeds that were tried.
     pub(super) seeds: Option<u32>,
@@ -43,7 +45,8 @@ pub(super) struct Summary {
     pub(super) slow_seeds: Option<u32>,
     /// On how many of them the input is.
     pub(super) slow_seeds_of_input: Option<u32>,
-    /// Of a satisfiable result: whether the reference's own check of its model passes; nothing where it cannot tell.
+    /// Of a satisfiable result: whether the reference's own check of its model passes; nothing
+    /// where it cannot tell.
     pub(super) model_checked: Option<bool>,
     /// With `crash`, how long it took, and how long runs may take.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -91,8 +94,9 @@ pub(super) fn described(summary: &Summary) -> String {
     let mut text = String::new();
     let mut say = |line: String| text.push_str(&line);
     say(format!(
-        "kept: {}\nbytes {} -> {}, complexity {} -> {}, {} left\n{} attempts ({} more were known), {} \
-         accepted; {} solver runs, {} of them slow, {:.1} s of CPU time\n",
+        "kept: {}\nbytes {} -> {}, complexity {} -> {}, {} left\n\
+         {} attempts ({} more were known), {} accepted; {} solver runs, {} of them slow, {:.1} s \
+         of CPU time\n",
         summary.kept,
         before.bytes,
         after.bytes,
@@ -108,22 +112,28 @@ pub(super) fn described(summary: &Summary) -> String {
     ));
     if let Some(CrashTime { seconds, limit_seconds, is_automatic: true }) = summary.crash {
         say(format!(
-            "limit of each run: {limit_seconds:.1} s of CPU time, {} s more than the input's crash took ({seconds:.1} s)\n",
+            "limit of each run: {limit_seconds:.1} s of CPU time, {} s more than the input's \
+             crash took ({seconds:.1} s)\n",
             CRASH_MARGIN.as_secs()
         ));
     }
-    if let (Some(seeds), Some(slow), Some(input)) = (summary.seeds, summary.slow_seeds, summary.slow_seeds_of_input) {
+    if let (Some(seeds), Some(slow), Some(input)) =
+        (summary.seeds, summary.slow_seeds, summary.slow_seeds_of_input)
+    {
         say(format!("slow on {slow} of {seeds} random seeds (the input: {input})\n"));
     }
     if let Some(confirmed) = summary.confirmed_runs {
         let how = if confirmed == CONFIRM_RUNS { "confirmed" } else { "NOT confirmed" };
         say(format!(
-            "{how}: slow in {confirmed} of {CONFIRM_RUNS} runs at the confirm limit; {:.1} s of CPU time in all\n",
+            "{how}: slow in {confirmed} of {CONFIRM_RUNS} runs at the confirm limit; {:.1} s of \
+             CPU time in all\n",
             total.solver_seconds
         ));
     }
     if summary.after.commands == 0 {
-        say("warning: an empty script has the property too: check that your test reads the script\n".to_owned());
+        say("warning: an empty script has the property too: check that your test reads the \
+             script\n"
+            .to_owned());
     }
     if summary.after.commands == 0
         && let Some(said) = summary.command_said.as_deref().filter(|said| !said.is_empty())
@@ -134,14 +144,16 @@ pub(super) fn described(summary: &Summary) -> String {
         Ended::Fixpoint => {}
         Ended::Limits => say("stopped at --max-tests\n".to_owned()),
         Ended::Interrupted => {
-            say("interrupted: this is the smallest script that is verified to have the property\n".to_owned());
+            say("interrupted: this is the smallest script that is verified to have the property\n"
+                .to_owned());
         }
     }
     if let Some(Unsure { file, size }) = &summary.unsure {
         let bytes = counted(size.bytes, "byte");
         say(match file {
             Some(file) => format!(
-                "{} ({bytes}) is smaller and may have the property, but is not verified: reduce it to continue\n",
+                "{} ({bytes}) is smaller and may have the property, but is not verified: reduce \
+                 it to continue\n",
                 file.display()
             ),
             None => format!("a smaller, unverified script ({bytes}) follows it as a comment\n"),

@@ -12,13 +12,18 @@ impl Workshop<'_> {
         let dialect = self.args.dialect.unwrap_or(target.dialect());
         let Some(reduction) = self.reduce(&property, dialect)? else {
             bail!(
-                "{} is not unstable enough: {} must answer two of its forms within half of --limit, and give no answer on \
-                 two. `mulstringfuzz matrix --perturb 4` shows these forms{}",
+                "{} is not unstable enough: {} must answer two of its forms within half of \
+                 --limit, and give no answer on two. `mulstringfuzz matrix --perturb 4` shows \
+                 these forms{}",
                 self.args.file.display(),
                 target.name(),
                 self.fault()
             )
         };
-        self.finish(&reduction, dialect, self.summary(format!("{} unstable", target.name()), &reduction))
+        self.finish(
+            &reduction,
+            dialect,
+            self.summary(format!("{} unstable", target.name()), &reduction),
+        )
     }
 }

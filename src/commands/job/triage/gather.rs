@@ -24,11 +24,15 @@ use crate::support::duration::format_duration;
 use crate::support::stderr::say;
 use crate::support::storage::{names, rendered, version};
 
-/// Refuses limits that would confirm nothing, and a folder for the result that has something else in it.
+/// Refuses limits that would confirm nothing, and a folder for the result that has something else
+/// in it.
 pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
     if let Some(confirm) = args.confirm_limit.filter(|&confirm| confirm < args.limit) {
         let limit = format_duration(args.limit);
-        bail!("--confirm-limit {} is below --limit {limit}, and so would confirm nothing", format_duration(confirm));
+        bail!(
+            "--confirm-limit {} is below --limit {limit}, and so would confirm nothing",
+            format_duration(confirm)
+        );
     }
     let out = &args.out;
     version::check(out)?;
@@ -44,10 +48,12 @@ pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
     }
     // A triage that was killed at its start leaves only these.
     let is_ours = |name: &std::ffi::OsStr| {
-        version::is_own(name) || name == names::LOCK || name.to_string_lossy().starts_with(names::STORE)
+        version::is_own(name)
+            || name == names::LOCK
+            || name.to_string_lossy().starts_with(names::STORE)
     };
-    let is_empty =
-        own_run(args).is_some() || fs::read_dir(out).into_iter().flatten().flatten().all(|it| is_ours(&it.file_name()));
+    let is_empty = own_run(args).is_some()
+        || fs::read_dir(out).into_iter().flatten().flatten().all(|it| is_ours(&it.file_name()));
     ensure!(
         is_empty || [JSON, names::STORE, "reduced"].iter().any(|name| out.join(name).exists()),
         "{} is not empty and does not hold a triage: choose a new folder for --out",
@@ -56,27 +62,37 @@ pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The runs among the inputs that had the same target and reference, and a limit that is no shorter.
+/// The runs among the inputs that had the same target and reference, and a limit that is no
+/// shorter.
 pub(super) fn runs_of_these_solvers(args: &TriageRequest) -> Vec<PathBuf> {
-    let same = |named: &str, spec: &SolverSpec| SolverSpec::parse(named).is_ok_and(|named| named == *spec);
+    let same =
+        |named: &str, spec: &SolverSpec| SolverSpec::parse(named).is_ok_and(|named| named == *spec);
     let is_of_these_solvers = |root: &&PathBuf| {
         recorded(root).is_ok_and(|(config, _)| {
-            same(&config.target, &args.target) && same(&config.reference, &args.reference) && config.limit >= args.limit
+            same(&config.target, &args.target)
+                && same(&config.reference, &args.reference)
+                && config.limit >= args.limit
         })
     };
     args.inputs.iter().filter(is_of_these_solvers).cloned().collect()
 }
 
-/// The run whose own store this triage advances: its only input, if the result goes into that run and nothing else differs.
+/// The run whose own store this triage advances: its only input, if the result goes into that run
+/// and nothing else differs.
 pub(super) fn own_run(args: &TriageRequest) -> Option<PathBuf> {
-    let run = runs_of_these_solvers(args).pop().filter(|_| args.inputs.len() == 1 && args.known.is_empty())?;
+    let run = runs_of_these_solvers(args)
+        .pop()
+        .filter(|_| args.inputs.len() == 1 && args.known.is_empty())?;
     let (config, _) = recorded(&run).ok()?;
     let has_limits = config.limit == args.limit && args.confirm_limit == Some(config.confirm.limit);
-    (has_limits && args.out.ends_with(names::TRIAGE) && is_same(&args.out.with_file_name("."), &run)).then_some(run)
+    (has_limits
+        && args.out.ends_with(names::TRIAGE)
+        && is_same(&args.out.with_file_name("."), &run))
+    .then_some(run)
 }
 
-/// The patterns of `--known`, and those that every input got from `fuzz --known`. What only one run was told may be the defects
-/// of another input.
+/// The patterns of `--known`, and those that every input got from `fuzz --known`. What only one run
+/// was told may be the defects of another input.
 pub(super) fn known_patterns(args: &TriageRequest) -> anyhow::Result<Vec<Pattern>> {
     let mut patterns = Vec::new();
     for path in &args.known {
@@ -84,9 +100,14 @@ pub(super) fn known_patterns(args: &TriageRequest) -> anyhow::Result<Vec<Pattern
     }
     let told = runs_of_these_solvers(args).into_iter().map(|run| Ok(recorded(&run)?.0.known));
     let told: Vec<Vec<String>> = told.collect::<anyhow::Result<_>>()?;
-    let is_shared = |text: &&String| told.len() == args.inputs.len() && told.iter().all(|each| each.contains(text));
+    let is_shared = |text: &&String| {
+        told.len() == args.inputs.len() && told.iter().all(|each| each.contains(text))
+    };
     for text in told.first().into_iter().flatten().filter(is_shared) {
-        patterns.extend(known::read(text, names::CONFIG).context("a known pattern of the run cannot be read")?);
+        patterns.extend(
+            known::read(text, names::CONFIG)
+                .context("a known pattern of the run cannot be read")?,
+        );
     }
     Ok(patterns)
 }
@@ -97,7 +118,8 @@ pub(super) fn inputs(args: &TriageRequest, interrupt: &Interrupt) -> anyhow::Res
     for root in runs_of_these_solvers(args) {
         inputs.add_run(import::of_run(&root, &recorded(&root)?.0.store_setting())?);
     }
-    let reader = Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
+    let reader =
+        Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
     for instance in instances {
         let (path, name) = (&instance.path, instance.name);
         let found = Found { name, path: path.display().to_string(), ..Found::default() };
@@ -112,7 +134,8 @@ pub(super) fn inputs(args: &TriageRequest, interrupt: &Interrupt) -> anyhow::Res
         }
     }
     if let Some(why) = inputs.lack() {
-        let named: Vec<String> = args.inputs.iter().map(|input| input.display().to_string()).collect();
+        let named: Vec<String> =
+            args.inputs.iter().map(|input| input.display().to_string()).collect();
         bail!("there are no scripts to triage in {}: {why}", named.join(", "));
     }
     Ok(inputs)
@@ -142,6 +165,10 @@ pub(super) fn set_aside(out: &Path) -> anyhow::Result<()> {
     // The store goes last, so that a move which is killed is made again.
     let kept = rendered::set_aside(&out.canonicalize()?, &[CLUSTERS, LIST, JSON, names::STORE])
         .context("the earlier triage cannot be moved aside: choose a new --out")?;
-    say!("{} had a triage with other inputs, options or builds, which is now in {}", out.display(), kept.display());
+    say!(
+        "{} had a triage with other inputs, options or builds, which is now in {}",
+        out.display(),
+        kept.display()
+    );
     Ok(())
 }

@@ -12,17 +12,25 @@ use crate::fuzzing::record::read_config;
 use crate::solvers::solver::fragments::{LOGIC, shared_fragment};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, ProvisionError, find, find_working, installed_between, known_profiles};
+use crate::solvers::solver::provision::{
+    Cache, ProvisionError, find, find_working, installed_between, known_profiles,
+};
 
 /// The confirm limit by default, as a multiple of the limit.
 const CONFIRM_FACTOR: u32 = 4;
 
-pub(super) fn session(args: &TriageRequest, known: Vec<Pattern>, interrupt: &Interrupt) -> anyhow::Result<Session> {
+pub(super) fn session(
+    args: &TriageRequest,
+    known: Vec<Pattern>,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Session> {
     let cache = Cache::locate()?;
     let profiles = known_profiles(args.profiles.as_deref(), &cache)?;
     let working = |spec: &SolverSpec| match find_working(spec, &profiles, &cache, interrupt) {
         // The list is written after an interrupt, too.
-        Err(ProvisionError::Interrupted | ProvisionError::InterruptedProbe) => find(spec, &profiles, &cache),
+        Err(ProvisionError::Interrupted | ProvisionError::InterruptedProbe) => {
+            find(spec, &profiles, &cache)
+        }
         found => found,
     };
     let (target, reference) = (working(&args.target)?, working(&args.reference)?);
@@ -41,7 +49,8 @@ pub(super) fn session(args: &TriageRequest, known: Vec<Pattern>, interrupt: &Int
         target,
         reference,
     };
-    let limits = ConfirmSettings::new(args.confirm_limit.unwrap_or(args.limit * CONFIRM_FACTOR), args.limit);
+    let limits =
+        ConfirmSettings::new(args.confirm_limit.unwrap_or(args.limit * CONFIRM_FACTOR), args.limit);
     let mut session = Session::new(solvers, limits, known, args.jobs.get())?;
     session.has_users_scripts = !args.inputs.iter().all(|input| holds_defects(input));
     session.has_fuzzed_scripts = args.inputs.iter().any(|input| holds_defects(input));
@@ -49,7 +58,15 @@ pub(super) fn session(args: &TriageRequest, known: Vec<Pattern>, interrupt: &Int
     if !args.no_explain {
         let observed = Observed { cpu: args.limit, soft: 0 };
         let scaled = Limits { each: session.short_limit(), all: args.limit };
-        match Explainer::open(session.target.solver(), None, observed, scaled, &profiles, &cache, interrupt) {
+        match Explainer::open(
+            session.target.solver(),
+            None,
+            observed,
+            scaled,
+            &profiles,
+            &cache,
+            interrupt,
+        ) {
             Err(_) if interrupt.is_set() => {}
             explainer => session.explainer = Some(explainer?),
         }

@@ -5,7 +5,11 @@ use super::*;
 use crate::defects::reports::{DefectReport, Dropped};
 use crate::defects::store::views::LIST;
 
-fn triaged(args: &TriageRequest, user: &Interrupt, deadline: Option<Instant>) -> anyhow::Result<List> {
+fn triaged(
+    args: &TriageRequest,
+    user: &Interrupt,
+    deadline: Option<Instant>,
+) -> anyhow::Result<List> {
     super::triaged(args, None, user, deadline)
 }
 
@@ -15,13 +19,14 @@ fn solver(folder: &Path, name: &str, does: &str) -> String {
     let version = "if [ \"$1\" = --version ]; then echo Mine 1.2.3; exit; fi";
     // What it is asked before a triage.
     let probed = "if grep -q 'distinct x x' \"$1\"; then echo unsat; exit; fi\n\
-        if grep -q '^(assert (= x \"a\"))$' \"$1\"; then echo sat; exit; fi";
+                  if grep -q '^(assert (= x \"a\"))$' \"$1\"; then echo sat; exit; fi";
     let text = format!("#!/bin/sh\n{version}\n{probed}\n{does}\n");
     fs::write(&program, text).expect("a file");
     fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).expect("an executable");
     format!(
-        "[[solver]]\nname = \"{name}\"\nversion = \"1.2\"\nsource = {{ kind = \"path\", path = \"{}\" }}\n\
-         probe = [\"--version\"]\ndialect = \"smtlib-2.6\"\n",
+        "[[solver]]\nname = \"{name}\"\nversion = \"1.2\"\n\
+         source = {{ kind = \"path\", path = \"{}\" }}\nprobe = [\"--version\"]\n\
+         dialect = \"smtlib-2.6\"\n",
         program.display()
     )
 }
@@ -31,11 +36,14 @@ fn endless(folder: &Path) -> TriageRequest {
     let input = folder.join("in");
     fs::create_dir(&input).expect("a folder");
     for name in ["a", "b", "c"] {
-        let text = format!("(declare-fun x () String)\n(assert (= (str.len x) (str.indexof x \"{name}\" 0)))\n");
+        let text = format!(
+            "(declare-fun x () String)\n(assert (= (str.len x) (str.indexof x \"{name}\" 0)))\n"
+        );
         fs::write(input.join(format!("{name}.smt2")), text + "(check-sat)\n").expect("a file");
     }
     let profiles = folder.join("own.toml");
-    let solvers = [solver(folder, "endless", "while :; do :; done"), solver(folder, "ready", "echo sat")];
+    let solvers =
+        [solver(folder, "endless", "while :; do :; done"), solver(folder, "ready", "echo sat")];
     fs::write(&profiles, solvers.concat()).expect("a file");
     TriageRequest {
         inputs: vec![input],
@@ -76,7 +84,8 @@ fn an_interrupt_of_the_user_is_told_from_a_deadline() {
     let args = endless(folder.path());
     let user = Interrupt::new();
     user.set();
-    let triage = triaged(&args, &user, Some(Instant::now() + Duration::from_mins(10))).expect("a result");
+    let triage =
+        triaged(&args, &user, Some(Instant::now() + Duration::from_mins(10))).expect("a result");
     assert_eq!(triage.stopped, Some(Stopped::Interrupted));
     assert!(triage.markdown().contains("- 3 more were not tried: the triage was interrupted"));
 }
@@ -88,15 +97,21 @@ fn two_defects(folder: &Path) -> TriageRequest {
     for name in ["a", "b", "c"] {
         fs::remove_file(input.join(format!("{name}.smt2"))).expect("a file");
     }
-    let script = |formula: &str| format!("(declare-fun x () String)\n(assert {formula})\n(check-sat)\n");
+    let script =
+        |formula: &str| format!("(declare-fun x () String)\n(assert {formula})\n(check-sat)\n");
     fs::write(input.join("length.smt2"), script("(= (str.len x) 5)")).expect("a file");
     fs::write(input.join("suffix.smt2"), script("(str.suffixof x \"b\")")).expect("a file");
     fs::write(input.join("quick.smt2"), script("(str.prefixof x \"b\")")).expect("a file");
-    let slow = "if grep -q 'str.len\\|str.suffixof' \"$1\"; then echo 'out of memory'; exit 1; fi; echo sat";
+    let slow = "if grep -q 'str.len\\|str.suffixof' \"$1\"; then echo 'out of memory'; exit 1; \
+                fi; echo sat";
     let profiles = args.profiles.as_ref().expect("profiles");
     let solvers = [solver(folder, "endless", slow), solver(folder, "ready", "echo sat")];
     fs::write(profiles, solvers.concat()).expect("a file");
-    TriageRequest { limit: Duration::from_secs(5), confirm_limit: Some(Duration::from_secs(5)), ..args }
+    TriageRequest {
+        limit: Duration::from_secs(5),
+        confirm_limit: Some(Duration::from_secs(5)),
+        ..args
+    }
 }
 
 #[test]
@@ -112,8 +127,14 @@ fn what_an_earlier_triage_found_out_stands_where_the_next_is_stopped() {
         triage.defects.iter().map(of).collect()
     };
     assert!(whole.stopped.is_none() && whole.defects.len() == 2, "{}", whole.markdown());
-    assert!(labels(&whole).iter().all(|(_, confirmed, refused)| confirmed | refused), "{:?}", labels(&whole));
-    let report = |number: usize| fs::read_to_string(args.out.join(format!("clusters/{number:03}/report.md")));
+    assert!(
+        labels(&whole).iter().all(|(_, confirmed, refused)| confirmed | refused),
+        "{:?}",
+        labels(&whole)
+    );
+    let report = |number: usize| {
+        fs::read_to_string(args.out.join(format!("clusters/{number:03}/report.md")))
+    };
     let before = [1, 2].map(|number| report(number).expect("a report"));
     let again = triaged(&args, &user, Some(Instant::now())).expect("a result");
     assert_eq!((labels(&again), again.solver_seconds), (labels(&whole), whole.solver_seconds));
@@ -130,14 +151,20 @@ fn a_cause_is_known_by_its_triage_its_folder_its_reduced_script_or_any_script() 
     let folder = tempfile::tempdir().expect("a folder");
     let args = two_defects(folder.path());
     let first = triaged(&args, &Interrupt::new(), None).expect("a result");
-    let number = first.defects.iter().find(|it| it.members[0].name == "suffix").expect("a defect").number;
-    let (cluster, other) = (args.out.join(format!("clusters/{number:03}")), folder.path().join("other.smt2"));
-    fs::write(&other, "(declare-fun y () String)(assert (not (str.suffixof \"cd\" y)))(check-sat)").expect("a file");
-    let named = [(args.out.clone(), 0), (cluster.join("reduced.smt2"), 1), (cluster, 1), (other, 1)];
+    let number =
+        first.defects.iter().find(|it| it.members[0].name == "suffix").expect("a defect").number;
+    let (cluster, other) =
+        (args.out.join(format!("clusters/{number:03}")), folder.path().join("other.smt2"));
+    fs::write(&other, "(declare-fun y () String)(assert (not (str.suffixof \"cd\" y)))(check-sat)")
+        .expect("a file");
+    let named =
+        [(args.out.clone(), 0), (cluster.join("reduced.smt2"), 1), (cluster, 1), (other, 1)];
     for (known, left) in named {
-        let args = TriageRequest { known: vec![known], out: folder.path().join("again"), ..args.clone() };
+        let args =
+            TriageRequest { known: vec![known], out: folder.path().join("again"), ..args.clone() };
         let again = triaged(&args, &Interrupt::new(), None).expect("a result");
-        let is_known = |it: &Dropped| it.instance == "suffix" && it.reason.to_string().contains("known");
+        let is_known =
+            |it: &Dropped| it.instance == "suffix" && it.reason.to_string().contains("known");
         assert!(
             again.defects.len() == left && again.dropped.iter().any(is_known),
             "{:?}: {}",

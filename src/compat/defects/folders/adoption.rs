@@ -1,5 +1,5 @@
-//! Takes over the folders of another run. A folder's `defect.json` is written before the folder moves, so that opening the run
-//! completes a move that a kill has cut short.
+//! Takes over the folders of another run. A folder's `defect.json` is written before the folder
+//! moves, so that opening the run completes a move that a kill has cut short.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -30,15 +30,19 @@ impl DefectStore {
         self.defects.last_key_value().map_or(1, |(number, _)| number + 1)
     }
 
-    /// Replaces our folders by those of another run that have the same individual and script, with their numbers.
+    /// Replaces our folders by those of another run that have the same individual and script, with
+    /// their numbers.
     pub(super) fn adopt(&mut self, folders: &[PathBuf]) -> Result<(), RecordError> {
         // With the script, because numbers of individuals are used again after damage to a log.
-        let ours = self.all().map(|record| Ok(((record.id, self.instance(record.number)?), record.number)));
+        let ours = self
+            .all()
+            .map(|record| Ok(((record.id, self.instance(record.number)?), record.number)));
         let ours: BTreeMap<(u32, String), u32> = ours.collect::<Result<_, RecordError>>()?;
         let mut adopted = Vec::new();
         for folder in folders {
             for (home, other) in records_in(folder)? {
-                let text = fs::read_to_string(home.join(INSTANCE)).map_err(RecordError::read(&home.join(INSTANCE)))?;
+                let text = fs::read_to_string(home.join(INSTANCE))
+                    .map_err(RecordError::read(&home.join(INSTANCE)))?;
                 let Some(number) = ours.get(&(other.id, text)) else { continue };
                 let replaced = self.path(*number);
                 if self.defects.remove(number).is_some() {

@@ -17,7 +17,10 @@ impl Recorder {
         Ok(self.folders.get_or_init(|| folders))
     }
 
-    fn change(&mut self, change: impl FnOnce(&mut DefectStore) -> Result<(), RecordError>) -> Result<(), RecordError> {
+    fn change(
+        &mut self,
+        change: impl FnOnce(&mut DefectStore) -> Result<(), RecordError>,
+    ) -> Result<(), RecordError> {
         self.opened()?;
         self.folders.get_mut().map_or(Ok(()), change)
     }
@@ -25,7 +28,8 @@ impl Recorder {
     /// The suspicions so far; none if their folders cannot be read.
     pub fn defects(&self) -> &DefectStore {
         self.opened().unwrap_or_else(|_| {
-            let [candidates, defects] = [names::CANDIDATES, names::DEFECTS].map(|name| self.directory().path(name));
+            let [candidates, defects] =
+                [names::CANDIDATES, names::DEFECTS].map(|name| self.directory().path(name));
             self.folders.get_or_init(|| DefectStore::empty(&candidates, &defects))
         })
     }
@@ -43,7 +47,8 @@ impl Recorder {
         self.change(|folders| folders.add(record, instance, runs))
     }
 
-    /// Takes over how the confirmations of the run in `root` ended, whose evaluations this run repeats.
+    /// Takes over how the confirmations of the run in `root` ended, whose evaluations this run
+    /// repeats.
     ///
     /// # Errors
     /// [`RecordError`] if they cannot be read, or written here.
@@ -54,15 +59,21 @@ impl Recorder {
         if root.join(names::STORE).is_file() {
             copy(&root.join(names::STORE), &self.directory().path(names::STORE))?;
         }
-        self.change(|folders| folders.adopt(&[root.join(names::CANDIDATES), root.join(names::DEFECTS)]))
+        self.change(|folders| {
+            folders.adopt(&[root.join(names::CANDIDATES), root.join(names::DEFECTS)])
+        })
     }
 
-    /// Begins, or goes on with, the confirmation of a script of a suspicion: the runs that need not be made again, and the list
-    /// for the others.
+    /// Begins, or goes on with, the confirmation of a script of a suspicion: the runs that need not
+    /// be made again, and the list for the others.
     ///
     /// # Errors
     /// [`RecordError::Read`], [`RecordError::Write`].
-    pub fn begin_confirmation(&self, number: u32, script: &str) -> Result<(Vec<RunRow>, RunList), RecordError> {
+    pub fn begin_confirmation(
+        &self,
+        number: u32,
+        script: &str,
+    ) -> Result<(Vec<RunRow>, RunList), RecordError> {
         self.opened()?.begin_confirmation(number, script)
     }
 

@@ -1,11 +1,14 @@
-//! The runs of a suspicion: the search's two and those of its confirmation, in a table at the end and as a list meanwhile.
+//! The runs of a suspicion: the search's two and those of its confirmation, in a table at the end
+//! and as a list meanwhile.
 
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use crate::defects::oracle::performance::RunRow;
-use crate::defects::reports::candidate::{DefectRecord, SearchResult, SearchRun, confirmation_lines, csv_lines};
+use crate::defects::reports::candidate::{
+    DefectRecord, SearchResult, SearchRun, confirmation_lines, csv_lines,
+};
 use crate::defects::store::views::{CONFIRMATION, CONFIRMED};
 use crate::solvers::evaluate::individual::Timed;
 use crate::support::storage::{RecordError, write_atomically};
@@ -36,8 +39,8 @@ impl SearchRuns<'_> {
     }
 }
 
-/// The script that a suspicion's folder has a confirmation of, as far as it came, and its runs; none if it has none. A torn
-/// last line is ignored.
+/// The script that a suspicion's folder has a confirmation of, as far as it came, and its runs;
+/// none if it has none. A torn last line is ignored.
 ///
 /// # Errors
 /// [`RecordError::Read`].
@@ -50,26 +53,32 @@ pub fn read_confirmation(folder: &Path) -> Result<Option<(String, Vec<RunRow>)>,
             Err(source) => Err(RecordError::Read { path, source }),
         }
     };
-    let (Some(script), Some(runs)) = (read(CONFIRMED)?, read(CONFIRMATION)?) else { return Ok(None) };
+    let (Some(script), Some(runs)) = (read(CONFIRMED)?, read(CONFIRMATION)?) else {
+        return Ok(None);
+    };
     Ok(Some((script, runs.lines().map_while(|line| serde_json::from_str(line).ok()).collect())))
 }
 
-/// Removes what a folder has of a confirmation, the runs first: without them the script says nothing.
+/// Removes what a folder has of a confirmation, the runs first: without them the script says
+/// nothing.
 pub(super) fn forget_confirmation(folder: &Path) -> Result<(), RecordError> {
     for path in [CONFIRMATION, CONFIRMED].map(|name| folder.join(name)) {
         match fs::remove_file(&path) {
-            Err(error) if error.kind() != std::io::ErrorKind::NotFound => return Err(RecordError::write(&path)(error)),
+            Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
+                return Err(RecordError::write(&path)(error));
+            }
             _ => {}
         }
     }
     Ok(())
 }
 
-/// A table of runs with these runs of a confirmation behind the search's: those of an earlier one, or of one that was stopped
-/// after they were written, are not counted once more.
+/// A table of runs with these runs of a confirmation behind the search's: those of an earlier one,
+/// or of one that was stopped after they were written, are not counted once more.
 pub(super) fn with_confirmation(path: &Path, runs: &[RunRow]) -> Result<Vec<u8>, RecordError> {
     let table = fs::read(path).map_err(RecordError::read(path))?;
-    let mut reader = csv::ReaderBuilder::new().has_headers(false).flexible(true).from_reader(table.as_slice());
+    let mut reader =
+        csv::ReaderBuilder::new().has_headers(false).flexible(true).from_reader(table.as_slice());
     let mut row = csv::ByteRecord::new();
     for _ in 0..SEARCH_ROWS {
         reader.read_byte_record(&mut row).map_err(|error| RecordError::damaged(path, error))?;
@@ -89,7 +98,8 @@ impl RunList {
     /// A list of the `known` runs, written anew: a torn line does not stay in the way.
     pub(super) fn beginning_with(known: &[RunRow], path: PathBuf) -> Result<Self, RecordError> {
         write_atomically(&path, confirmation_lines(known).as_bytes())?;
-        let file = fs::OpenOptions::new().append(true).open(&path).map_err(RecordError::write(&path))?;
+        let file =
+            fs::OpenOptions::new().append(true).open(&path).map_err(RecordError::write(&path))?;
         Ok(RunList { path, file })
     }
 
@@ -98,7 +108,9 @@ impl RunList {
     /// # Errors
     /// [`RecordError::Write`].
     pub fn add(&mut self, run: &RunRow) -> Result<(), RecordError> {
-        let line = serde_json::to_string(run).map_err(|error| RecordError::damaged(&self.path, error))? + "\n";
+        let line = serde_json::to_string(run)
+            .map_err(|error| RecordError::damaged(&self.path, error))?
+            + "\n";
         self.file.write_all(line.as_bytes()).map_err(RecordError::write(&self.path))
     }
 }

@@ -26,7 +26,12 @@ fn store(folder: &Path) -> DefectStore {
 
 /// A store with one candidate for each of these individuals.
 fn filled(folder: &Path, ids: &[u32]) -> DefectStore {
-    let timed = Timed { answer: Answer::Timeout, cpu_seconds: 5.0, wall_seconds: 5.0, peak_memory_bytes: 0 };
+    let timed = Timed {
+        answer: Answer::Timeout,
+        cpu_seconds: 5.0,
+        wall_seconds: 5.0,
+        peak_memory_bytes: 0,
+    };
     let runs = SearchRuns { target: &timed, reference: &timed, limit_seconds: 5.0 };
     let mut store = store(folder);
     for &id in ids {
@@ -37,9 +42,22 @@ fn filled(folder: &Path, ids: &[u32]) -> DefectStore {
 }
 
 fn run(seed: u32) -> RunRow {
-    let timed = Timed { answer: Answer::Timeout, cpu_seconds: 5.0, wall_seconds: 5.0, peak_memory_bytes: 0 };
+    let timed = Timed {
+        answer: Answer::Timeout,
+        cpu_seconds: 5.0,
+        wall_seconds: 5.0,
+        peak_memory_bytes: 0,
+    };
     let (step, solver, version) = (Step::Profile(seed), String::new(), String::new());
-    RunRow { step, solver, version, command: String::new(), seed: Some(seed), limit_seconds: 5.0, timed }
+    RunRow {
+        step,
+        solver,
+        version,
+        command: String::new(),
+        seed: Some(seed),
+        limit_seconds: 5.0,
+        timed,
+    }
 }
 
 #[test]
@@ -49,23 +67,34 @@ fn each_folder_of_defects_is_one_distinct_defect_once_a_triage_says_which() {
     for number in [1, 2] {
         drop(defects.begin_confirmation(number, "(check-sat)\n").expect("a list"));
         let confirmed = (DefectState::Confirmed, "confirmed".to_owned());
-        defects.conclude(number, confirmed.0, confirmed.1, &[], Findings::default()).expect("written");
+        defects
+            .conclude(number, confirmed.0, confirmed.1, &[], Findings::default())
+            .expect("written");
     }
-    let findings = |report| Findings { report: Some(report), reduced: Some("(check-sat)\n"), pattern: None };
+    let findings =
+        |report| Findings { report: Some(report), reduced: Some("(check-sat)\n"), pattern: None };
     defects.make_distinct(1, (findings("one"), &[run(1)]), &[2, 3]).expect("written");
     defects.make_distinct(3, (findings("three"), &[run(1), run(2)]), &[]).expect("written");
     defects.make_distinct(3, (findings("three"), &[run(1), run(2)]), &[]).expect("written");
     let runs = fs::read_to_string(folder.path().join("defects/003/runs.csv")).expect("runs");
-    assert_eq!(runs.lines().count(), 1 + 2 + 2, "those of the search, and those of the triage once: {runs}");
+    assert_eq!(
+        runs.lines().count(),
+        1 + 2 + 2,
+        "those of the search, and those of the triage once: {runs}"
+    );
     let again = store(folder.path());
-    let states: Vec<_> = again.all().map(|each| (each.number, each.state, each.reason.as_str())).collect();
+    let states: Vec<_> =
+        again.all().map(|each| (each.number, each.state, each.reason.as_str())).collect();
     let expected = [
         (1, DefectState::Confirmed, "confirmed"),
         (2, DefectState::Candidate, "the same defect as individual 10"),
         (3, DefectState::Confirmed, BY_TRIAGE),
     ];
     assert_eq!(states, expected);
-    assert_eq!(fs::read_to_string(folder.path().join("defects/003/report.md")).expect("a report"), "three");
+    assert_eq!(
+        fs::read_to_string(folder.path().join("defects/003/report.md")).expect("a report"),
+        "three"
+    );
     assert!(folder.path().join("candidates/002/instance.smt2").is_file());
 }
 
@@ -88,12 +117,20 @@ fn runs_of_the_script_as_it_was_found_confirm_nothing_of_its_reduced_form() {
 
 #[test]
 fn a_confirmation_is_taken_over_for_the_same_script_only() {
-    let timed = Timed { answer: Answer::Timeout, cpu_seconds: 5.0, wall_seconds: 5.0, peak_memory_bytes: 0 };
+    let timed = Timed {
+        answer: Answer::Timeout,
+        cpu_seconds: 5.0,
+        wall_seconds: 5.0,
+        peak_memory_bytes: 0,
+    };
     let runs = SearchRuns { target: &timed, reference: &timed, limit_seconds: 5.0 };
-    let (ours, theirs) = (tempfile::tempdir().expect("a folder"), tempfile::tempdir().expect("a folder"));
+    let (ours, theirs) =
+        (tempfile::tempdir().expect("a folder"), tempfile::tempdir().expect("a folder"));
     let mut other = store(theirs.path());
     let mut here = store(ours.path());
-    for (id, text, same) in [(1, "(assert (= (str.len x) 1))\n", true), (2, "(assert (= (str.len y) 9))\n", false)] {
+    for (id, text, same) in
+        [(1, "(assert (= (str.len x) 1))\n", true), (2, "(assert (= (str.len y) 9))\n", false)]
+    {
         other.add(record(id, DefectState::Refuted, "it answers"), text, &runs).expect("written");
         let text = if same { text } else { "(assert (= (str.len z) 7))\n" };
         here.add(record(id, DefectState::Candidate, ""), text, &runs).expect("written");

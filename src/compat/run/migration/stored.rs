@@ -8,7 +8,9 @@ use rustc_hash::FxHashMap;
 
 use crate::fuzzing::campaign::Campaign;
 use crate::fuzzing::record::format::FrontRow;
-use crate::fuzzing::record::{read_defects, read_population, read_summary, read_suspects, suspect_path};
+use crate::fuzzing::record::{
+    read_defects, read_population, read_summary, read_suspects, suspect_path,
+};
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::{Command, Script};
@@ -26,9 +28,15 @@ pub(super) struct Stored {
 
 impl Stored {
     /// Reads the run in `root`, which has made so many `evaluations`.
-    pub(super) fn read(root: &Path, campaign: &Campaign<'_>, evaluations: usize) -> Result<Self, RecordError> {
+    pub(super) fn read(
+        root: &Path,
+        campaign: &Campaign<'_>,
+        evaluations: usize,
+    ) -> Result<Self, RecordError> {
         let parsed = |text: &str| {
-            let mut script = parse(text, "stored", &ParseOptions { dialect: Some(campaign.setup.dialect) }).ok()?;
+            let mut script =
+                parse(text, "stored", &ParseOptions { dialect: Some(campaign.setup.dialect) })
+                    .ok()?;
             // A suspect's file says its dialect.
             script.commands.retain(|command| !matches!(command, Command::Other(_)));
             Some(script.compacted())
@@ -45,15 +53,24 @@ impl Stored {
             (summary.evaluations, summary.population) == (evaluations as u64, members.len() as u64)
         }) && members.iter().all(is_sound);
 
-        let mut scripts: Vec<Script> = campaign.setup.seeds.iter().map(|(_, script)| script.compacted()).collect();
-        scripts.extend(read_suspects(root)?.iter().filter_map(|row| in_file(&suspect_path(root, row.id))));
+        let mut scripts: Vec<Script> =
+            campaign.setup.seeds.iter().map(|(_, script)| script.compacted()).collect();
+        scripts.extend(
+            read_suspects(root)?.iter().filter_map(|row| in_file(&suspect_path(root, row.id))),
+        );
         scripts.extend(read_defects(root)?.iter().filter_map(|defect| parsed(&defect.instance)));
         scripts.extend(members.into_iter().map(|(_, script)| script));
-        scripts.extend(campaign.state.population.iter().map(|member| member.individual().script.clone()));
+        scripts.extend(
+            campaign.state.population.iter().map(|member| member.individual().script.clone()),
+        );
         Ok(Stored {
             scripts: scripts.into_iter().map(|script| (canonical_hash(&script), script)).collect(),
             survivors: is_whole.then(|| population.into_keys().collect()),
-            front: if is_whole { read_rows(&root.join(names::FRONT)).unwrap_or_default() } else { Vec::new() },
+            front: if is_whole {
+                read_rows(&root.join(names::FRONT)).unwrap_or_default()
+            } else {
+                Vec::new()
+            },
         })
     }
 }

@@ -1,4 +1,5 @@
-//! Tests of growth on scripted solvers: which sizes are asked, when it stops, and which law is found.
+//! Tests of growth on scripted solvers: which sizes are asked, when it stops, and which law is
+//! found.
 
 use std::sync::Mutex;
 
@@ -61,8 +62,11 @@ impl Prover for Fake {
         let work = if is_trivial { 0.0 } else { (self.work)(characters as f64) };
         self.asked.lock().expect("no panic").push(characters as f64);
         let limit = question.limit.as_secs_f64();
-        let (answer, cpu_seconds) =
-            if START + work < limit { (Answer::Sat, START + work) } else { (Answer::Timeout, limit) };
+        let (answer, cpu_seconds) = if START + work < limit {
+            (Answer::Sat, START + work)
+        } else {
+            (Answer::Timeout, limit)
+        };
         let timed = Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 0 };
         Ok(Reply { timed, command: String::new(), output: String::new() })
     }
@@ -72,12 +76,22 @@ fn growth(target: &Fake, reference: &Fake, budget: u64) -> Growth {
     let text = "(declare-fun s () String)\n(assert (= s \"abcdefgh\"))\n(check-sat)\n";
     let script = parse(text, "test", &ParseOptions::default()).expect("sound");
     let pool = rayon::ThreadPoolBuilder::new().num_threads(2).build().expect("threads");
-    let scaling = Scaling { target, reference, limit: LIMIT, budget: Duration::from_secs(budget), pool: &pool };
+    let scaling = Scaling {
+        target,
+        reference,
+        limit: LIMIT,
+        budget: Duration::from_secs(budget),
+        pool: &pool,
+    };
     scaling.measure(&script, &Interrupt::new()).expect("no interrupt")
 }
 
 fn along(growth: &Growth, dimension: Dimension) -> &Along {
-    growth.dimensions.iter().find(|along| along.dimension == dimension).expect("the instance has it")
+    growth
+        .dimensions
+        .iter()
+        .find(|along| along.dimension == dimension)
+        .expect("the instance has it")
 }
 
 #[test]
@@ -89,11 +103,18 @@ fn a_quadratic_is_found_and_nothing_is_asked_beyond_two_timeouts() {
     assert_eq!(growth.dimensions.len(), 2, "lengths and assertions: {growth:?}");
     let lengths = along(&growth, Dimension::StringLengths);
     let sizes: Vec<f64> = lengths.points.iter().map(|point| point.size).collect();
-    assert_eq!(sizes, [0.0, 2.0, 4.0, 6.0, 8.0, 12.0, 16.0, 24.0, 32.0], "5 s are used up at 24 and 32");
+    assert_eq!(
+        sizes,
+        [0.0, 2.0, 4.0, 6.0, 8.0, 12.0, 16.0, 24.0, 32.0],
+        "5 s are used up at 24 and 32"
+    );
     let Law::Fitted(fit) = &lengths.law else { panic!("{:?}", lengths.law) };
     // At 0 and 2 characters the work is within the noise.
     assert_eq!((fit.form, fit.points), (Form::Polynomial, 5));
-    assert!((fit.rate - 2.0).abs() < 1e-6 && fit.low <= fit.rate && fit.rate <= fit.high, "{fit:?}");
+    assert!(
+        (fit.rate - 2.0).abs() < 1e-6 && fit.low <= fit.rate && fit.rate <= fit.high,
+        "{fit:?}"
+    );
     assert!(fit.exceeded_at.is_empty());
     let asked = target.asked.lock().expect("no panic");
     assert_eq!(asked.iter().filter(|&&size| size == 64.0).count(), 0);
@@ -123,7 +144,8 @@ fn fast_everywhere_and_a_single_step_are_no_law() {
 #[test]
 fn the_budget_ends_the_measurement() {
     let target = Fake::new("target", |_| 2.0);
-    // Of 10 s the instance takes 2.06 s; each dimension has 3.97 s, and a run that has begun is finished.
+    // Of 10 s the instance takes 2.06 s; each dimension has 3.97 s, and a run that has begun is
+    // finished.
     let growth = growth(&target, &Fake::new("reference", |_| 0.02), 10);
     for along in &growth.dimensions {
         assert!(along.budget_ended);

@@ -6,9 +6,10 @@ use crate::smt::smtlib::script::{Command, Declaration, Script};
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, Parts, TermId};
 
-/// Makes the script ask for `copies` (at least 1) of its assertions at once; answers how many assertions it has then.
-/// `None` if the script is more than one plain question (definitions, named terms, assumptions, levels), or if no
-/// declared symbol occurs in it, so that copies would be the same.
+/// Makes the script ask for `copies` (at least 1) of its assertions at once; answers how many
+/// assertions it has then. `None` if the script is more than one plain question (definitions, named
+/// terms, assumptions, levels), or if no declared symbol occurs in it, so that copies would be the
+/// same.
 pub(super) fn repeat(script: &mut Script, copies: u32) -> Option<f64> {
     let asserted: Vec<TermId> = script.assertions().collect();
     let declared: Vec<Declaration> = script.declarations().cloned().collect();
@@ -21,10 +22,19 @@ pub(super) fn repeat(script: &mut Script, copies: u32) -> Option<f64> {
     };
     let mut used = vec![false; script.terms.len()];
     script.terms.mark_used(asserted.iter().copied(), &mut used);
-    let heads = || (0..).zip(&used).filter(|(_, used)| **used).map(|(index, _)| script.terms.head(TermId(index)));
+    let heads = || {
+        (0..)
+            .zip(&used)
+            .filter(|(_, used)| **used)
+            .map(|(index, _)| script.terms.head(TermId(index)))
+    };
     let occurs = heads().any(|head| matches!(head, Head::Constant(_) | Head::Function(_)));
     let names_terms = heads().any(|head| matches!(head, Head::Annotation(_)));
-    if asserted.is_empty() || !occurs || names_terms || !script.commands.iter().enumerate().all(is_plain) {
+    if asserted.is_empty()
+        || !occurs
+        || names_terms
+        || !script.commands.iter().enumerate().all(is_plain)
+    {
         return None;
     }
     let mut taken = names(script);
@@ -46,10 +56,17 @@ pub(super) fn repeat(script: &mut Script, copies: u32) -> Option<f64> {
             let term = TermId(index as u32);
             let parts = script.terms.parts(term);
             let head = renaming(parts).unwrap_or(parts.head);
-            let arguments: Vec<TermId> = parts.arguments.iter().map(|each| results[each.0 as usize]).collect();
+            let arguments: Vec<TermId> =
+                parts.arguments.iter().map(|each| results[each.0 as usize]).collect();
             // Interning may move the pools that the slices point into.
             let (words, binders) = (parts.words.to_vec(), parts.binders.to_vec());
-            let copy = Parts { head, sort: parts.sort, arguments: &arguments, words: &words, binders: &binders };
+            let copy = Parts {
+                head,
+                sort: parts.sort,
+                arguments: &arguments,
+                words: &words,
+                binders: &binders,
+            };
             results[index] = script.terms.intern(copy);
         }
         added.extend(asserted.iter().map(|root| Command::Assert(results[root.0 as usize])));
@@ -58,14 +75,18 @@ pub(super) fn repeat(script: &mut Script, copies: u32) -> Option<f64> {
     Some(asserted.len() as f64 * f64::from(copies))
 }
 
-/// All names in a script: declared, bound, or of symbols that are not understood; and the words of commands that are
-/// kept as text.
+/// All names in a script: declared, bound, or of symbols that are not understood; and the words of
+/// commands that are kept as text.
 fn names(script: &Script) -> FxHashSet<Symbol> {
     let mut names: FxHashSet<Symbol> = script.declarations().map(|each| each.name).collect();
     for index in 0..script.terms.len() as u32 {
         let parts = script.terms.parts(TermId(index));
         names.extend(parts.binders.iter().map(|(name, _)| *name));
-        if let Head::Constant(name) | Head::Function(name) | Head::Bound(name) | Head::Verbatim(name) = parts.head {
+        if let Head::Constant(name)
+        | Head::Function(name)
+        | Head::Bound(name)
+        | Head::Verbatim(name) = parts.head
+        {
             names.insert(name);
         }
     }

@@ -24,7 +24,8 @@ impl Factor {
     }
 }
 
-/// Scales the length of string literals; answers how many characters they have, or `None` if there are none.
+/// Scales the length of string literals; answers how many characters they have, or `None` if there
+/// are none.
 pub(super) fn scale_strings(script: &mut Script, factor: Factor) -> Option<f64> {
     let mut characters = 0;
     let mut found = false;
@@ -45,20 +46,23 @@ pub(super) fn scale_strings(script: &mut Script, factor: Factor) -> Option<f64> 
 pub(super) fn scale_integers(script: &mut Script, factor: Factor) -> Option<f64> {
     let mut largest = None;
     change_everywhere(script, |terms, term| {
-        let is_integer = terms.head(term) == Head::Literal(LiteralKind::Numeral) && terms.sort(term) == Sort::INT;
+        let is_integer = terms.head(term) == Head::Literal(LiteralKind::Numeral)
+            && terms.sort(term) == Sort::INT;
         if !is_integer || terms.text(term).iter().all(|&digit| digit == u32::from(b'0')) {
             return term;
         }
         let digits = scaled_digits(terms.text(term), factor);
-        let value = digits.iter().fold(0.0, |value, &digit| value * 10.0 + f64::from(digit - u32::from(b'0')));
+        let value = digits
+            .iter()
+            .fold(0.0, |value, &digit| value * 10.0 + f64::from(digit - u32::from(b'0')));
         largest = Some(largest.map_or(value, |largest: f64| largest.max(value)));
         terms.literal(LiteralKind::Numeral, Sort::INT, &digits)
     });
     largest
 }
 
-/// Repeats the arguments of n-ary operators, or keeps the first of them; answers how many arguments such terms have
-/// then, or `None` if there is no such term.
+/// Repeats the arguments of n-ary operators, or keeps the first of them; answers how many arguments
+/// such terms have then, or `None` if there is no such term.
 pub(super) fn scale_arguments(script: &mut Script, factor: Factor) -> Option<f64> {
     let mut count = 0;
     let mut found = false;
@@ -69,7 +73,8 @@ pub(super) fn scale_arguments(script: &mut Script, factor: Factor) -> Option<f64
         }
         found = true;
         let arguments = terms.arguments(term);
-        let scaled: Vec<TermId> = arguments.iter().copied().cycle().take(factor.of(arguments.len()).max(1)).collect();
+        let scaled: Vec<TermId> =
+            arguments.iter().copied().cycle().take(factor.of(arguments.len()).max(1)).collect();
         count += scaled.len();
         match scaled.as_slice() {
             [only] => *only,
@@ -117,8 +122,8 @@ fn scaled_digits(digits: &[u32], factor: Factor) -> Vec<u32> {
     quotient
 }
 
-/// Replaces every distinct subterm by what `change` makes of it, arguments before their terms; literals at places where
-/// their operator demands literals stay.
+/// Replaces every distinct subterm by what `change` makes of it, arguments before their terms;
+/// literals at places where their operator demands literals stay.
 fn change_everywhere(script: &mut Script, mut change: impl FnMut(&mut Terms, TermId) -> TermId) {
     let Script { commands, terms } = script;
     let free = free_terms(commands, terms);
@@ -132,7 +137,11 @@ fn change_everywhere(script: &mut Script, mut change: impl FnMut(&mut Terms, Ter
         arguments.clear();
         let places = terms.arguments(term).iter().enumerate();
         arguments.extend(places.map(|(place, argument)| {
-            if demands_literal(terms, term, place) { *argument } else { results[argument.0 as usize] }
+            if demands_literal(terms, term, place) {
+                *argument
+            } else {
+                results[argument.0 as usize]
+            }
         }));
         let same = arguments == terms.arguments(term);
         let rebuilt = if same { term } else { terms.with_arguments(term, &arguments) };
@@ -143,9 +152,13 @@ fn change_everywhere(script: &mut Script, mut change: impl FnMut(&mut Terms, Ter
     }
 }
 
-/// The terms that are scaled. A recursion with other constants may never end, so its definition stays.
+/// The terms that are scaled. A recursion with other constants may never end, so its definition
+/// stays.
 fn roots(commands: &mut [Command]) -> impl Iterator<Item = &mut TermId> {
-    commands.iter_mut().filter(|it| !matches!(it, Command::DefineRecursive(_))).flat_map(Command::terms_mut)
+    commands
+        .iter_mut()
+        .filter(|it| !matches!(it, Command::DefineRecursive(_)))
+        .flat_map(Command::terms_mut)
 }
 
 /// Which terms occur somewhere where no literal is demanded.
@@ -167,15 +180,20 @@ fn free_terms(commands: &mut [Command], terms: &Terms) -> Vec<bool> {
 }
 
 fn demands_literal(terms: &Terms, term: TermId, place: usize) -> bool {
-    matches!(terms.head(term), Head::Operator(op) if op.signature().literal_arguments.contains(&place))
+    matches!(
+        terms.head(term),
+        Head::Operator(op) if op.signature().literal_arguments.contains(&place)
+    )
 }
 
-/// How many applications and leaves the assertions have when they are written out, shared ones each time.
+/// How many applications and leaves the assertions have when they are written out, shared ones each
+/// time.
 pub(super) fn tree_size(script: &Script) -> f64 {
     let mut sizes: Vec<f64> = Vec::with_capacity(script.terms.len());
     for index in 0..script.terms.len() as u32 {
         let term = TermId(index);
-        let below: f64 = script.terms.arguments(term).iter().map(|argument| sizes[argument.0 as usize]).sum();
+        let below: f64 =
+            script.terms.arguments(term).iter().map(|argument| sizes[argument.0 as usize]).sum();
         sizes.push(1.0 + below + script.terms.text(term).len() as f64 / 8.0);
     }
     script.assertions().map(|root| sizes[root.0 as usize]).sum()
@@ -189,12 +207,17 @@ mod tests {
     #[test]
     fn the_step_of_a_recursion_is_not_scaled() {
         let script = |start| {
-            let text =
-                format!("(define-fun-rec f ((n Int)) Int (ite (< n 2) n (f (- n 1))))(assert (= (f {start}) 0))");
+            let text = format!(
+                "(define-fun-rec f ((n Int)) Int (ite (< n 2) n (f (- n 1))))\
+                 (assert (= (f {start}) 0))"
+            );
             parse(&text, "", &ParseOptions::default()).expect("a script")
         };
         let mut doubled = script(2);
-        assert_eq!(scale_integers(&mut doubled, Factor { numerator: 2, denominator: 1 }), Some(4.0));
+        assert_eq!(
+            scale_integers(&mut doubled, Factor { numerator: 2, denominator: 1 }),
+            Some(4.0)
+        );
         assert!(doubled == script(4));
     }
 
@@ -205,7 +228,10 @@ mod tests {
             let scaled = scaled_digits(&digits, Factor { numerator, denominator });
             scaled.into_iter().filter_map(char::from_u32).collect::<String>()
         };
-        assert_eq!([scaled("9", 1, 4), scaled("10", 1, 4), scaled("1", 1, 4), scaled("9", 0, 1)], ["2", "3", "0", "0"]);
+        assert_eq!(
+            [scaled("9", 1, 4), scaled("10", 1, 4), scaled("1", 1, 4), scaled("9", 0, 1)],
+            ["2", "3", "0", "0"]
+        );
         assert_eq!(scaled("99999999999999999999999", 8, 1), "799999999999999999999992");
         assert_eq!(scaled("100000000000000000000000", 3, 4), "75000000000000000000000");
     }

@@ -12,20 +12,27 @@ use crate::smt::smtlib::term::TermId;
 use crate::support::random::rng_for;
 
 fn parsed(text: &str, dialect: Dialect) -> Script {
-    parse(text, "test", &ParseOptions { dialect: Some(dialect) }).unwrap_or_else(|error| panic!("{error}\n{text}"))
+    parse(text, "test", &ParseOptions { dialect: Some(dialect) })
+        .unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 fn asserting(assertions: &str) -> Script {
-    let declarations = "(declare-fun n () Int)\n(declare-fun s () String)\n(declare-fun n_2 () Int)\n";
-    let text = format!("(set-logic QF_S)\n(set-info :status sat)\n{declarations}(assert {assertions})\n(check-sat)\n");
+    let declarations =
+        "(declare-fun n () Int)\n(declare-fun s () String)\n(declare-fun n_2 () Int)\n";
+    let text = format!(
+        "(set-logic QF_S)\n(set-info :status sat)\n{declarations}(assert {assertions})\n\
+         (check-sat)\n"
+    );
     parsed(&text, Dialect::SmtLib25)
 }
 
 /// The assertions of the copies, each with its size.
 fn copies(assertions: &str, dimension: Dimension) -> Vec<(f64, String)> {
     let shown = |copy: &Scaled| {
-        let text = print(&copy.script, Dialect::SmtLib25, &PrintOptions::default()).expect("printable");
-        let lines = text.lines().filter_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')'));
+        let text =
+            print(&copy.script, Dialect::SmtLib25, &PrintOptions::default()).expect("printable");
+        let lines =
+            text.lines().filter_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')'));
         (copy.size, lines.collect::<Vec<_>>().join(" "))
     };
     scaled(&asserting(assertions), dimension).iter().map(shown).collect()
@@ -42,7 +49,10 @@ fn strings_become_their_beginnings_and_repetitions() {
 
 #[test]
 fn bounds_of_ranges_stay_characters() {
-    let found = copies("(str.in.re s (re.++ (re.range \"a\" \"b\") (str.to.re \"ab\")))", Dimension::StringLengths);
+    let found = copies(
+        "(str.in.re s (re.++ (re.range \"a\" \"b\") (str.to.re \"ab\")))",
+        Dimension::StringLengths,
+    );
     assert!(found.iter().all(|(_, text)| text.contains("(re.range \"a\" \"b\")")), "{found:?}");
     assert_eq!(found.last().map(|copy| copy.0), Some(16.0));
     assert!(copies("(str.in.re s (re.range \"a\" \"b\"))", Dimension::StringLengths).is_empty());
@@ -67,7 +77,10 @@ fn copies_of_assertions_have_variables_of_their_own() {
 #[test]
 fn arguments_are_repeated_or_left_out_but_not_of_connectives() {
     let found = copies("(or (= s (str.++ s \"a\" \"b\" s)) (< n (- n 1)))", Dimension::Arguments);
-    assert_eq!(found.iter().map(|copy| copy.0).collect::<Vec<_>>(), [1.0, 2.0, 4.0, 8.0, 12.0, 16.0, 24.0, 32.0]);
+    assert_eq!(
+        found.iter().map(|copy| copy.0).collect::<Vec<_>>(),
+        [1.0, 2.0, 4.0, 8.0, 12.0, 16.0, 24.0, 32.0]
+    );
     assert_eq!(found[0].1, "(or (= s s) (< n (- n 1)))");
     assert_eq!(found[1].1, "(or (= s (str.++ s \"a\")) (< n (- n 1)))");
     assert!(copies("(< n (- n (* 2 n)))", Dimension::Arguments).is_empty());
@@ -76,25 +89,35 @@ fn arguments_are_repeated_or_left_out_but_not_of_connectives() {
 #[test]
 fn what_a_script_says_of_its_status_goes() {
     let all = scaled(&asserting("(= s \"ab\")"), Dimension::StringLengths);
-    assert!(all.iter().all(|copy| !copy.script.commands.iter().any(|command| matches!(command, Command::Other(_)))));
+    assert!(all.iter().all(|copy| {
+        !copy.script.commands.iter().any(|command| matches!(command, Command::Other(_)))
+    }));
     let empty = without_assertions(&asserting("(= s \"ab\")"));
     assert_eq!((empty.assertions().count(), empty.declarations().count()), (0, 3));
 }
 
 /// The assertion about `a` of 8 bits and `b` of 5 bits, with all widths scaled.
 fn at_width(assertion: &str, factor: f64) -> Option<String> {
-    let text = format!("(declare-fun a () (_ BitVec 8))(declare-fun b () (_ BitVec 5))(assert {assertion})");
-    let copy =
-        scaled(&parsed(&text, Dialect::SmtLib26), Dimension::Widths).into_iter().find(|it| it.factor == factor)?;
+    let text = format!(
+        "(declare-fun a () (_ BitVec 8))(declare-fun b () (_ BitVec 5))(assert {assertion})"
+    );
+    let copy = scaled(&parsed(&text, Dialect::SmtLib26), Dimension::Widths)
+        .into_iter()
+        .find(|it| it.factor == factor)?;
     let text = print(&copy.script, Dialect::SmtLib26, &PrintOptions::default()).expect("printable");
-    text.lines().find_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')')).map(str::to_owned)
+    text.lines()
+        .find_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')'))
+        .map(str::to_owned)
 }
 
 #[test]
 fn special_numbers_stay_special_at_other_widths() {
     let special = "(distinct a #x00 #x01 #xff #x80 #x7f)";
     assert_eq!(at_width(special, 0.5).unwrap(), "(distinct a #b0000 #b0001 #b1111 #b1000 #b0111)");
-    assert_eq!(at_width("(distinct b #b00001 #b01111)", 2.0).unwrap(), "(distinct b #b0000000001 #b0111111111)");
+    assert_eq!(
+        at_width("(distinct b #b00001 #b01111)", 2.0).unwrap(),
+        "(distinct b #b0000000001 #b0111111111)"
+    );
 }
 
 #[test]
@@ -114,33 +137,49 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 60, ..ProptestConfig::default() })]
 
     #[test]
-    fn formulas_of_bit_vectors_and_arrays_are_well_sorted_at_every_width(slot in any::<u32>(), arrays in any::<bool>()) {
+    fn formulas_of_bit_vectors_and_arrays_are_well_sorted_at_every_width(
+        slot in any::<u32>(),
+        arrays in any::<bool>(),
+    ) {
         let fragment = Fragment::standard().in_logic(if arrays { "QF_AUFBV" } else { "QF_BV" });
         let script = grammar(&fragment).generate(&mut rng_for(1, 0, slot));
         let copies = scaled(&script, Dimension::Widths);
         let used = script.compacted().terms;
-        let has_width = (0..used.len() as u32).any(|term| used.sort(TermId(term)).width() > Some(1));
+        let has_width =
+            (0..used.len() as u32).any(|term| used.sort(TermId(term)).width() > Some(1));
         prop_assert_eq!(copies.iter().any(|copy| copy.factor == 2.0), has_width);
         for copy in copies {
-            let text = print(&copy.script, Dialect::SmtLib26, &PrintOptions::default()).expect("printable");
-            let again = print(&parsed(&text, Dialect::SmtLib26), Dialect::SmtLib26, &PrintOptions::default());
+            let text = print(&copy.script, Dialect::SmtLib26, &PrintOptions::default())
+                .expect("printable");
+            let again = print(
+                &parsed(&text, Dialect::SmtLib26),
+                Dialect::SmtLib26,
+                &PrintOptions::default(),
+            );
             prop_assert_eq!(again.expect("printable"), text);
         }
     }
 
     #[test]
-    fn every_copy_is_well_sorted_and_the_script_is_among_them(slot in any::<u32>(), paper in any::<bool>()) {
-        let (fragment, dialect) =
-            if paper { (Fragment::paper(), Dialect::SmtLib25) } else { (Fragment::standard(), Dialect::SmtLib26) };
-        let script =
-            StringGenerator::new(Parameters::default(), &fragment).generate(&mut rng_for(1, 0, slot));
+    fn every_copy_is_well_sorted_and_the_script_is_among_them(
+        slot in any::<u32>(),
+        paper in any::<bool>(),
+    ) {
+        let (fragment, dialect) = if paper {
+            (Fragment::paper(), Dialect::SmtLib25)
+        } else {
+            (Fragment::standard(), Dialect::SmtLib26)
+        };
+        let script = StringGenerator::new(Parameters::default(), &fragment)
+            .generate(&mut rng_for(1, 0, slot));
         for dimension in Dimension::ALL {
             let copies = scaled(&script, dimension);
             prop_assert!(copies.is_sorted_by(|one, other| one.size < other.size));
             let original = copies.iter().find(|copy| copy.factor == 1.0);
             prop_assert!(copies.is_empty() || original.is_some_and(|copy| copy.script == script));
             for copy in copies {
-                let text = print(&copy.script, dialect, &PrintOptions::default()).expect("printable");
+                let text =
+                    print(&copy.script, dialect, &PrintOptions::default()).expect("printable");
                 prop_assert_eq!(&parsed(&text, dialect), &copy.script, "{}", text);
             }
         }

@@ -9,8 +9,9 @@ use crate::smt::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
 /// No copy has a bit-vector of more bits.
 const WIDEST: u32 = 4096;
 
-/// Scales every width but 1, which usually stands for a truth value. Returns the largest width, or `None` if the script has no
-/// bit-vectors, would have too wide ones, or needs its widths as they are (as the parts of a floating-point number do).
+/// Scales every width but 1, which usually stands for a truth value. Returns the largest width, or
+/// `None` if the script has no bit-vectors, would have too wide ones, or needs its widths as they
+/// are (as the parts of a floating-point number do).
 pub(super) fn scale(script: &mut Script, factor: Factor) -> Option<f64> {
     let mut copy = script.compacted();
     let old = std::mem::take(&mut copy.terms);
@@ -22,7 +23,8 @@ pub(super) fn scale(script: &mut Script, factor: Factor) -> Option<f64> {
     // Arguments precede their terms in an arena.
     let mut made: Vec<TermId> = Vec::with_capacity(old.len());
     for parts in all().map(|term| old.parts(term)) {
-        let arguments: Vec<TermId> = parts.arguments.iter().map(|argument| made[argument.0 as usize]).collect();
+        let arguments: Vec<TermId> =
+            parts.arguments.iter().map(|argument| made[argument.0 as usize]).collect();
         made.push(term(&mut copy.terms, Parts { arguments: &arguments, ..parts }, factor)?);
     }
     for command in &mut copy.commands {
@@ -47,7 +49,8 @@ fn sort(old: Sort, factor: Factor) -> Sort {
         return Sort::bit_vec(width(bits, factor));
     }
     let expression = old.expression();
-    let arguments: Vec<Sort> = expression.arguments.iter().map(|&argument| sort(argument, factor)).collect();
+    let arguments: Vec<Sort> =
+        expression.arguments.iter().map(|&argument| sort(argument, factor)).collect();
     Sort::new(expression.name, &expression.indices, &arguments)
 }
 
@@ -55,10 +58,17 @@ fn sort(old: Sort, factor: Factor) -> Sort {
 fn scale_sorts(command: &mut Command, factor: Factor) -> Option<()> {
     let scale = |old: &mut Sort| *old = sort(*old, factor);
     let define = |definition: &mut Definition| {
-        definition.parameters.iter_mut().map(|(_, sort)| sort).chain([&mut definition.sort]).for_each(scale);
+        definition
+            .parameters
+            .iter_mut()
+            .map(|(_, sort)| sort)
+            .chain([&mut definition.sort])
+            .for_each(scale);
     };
     match command {
-        Command::Declare(declared) => declared.parameters.iter_mut().chain([&mut declared.sort]).for_each(scale),
+        Command::Declare(declared) => {
+            declared.parameters.iter_mut().chain([&mut declared.sort]).for_each(scale)
+        }
         Command::Define(definition) => define(definition),
         Command::DefineRecursive(definitions) => definitions.iter_mut().for_each(define),
         Command::Other(text) if text.as_str().contains("BitVec") => return None,
@@ -82,13 +92,15 @@ fn term(terms: &mut Terms, parts: Parts<'_>, factor: Factor) -> Option<TermId> {
         }
         Head::Verbatim(_) => None,
         _ => {
-            let binders: Vec<_> = parts.binders.iter().map(|&(name, old)| (name, sort(old, factor))).collect();
+            let binders: Vec<_> =
+                parts.binders.iter().map(|&(name, old)| (name, sort(old, factor))).collect();
             Some(terms.intern(Parts { sort: wanted, binders: &binders, ..parts }))
         }
     }
 }
 
-/// The indices with which an operator turns a first argument of the sort `from` into a term of the sort `to`.
+/// The indices with which an operator turns a first argument of the sort `from` into a term of the
+/// sort `to`.
 fn indices(op: Op, old: &[u32], from: Sort, to: Sort, factor: Factor) -> Option<Vec<u32>> {
     Some(match (op.name(), old) {
         ("extract", &[_, low]) => {
@@ -107,29 +119,36 @@ fn applied(terms: &mut Terms, op: Op, indices: &[u32], arguments: &[TermId]) -> 
     Some(terms.apply_indexed(op, indices, arguments, op.signature().apply(indices, &sorts)?))
 }
 
-/// The term, extended or cut to the wanted sort: the rounded widths of the parts of a `concat` need not add up.
+/// The term, extended or cut to the wanted sort: the rounded widths of the parts of a `concat` need
+/// not add up.
 fn fitted(terms: &mut Terms, term: TermId, wanted: Sort) -> Option<TermId> {
     if terms.sort(term) == wanted {
         return Some(term);
     }
     let (given, wanted) = (terms.sort(term).width()?, wanted.width()?);
-    let (name, indices) =
-        if given < wanted { ("zero_extend", vec![wanted - given]) } else { ("extract", vec![wanted - 1, 0]) };
+    let (name, indices) = if given < wanted {
+        ("zero_extend", vec![wanted - given])
+    } else {
+        ("extract", vec![wanted - 1, 0])
+    };
     applied(terms, table().canonical(name)?, &indices, &[term])
 }
 
 fn binary_digits(kind: LiteralKind, digits: &[u32]) -> Vec<u32> {
     let bits = if kind == LiteralKind::Hexadecimal { 4 } else { 1 };
     let values = digits.iter().filter_map(|&digit| char::from_u32(digit)?.to_digit(16));
-    values.flat_map(|value| (0..bits).rev().map(move |bit| u32::from(b'0') + (value >> bit & 1))).collect()
+    values
+        .flat_map(|value| (0..bits).rev().map(move |bit| u32::from(b'0') + (value >> bit & 1)))
+        .collect()
 }
 
-/// Repeats the bit after the sign, or drops bits there. So 0, 1, -1, the least and the greatest number stay what they are,
-/// from three bits on.
+/// Repeats the bit after the sign, or drops bits there. So 0, 1, -1, the least and the greatest
+/// number stay what they are, from three bits on.
 fn resized(digits: &[u32], width: usize) -> Option<Vec<u32>> {
     let (&sign, rest) = digits.split_first()?;
     let filling = if rest.len() > 1 { rest[0] } else { sign };
-    let mut resized: Vec<u32> = rest.iter().rev().copied().chain(std::iter::repeat(filling)).take(width - 1).collect();
+    let mut resized: Vec<u32> =
+        rest.iter().rev().copied().chain(std::iter::repeat(filling)).take(width - 1).collect();
     resized.push(sign);
     resized.reverse();
     Some(resized)

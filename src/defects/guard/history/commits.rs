@@ -1,4 +1,5 @@
-//! The commits of a git range, built in a clone of our own. Each commit has a folder with its log, executable and outcomes.
+//! The commits of a git range, built in a clone of our own. Each commit has a folder with its log,
+//! executable and outcomes.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -77,21 +78,28 @@ impl<'a> Commits<'a> {
             .filter(|it| !it.is_empty())
             .context("--target must be a path, optionally followed by options")?;
         let executable = PathBuf::from(options.remove(0));
-        let is_inside = executable.components().all(|it| matches!(it, Component::Normal(_) | Component::CurDir))
+        let is_inside = executable
+            .components()
+            .all(|it| matches!(it, Component::Normal(_) | Component::CurDir))
             && executable.file_name().is_some();
         ensure!(
             is_inside,
             "--target {} must be relative to the top of the repository: the build runs in a clone",
             executable.display()
         );
-        let repo = build.repo.canonicalize().with_context(|| format!("cannot read {}", build.repo.display()))?;
-        let origin = git(&repo, &["rev-parse", "--path-format=absolute", "--git-common-dir"], interrupt)?;
+        let repo = build
+            .repo
+            .canonicalize()
+            .with_context(|| format!("cannot read {}", build.repo.display()))?;
+        let origin =
+            git(&repo, &["rev-parse", "--path-format=absolute", "--git-common-dir"], interrupt)?;
         let revisions = range(&repo, ends, interrupt)?;
         let home = match build.work {
             Some(work) => std::path::absolute(work)?,
             None => Cache::locate()?.folder().join("bisect"),
         };
-        let work = home.join(&hash(&format!("{origin}\n{}\n{}", build.command, executable.display()))[..12]);
+        let work = home
+            .join(&hash(&format!("{origin}\n{}\n{}", build.command, executable.display()))[..12]);
         let lock = fs::create_dir_all(&work)
             .and_then(|()| File::create(work.join("lock")))
             .map_err(|source| NotWritten { path: work.clone(), source })?;
@@ -101,28 +109,51 @@ impl<'a> Commits<'a> {
             work.display()
         );
         progress!("{} commits; builds and results are kept in {}", revisions.len(), work.display());
-        // Of a shallow repository git makes a copy, which lacks the commits that were fetched since.
-        let has = |it: &Revision| git(&work.join("clone"), &["cat-file", "-e", &it.name], interrupt).is_ok();
-        if !work.join("clone").is_dir() || !revisions.first().into_iter().chain(revisions.last()).all(has) {
+        // Of a shallow repository git makes a copy, which lacks the commits that were fetched
+        // since.
+        let has = |it: &Revision| {
+            git(&work.join("clone"), &["cat-file", "-e", &it.name], interrupt).is_ok()
+        };
+        if !work.join("clone").is_dir()
+            || !revisions.first().into_iter().chain(revisions.last()).all(has)
+        {
             ensure!(!interrupt.is_set(), OracleError::Interrupted);
             remove_folder(&work.join("clone"))?;
             remove_folder(&work.join("cloning"))?;
             // It borrows the objects, so it also has the commits that come later.
-            git(&work, &["clone", "--quiet", "--shared", "--no-checkout", &origin, "cloning"], interrupt)?;
+            git(
+                &work,
+                &["clone", "--quiet", "--shared", "--no-checkout", &origin, "cloning"],
+                interrupt,
+            )?;
             fs::rename(work.join("cloning"), work.join("clone"))?;
         }
-        let state = |it: &Revision| read_json(&work.join(&it.name).join(STATE)).ok().flatten().unwrap_or_default();
+        let state = |it: &Revision| {
+            read_json(&work.join(&it.name).join(STATE)).ok().flatten().unwrap_or_default()
+        };
         let states = revisions.iter().map(state).collect();
-        let mut commits =
-            Commits { revisions, states, work, build, executable, options, provide, builds: 0, _lock: lock };
+        let mut commits = Commits {
+            revisions,
+            states,
+            work,
+            build,
+            executable,
+            options,
+            provide,
+            builds: 0,
+            _lock: lock,
+        };
         // A solver may have been killed or starved.
         for state in &mut commits.states {
             state.outcomes.retain(|_, outcome| *outcome != Outcome::Error);
         }
         // What failed while nothing worked is tried again.
         if !commits.has_worked() {
-            for (state, revision) in
-                commits.states.iter_mut().zip(&commits.revisions).filter(|(state, _)| state.broken.is_some())
+            for (state, revision) in commits
+                .states
+                .iter_mut()
+                .zip(&commits.revisions)
+                .filter(|(state, _)| state.broken.is_some())
             {
                 *state = State::default();
                 remove_folder(&commits.work.join(&revision.name))?;
@@ -156,12 +187,20 @@ impl<'a> Commits<'a> {
     }
 
     fn save(&self, revision: usize) -> anyhow::Result<()> {
-        Ok(write_atomically(&self.folder(revision).join(STATE), &serde_json::to_vec(&self.states[revision])?)?)
+        Ok(write_atomically(
+            &self.folder(revision).join(STATE),
+            &serde_json::to_vec(&self.states[revision])?,
+        )?)
     }
 
     /// The commit's executable; `Err` inside says why there is none.
-    fn built(&mut self, revision: usize, interrupt: &Interrupt) -> anyhow::Result<Result<PathBuf, String>> {
-        let (folder, clone, name) = (self.folder(revision), self.work.join("clone"), &self.revisions[revision].name);
+    fn built(
+        &mut self,
+        revision: usize,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<Result<PathBuf, String>> {
+        let (folder, clone, name) =
+            (self.folder(revision), self.work.join("clone"), &self.revisions[revision].name);
         let (kept, made, log) = (
             folder.join(self.executable.file_name().unwrap_or_default()),
             clone.join(&self.executable),
@@ -174,7 +213,8 @@ impl<'a> Commits<'a> {
             return Ok(Err(why.clone()));
         }
         fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder, source })?;
-        // Other products of the last build stay, so that this one is incremental. A killed git leaves its lock.
+        // Other products of the last build stay, so that this one is incremental. A killed git
+        // leaves its lock.
         for stale in [&made, &clone.join(".git/index.lock")] {
             if stale
                 .parent()
@@ -192,15 +232,20 @@ impl<'a> Commits<'a> {
         let ended = tool("sh", &["-c", &line], &clone, self.build.limit.as_secs_f64(), interrupt)?;
         let why = match () {
             () if ended.stopped.is_some() => {
-                return Ok(Err(format!("the build was killed, or reached --build-limit; see {}", log.display())));
+                return Ok(Err(format!(
+                    "the build was killed, or reached --build-limit; see {}",
+                    log.display()
+                )));
             }
             () if !ended.succeeded() => Some("the build failed".to_owned()),
-            () => (!made.is_file()).then(|| format!("the build did not produce {}", self.executable.display())),
+            () => (!made.is_file())
+                .then(|| format!("the build did not produce {}", self.executable.display())),
         };
         let state = &mut self.states[revision];
         state.broken = why.map(|why| format!("{why}; see {}", log.display()));
-        state.is_kept =
-            state.broken.is_none() && stands_alone(&made, &clone, interrupt) && fs::copy(&made, &kept).is_ok();
+        state.is_kept = state.broken.is_none()
+            && stands_alone(&made, &clone, interrupt)
+            && fs::copy(&made, &kept).is_ok();
         self.save(revision)?;
         Ok(self.states[revision].broken.clone().map_or(Ok(made), Err))
     }
@@ -221,7 +266,9 @@ impl History for Commits<'_> {
 
     fn is_free(&self, test: &Test, revision: usize) -> bool {
         let State { broken, is_kept, outcomes } = &self.states[revision];
-        *is_kept || broken.is_some() || (!outcomes.is_empty() && outcomes.contains_key(&self.key(test)))
+        *is_kept
+            || broken.is_some()
+            || (!outcomes.is_empty() && outcomes.contains_key(&self.key(test)))
     }
 
     fn test(
@@ -231,18 +278,26 @@ impl History for Commits<'_> {
         interrupt: &Interrupt,
     ) -> anyhow::Result<Result<Vec<Outcome>, String>> {
         let keys: Vec<String> = tests.iter().map(|test| self.key(test)).collect();
-        let new: Vec<_> =
-            tests.iter().zip(&keys).filter(|(_, key)| !self.states[revision].outcomes.contains_key(*key)).collect();
+        let new: Vec<_> = tests
+            .iter()
+            .zip(&keys)
+            .filter(|(_, key)| !self.states[revision].outcomes.contains_key(*key))
+            .collect();
         if !new.is_empty() {
             let spec = self.built(revision, interrupt)?.map(|path| SolverSpec {
                 name: path.display().to_string(),
                 version: None,
                 options: self.options.clone(),
             });
-            let solver = match spec.and_then(|spec| (self.provide)(&spec).map_err(|error| message(&error))) {
+            let solver = match spec
+                .and_then(|spec| (self.provide)(&spec).map_err(|error| message(&error)))
+            {
                 Ok(solver) => InstalledProver::new(solver),
                 Err(_) if interrupt.is_set() => bail!(OracleError::Interrupted),
-                Err(why) if self.builds >= MOST_FAILURES.min(self.revisions.len()) && !self.has_worked() => {
+                Err(why)
+                    if self.builds >= MOST_FAILURES.min(self.revisions.len())
+                        && !self.has_worked() =>
+                {
                     bail!(SolverUnusable(format!(
                         "none of {} builds works, so check --build and --target: {why}",
                         self.builds
@@ -251,7 +306,9 @@ impl History for Commits<'_> {
                 Err(why) => return Ok(Err(why)),
             };
             for (test, key) in new {
-                self.states[revision].outcomes.insert(key.clone(), test.run(&solver, interrupt)?.outcome);
+                self.states[revision]
+                    .outcomes
+                    .insert(key.clone(), test.run(&solver, interrupt)?.outcome);
                 self.save(revision)?;
             }
         }
@@ -259,7 +316,8 @@ impl History for Commits<'_> {
     }
 }
 
-/// Whether a copy behaves as the executable does. A wrapper script, or a program with libraries in the clone, would run a later build.
+/// Whether a copy behaves as the executable does. A wrapper script, or a program with libraries in
+/// the clone, would run a later build.
 fn stands_alone(executable: &Path, clone: &Path, interrupt: &Interrupt) -> bool {
     let is_binary = fs::read(executable).is_ok_and(|bytes| bytes.starts_with(b"\x7fELF"));
     let is_system = |path: &str| ["/lib", "/usr/lib"].iter().any(|it| path.starts_with(it));

@@ -16,17 +16,35 @@ pub(super) const TOOL_SECONDS: f64 = 3600.0;
 const GIT_VARIABLES: [&str; 3] = ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"];
 
 /// The good commit, and those after it on the first-parent line of the bad one.
-pub(super) fn range(repo: &Path, ends: Ends<'_>, interrupt: &Interrupt) -> anyhow::Result<Vec<Revision>> {
+pub(super) fn range(
+    repo: &Path,
+    ends: Ends<'_>,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Vec<Revision>> {
     check_whole(repo, interrupt)?;
     let is_shallow = git(repo, &["rev-parse", "--is-shallow-repository"], interrupt)? == "true";
-    let hint = if is_shallow { ", which is a shallow clone: run `git fetch --unshallow` in it" } else { "" };
+    let hint = if is_shallow {
+        ", which is a shallow clone: run `git fetch --unshallow` in it"
+    } else {
+        ""
+    };
     let [good, bad] = [ends.good, ends.bad].map(|end| {
-        git(repo, &["rev-parse", "--verify", "--end-of-options", &format!("{end}^{{commit}}")], interrupt)
-            .with_context(|| format!("{end} is not a commit of {}{hint}", repo.display()))
+        git(
+            repo,
+            &["rev-parse", "--verify", "--end-of-options", &format!("{end}^{{commit}}")],
+            interrupt,
+        )
+        .with_context(|| format!("{end} is not a commit of {}{hint}", repo.display()))
     });
     let (good, bad) = (good?, bad?);
-    let is_ordered = good != bad && git(repo, &["merge-base", "--is-ancestor", &good, &bad], interrupt).is_ok();
-    ensure!(is_ordered, "--good {} is not an ancestor of --bad {}; `git merge-base` names one", ends.good, ends.bad);
+    let is_ordered =
+        good != bad && git(repo, &["merge-base", "--is-ancestor", &good, &bad], interrupt).is_ok();
+    ensure!(
+        is_ordered,
+        "--good {} is not an ancestor of --bad {}; `git merge-base` names one",
+        ends.good,
+        ends.bad
+    );
     let log = |range: &str| {
         git(
             repo,
@@ -49,12 +67,20 @@ pub(super) fn range(repo: &Path, ends: Ends<'_>, interrupt: &Interrupt) -> anyho
     let later: BTreeSet<&str> = later.lines().chain([good.as_str()]).collect();
     // An abbreviated name sorts just before the whole one.
     let descends = |name: &str| {
-        later.range::<str, _>((Bound::Included(name), Bound::Unbounded)).next().is_some_and(|it| it.starts_with(name))
+        later
+            .range::<str, _>((Bound::Included(name), Bound::Unbounded))
+            .next()
+            .is_some_and(|it| it.starts_with(name))
     };
     let revision = |line: &str| {
         let mut fields = line.splitn(3, '\t');
-        let (name, parents, subject) = (fields.next()?, fields.next().unwrap_or(""), fields.next().unwrap_or(""));
-        Some(Revision { name: name.to_owned(), subject: Some(subject.to_owned()), is_merge: parents.contains(' ') })
+        let (name, parents, subject) =
+            (fields.next()?, fields.next().unwrap_or(""), fields.next().unwrap_or(""));
+        Some(Revision {
+            name: name.to_owned(),
+            subject: Some(subject.to_owned()),
+            is_merge: parents.contains(' '),
+        })
     };
     Ok(lines.lines().filter_map(revision).filter(|it| descends(&it.name)).collect())
 }
@@ -62,16 +88,28 @@ pub(super) fn range(repo: &Path, ends: Ends<'_>, interrupt: &Interrupt) -> anyho
 /// Our clone borrows the objects of the repository, and cannot fetch those that it lacks.
 fn check_whole(repo: &Path, interrupt: &Interrupt) -> anyhow::Result<()> {
     ensure!(
-        git(repo, &["config", "--get-regexp", r"^remote\..*\.promisor$", "true"], interrupt).is_err(),
-        "{} is a partial clone, which lacks the files of older commits: run `git clone` again without --filter",
+        git(repo, &["config", "--get-regexp", r"^remote\..*\.promisor$", "true"], interrupt)
+            .is_err(),
+        "{} is a partial clone, which lacks the files of older commits: run `git clone` again \
+         without --filter",
         repo.display()
     );
     Ok(())
 }
 
-pub(super) fn git(folder: &Path, arguments: &[&str], interrupt: &Interrupt) -> anyhow::Result<String> {
+pub(super) fn git(
+    folder: &Path,
+    arguments: &[&str],
+    interrupt: &Interrupt,
+) -> anyhow::Result<String> {
     let ended = tool("git", arguments, folder, TOOL_SECONDS, interrupt)?;
-    ensure!(ended.succeeded(), "git {} in {}: {}", arguments[0], folder.display(), ended.stderr_text().trim());
+    ensure!(
+        ended.succeeded(),
+        "git {} in {}: {}",
+        arguments[0],
+        folder.display(),
+        ended.stderr_text().trim()
+    );
     Ok(ended.stdout_text().trim().to_owned())
 }
 
@@ -82,8 +120,11 @@ pub(super) fn tool(
     seconds: f64,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Run> {
-    let environment = std::env::vars_os().filter(|(name, _)| !GIT_VARIABLES.iter().any(|it| name == it)).collect();
-    let command = Command { environment, clear_environment: true, ..Command::new(find_program(program)?) };
+    let environment = std::env::vars_os()
+        .filter(|(name, _)| !GIT_VARIABLES.iter().any(|it| name == it))
+        .collect();
+    let command =
+        Command { environment, clear_environment: true, ..Command::new(find_program(program)?) };
     let ended = run(
         command.args(arguments).in_folder(folder),
         &Limits { output_bytes: 1 << 28, ..Limits::wall(seconds) },

@@ -28,11 +28,18 @@ impl<'a> Releases<'a> {
             let spec = SolverSpec::parse(text).ok().filter(|spec| !spec.is_path());
             let known = spec.and_then(|spec| Some((profiles.get(&spec).ok()?, spec)));
             known.with_context(|| {
-                format!("{text} is not a released solver, such as z3@5.4.2; git revisions need --build and --target")
+                format!(
+                    "{text} is not a released solver, such as z3@5.4.2; git revisions need \
+                     --build and --target"
+                )
             })
         };
-        let (((_, first), good), ((profile, last), bad)) = (released(ends.good)?, released(ends.bad)?);
-        ensure!(good.name == bad.name && first < last, "--good must be an older version of the solver of --bad");
+        let (((_, first), good), ((profile, last), bad)) =
+            (released(ends.good)?, released(ends.bad)?);
+        ensure!(
+            good.name == bad.name && first < last,
+            "--good must be an older version of the solver of --bad"
+        );
         ensure!(
             good.options.is_empty() || good.options == bad.options,
             "all versions get the same options: name them with --bad"
@@ -40,9 +47,11 @@ impl<'a> Releases<'a> {
         let Source::Pypi { package, .. } = &profile.source else {
             bail!("the releases of {} cannot be listed: name them to `matrix`", bad.name)
         };
-        let between = releases(package, interrupt)?.into_iter().filter(|it| first < *it && *it < last);
+        let between =
+            releases(package, interrupt)?.into_iter().filter(|it| first < *it && *it < last);
         let versions = std::iter::once(first.clone()).chain(between).chain([last.clone()]);
-        let solvers: Vec<_> = versions.map(|it| SolverSpec { version: Some(it), ..bad.clone() }).collect();
+        let solvers: Vec<_> =
+            versions.map(|it| SolverSpec { version: Some(it), ..bad.clone() }).collect();
         // A mistyped end must not pass for a release that is skipped.
         for end in [solvers.first(), solvers.last()].into_iter().flatten() {
             provide(end)?;
@@ -77,6 +86,10 @@ impl History for Releases<'_> {
             Err(error) if !interrupt.is_set() => return Ok(Err(message(&error))),
             solver => InstalledProver::new(solver?),
         };
-        tests.iter().map(|test| Ok(test.run(&solver, interrupt)?.outcome)).collect::<anyhow::Result<_>>().map(Ok)
+        tests
+            .iter()
+            .map(|test| Ok(test.run(&solver, interrupt)?.outcome))
+            .collect::<anyhow::Result<_>>()
+            .map(Ok)
     }
 }

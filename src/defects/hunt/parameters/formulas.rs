@@ -15,11 +15,23 @@ use crate::support::number::positive;
 #[command(next_help_heading = "Fresh formulas (FuzzSMT)")]
 pub struct FormulaParameters {
     /// The logic of the formulas
-    #[arg(long, value_name = "NAME", default_value = PRESETS[0].name, value_parser = clap::builder::PossibleValuesParser::new(PRESETS.iter().map(|preset| preset.name)))]
+    #[arg(
+        long,
+        value_name = "NAME",
+        default_value = PRESETS[0].name,
+        value_parser = clap::builder::PossibleValuesParser::new(
+            PRESETS.iter().map(|preset| preset.name)
+        )
+    )]
     pub generator: String,
-    /// Formulas per solver process. If solvers disagree on one, it is run again alone, with a model; 1 checks the model of
-    /// every formula
-    #[arg(long, value_name = "N", default_value_t = default_together(), value_parser = positive::<NonZeroUsize>)]
+    /// Formulas per solver process. If solvers disagree on one, it is run again alone, with a
+    /// model; 1 checks the model of every formula
+    #[arg(
+        long,
+        value_name = "N",
+        default_value_t = default_together(),
+        value_parser = positive::<NonZeroUsize>
+    )]
     pub together: NonZeroUsize,
     /// How they are shaped.
     #[command(flatten)]

@@ -18,13 +18,18 @@ use crate::smt::text::{self, Syntax};
 #[command(next_help_heading = "Type-aware mutation (TypeFuzz, OpFuzz, FuzzChick)")]
 pub struct MutantParameters {
     /// Number of successive mutations before the next seed is used
-    #[arg(long, value_name = "N", default_value_t = CHAIN, value_parser = clap::value_parser!(u32).range(1..=10_000))]
+    #[arg(
+        long,
+        value_name = "N",
+        default_value_t = CHAIN,
+        value_parser = clap::value_parser!(u32).range(1..=10_000)
+    )]
     pub chain: u32,
     /// Enumerate all mutants that are one step away from a seed, instead of drawing chains
     #[arg(long)]
     pub exhaustive: bool,
-    /// Generate only these operators, as NAME,… (`+,str.++`, or a theory such as Ints) [default: all that the solvers
-    /// accept]
+    /// Generate only these operators, as NAME,… (`+,str.++`, or a theory such as Ints) [default:
+    /// all that the solvers accept]
     #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     pub operators: Vec<String>,
     /// Allow more than two arguments for n-ary operators (TypeFuzz)
@@ -36,8 +41,8 @@ pub struct MutantParameters {
     /// The share of steps that add an assertion instead of changing one (beyond the papers)
     #[arg(long, value_name = "SHARE", default_value_t = 0.0, value_parser = probability)]
     pub new_assertions: f64,
-    /// Which operators may replace one another (OpFuzz): lines "a,b,c", "a,b :arity 2" or "a -> b" [default: those
-    /// whose signatures fit]
+    /// Which operators may replace one another (OpFuzz): lines "a,b,c", "a,b :arity 2" or "a -> b"
+    /// [default: those whose signatures fit]
     #[arg(long, value_name = "FILE")]
     pub exchange: Option<PathBuf>,
 }
@@ -65,8 +70,9 @@ impl MutantParameters {
         let classes = match &self.exchange {
             Some(file) => {
                 let name = file.display().to_string();
-                let bytes =
-                    std::fs::read(file).and_then(text::unpacked).with_context(|| format!("cannot read {name}"))?;
+                let bytes = std::fs::read(file)
+                    .and_then(text::unpacked)
+                    .with_context(|| format!("cannot read {name}"))?;
                 let text = text::cleaned(&bytes, &name, Syntax::SmtLib)?;
                 Some(Classes::read(&text, &name)?)
             }

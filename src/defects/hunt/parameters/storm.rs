@@ -13,10 +13,20 @@ pub struct StormParameters {
     #[arg(long, value_name = "N", default_value_t = Bounds::default().depth)]
     pub depth: u32,
     /// Maximum number of assertions per instance
-    #[arg(long, value_name = "N", default_value_t = Bounds::default().assertions, value_parser = clap::value_parser!(u32).range(1..))]
+    #[arg(
+        long,
+        value_name = "N",
+        default_value_t = Bounds::default().assertions,
+        value_parser = clap::value_parser!(u32).range(1..)
+    )]
     pub assertions: u32,
     /// The share of incremental instances, which have several queries with push and pop
-    #[arg(long, value_name = "SHARE", default_value_t = INCREMENTAL, value_parser = crate::smt::generator::parameters::probability)]
+    #[arg(
+        long,
+        value_name = "SHARE",
+        default_value_t = INCREMENTAL,
+        value_parser = crate::smt::generator::parameters::probability
+    )]
     pub incremental: f64,
 }
 

@@ -28,10 +28,15 @@ const MOST_REPEATED: usize = 4096;
 impl Shown<'_> {
     fn guilty<'p>(&self, provers: &[&'p dyn Prover]) -> Option<(&'p dyn Prover, &Testimony)> {
         let name = self.finding.solvers.first()?;
-        provers.iter().copied().find(|it| it.name() == name).zip(self.testimonies.iter().find(|it| it.solver == *name))
+        provers
+            .iter()
+            .copied()
+            .find(|it| it.name() == name)
+            .zip(self.testimonies.iter().find(|it| it.solver == *name))
     }
 
-    /// The script as the solver that is wrong was given it, so that the file shows the defect by itself.
+    /// The script as the solver that is wrong was given it, so that the file shows the defect by
+    /// itself.
     pub(crate) fn text(&self, provers: &[&dyn Prover]) -> Result<String, PrintError> {
         let Some((prover, testimony)) = self.guilty(provers) else {
             return written(&self.script, Dialect::SmtLib26, None);
@@ -68,7 +73,11 @@ impl Shown<'_> {
     }
 
     /// The report.
-    pub(crate) fn page(&self, provers: &[&dyn Prover], size_note: Option<&str>) -> Result<String, PrintError> {
+    pub(crate) fn page(
+        &self,
+        provers: &[&dyn Prover],
+        size_note: Option<&str>,
+    ) -> Result<String, PrintError> {
         let guilty = self.guilty(provers);
         let texts = Texts {
             instance: &self.text(provers)?,
@@ -84,52 +93,76 @@ impl Shown<'_> {
             guilty.and_then(|(prover, testimony)| as_given(&self.script, prover, testimony).ok()),
         );
         if without_own_options(&self.script).is_some() {
-            page += "\nThe instance has options or tactics of its own. Before you report it, check that none of them permits this result.\n";
+            page += "\n\
+                     The instance has options or tactics of its own. Before you report it, check \
+                     that none of them permits this result.\n";
         }
         let mut others = std::collections::BTreeMap::<String, Vec<&str>>::new();
         for testimony in &self.testimonies {
             let prover = provers.iter().find(|it| it.name() == testimony.solver);
             let text = prover.and_then(|prover| as_given(&self.script, *prover, testimony).ok());
-            if let Some(text) = text.filter(|text| Some(text) != own.as_ref() && text.len() <= MOST_REPEATED) {
+            if let Some(text) =
+                text.filter(|text| Some(text) != own.as_ref() && text.len() <= MOST_REPEATED)
+            {
                 others.entry(text).or_default().push(&testimony.solver);
             }
         }
         for (text, solvers) in others {
-            let _ =
-                write!(page, "\nThe same instance for {}:\n\n{}", plain(&solvers.join(", ")), fenced("smt2", &text));
+            let _ = write!(
+                page,
+                "\nThe same instance for {}:\n\n{}",
+                plain(&solvers.join(", ")),
+                fenced("smt2", &text)
+            );
         }
         Ok(page)
     }
 
     /// A paragraph on whether the solver does the same in its safe mode; empty if it has none.
     pub(crate) fn in_safe_mode(&self, judge: Judge<'_>) -> Result<String, OracleError> {
-        let Some((safe, usual)) =
-            self.guilty(judge.provers).and_then(|(prover, said)| Some((prover.in_safe_mode()?, said)))
+        let Some((safe, usual)) = self
+            .guilty(judge.provers)
+            .and_then(|(prover, said)| Some((prover.in_safe_mode()?, said)))
         else {
             return Ok(String::new());
         };
         let said = Testimony::of(safe.as_ref(), &self.script, judge.limit, judge.interrupt)?;
-        let outcome = |it: &Testimony| (it.answers.clone(), it.model_is_wrong(), it.crash().is_some());
+        let outcome =
+            |it: &Testimony| (it.answers.clone(), it.model_is_wrong(), it.crash().is_some());
         let not = if outcome(&said) == outcome(usual) { "" } else { "not " };
         Ok(format!("\nIt was {not}confirmed in safe mode:\n\n{}", fenced("sh", &said.command)))
     }
 }
 
 /// The script as a solver was given it.
-fn as_given(script: &Script, prover: &dyn Prover, testimony: &Testimony) -> Result<String, PrintError> {
+fn as_given(
+    script: &Script,
+    prover: &dyn Prover,
+    testimony: &Testimony,
+) -> Result<String, PrintError> {
     let script = testimony.form.of(script);
-    written(prover.adapted(&script).as_ref().unwrap_or(&script), prover.dialect(), Some(prover.name()))
+    written(
+        prover.adapted(&script).as_ref().unwrap_or(&script),
+        prover.dialect(),
+        Some(prover.name()),
+    )
 }
 
-/// The text has the tactic of `solver`, and names its dialect where a reader would take its literals for those of another.
+/// The text has the tactic of `solver`, and names its dialect where a reader would take its
+/// literals for those of another.
 fn written(script: &Script, dialect: Dialect, solver: Option<&str>) -> Result<String, PrintError> {
-    let (text, solver) =
-        (print(script, dialect, &PrintOptions::default())?, solver.and_then(|it| SolverSpec::parse(it).ok()));
+    let (text, solver) = (
+        print(script, dialect, &PrintOptions::default())?,
+        solver.and_then(|it| SolverSpec::parse(it).ok()),
+    );
     let text = tactic::asked(&text, solver.as_ref().and_then(SolverSpec::tactic)).into_owned();
     if !text.contains('\\') || detect(&text) == dialect {
         return Ok(text);
     }
-    Ok(format!("(set-info :smt-lib-version {})\n{text}", dialect.name().trim_start_matches("smtlib-")))
+    Ok(format!(
+        "(set-info :smt-lib-version {})\n{text}",
+        dialect.name().trim_start_matches("smtlib-")
+    ))
 }
 
 #[cfg(test)]
@@ -139,13 +172,16 @@ mod tests {
 
     #[test]
     fn an_instance_is_read_again_as_its_solver_reads_it() {
-        let read = |text: &str, dialect| parse(text, "test", &ParseOptions { dialect }).expect("a script");
+        let read =
+            |text: &str, dialect| parse(text, "test", &ParseOptions { dialect }).expect("a script");
         for literal in ["\\u{41}\\u{5c}x41", "plain"] {
             let text = format!("(declare-const a String)(assert (= a \"{literal}\"))(check-sat)");
             let script = read(&text, Some(Dialect::SmtLib26));
             for dialect in [Dialect::SmtLib25, Dialect::SmtLib26] {
                 let mut again = read(&written(&script, dialect, None).expect("it prints"), None);
-                again.commands.retain(|command| !matches!(command, crate::smt::smtlib::script::Command::Other(_)));
+                again.commands.retain(|command| {
+                    !matches!(command, crate::smt::smtlib::script::Command::Other(_))
+                });
                 assert_eq!(again, script, "{literal}, {dialect}");
             }
         }

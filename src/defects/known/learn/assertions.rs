@@ -1,5 +1,6 @@
-//! Learning from a core as a whole: which of its assertions are slow together, and what of them matters. For solvers of
-//! today it mostly is a combination, `(> (str.to_int a) 0)` with `(str.contains a "a")`, either of which is quick alone.
+//! Learning from a core as a whole: which of its assertions are slow together, and what of them
+//! matters. For solvers of today it mostly is a combination, `(> (str.to_int a) 0)` with
+//! `(str.contains a "a")`, either of which is quick alone.
 
 use super::study::Study;
 use super::{IsSlow, Lesson, has_operator_of};
@@ -15,8 +16,9 @@ use crate::support::random::FuzzRng;
 /// A core with more assertions is not reduced, and is not asked about.
 const MOST: usize = 6;
 
-/// Learns the assertions of `core` that are slow together, with places for whatever does not matter in them. The core as it stands
-/// is no pattern: a reduction that must not end there ends beside it, and one defect becomes two.
+/// Learns the assertions of `core` that are slow together, with places for whatever does not matter
+/// in them. The core as it stands is no pattern: a reduction that must not end there ends beside
+/// it, and one defect becomes two.
 ///
 /// # Errors
 /// Those of `is_slow`.
@@ -34,7 +36,9 @@ pub(super) fn learn(
         return Ok(());
     }
     // Two assertions at least are needed for what no application explains alone.
-    let is_similar = |script: &&Script| parts.iter().filter(|&&part| has_operator_of(script, core, part)).count() > 1;
+    let is_similar = |script: &&Script| {
+        parts.iter().filter(|&&part| has_operator_of(script, core, part)).count() > 1
+    };
     if others.is_some_and(|others| !others.iter().any(is_similar)) {
         return Ok(());
     }
@@ -54,10 +58,12 @@ pub(super) fn learn(
     Ok(())
 }
 
-/// Whether a script asks one question, and nothing but operators, variables and literals occurs in what it asserts.
+/// Whether a script asks one question, and nothing but operators, variables and literals occurs in
+/// what it asserts.
 fn is_plain(script: &Script) -> bool {
-    let asks_more =
-        |command: &Command| matches!(command, Command::CheckSatAssuming(_) | Command::Push(_) | Command::Pop(_));
+    let asks_more = |command: &Command| {
+        matches!(command, Command::CheckSatAssuming(_) | Command::Push(_) | Command::Pop(_))
+    };
     if script.commands.iter().any(asks_more) {
         return false;
     }
@@ -65,13 +71,16 @@ fn is_plain(script: &Script) -> bool {
     heads.all(|head| matches!(head, Head::Operator(_) | Head::Constant(_) | Head::Literal(_)))
 }
 
-/// The script with one assertion, the conjunction of these terms, where the last one stood, and that.
+/// The script with one assertion, the conjunction of these terms, where the last one stood, and
+/// that.
 fn joined(script: &Script, parts: &[TermId]) -> Option<(Script, TermId)> {
     let mut script = script.clone();
     let root = script.terms.applied("and", parts)?;
     let last = script.commands.iter().rposition(|command| matches!(command, Command::Assert(_)))?;
     script.commands[last] = Command::Assert(root);
     let mut position = 0..;
-    script.commands.retain(|command| position.next() == Some(last) || !matches!(command, Command::Assert(_)));
+    script
+        .commands
+        .retain(|command| position.next() == Some(last) || !matches!(command, Command::Assert(_)));
     Some((script, root))
 }

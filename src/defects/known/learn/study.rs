@@ -1,5 +1,5 @@
-//! Asking a target about a core, intervention by intervention: what may stand where in one application of it, or in what it
-//! asserts.
+//! Asking a target about a core, intervention by intervention: what may stand where in one
+//! application of it, or in what it asserts.
 
 use rustc_hash::FxHashMap;
 
@@ -19,7 +19,8 @@ const LITERALS: u32 = 3;
 
 /// One application of a core, or all that it asserts, as one conjunction.
 pub(super) struct Study<'b> {
-    /// The core; once it is known what in the application can be a variable, with variables for all of that.
+    /// The core; once it is known what in the application can be a variable, with variables for all
+    /// of that.
     pub(super) core: Script,
     pub(super) root: TermId,
     pub(super) sampler: Sampler,
@@ -51,33 +52,47 @@ impl Study<'_> {
         self.pattern(name, root, draft)
     }
 
-    /// Of a conjunction, which is what the core asserts: those of its parts that are needed, for each of which that is so while
-    /// the needless ones before it are gone. They are gone from the core, too.
+    /// Of a conjunction, which is what the core asserts: those of its parts that are needed, for
+    /// each of which that is so while the needless ones before it are gone. They are gone from the
+    /// core, too.
     pub(super) fn needed_parts(&mut self) -> Result<Vec<usize>, OracleError> {
         let mut needed = Vec::new();
         for position in 0..self.core.terms.arguments(self.root).len() {
             let opened = self.with(&Spot::At(vec![position]), Filling::Variable);
             match opened {
-                Some(opened) if (self.is_slow)(&opened.0.compacted())? => (self.core, self.root) = opened,
+                Some(opened) if (self.is_slow)(&opened.0.compacted())? => {
+                    (self.core, self.root) = opened
+                }
                 _ => needed.push(position),
             }
         }
         Ok(needed)
     }
 
-    /// These parts of the conjunction, with places for whatever does not matter in them: a pattern of assertions.
-    pub(super) fn generalised_parts(&mut self, parts: &[usize], name: Symbol) -> Result<Pattern, OracleError> {
+    /// These parts of the conjunction, with places for whatever does not matter in them: a pattern
+    /// of assertions.
+    pub(super) fn generalised_parts(
+        &mut self,
+        parts: &[usize],
+        name: Symbol,
+    ) -> Result<Pattern, OracleError> {
         let mut draft = Draft::default();
         let mut kept = Vec::new();
         for &position in parts {
             kept.push(self.kept(&mut vec![position], &mut draft)?);
         }
-        let root = draft.terms.intern(Parts { arguments: &kept, ..self.core.terms.parts(self.root) });
+        let root =
+            draft.terms.intern(Parts { arguments: &kept, ..self.core.terms.parts(self.root) });
         Ok(Pattern { asserted: true, ..self.pattern(name, root, draft)? })
     }
 
     /// The pattern of a draft: the places are asked about that take more than literals.
-    fn pattern(&mut self, name: Symbol, root: TermId, mut draft: Draft) -> Result<Pattern, OracleError> {
+    fn pattern(
+        &mut self,
+        name: Symbol,
+        root: TermId,
+        mut draft: Draft,
+    ) -> Result<Pattern, OracleError> {
         self.open(&draft)?;
         for (place, spot) in &draft.spots {
             let kind = &mut draft.places[*place].1;
@@ -85,7 +100,14 @@ impl Study<'_> {
                 *kind = Place::Any;
             }
         }
-        Ok(Pattern { name, places: draft.places, terms: draft.terms, root, wider: false, asserted: false })
+        Ok(Pattern {
+            name,
+            places: draft.places,
+            terms: draft.terms,
+            root,
+            wider: false,
+            asserted: false,
+        })
     }
 
     /// Puts variables into all places that take one each, if the target is slow on that, too.
@@ -120,7 +142,11 @@ impl Study<'_> {
     }
 
     /// The argument at `path`: a place, if something else may stand there.
-    fn argument(&mut self, path: &mut Vec<usize>, draft: &mut Draft) -> Result<TermId, OracleError> {
+    fn argument(
+        &mut self,
+        path: &mut Vec<usize>,
+        draft: &mut Draft,
+    ) -> Result<TermId, OracleError> {
         let term = self.at(path);
         let is_variable = matches!(self.core.terms.head(term), Head::Constant(_));
         if let Some(&place) = draft.linked.get(&term) {
@@ -141,7 +167,8 @@ impl Study<'_> {
             }
             return self.kept(path, draft);
         }
-        // The pattern is to occur in its own core: where that has a literal, a place takes literals.
+        // The pattern is to occur in its own core: where that has a literal, a place takes
+        // literals.
         let kind = if is_value(&self.core.terms, term) { Place::Any } else { Place::NotLiteral };
         let place = draft.place(self.core.terms.sort(term), kind);
         // One that has to be the same term elsewhere, too, is replaced there, too.
@@ -162,10 +189,11 @@ impl Study<'_> {
         Ok(slow > quick)
     }
 
-    /// Whether the target is slow on the core with something else there in the application; not so if nothing else can stand
-    /// there.
+    /// Whether the target is slow on the core with something else there in the application; not so
+    /// if nothing else can stand there.
     fn is_slow_with(&mut self, spot: &Spot, filling: Filling) -> Result<bool, OracleError> {
-        self.with(spot, filling).map_or(Ok(false), |(script, _)| (self.is_slow)(&script.compacted()))
+        self.with(spot, filling)
+            .map_or(Ok(false), |(script, _)| (self.is_slow)(&script.compacted()))
     }
 
     /// The core with something else there in the application, and what becomes of that.
@@ -178,7 +206,9 @@ impl Study<'_> {
         let new = self.filling(&mut script, old, filling)?;
         let replacement = match spot {
             Spot::At(path) => replaced(&mut script.terms, self.root, path, new),
-            Spot::Everywhere(term) => script.terms.substitute(self.root, |_, each| (each == *term).then_some(new)),
+            Spot::Everywhere(term) => {
+                script.terms.substitute(self.root, |_, each| (each == *term).then_some(new))
+            }
         };
         script.substitute_in_assertions(|term| (term == self.root).then_some(replacement));
         Some((script, replacement))
@@ -189,7 +219,9 @@ impl Study<'_> {
         let sort = script.terms.sort(term);
         match filling {
             // No solver declares variables of this sort.
-            Filling::Variable if sort == Sort::REGLAN => self.sampler.literal(&mut script.terms, sort, self.rng),
+            Filling::Variable if sort == Sort::REGLAN => {
+                self.sampler.literal(&mut script.terms, sort, self.rng)
+            }
             Filling::Variable => Some(fresh_variable(script, &mut taken_names(script), sort)),
             Filling::Literal => self.sampler.literal(&mut script.terms, sort, self.rng),
         }

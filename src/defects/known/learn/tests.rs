@@ -8,7 +8,8 @@ use crate::support::random::rng_for;
 
 fn script(assertions: &str) -> Script {
     let text = format!("(declare-const a String)(declare-const b Int){assertions}(check-sat)");
-    parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a sound script")
+    parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
+        .expect("a sound script")
 }
 
 /// What is learned of a core for a target that is slow wherever one of these occurs.
@@ -25,7 +26,8 @@ fn learned_for(core: &str, slow: &[&str], others: Option<&[&Script]>) -> (Lesson
         Ok(slow.iter().any(|each| each.occurs(script)))
     };
     let fragment = (&Fragment::standard(), others);
-    let lesson = learn(&script(core), "known", fragment, &mut rng_for(1, 0, 0), &mut is_slow).expect("no solver");
+    let lesson = learn(&script(core), "known", fragment, &mut rng_for(1, 0, 0), &mut is_slow)
+        .expect("no solver");
     (lesson, asked)
 }
 
@@ -35,11 +37,13 @@ fn text(lesson: &Lesson) -> String {
 
 #[test]
 fn what_does_not_matter_in_the_application_becomes_a_place() {
-    let substr = "(define-fun slow ((s String) (from Int) (n Int)) String (str.substr s (! from :not-literal) n))";
+    let substr = "(define-fun slow ((s String) (from Int) (n Int)) String (str.substr s (! from \
+                  :not-literal) n))";
     let lesson = learned("(assert (= \"a\" (str.substr a b 1)))", &[substr]);
     assert_eq!(
         text(&lesson),
-        "(define-fun known ((p0 String) (p1 Int) (p2 Int)) String (str.substr p0 (! p1 :not-literal) p2))"
+        "(define-fun known ((p0 String) (p1 Int) (p2 Int)) String (str.substr p0 (! p1 \
+         :not-literal) p2))"
     );
     assert!(lesson.refused.is_empty());
 }
@@ -47,8 +51,10 @@ fn what_does_not_matter_in_the_application_becomes_a_place() {
 #[test]
 fn of_two_arguments_of_which_one_is_no_literal_each_may_be_one() {
     let slow = [
-        "(define-fun one ((s String) (t String)) Bool (str.prefixof \"a\" (str.++ (! s :not-literal) t)))",
-        "(define-fun two ((s String) (t String)) Bool (str.prefixof \"a\" (str.++ s (! t :not-literal))))",
+        "(define-fun one ((s String) (t String)) Bool (str.prefixof \"a\" (str.++ (! s \
+         :not-literal) t)))",
+        "(define-fun two ((s String) (t String)) Bool (str.prefixof \"a\" (str.++ s (! t \
+         :not-literal))))",
     ];
     let lesson = learned("(assert (str.prefixof \"a\" (str.++ a \"b\")))", &slow);
     assert!(text(&lesson).ends_with("(str.prefixof \"a\" (str.++ p0 p1)))"), "{}", text(&lesson));
@@ -58,24 +64,33 @@ fn of_two_arguments_of_which_one_is_no_literal_each_may_be_one() {
 fn what_would_explain_nothing_is_not_tried() {
     let at = "(define-fun slow ((s String) (n Int)) String (str.at s (! n :not-literal)))";
     let core = "(assert (= \"a\" (str.at a b)))";
-    let (none, without, with) =
-        (script("(assert (< b 1))"), script("(assert (= \"a\" (str.at a 1)))"), script("(assert (= a (str.at a b)))"));
+    let (none, without, with) = (
+        script("(assert (< b 1))"),
+        script("(assert (= \"a\" (str.at a 1)))"),
+        script("(assert (= a (str.at a b)))"),
+    );
     assert_eq!(learned_for(core, &[at], Some(&[&none])).1, 1, "what it needs is nowhere else");
     let (lesson, asked) = learned_for(core, &[at], Some(&[&without]));
-    assert!(lesson.pattern.is_none() && lesson.refused.is_empty() && asked < 10, "neither is tried: {asked}");
+    assert!(
+        lesson.pattern.is_none() && lesson.refused.is_empty() && asked < 10,
+        "neither is tried: {asked}"
+    );
     assert!(learned_for(core, &[at], Some(&[&none, &with])).0.pattern.is_some());
 }
 
 #[test]
 fn an_argument_that_matters_stays_and_its_own_arguments_are_asked_about() {
-    let nested = "(define-fun slow ((n Int) (s String)) Bool (str.prefixof (str.from_int n) (str.++ \"x\" s)))";
+    let nested = "(define-fun slow ((n Int) (s String)) Bool (str.prefixof (str.from_int n) \
+                  (str.++ \"x\" s)))";
     let lesson = learned("(assert (str.prefixof (str.from_int b) (str.++ \"x\" a)))", &[nested]);
     assert_eq!(
         text(&lesson),
-        "(define-fun known ((p0 Int) (p1 String)) Bool (str.prefixof (str.from_int p0) (str.++ \"x\" p1)))"
+        "(define-fun known ((p0 Int) (p1 String)) Bool (str.prefixof (str.from_int p0) (str.++ \
+         \"x\" p1)))"
     );
     // Neither is slow by itself.
-    let refused: Vec<String> = lesson.refused.iter().map(|trial| trial.pattern.to_string()).collect();
+    let refused: Vec<String> =
+        lesson.refused.iter().map(|trial| trial.pattern.to_string()).collect();
     assert_eq!(refused.len(), 2, "{refused:?}");
 }
 
@@ -84,16 +99,26 @@ fn a_variable_that_stands_twice_is_one_place_only_where_that_matters() {
     let twice = "(define-fun slow ((s String)) Bool (str.< s s))";
     let lesson = learned("(assert (str.< a a))", &[twice]);
     assert_eq!(text(&lesson), "(define-fun known ((p0 String)) Bool (str.< p0 p0))");
-    let any = "(define-fun slow ((s String) (t String)) Bool (str.< (! s :not-literal) (! t :not-literal)))";
+    let any = "(define-fun slow ((s String) (t String)) Bool (str.< (! s :not-literal) (! t \
+               :not-literal)))";
     let lesson = learned("(assert (str.< a a))", &[any]);
-    assert!(text(&lesson).contains("(str.< (! p0 :not-literal) (! p1 :not-literal))"), "{}", text(&lesson));
+    assert!(
+        text(&lesson).contains("(str.< (! p0 :not-literal) (! p1 :not-literal))"),
+        "{}",
+        text(&lesson)
+    );
 }
 
 #[test]
-fn a_pattern_that_is_slow_on_few_scripts_that_contain_it_is_refused_and_the_next_larger_one_tried() {
+fn a_pattern_that_is_slow_on_few_scripts_that_contain_it_is_refused_and_the_next_larger_one_tried()
+{
     let at = "(define-fun slow ((s String) (n Int)) Bool (= \"a\" (str.at s n)))";
     let lesson = learned("(assert (= \"a\" (str.at a b)))", &[at]);
-    assert!(lesson.refused[0].pattern.to_string().ends_with("(str.at p0 p1))"), "{}", lesson.refused[0].pattern);
+    assert!(
+        lesson.refused[0].pattern.to_string().ends_with("(str.at p0 p1))"),
+        "{}",
+        lesson.refused[0].pattern
+    );
     assert!(2 * lesson.refused[0].slow < lesson.refused[0].tried);
     assert!(text(&lesson).ends_with("(= \"a\" (str.at p0 p1)))"), "{}", text(&lesson));
 }
@@ -102,9 +127,11 @@ fn a_pattern_that_is_slow_on_few_scripts_that_contain_it_is_refused_and_the_next
 fn the_pattern_occurs_in_its_own_core() {
     // Slow with a variable, and with this literal, but with few others.
     let slow = [
-        "(define-fun slow ((s String) (t String)) Bool (str.< (str.replace (! s :not-literal) t s) \"\"))",
+        "(define-fun slow ((s String) (t String)) Bool (str.< (str.replace (! s :not-literal) t \
+         s) \"\"))",
         "(define-fun also ((t String) (s String)) Bool (str.< (str.replace \"a\" t s) \"\"))",
-        "(define-fun more ((s String) (t String) (u String)) Bool (str.< (str.replace (! s :not-literal) t u) \"\"))",
+        "(define-fun more ((s String) (t String) (u String)) Bool (str.< (str.replace (! s \
+         :not-literal) t u) \"\"))",
     ];
     let core = "(assert (str.< (str.replace \"a\" a a) \"\"))";
     let lesson = learned(core, &slow);
@@ -117,14 +144,16 @@ fn an_over_general_pattern_of_a_user_is_found_out() {
     let general = pattern("(define-fun all ((s String) (n Int)) String (str.at s n))");
     let slow = pattern("(define-fun slow ((s String)) String (str.at s (! 0 :named zero)))");
     let mut is_slow = |script: &Script| Ok(slow.occurs(script));
-    let trial = try_out(&general, &Fragment::standard(), &mut rng_for(1, 0, 0), &mut is_slow).expect("no solver");
+    let trial = try_out(&general, &Fragment::standard(), &mut rng_for(1, 0, 0), &mut is_slow)
+        .expect("no solver");
     assert!(!trial.is_passed() && trial.tried > SAMPLES / 2, "{trial:?}");
 }
 
 #[test]
 fn patterns_are_printed_as_they_are_read() {
-    let text = "(define-fun one ((s String) (n Int)) Bool (= \"a\" (str.at (! s :not-literal) (! n :literal))))\n\
-        (define-fun two ((s String)) Bool (str.in_re s (re.* (str.to_re \"b\"))))\n";
+    let text = "(define-fun one ((s String) (n Int)) Bool (= \"a\" (str.at (! s :not-literal) (! n \
+                :literal))))\n\
+                (define-fun two ((s String)) Bool (str.in_re s (re.* (str.to_re \"b\"))))\n";
     let read = crate::defects::known::read(text, "test").expect("patterns");
     assert_eq!(crate::defects::known::write(&read.iter().collect::<Vec<_>>()), text);
 }
@@ -134,19 +163,25 @@ fn a_pattern_that_is_slow_when_it_is_wider_says_so() {
     let learned = |slow: &str| {
         let slow = pattern(slow);
         let mut is_slow = |script: &Script| Ok(slow.occurs(script));
-        let core = "(set-logic QF_BV)(declare-const a (_ BitVec 9))(assert (= a (bvmul a a)))(check-sat)";
-        let core = parse(core, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a sound script");
+        let core =
+            "(set-logic QF_BV)(declare-const a (_ BitVec 9))(assert (= a (bvmul a a)))(check-sat)";
+        let core = parse(core, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
+            .expect("a sound script");
         let fragment = (&Fragment::standard(), None);
-        text(&learn(&core, "known", fragment, &mut rng_for(1, 0, 0), &mut is_slow).expect("no solver"))
+        text(
+            &learn(&core, "known", fragment, &mut rng_for(1, 0, 0), &mut is_slow)
+                .expect("no solver"),
+        )
     };
-    let from_8 = "(define-fun slow ((x (_ BitVec 8)) (y (_ BitVec 8))) (_ BitVec 8) (! (bvmul x y) :or-wider))";
+    let from_8 = "(define-fun slow ((x (_ BitVec 8)) (y (_ BitVec 8))) (_ BitVec 8) (! (bvmul x \
+                  y) :or-wider))";
     assert!(learned(from_8).ends_with("(! (bvmul p0 p1) :or-wider))"), "{}", learned(from_8));
     let at_9 = "(define-fun slow ((x (_ BitVec 9)) (y (_ BitVec 9))) (_ BitVec 9) (bvmul x y))";
     assert!(learned(at_9).ends_with("(bvmul p0 p1))"), "{}", learned(at_9));
 }
 
-const BOTH: &str = "(define-fun slow ((s String) (n Int)) Bool \
-    (! (and (> (str.to_int s) n) (str.contains s \"a\")) :assertions))";
+const BOTH: &str = "(define-fun slow ((s String) (n Int)) Bool (! (and (> (str.to_int s) n) \
+                    (str.contains s \"a\")) :assertions))";
 
 #[test]
 fn what_is_slow_together_is_learned_where_nothing_is_slow_alone() {
@@ -154,8 +189,8 @@ fn what_is_slow_together_is_learned_where_nothing_is_slow_alone() {
     let lesson = learned(core, &[BOTH]);
     assert_eq!(
         text(&lesson),
-        "(define-fun known ((p0 String) (p1 Int)) Bool \
-         (! (and (> (str.to_int p0) p1) (str.contains p0 \"a\")) :assertions))"
+        "(define-fun known ((p0 String) (p1 Int)) Bool (! (and (> (str.to_int p0) p1) \
+         (str.contains p0 \"a\")) :assertions))"
     );
     assert!(!lesson.refused.is_empty(), "each alone was tried");
 }
@@ -166,15 +201,16 @@ fn assertions_that_would_explain_nothing_are_not_asked_about() {
     let other = script("(assert (> b 0))");
     let (lesson, asked) = learned_for(core, &[BOTH], Some(&[&other]));
     assert!(lesson.pattern.is_none() && asked < 8, "{asked}");
-    let alike = script("(assert (str.contains a \"a\"))(assert (= b 1))(assert (> (str.to_int a) b))");
+    let alike =
+        script("(assert (str.contains a \"a\"))(assert (= b 1))(assert (> (str.to_int a) b))");
     assert!(learned_for(core, &[BOTH], Some(&[&alike])).0.pattern.is_some());
 }
 
 #[test]
 fn assertions_between_declarations_are_learned_together() {
     let core = "(assert (> (str.to_int a) 0))(declare-const c String)(assert (str.contains a c))";
-    let slow =
-        "(define-fun slow ((s String) (t String)) Bool (! (and (> (str.to_int s) 0) (str.contains s t)) :assertions))";
+    let slow = "(define-fun slow ((s String) (t String)) Bool (! (and (> (str.to_int s) 0) \
+                (str.contains s t)) :assertions))";
     // A target that refuses what is not declared is quick.
     let pattern = pattern(slow);
     let mut is_slow = |script: &Script| {
@@ -183,12 +219,21 @@ fn assertions_between_declarations_are_learned_together() {
             Dialect::SmtLib26,
             &crate::smt::smtlib::printer::PrintOptions::default(),
         );
-        let read = parse(&text.expect("it prints"), "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) });
+        let read = parse(
+            &text.expect("it prints"),
+            "test",
+            &ParseOptions { dialect: Some(Dialect::SmtLib26) },
+        );
         Ok(read.is_ok_and(|script| pattern.occurs(&script)))
     };
     let fragment = (&Fragment::standard(), None);
-    let lesson = learn(&script(core), "known", fragment, &mut rng_for(1, 0, 0), &mut is_slow).expect("no solver");
-    assert!(text(&lesson).contains("(and (> (str.to_int p0) 0) (str.contains p0 p1))"), "{}", text(&lesson));
+    let lesson = learn(&script(core), "known", fragment, &mut rng_for(1, 0, 0), &mut is_slow)
+        .expect("no solver");
+    assert!(
+        text(&lesson).contains("(and (> (str.to_int p0) 0) (str.contains p0 p1))"),
+        "{}",
+        text(&lesson)
+    );
 }
 
 #[test]
@@ -199,7 +244,9 @@ fn a_core_with_several_questions_is_not_learned_as_a_whole() {
 
 #[test]
 fn a_core_without_a_logic_is_tried_in_one_that_has_its_sorts() {
-    for (sort, term, logic) in [("(_ BitVec 8)", "(bvurem a a)", "QF_BV"), ("String", "(str.at a 1)", "QF_SLIA")] {
+    for (sort, term, logic) in
+        [("(_ BitVec 8)", "(bvurem a a)", "QF_BV"), ("String", "(str.at a 1)", "QF_SLIA")]
+    {
         let text = format!("(declare-fun a () {sort})(assert (= a {term}))(check-sat)");
         let core = parse(&text, "test", &ParseOptions::default()).expect("a script");
         assert_eq!(in_logic_of(&core, &Fragment::standard()).logic.as_str(), logic);
@@ -219,7 +266,8 @@ fn a_trial_ends_as_soon_as_it_is_decided() {
     ] {
         let mut next = answers.chars().cycle();
         let mut is_slow = |_: &Script| Ok(next.next() == Some('s'));
-        let trial = try_out(&at, &Fragment::standard(), &mut rng_for(1, 0, 0), &mut is_slow).expect("no solver");
+        let trial = try_out(&at, &Fragment::standard(), &mut rng_for(1, 0, 0), &mut is_slow)
+            .expect("no solver");
         assert_eq!((trial.slow, trial.tried, trial.is_passed()), expected, "{answers}");
     }
     assert!(!Trial { pattern: at, slow: 0, tried: 0 }.is_passed(), "nothing was tried");
@@ -227,12 +275,14 @@ fn a_trial_ends_as_soon_as_it_is_decided() {
 
 #[test]
 fn three_of_five_wider_scripts_decide() {
-    let product = pattern("(define-fun f ((x (_ BitVec 8)) (y (_ BitVec 8))) (_ BitVec 8) (bvmul x y))");
+    let product =
+        pattern("(define-fun f ((x (_ BitVec 8)) (y (_ BitVec 8))) (_ BitVec 8) (bvmul x y))");
     let fragment = Fragment::standard().in_logic("QF_BV");
     for (answers, expected) in [("sss", true), ("qqq", false), ("qqsss", true), ("ssqqq", false)] {
         let mut left = answers.chars();
         let mut is_slow = |_: &Script| Ok(left.next().expect("it is not decided yet") == 's');
-        let found = is_slow_when_wider(&product, &fragment, &mut rng_for(1, 0, 0), &mut is_slow).expect("no solver");
+        let found = is_slow_when_wider(&product, &fragment, &mut rng_for(1, 0, 0), &mut is_slow)
+            .expect("no solver");
         assert_eq!((found, left.as_str()), (expected, ""), "{answers}");
     }
 }
@@ -253,20 +303,33 @@ fn applications_are_tried_the_smallest_first_without_connectives_values_and_what
 
 #[test]
 fn three_assertions_are_learned_together_and_one_is_not() {
-    let core = script("(assert (> (str.to_int a) 0))(assert (< b 7))(assert (str.contains a \"a\"))");
+    let core =
+        script("(assert (> (str.to_int a) 0))(assert (< b 7))(assert (str.contains a \"a\"))");
     let together = |slow: &str| {
         let (slow, mut lesson) = (pattern(slow), Lesson::default());
         let mut is_slow = |script: &Script| Ok(slow.occurs(script));
         let (name, fragment) = (Symbol::new("known"), Fragment::standard());
-        assertions::learn(&core, name, &fragment, None, &mut rng_for(1, 0, 0), &mut is_slow, &mut lesson)
-            .expect("no solver");
+        assertions::learn(
+            &core,
+            name,
+            &fragment,
+            None,
+            &mut rng_for(1, 0, 0),
+            &mut is_slow,
+            &mut lesson,
+        )
+        .expect("no solver");
         lesson
     };
     let three = together(
-        "(define-fun slow ((s String) (n Int)) Bool \
-         (! (and (> (str.to_int s) 0) (< n 7) (str.contains s \"a\")) :assertions))",
+        "(define-fun slow ((s String) (n Int)) Bool (! (and (> (str.to_int s) 0) (< n 7) \
+         (str.contains s \"a\")) :assertions))",
     );
-    assert!(text(&three).contains("(and (> (str.to_int p0) 0) (< p1 7) (str.contains p0 \"a\"))"), "{}", text(&three));
+    assert!(
+        text(&three).contains("(and (> (str.to_int p0) 0) (< p1 7) (str.contains p0 \"a\"))"),
+        "{}",
+        text(&three)
+    );
     let one = together("(define-fun slow ((n Int)) Bool (< n 7))");
     assert!(one.pattern.is_none() && one.refused.is_empty());
 }
@@ -277,7 +340,8 @@ fn every_place_gets_a_variable_but_one_for_a_regular_expression() {
     let root = core.assertions().next().expect("an assertion");
     let regex = core.terms.arguments(root)[1];
     let mut is_slow = |script: &Script| {
-        let is_of_regex = |command: &Command| matches!(command, Command::Declare(it) if it.sort == Sort::REGLAN);
+        let is_of_regex =
+            |command: &Command| matches!(command, Command::Declare(it) if it.sort == Sort::REGLAN);
         assert!(!script.commands.iter().any(is_of_regex), "no solver reads such a declaration");
         Ok(true)
     };

@@ -1,4 +1,5 @@
-//! The runs of one confirmation: each is delivered when it ends, and none is repeated when a confirmation resumes.
+//! The runs of one confirmation: each is delivered when it ends, and none is repeated when a
+//! confirmation resumes.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -120,8 +121,8 @@ impl<'a> Ledger<'a> {
         Ok(self.enter(step, prover, question, &reply))
     }
 
-    /// The run of this step if it is known, of this solver and with this limit: what was asked of another, or within other
-    /// bounds, answers nothing here.
+    /// The run of this step if it is known, of this solver and with this limit: what was asked of
+    /// another, or within other bounds, answers nothing here.
     fn known(&self, step: Step, prover: &dyn Prover, question: &Question<'_>) -> Option<RunRow> {
         let limit = question.limit.as_secs_f64();
         let is_this = |row: &&RunRow| {
@@ -153,7 +154,13 @@ impl<'a> Ledger<'a> {
         self.runs.into_inner().unwrap_or_else(PoisonError::into_inner).into_values().collect()
     }
 
-    fn enter(&self, step: Step, prover: &dyn Prover, question: &Question<'_>, reply: &Reply) -> RunRow {
+    fn enter(
+        &self,
+        step: Step,
+        prover: &dyn Prover,
+        question: &Question<'_>,
+        reply: &Reply,
+    ) -> RunRow {
         let row = RunRow {
             step,
             solver: prover.name().to_owned(),

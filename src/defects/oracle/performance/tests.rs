@@ -10,7 +10,8 @@ use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::solvers::evaluate::individual::Timed;
 
-const SCRIPT: &str = "(set-logic QF_S)\n(declare-fun x () String)\n(assert (= (str.len x) 2))\n(check-sat)\n";
+const SCRIPT: &str =
+    "(set-logic QF_S)\n(declare-fun x () String)\n(assert (= (str.len x) 2))\n(check-sat)\n";
 const SETTINGS: ConfirmSettings = ConfirmSettings {
     confirm_limit: Duration::from_mins(1),
     search_limit: Duration::from_secs(5),
@@ -53,20 +54,24 @@ impl Prover for Fake {
             return Err(OracleError::Interrupted);
         }
         let (answer, cpu_seconds, output) = (self.answer)(question);
-        let timed = Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 20_000_000 };
+        let timed =
+            Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 20_000_000 };
         let seed = question.seed.map(|seed| format!(" seed={seed}")).unwrap_or_default();
         let command = format!("{}{seed} instance.smt2", self.name);
         Ok(Reply { timed, command, output: output.to_owned() })
     }
 }
 
-const SLOW: Fake = Fake { name: "target", answer: |question| (Answer::Timeout, question.limit.as_secs_f64(), "") };
-const QUICK_SAT: Fake = Fake { name: "reference", answer: |_| (Answer::Sat, 0.012, "sat\n((x \"a\\x0a\"))\n") };
+const SLOW: Fake =
+    Fake { name: "target", answer: |question| (Answer::Timeout, question.limit.as_secs_f64(), "") };
+const QUICK_SAT: Fake =
+    Fake { name: "reference", answer: |_| (Answer::Sat, 0.012, "sat\n((x \"a\\x0a\"))\n") };
 const QUICK_UNSAT: Fake = Fake { name: "reference", answer: |_| (Answer::Unsat, 0.012, "unsat") };
 const SAYS_SAT: Fake = Fake { name: "verifier", answer: |_| (Answer::Sat, 0.5, "sat") };
 const SAYS_UNSAT: Fake = Fake { name: "verifier", answer: |_| (Answer::Unsat, 0.5, "unsat") };
 const SAYS_NOTHING: Fake = Fake { name: "mute", answer: |_| (unknown(), 0.5, "unknown") };
-const CHECKS_ITSELF: Fake = Fake { name: "reference --check-models", answer: |question| (QUICK_SAT.answer)(question) };
+const CHECKS_ITSELF: Fake =
+    Fake { name: "reference --check-models", answer: |question| (QUICK_SAT.answer)(question) };
 
 fn unknown() -> Answer {
     Answer::Unknown(String::new())
@@ -78,20 +83,28 @@ fn script(text: &str) -> Script {
 
 /// The script with an assertion that our evaluator does not decide.
 fn undecided() -> Script {
-    script(
-        &SCRIPT
-            .replace("(check-sat)", "(assert (forall ((y String)) (= (str.++ x y) (str.++ x y \"\"))))\n(check-sat)"),
-    )
+    script(&SCRIPT.replace(
+        "(check-sat)",
+        "(assert (forall ((y String)) (= (str.++ x y) (str.++ x y \"\"))))\n(check-sat)",
+    ))
 }
 
 fn confirm(target: &Fake, reference: &Fake, verifiers: &[&dyn Prover]) -> Verdict {
     confirm_script(&undecided(), target, reference, verifiers)
 }
 
-fn confirm_script(script: &Script, target: &Fake, reference: &Fake, verifiers: &[&dyn Prover]) -> Verdict {
+fn confirm_script(
+    script: &Script,
+    target: &Fake,
+    reference: &Fake,
+    verifiers: &[&dyn Prover],
+) -> Verdict {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(2).build().expect("two threads");
-    let confirmation = Confirmation { target, reference, verifiers, settings: SETTINGS, pool: &pool };
-    confirmation.confirm(script, &[], &|_| {}, &Interrupt::new()).expect("no interrupt, no missing solver")
+    let confirmation =
+        Confirmation { target, reference, verifiers, settings: SETTINGS, pool: &pool };
+    confirmation
+        .confirm(script, &[], &|_| {}, &Interrupt::new())
+        .expect("no interrupt, no missing solver")
 }
 
 fn confirmed(target: &Fake, reference: &Fake, verifiers: &[&dyn Prover]) -> Confirmed {
@@ -111,22 +124,36 @@ fn refused(target: &Fake, reference: &Fake, verifiers: &[&dyn Prover]) -> NotCon
 #[test]
 fn a_slow_target_and_a_quick_reference_with_a_checked_model_are_confirmed() {
     let confirmed = confirmed(&SLOW, &QUICK_SAT, &[&SAYS_NOTHING, &SAYS_SAT]);
-    let Verification::ModelChecked { by, model } = &confirmed.verification else { panic!("{confirmed:?}") };
+    let Verification::ModelChecked { by, model } = &confirmed.verification else {
+        panic!("{confirmed:?}")
+    };
     assert_eq!((by.as_str(), model.values.len()), ("verifier", 1));
     assert_eq!(confirmed.profile.stability, Stability::Stable);
-    let (steps, limits): (Vec<_>, Vec<_>) = confirmed.runs.iter().map(|row| (row.step, row.limit_seconds)).unzip();
-    let expected = [Step::Reference(0), Step::Reference(1), Step::Reference(2), Step::Values, Step::ModelCheck(0)];
+    let (steps, limits): (Vec<_>, Vec<_>) =
+        confirmed.runs.iter().map(|row| (row.step, row.limit_seconds)).unzip();
+    let expected = [
+        Step::Reference(0),
+        Step::Reference(1),
+        Step::Reference(2),
+        Step::Values,
+        Step::ModelCheck(0),
+    ];
     assert_eq!(steps[..5], expected);
     assert_eq!((steps.len(), limits[0], limits[6], limits[9]), (5 + 1 + 3 + 10, 6.0, 60.0, 5.0));
 }
 
 #[test]
 fn a_model_that_holds_by_our_evaluator_needs_no_other_solver() {
-    let Verdict::Confirmed(confirmed) = confirm_script(&script(SCRIPT), &SLOW, &QUICK_SAT, &[]) else {
+    let Verdict::Confirmed(confirmed) = confirm_script(&script(SCRIPT), &SLOW, &QUICK_SAT, &[])
+    else {
         panic!("refused")
     };
-    assert!(matches!(&confirmed.verification, Verification::ModelEvaluated { model } if model.values.len() == 1));
-    let wrong = Fake { name: "reference", answer: |_| (Answer::Sat, 0.012, "sat\n((x \"abc\"))\n") };
+    assert!(matches!(
+        &confirmed.verification,
+        Verification::ModelEvaluated { model } if model.values.len() == 1
+    ));
+    let wrong =
+        Fake { name: "reference", answer: |_| (Answer::Sat, 0.012, "sat\n((x \"abc\"))\n") };
     let Verdict::NotConfirmed(refused) = confirm_script(&script(SCRIPT), &SLOW, &wrong, &[]) else {
         panic!("confirmed")
     };
@@ -154,7 +181,10 @@ fn a_contradicted_answer_is_kept_as_evidence_and_costs_the_target_nothing() {
     assert_eq!(refused.reason, Reason::Contradicted);
     let found = &refused.contradictions[0];
     assert!(found.model.is_some());
-    assert_eq!((&found.claim.solver[..], &found.counterclaim.solver[..]), ("reference", "verifier"));
+    assert_eq!(
+        (&found.claim.solver[..], &found.counterclaim.solver[..]),
+        ("reference", "verifier")
+    );
     assert!(refused.runs.iter().all(|row| row.solver != "target"));
 }
 
@@ -184,18 +214,29 @@ fn seeds_decide_between_stable_sensitive_and_giving_up() {
         },
     };
     let profile = confirmed(&sensitive, &QUICK_SAT, &[&SAYS_SAT]).profile;
-    assert_eq!((profile.slow, profile.answered, profile.stability), (8, 2, Stability::SeedSensitive));
+    assert_eq!(
+        (profile.slow, profile.answered, profile.stability),
+        (8, 2, Stability::SeedSensitive)
+    );
     let gives_up = Fake { name: "target", answer: |_| (unknown(), 0.02, "unknown") };
     let confirmed = confirmed(&gives_up, &QUICK_SAT, &[&SAYS_SAT]);
-    assert_eq!((confirmed.failing, confirmed.profile.stability), (Failing::GivesUp, Stability::GivesUp));
+    assert_eq!(
+        (confirmed.failing, confirmed.profile.stability),
+        (Failing::GivesUp, Stability::GivesUp)
+    );
 }
 
 #[test]
 fn an_interrupted_confirmation_resumes_without_repeating_runs() {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("a thread");
     let verifiers: [&dyn Prover; 1] = [&SAYS_SAT];
-    let confirmation =
-        Confirmation { target: &SLOW, reference: &QUICK_SAT, verifiers: &verifiers, settings: SETTINGS, pool: &pool };
+    let confirmation = Confirmation {
+        target: &SLOW,
+        reference: &QUICK_SAT,
+        verifiers: &verifiers,
+        settings: SETTINGS,
+        pool: &pool,
+    };
     let (interrupt, delivered) = (Interrupt::new(), Mutex::new(Vec::new()));
     let keep = |row: &RunRow| {
         let mut rows = delivered.lock().expect("no panics");
@@ -208,8 +249,12 @@ fn an_interrupted_confirmation_resumes_without_repeating_runs() {
     assert!(matches!(first, Err(OracleError::Interrupted)));
     let known = delivered.lock().expect("no panics").clone();
     let again = Mutex::new(0);
-    let second =
-        confirmation.confirm(&undecided(), &known, &|_| *again.lock().expect("no panics") += 1, &Interrupt::new());
+    let second = confirmation.confirm(
+        &undecided(),
+        &known,
+        &|_| *again.lock().expect("no panics") += 1,
+        &Interrupt::new(),
+    );
     let Ok(Verdict::Confirmed(confirmed)) = second else { panic!("{second:?}") };
     assert_eq!(known.len() + *again.lock().expect("no panics"), confirmed.runs.len());
 }
@@ -218,7 +263,8 @@ fn an_interrupted_confirmation_resumes_without_repeating_runs() {
 fn a_report_is_ready_to_paste() {
     let confirmed = confirmed(&SLOW, &QUICK_SAT, &[&SAYS_SAT]);
     let instance = Instance { dialect: "smtlib-2.5".into(), text: SCRIPT.into() };
-    let other = Instance { dialect: "smtlib-2.6".into(), text: SCRIPT.replace("QF_S)", "QF_SLIA)") };
+    let other =
+        Instance { dialect: "smtlib-2.6".into(), text: SCRIPT.replace("QF_S)", "QF_SLIA)") };
     let machine = Machine { processor: "a processor".into(), cores: 2, system: "a system".into() };
     let inputs = Inputs { for_target: instance, for_reference: other, machine };
     insta::assert_snapshot!(markdown(&confirmed, &inputs, None));

@@ -21,7 +21,8 @@ use crate::support::shell::quote;
 pub struct InstalledProver {
     name: String,
     solver: Solver,
-    /// The same with a fork server, once somebody has asked for it; `None` inside if it can have none.
+    /// The same with a fork server, once somebody has asked for it; `None` inside if it can have
+    /// none.
     served: OnceLock<Option<Arc<InstalledProver>>>,
 }
 
@@ -31,7 +32,8 @@ impl InstalledProver {
         InstalledProver { name: solver.label(), solver, served: OnceLock::new() }
     }
 
-    /// The same, where these are messages of its crashes too, and outputs with those texts say nothing.
+    /// The same, where these are messages of its crashes too, and outputs with those texts say
+    /// nothing.
     #[must_use]
     pub fn with_texts(mut self, crashes: &[String], ignores: &[String]) -> Self {
         self.solver.profile.crashes.extend_from_slice(crashes);
@@ -43,9 +45,9 @@ impl InstalledProver {
     pub(crate) fn screening(&self, interrupt: &Interrupt) -> &InstalledProver {
         let served = || {
             let solver = self.solver.for_screening(interrupt);
-            solver
-                .is_served()
-                .then(|| Arc::new(InstalledProver { served: None.into(), ..InstalledProver::new(solver) }))
+            solver.is_served().then(|| {
+                Arc::new(InstalledProver { served: None.into(), ..InstalledProver::new(solver) })
+            })
         };
         self.served.get_or_init(served).as_deref().unwrap_or(self)
     }
@@ -55,14 +57,15 @@ impl InstalledProver {
         &self.solver
     }
 
-    /// The command line as a reader can repeat it: the program's name, or the path of one that the user has somewhere, and the
-    /// instance as `instance.smt2`.
+    /// The command line as a reader can repeat it: the program's name, or the path of one that the
+    /// user has somewhere, and the instance as `instance.smt2`.
     fn command_line(&self, text: &str, options: RunOptions) -> String {
         let command = self.solver.command_for(text, Path::new("instance.smt2"), options);
         let is_the_users = matches!(self.solver.profile.source, Source::Path { .. });
         let name = command.program.file_name().filter(|_| !is_the_users);
         let program = name.unwrap_or(command.program.as_os_str());
-        let words = std::iter::once(program).chain(command.arguments.iter().map(std::ffi::OsString::as_os_str));
+        let words = std::iter::once(program)
+            .chain(command.arguments.iter().map(std::ffi::OsString::as_os_str));
         words.map(|word| quote(&word.to_string_lossy())).collect::<Vec<_>>().join(" ")
     }
 }
@@ -104,8 +107,11 @@ impl Prover for InstalledProver {
             return one_by_one(self, scripts, limit, interrupt);
         };
         let mut answers: Vec<Option<Answer>> = vec![None; scripts.len()];
-        let (answer, run) =
-            self.solver.solve(&texts.join("(reset)\n"), &Limits::cpu(limit.as_secs_f64()), interrupt)?;
+        let (answer, run) = self.solver.solve(
+            &texts.join("(reset)\n"),
+            &Limits::cpu(limit.as_secs_f64()),
+            interrupt,
+        )?;
         if answer == Answer::Interrupted {
             return Err(OracleError::Interrupted);
         }
@@ -129,9 +135,12 @@ impl Prover for InstalledProver {
         let own_options_away = without_own_options(script);
         let mut refusal = None;
         // The more the solver may refuse the earlier: what is refused takes no time.
-        for (script, plain) in std::iter::once((script, false)).chain(own_options_away.iter().map(|it| (it, true))) {
+        for (script, plain) in
+            std::iter::once((script, false)).chain(own_options_away.iter().map(|it| (it, true)))
+        {
             let asking = self.asking_for_model(script).map(|asking| (asking, Additions::Model));
-            for (script, additions) in asking.into_iter().chain([(script.clone(), Additions::None)]) {
+            for (script, additions) in asking.into_iter().chain([(script.clone(), Additions::None)])
+            {
                 let question = Question { script: &script, seed: None, limit, check_model: false };
                 let reply = self.run(&question, additions, interrupt)?;
                 let form = Form { plain, model: additions == Additions::Model };
@@ -139,7 +148,8 @@ impl Prover for InstalledProver {
                     if let Some(ModelReply { reply: Reply { timed, .. }, .. }) = &refusal {
                         let why = timed.answer.detail().splitn(2, ": ").last().unwrap_or_default();
                         crate::support::note::once(&format!(
-                            "{} runs without the script's options and tactics, which it refuses: {why}",
+                            "{} runs without the script's options and tactics, which it refuses: \
+                             {why}",
                             self.name
                         ));
                     }
@@ -153,7 +163,8 @@ impl Prover for InstalledProver {
         if let Some(refusal) = refusal {
             return Ok(refusal);
         }
-        let reply = self.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        let reply =
+            self.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
         Ok(ModelReply { reply, form: Form::default() })
     }
 
@@ -189,7 +200,12 @@ enum Additions {
 }
 
 impl InstalledProver {
-    fn run(&self, question: &Question<'_>, additions: Additions, interrupt: &Interrupt) -> Result<Reply, OracleError> {
+    fn run(
+        &self,
+        question: &Question<'_>,
+        additions: Additions,
+        interrupt: &Interrupt,
+    ) -> Result<Reply, OracleError> {
         let Question { seed, check_model, script, limit } = *question;
         let incremental = script.is_incremental();
         let model = additions == Additions::Model;
@@ -201,7 +217,8 @@ impl InstalledProver {
         let text = match text {
             Ok(text) => text,
             Err(answer) => {
-                let timed = Timed { answer, cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 };
+                let timed =
+                    Timed { answer, cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 };
                 return Ok(Reply { timed, command, output: String::new() });
             }
         };
@@ -215,6 +232,10 @@ impl InstalledProver {
             .then(|| Answer::before_refusal(&run, &self.solver.profile.crashes))
             .flatten();
         let (answer, output) = stands.unwrap_or_else(|| (answer, run.stdout_text()));
-        Ok(Reply { timed: Timed::of(self.solver.within_own_limit(answer, &text, &run), &run), command, output })
+        Ok(Reply {
+            timed: Timed::of(self.solver.within_own_limit(answer, &text, &run), &run),
+            command,
+            output,
+        })
     }
 }

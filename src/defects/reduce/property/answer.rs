@@ -17,7 +17,8 @@ use crate::solvers::solver::process::Interrupt;
 /// Which answer stays.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Keeps {
-    /// `sat`, `unsat`, `unknown`, whatever it is; and that of the reference, if it solved the input.
+    /// `sat`, `unsat`, `unknown`, whatever it is; and that of the reference, if it solved the
+    /// input.
     Result,
     /// A crash with the same message, numbers aside.
     Crash,
@@ -30,8 +31,8 @@ pub enum Keeps {
 pub enum RunLimit {
     /// So much.
     Of(Duration),
-    /// As much as the input's crash takes, and [`CRASH_MARGIN`] more (`DeltaSMT`'s paper, section 3.1): crashes come soon, so
-    /// that a candidate that runs on has lost the crash.
+    /// As much as the input's crash takes, and [`CRASH_MARGIN`] more (`DeltaSMT`'s paper, section
+    /// 3.1): crashes come soon, so that a candidate that runs on has lost the crash.
     AboveCrash,
 }
 
@@ -53,9 +54,9 @@ impl RunLimit {
     fn of_candidates(self, seconds: f64) -> Duration {
         match self {
             RunLimit::Of(limit) => limit,
-            RunLimit::AboveCrash => {
-                Duration::try_from_secs_f64(seconds).unwrap_or(CRASH_PATIENCE).saturating_add(CRASH_MARGIN)
-            }
+            RunLimit::AboveCrash => Duration::try_from_secs_f64(seconds)
+                .unwrap_or(CRASH_PATIENCE)
+                .saturating_add(CRASH_MARGIN),
         }
     }
 }
@@ -79,14 +80,15 @@ pub struct KeptAnswer<'a> {
     limit: Duration,
     meter: &'a Meter,
     prescreen: Prescreen,
-    /// The limit of the candidates of a large query, which follows the last that had the property. Without an axiom that it needs,
-    /// a solver tends to instantiate the others until it is stopped.
+    /// The limit of the candidates of a large query, which follows the last that had the property.
+    /// Without an axiom that it needs, a solver tends to instantiate the others until it is
+    /// stopped.
     quick_limit: Option<Mutex<Duration>>,
 }
 
 impl<'a> KeptAnswer<'a> {
-    /// Asks the solvers about the input, and keeps what they say; `limit` is each run's CPU time. `Err` inside says
-    /// what the target answers instead of what is to be kept.
+    /// Asks the solvers about the input, and keeps what they say; `limit` is each run's CPU time.
+    /// `Err` inside says what the target answers instead of what is to be kept.
     ///
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
@@ -119,23 +121,37 @@ impl<'a> KeptAnswer<'a> {
             .transpose()?
             .unwrap_or_default()
             .0;
-        unsettled.quick_limit = (keeps == Keeps::Result && has_many_assertions(script)).then(|| unsettled.limit.into());
+        unsettled.quick_limit =
+            (keeps == Keeps::Result && has_many_assertions(script)).then(|| unsettled.limit.into());
         unsettled.query = telling_query(&answers, &others);
-        let answer =
-            answers.get(unsettled.query).cloned().unwrap_or_else(|| Answer::Rejected(format!("the script {NO_QUERY}")));
+        let answer = answers
+            .get(unsettled.query)
+            .cloned()
+            .unwrap_or_else(|| Answer::Rejected(format!("the script {NO_QUERY}")));
         let other = others.get(unsettled.query).cloned();
-        let (ignored, kept_reference) =
-            (other.clone().filter(|it| !it.is_solved()), reference.zip(other.filter(Answer::is_solved)));
+        let (ignored, kept_reference) = (
+            other.clone().filter(|it| !it.is_solved()),
+            reference.zip(other.filter(Answer::is_solved)),
+        );
         let kept = match keeps {
             Keeps::Result => matches!(answer, Answer::Sat | Answer::Unsat | Answer::Unknown(_)),
             Keeps::Crash => matches!(answer, Answer::Crash(_)),
             Keeps::InvalidModel => matches!(answer, Answer::InvalidModel(_)),
         };
-        Ok(if kept { Ok(KeptAnswer { reference: kept_reference, ignored, answer, ..unsettled }) } else { Err(answer) })
+        Ok(if kept {
+            Ok(KeptAnswer { reference: kept_reference, ignored, answer, ..unsettled })
+        } else {
+            Err(answer)
+        })
     }
 
     /// The property that `target` crashes with this message; `limit` is each run's CPU time.
-    pub fn crash(target: &'a dyn Prover, message: String, limit: Duration, meter: &'a Meter) -> Self {
+    pub fn crash(
+        target: &'a dyn Prover,
+        message: String,
+        limit: Duration,
+        meter: &'a Meter,
+    ) -> Self {
         let (keeps, answer) = (Keeps::Crash, Answer::Crash(message));
         KeptAnswer {
             target,
@@ -181,7 +197,8 @@ impl<'a> KeptAnswer<'a> {
         self.query
     }
 
-    /// The answer to each query, or that of the whole run if a failure is kept; and the CPU seconds.
+    /// The answer to each query, or that of the whole run if a failure is kept; and the CPU
+    /// seconds.
     fn ask(
         &self,
         prover: &dyn Prover,
@@ -193,7 +210,11 @@ impl<'a> KeptAnswer<'a> {
         let reply = prover.ask(&Question { script, seed: None, limit, check_model }, interrupt)?;
         self.meter.add(&reply.timed, ran_out(&reply.timed, limit));
         Ok((
-            if self.keeps == Keeps::Result { reply.answers(script) } else { vec![reply.timed.answer] },
+            if self.keeps == Keeps::Result {
+                reply.answers(script)
+            } else {
+                vec![reply.timed.answer]
+            },
             reply.timed.cpu_seconds,
         ))
     }
@@ -205,7 +226,8 @@ impl<'a> KeptAnswer<'a> {
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Judgement, OracleError> {
-        let (answers, mut seconds) = self.ask(rigour.prover(self.target, interrupt), script, limit, interrupt)?;
+        let (answers, mut seconds) =
+            self.ask(rigour.prover(self.target, interrupt), script, limit, interrupt)?;
         if !answers.iter().any(|answer| alike(answer, &self.answer)) {
             return Ok(if answers.last().is_some_and(Answer::is_solved) {
                 Judgement::TargetAnswers
@@ -214,8 +236,13 @@ impl<'a> KeptAnswer<'a> {
             });
         }
         if let Some((reference, kept)) = &self.reference {
-            let (others, theirs) = self.ask(rigour.prover(*reference, interrupt), script, limit, interrupt)?;
-            if !answers.iter().zip(&others).any(|(answer, other)| alike(answer, &self.answer) && other == kept) {
+            let (others, theirs) =
+                self.ask(rigour.prover(*reference, interrupt), script, limit, interrupt)?;
+            if !answers
+                .iter()
+                .zip(&others)
+                .any(|(answer, other)| alike(answer, &self.answer) && other == kept)
+            {
                 return Ok(Judgement::Fails);
             }
             seconds = seconds.max(theirs);
@@ -232,8 +259,16 @@ impl<'a> KeptAnswer<'a> {
 }
 
 impl Property for KeptAnswer<'_> {
-    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
-        let said = self.reference.iter().map(|(solver, answer)| (*solver, answer)).chain([(self.target, &self.answer)]);
+    fn unsat_core(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<usize>, OracleError> {
+        let said = self
+            .reference
+            .iter()
+            .map(|(solver, answer)| (*solver, answer))
+            .chain([(self.target, &self.answer)]);
         self.meter.unsat_core(
             said.filter(|(_, answer)| **answer == Answer::Unsat).map(|(solver, _)| solver),
             script,
@@ -242,13 +277,21 @@ impl Property for KeptAnswer<'_> {
         )
     }
 
-    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
-        let limit = self.quick_limit().filter(|_| rigour == Rigour::Look).map_or(self.limit, |it| *it);
+    fn judge(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Judgement, OracleError> {
+        let limit =
+            self.quick_limit().filter(|_| rigour == Rigour::Look).map_or(self.limit, |it| *it);
         // A fork server saves little of a long run, and doubles it where the candidate is accepted.
         if self.quick_limit.is_some() && limit > 3 * QUICK_MARGIN {
             return self.judge_once(script, Rigour::Whole, limit, interrupt);
         }
-        self.prescreen.judge(self.target, rigour, interrupt, |rigour| self.judge_once(script, rigour, limit, interrupt))
+        self.prescreen.judge(self.target, rigour, interrupt, |rigour| {
+            self.judge_once(script, rigour, limit, interrupt)
+        })
     }
 }
 
@@ -260,13 +303,17 @@ fn alike(one: &Answer, other: &Answer) -> bool {
     }
 }
 
-/// The first query on which the solvers contradict each other, else one that only the reference decides, else one that the
-/// target leaves open, else the last.
+/// The first query on which the solvers contradict each other, else one that only the reference
+/// decides, else one that the target leaves open, else the last.
 fn telling_query(target: &[Answer], reference: &[Answer]) -> usize {
-    let differs =
-        |query: &usize| reference.get(*query).is_some_and(|other| other.is_solved() && *other != target[*query]);
-    let differing = (0..target.len()).filter(differs).min_by_key(|&query| !target[query].is_solved());
-    differing.or_else(|| target.iter().position(|answer| !answer.is_solved())).unwrap_or(target.len().saturating_sub(1))
+    let differs = |query: &usize| {
+        reference.get(*query).is_some_and(|other| other.is_solved() && *other != target[*query])
+    };
+    let differing =
+        (0..target.len()).filter(differs).min_by_key(|&query| !target[query].is_solved());
+    differing
+        .or_else(|| target.iter().position(|answer| !answer.is_solved()))
+        .unwrap_or(target.len().saturating_sub(1))
 }
 
 #[cfg(test)]
@@ -299,22 +346,27 @@ mod tests {
         fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
             self.0.lock().expect("one thread").push(question.limit);
             let enough = question.limit >= Duration::from_secs(7);
-            let answer = if enough { Answer::Crash("signal 11".to_owned()) } else { Answer::Timeout };
+            let answer =
+                if enough { Answer::Crash("signal 11".to_owned()) } else { Answer::Timeout };
             let cpu_seconds = question.limit.as_secs_f64().min(7.0);
-            let timed = Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 0 };
+            let timed =
+                Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 0 };
             Ok(Reply { timed, command: String::new(), output: String::new() })
         }
     }
 
     #[test]
     fn runs_have_the_time_of_the_crash_and_a_few_seconds_unless_somebody_says_otherwise() {
-        let script = parse("(assert true)(check-sat)", "test", &ParseOptions::default()).expect("a script");
+        let script =
+            parse("(assert true)(check-sat)", "test", &ParseOptions::default()).expect("a script");
         let (meter, interrupt) = (Meter::default(), Interrupt::new());
         let kept = |fragile: &Fragile, limit| {
-            let kept = KeptAnswer::of(&script, Keeps::Crash, (fragile, None), limit, &meter, &interrupt);
+            let kept =
+                KeptAnswer::of(&script, Keeps::Crash, (fragile, None), limit, &meter, &interrupt);
             let kept = kept.expect("nothing is run");
-            let judged =
-                kept.as_ref().map(|kept| kept.judge(&script, Rigour::Look, &interrupt).expect("nothing is run"));
+            let judged = kept
+                .as_ref()
+                .map(|kept| kept.judge(&script, Rigour::Look, &interrupt).expect("nothing is run"));
             let said = (kept.as_ref().map(|kept| (kept.limit(), kept.seconds())).ok(), judged.ok());
             (said, fragile.0.lock().expect("one thread").clone())
         };
@@ -328,7 +380,11 @@ mod tests {
             kept(&Fragile::default(), RunLimit::Of(eight)),
             ((Some((eight, 7.0)), Some(Judgement::Holds)), vec![eight, eight])
         );
-        assert_eq!(kept(&Fragile::default(), RunLimit::Of(Duration::from_secs(5))).0, (None, None), "no crash");
+        assert_eq!(
+            kept(&Fragile::default(), RunLimit::Of(Duration::from_secs(5))).0,
+            (None, None),
+            "no crash"
+        );
     }
 
     #[test]

@@ -43,8 +43,9 @@ enum Ending {
 }
 
 impl<'a> ExitCode<'a> {
-    /// Runs `command` on the input, as a line of the shell with the file's name at its end (or at `{}`), and keeps how
-    /// it ends. The file is written in `dialect`; `limit` is a run's CPU time, of all that it starts together.
+    /// Runs `command` on the input, as a line of the shell with the file's name at its end (or at
+    /// `{}`), and keeps how it ends. The file is written in `dialect`; `limit` is a run's CPU time,
+    /// of all that it starts together.
     ///
     /// # Errors
     /// [`OracleError`] if the command could not be started, or the user interrupted.
@@ -57,16 +58,23 @@ impl<'a> ExitCode<'a> {
         interrupt: &Interrupt,
     ) -> Result<Self, OracleError> {
         let shell = find_program("sh")?;
-        let mut property =
-            ExitCode { shell, command: command.to_owned(), dialect, limit, meter, kept: None, said: String::new() };
+        let mut property = ExitCode {
+            shell,
+            command: command.to_owned(),
+            dialect,
+            limit,
+            meter,
+            kept: None,
+            said: String::new(),
+        };
         if let Some((ending, said)) = property.ending(script, interrupt)? {
             (property.kept, property.said) = (Some(ending), said);
         }
         Ok(property)
     }
 
-    /// Whether the command's end for the input says anything: the shell found the command and could run it (it ends with
-    /// 127 and 126 otherwise), and the dialect can write the input.
+    /// Whether the command's end for the input says anything: the shell found the command and could
+    /// run it (it ends with 127 and 126 otherwise), and the dialect can write the input.
     pub fn is_usable(&self) -> bool {
         !matches!(self.kept, None | Some(Ending::Exit(Exit::Code(126 | 127))))
     }
@@ -78,7 +86,9 @@ impl<'a> ExitCode<'a> {
             Some(Ending::Exit(Exit::Code(126))) => "the shell cannot run it".to_owned(),
             Some(Ending::Exit(Exit::Code(code))) => format!("exit code {code}"),
             Some(Ending::Exit(Exit::Signal(signal))) => format!("signal {signal}"),
-            Some(Ending::OutOfTime) => format!("no end within {} s of CPU time", self.limit.as_secs_f64()),
+            Some(Ending::OutOfTime) => {
+                format!("no end within {} s of CPU time", self.limit.as_secs_f64())
+            }
             None => "the input cannot be written in this dialect".to_owned(),
         }
     }
@@ -88,14 +98,22 @@ impl<'a> ExitCode<'a> {
         self.said.lines().take(SAID_LINES).collect::<Vec<_>>().join("\n")
     }
 
-    /// How the command ends for a script, and what it says on standard error; `None` if the dialect cannot write the
-    /// script.
-    fn ending(&self, script: &Script, interrupt: &Interrupt) -> Result<Option<(Ending, String)>, OracleError> {
-        let Ok(text) = printer::print(script, self.dialect, &PrintOptions::default()) else { return Ok(None) };
+    /// How the command ends for a script, and what it says on standard error; `None` if the dialect
+    /// cannot write the script.
+    fn ending(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Option<(Ending, String)>, OracleError> {
+        let Ok(text) = printer::print(script, self.dialect, &PrintOptions::default()) else {
+            return Ok(None);
+        };
         let scratch = Scratch::new()?;
         let instance = scratch.path().join(INSTANCE);
-        fs::write(&instance, text)
-            .map_err(|source| ProcessError::Scratch { folder: scratch.path().to_owned(), source })?;
+        fs::write(&instance, text).map_err(|source| ProcessError::Scratch {
+            folder: scratch.path().to_owned(),
+            source,
+        })?;
         let path = crate::support::shell::quote(&instance.display().to_string());
         let line = if self.command.contains(PLACE) {
             self.command.replace(PLACE, &path)
@@ -119,8 +137,17 @@ fn timed(run: &Run) -> Timed {
 }
 
 impl Property for ExitCode<'_> {
-    fn judge(&self, script: &Script, _: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+    fn judge(
+        &self,
+        script: &Script,
+        _: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Judgement, OracleError> {
         let ending = self.ending(script, interrupt)?.map(|(ending, _)| ending);
-        Ok(if ending.is_some() && ending == self.kept { Judgement::Holds } else { Judgement::Fails })
+        Ok(if ending.is_some() && ending == self.kept {
+            Judgement::Holds
+        } else {
+            Judgement::Fails
+        })
     }
 }

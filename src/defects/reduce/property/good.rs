@@ -1,4 +1,5 @@
-//! Another property, while a good version still answers. Without it a regression may be reduced to an older defect.
+//! Another property, while a good version still answers. Without it a regression may be reduced to
+//! an older defect.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -10,7 +11,8 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::process::Interrupt;
 
-/// A quick check gives the good version so many times what the input took, and the least time at least.
+/// A quick check gives the good version so many times what the input took, and the least time at
+/// least.
 const PATIENCE: f64 = 3.0;
 const LEAST_TIME: Duration = Duration::from_millis(250);
 
@@ -35,28 +37,53 @@ impl<'a> StillGood<'a> {
         meter: &'a Meter,
         interrupt: &Interrupt,
     ) -> Result<Result<Self, Timed>, OracleError> {
-        let timed = good.ask(&Question { script: input, seed: None, limit, check_model: false }, interrupt)?.timed;
+        let timed = good
+            .ask(&Question { script: input, seed: None, limit, check_model: false }, interrupt)?
+            .timed;
         meter.add(&timed, false);
-        let quick_limit = Duration::from_secs_f64(PATIENCE * timed.cpu_seconds).max(LEAST_TIME).min(limit);
+        let quick_limit =
+            Duration::from_secs_f64(PATIENCE * timed.cpu_seconds).max(LEAST_TIME).min(limit);
         let (is_always_asked, has_just_failed) = ((quick_limit <= LEAST_TIME).into(), false.into());
-        let kept = StillGood { property, good, limit, quick_limit, meter, is_always_asked, has_just_failed };
+        let kept = StillGood {
+            property,
+            good,
+            limit,
+            quick_limit,
+            meter,
+            is_always_asked,
+            has_just_failed,
+        };
         Ok(if timed.answer.is_solved() { Ok(kept) } else { Err(timed) })
     }
 }
 
 impl Property for StillGood<'_> {
-    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+    fn unsat_core(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<usize>, OracleError> {
         self.property.unsat_core(script, interrupt)
     }
 
-    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+    fn judge(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Judgement, OracleError> {
         self.has_just_failed.store(false, Ordering::Relaxed);
         let judgement = self.property.judge(script, rigour, interrupt)?;
-        if judgement != Judgement::Holds || (rigour == Rigour::Look && !self.is_always_asked.load(Ordering::Relaxed)) {
+        if judgement != Judgement::Holds
+            || (rigour == Rigour::Look && !self.is_always_asked.load(Ordering::Relaxed))
+        {
             return Ok(judgement);
         }
         let limit = if rigour == Rigour::Look { self.quick_limit } else { self.limit };
-        let timed = self.good.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?.timed;
+        let timed = self
+            .good
+            .ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?
+            .timed;
         self.meter.add(&timed, false);
         self.has_just_failed.store(!timed.answer.is_solved(), Ordering::Relaxed);
         Ok(if timed.answer.is_solved() { Judgement::Holds } else { Judgement::Fails })

@@ -1,4 +1,5 @@
-//! `result` with trusted solvers: all of these agree, and the target says the opposite (`DeltaSMT`'s paper, section 4).
+//! `result` with trusted solvers: all of these agree, and the target says the opposite
+//! (`DeltaSMT`'s paper, section 4).
 
 use std::time::Duration;
 
@@ -11,8 +12,9 @@ use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 
-/// The property that the target contradicts solvers that are trusted, and agree. Which of `sat` and `unsat` they say may
-/// change while the script shrinks, as in the paper, unless a status is to be kept.
+/// The property that the target contradicts solvers that are trusted, and agree. Which of `sat` and
+/// `unsat` they say may change while the script shrinks, as in the paper, unless a status is to be
+/// kept.
 #[derive(Debug)]
 pub struct Opposed<'a> {
     target: &'a dyn Prover,
@@ -25,9 +27,14 @@ pub struct Opposed<'a> {
 }
 
 impl<'a> Opposed<'a> {
-    /// The property that `target` says the opposite of what all of `trusted`, one solver or more, say. `limit` is each
-    /// run's CPU time.
-    pub fn new(target: &'a dyn Prover, trusted: Vec<&'a dyn Prover>, limit: Duration, meter: &'a Meter) -> Self {
+    /// The property that `target` says the opposite of what all of `trusted`, one solver or more,
+    /// say. `limit` is each run's CPU time.
+    pub fn new(
+        target: &'a dyn Prover,
+        trusted: Vec<&'a dyn Prover>,
+        limit: Duration,
+        meter: &'a Meter,
+    ) -> Self {
         Opposed { target, trusted, status: None, limit, meter, prescreen: Prescreen::default() }
     }
 
@@ -37,12 +44,17 @@ impl<'a> Opposed<'a> {
         Opposed { status, ..self }
     }
 
-    /// What the trusted solvers say of `script`, if they agree and the target contradicts them; else why they do not. They
-    /// are asked one after the other, the target first, until one shows that the property does not hold.
+    /// What the trusted solvers say of `script`, if they agree and the target contradicts them;
+    /// else why they do not. They are asked one after the other, the target first, until one shows
+    /// that the property does not hold.
     ///
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
-    pub fn truth(&self, script: &Script, interrupt: &Interrupt) -> Result<Result<Answer, String>, OracleError> {
+    pub fn truth(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Result<Answer, String>, OracleError> {
         Ok(self.truth_by(Rigour::Whole, script, interrupt)?.map(|(_, truth)| truth))
     }
 
@@ -54,7 +66,8 @@ impl<'a> Opposed<'a> {
         interrupt: &Interrupt,
     ) -> Result<Result<(usize, Answer), String>, OracleError> {
         let said = self.ask(rigour.prover(self.target, interrupt), script, interrupt)?;
-        let opposite = |answer: &Answer| if *answer == Answer::Sat { Answer::Unsat } else { Answer::Sat };
+        let opposite =
+            |answer: &Answer| if *answer == Answer::Sat { Answer::Unsat } else { Answer::Sat };
         let mut wrong: Vec<(usize, Answer)> = said
             .iter()
             .enumerate()
@@ -71,18 +84,33 @@ impl<'a> Opposed<'a> {
             wrong.retain(|(query, truth)| answers[*query] == *truth);
             other = format!(", and {} {}", trusted.name(), listed(&answers));
         }
-        Ok(wrong.into_iter().next().ok_or_else(|| format!("{} answers {}{other}", self.target.name(), listed(&said))))
+        Ok(wrong
+            .into_iter()
+            .next()
+            .ok_or_else(|| format!("{} answers {}{other}", self.target.name(), listed(&said))))
     }
 
-    fn ask(&self, prover: &dyn Prover, script: &Script, interrupt: &Interrupt) -> Result<Vec<Answer>, OracleError> {
-        let reply = prover.ask(&Question { script, seed: None, limit: self.limit, check_model: false }, interrupt)?;
+    fn ask(
+        &self,
+        prover: &dyn Prover,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<Answer>, OracleError> {
+        let reply = prover.ask(
+            &Question { script, seed: None, limit: self.limit, check_model: false },
+            interrupt,
+        )?;
         self.meter.add(&reply.timed, ran_out(&reply.timed, self.limit));
         Ok(reply.answers(script))
     }
 }
 
 impl Property for Opposed<'_> {
-    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+    fn unsat_core(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<usize>, OracleError> {
         self.meter.unsat_core(
             self.trusted.first().copied().into_iter().chain([self.target]),
             script,
@@ -91,9 +119,18 @@ impl Property for Opposed<'_> {
         )
     }
 
-    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+    fn judge(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Judgement, OracleError> {
         self.prescreen.judge(self.target, rigour, interrupt, |rigour| {
-            Ok(if self.truth_by(rigour, script, interrupt)?.is_ok() { Judgement::Holds } else { Judgement::Fails })
+            Ok(if self.truth_by(rigour, script, interrupt)?.is_ok() {
+                Judgement::Holds
+            } else {
+                Judgement::Fails
+            })
         })
     }
 }
@@ -117,7 +154,10 @@ mod tests {
         _ => Answer::Sat,
     });
     const RIGHT: Scripted =
-        Scripted::new("right", |text| if text.contains("(< x x)") { Answer::Unsat } else { Answer::Sat });
+        Scripted::new(
+            "right",
+            |text| if text.contains("(< x x)") { Answer::Unsat } else { Answer::Sat },
+        );
     const TIRED: Scripted = Scripted::new("tired", |text| match text {
         _ if text.contains('+') => Answer::Timeout,
         _ if text.contains("(< x x)") => Answer::Unsat,
@@ -126,9 +166,12 @@ mod tests {
 
     fn truth(assertion: &str, status: Option<Answer>) -> Result<Answer, String> {
         let (meter, limit) = (Meter::default(), Duration::from_secs(2));
-        let property = Opposed::new(&WRONG, vec![&RIGHT, &TIRED], limit, &meter).with_status(status);
+        let property =
+            Opposed::new(&WRONG, vec![&RIGHT, &TIRED], limit, &meter).with_status(status);
         let truth = property.truth(&script(assertion), &Interrupt::new()).expect("nothing is run");
-        let judged = property.judge(&script(assertion), Rigour::Look, &Interrupt::new()).expect("nothing is run");
+        let judged = property
+            .judge(&script(assertion), Rigour::Look, &Interrupt::new())
+            .expect("nothing is run");
         assert_eq!(judged == Judgement::Holds, truth.is_ok(), "{assertion}");
         truth
     }
@@ -139,7 +182,8 @@ mod tests {
         assert_eq!(truth("(<= x x)", None), Ok(Answer::Sat), "either way round");
         assert_eq!(truth("(= x 1)", None), Err("wrong answers sat, and right sat".into()));
         assert_eq!(truth("(< (mod x 2) 1)", None), Err("wrong answers unknown (mod)".into()));
-        let tired = truth("(and (< x x) (= (+ x 1) 2))", None).expect_err("one of them does not know");
+        let tired =
+            truth("(and (< x x) (= (+ x 1) 2))", None).expect_err("one of them does not know");
         assert!(tired.starts_with("wrong answers sat, and tired timeout"), "{tired}");
     }
 

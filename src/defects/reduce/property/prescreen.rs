@@ -1,4 +1,5 @@
-//! Lets fork servers reject candidates of a property that has no milestones. Only new processes accept one.
+//! Lets fork servers reject candidates of a property that has no milestones. Only new processes
+//! accept one.
 
 use std::sync::OnceLock;
 
@@ -7,12 +8,14 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::Prover;
 use crate::solvers::solver::process::Interrupt;
 
-/// Whether fork servers show the property, once a script that has it was tried on them. A crash may depend on the process.
+/// Whether fork servers show the property, once a script that has it was tried on them. A crash may
+/// depend on the process.
 #[derive(Debug, Default)]
 pub(crate) struct Prescreen(OnceLock<bool>);
 
 impl Prescreen {
-    /// The judgement of new processes, unless a look fails on fork servers. `judge` asks [`Rigour::prover`] of each solver.
+    /// The judgement of new processes, unless a look fails on fork servers. `judge` asks
+    /// [`Rigour::prover`] of each solver.
     pub(crate) fn judge(
         &self,
         target: &dyn Prover,
@@ -28,7 +31,8 @@ impl Prescreen {
         }
         let judgement = judge(Rigour::Whole)?;
         if judgement == Judgement::Holds && self.0.get().is_none() {
-            let shows = target.for_screening(interrupt).is_some() && judge(Rigour::Look)? == Judgement::Holds;
+            let shows = target.for_screening(interrupt).is_some()
+                && judge(Rigour::Look)? == Judgement::Holds;
             self.0.get_or_init(|| shows);
         }
         Ok(judgement)

@@ -1,8 +1,8 @@
 //! `slow`: the target gives no answer within the limit, the reference does at once.
 //!
-//! Looks run the target under a small part of the limit, since nearly every script that uses that up uses up the whole
-//! limit too; the steps of a reduction are confirmed together, at its milestones, under the whole limit and more. Where
-//! a look was wrong, the part grows.
+//! Looks run the target under a small part of the limit, since nearly every script that uses that
+//! up uses up the whole limit too; the steps of a reduction are confirmed together, at its
+//! milestones, under the whole limit and more. Where a look was wrong, the part grows.
 
 mod lack;
 
@@ -30,11 +30,12 @@ const FIRST_SHARE: u32 = 4;
 const SHORTEST_LOOK: Duration = Duration::from_millis(250);
 /// A look below that must still be so many times the reference's run.
 const LEAST_RATIO: f64 = 4.0;
-/// The margin of milestones: the target must be slow under this many fifths of the limit, so that none comes through
-/// that answers just after it.
+/// The margin of milestones: the target must be slow under this many fifths of the limit, so that
+/// none comes through that answers just after it.
 const MARGIN_FIFTHS: u32 = 6;
 
-/// After trusted looks have taken so many limits, the next round ends with a milestone, so that a stop loses little.
+/// After trusted looks have taken so many limits, the next round ends with a milestone, so that a
+/// stop loses little.
 const LIMITS_BETWEEN_MILESTONES: u32 = 10;
 
 /// On how many random seeds of the target the property must hold.
@@ -108,13 +109,19 @@ pub struct Slow<'a> {
     has_held: AtomicBool,
     shortest_look: Duration,
     symptom: Symptom,
-    /// With short looks: the reference's limit in them, fitted to its run on the first script that is slow.
+    /// With short looks: the reference's limit in them, fitted to its run on the first script that
+    /// is slow.
     reference_look: OnceLock<Duration>,
 }
 
 impl<'a> Slow<'a> {
     /// The property for these solvers.
-    pub fn new(target: &'a dyn Prover, reference: &'a dyn Prover, settings: SlowSettings, meter: &'a Meter) -> Self {
+    pub fn new(
+        target: &'a dyn Prover,
+        reference: &'a dyn Prover,
+        settings: SlowSettings,
+        meter: &'a Meter,
+    ) -> Self {
         let share = AtomicU32::new(settings.look_share);
         Slow {
             target,
@@ -132,13 +139,15 @@ impl<'a> Slow<'a> {
 
     /// Lets looks begin at this limit, for a caller that knows what a trivial script costs.
     pub(crate) fn with_looks_of(self, shortest_look: Duration) -> Self {
-        let share = AtomicU32::new(self.settings.limit.div_duration_f64(shortest_look).ceil() as u32);
+        let share =
+            AtomicU32::new(self.settings.limit.div_duration_f64(shortest_look).ceil() as u32);
         Slow { share, shortest_look, ..self }
     }
 
     /// Memory may be taken late, so looks for it have the whole limit.
     pub(crate) fn showing(self, symptom: Symptom) -> Self {
-        let shortest_look = if symptom == Symptom::Memory { self.settings.limit } else { self.shortest_look };
+        let shortest_look =
+            if symptom == Symptom::Memory { self.settings.limit } else { self.shortest_look };
         Slow { shortest_look, symptom, ..self }
     }
 
@@ -154,7 +163,12 @@ impl<'a> Slow<'a> {
     ///
     /// # Errors
     /// [`OracleError`]
-    pub fn ask_reference(&self, script: &Script, checked: bool, interrupt: &Interrupt) -> Result<Timed, OracleError> {
+    pub fn ask_reference(
+        &self,
+        script: &Script,
+        checked: bool,
+        interrupt: &Interrupt,
+    ) -> Result<Timed, OracleError> {
         self.run_reference(self.reference, script, checked, interrupt)
     }
 
@@ -184,7 +198,11 @@ impl<'a> Slow<'a> {
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Timed, OracleError> {
-        self.run_target(self.target, &Question { script, seed, limit, check_model: false }, interrupt)
+        self.run_target(
+            self.target,
+            &Question { script, seed, limit, check_model: false },
+            interrupt,
+        )
     }
 
     /// The same where it is no evidence, so that a fork server may make it.
@@ -210,7 +228,8 @@ impl<'a> Slow<'a> {
         Ok(timed)
     }
 
-    /// On how many of `seeds` seeds the target is slow under the limit. Ends early once `enough` are, or can no more be.
+    /// On how many of `seeds` seeds the target is slow under the limit. Ends early once `enough`
+    /// are, or can no more be.
     ///
     /// # Errors
     /// [`OracleError`]
@@ -224,7 +243,8 @@ impl<'a> Slow<'a> {
         let mut slow = 0;
         for seed in 0..seeds {
             let limit = self.settings.limit;
-            slow += u32::from(ran_out(&self.ask_target(script, Some(seed), limit, interrupt)?, limit));
+            slow +=
+                u32::from(ran_out(&self.ask_target(script, Some(seed), limit, interrupt)?, limit));
             if enough.is_some_and(|enough| slow >= enough || slow + (seeds - seed - 1) < enough) {
                 break;
             }
@@ -240,17 +260,26 @@ impl<'a> Slow<'a> {
         interrupt: &Interrupt,
     ) -> Result<Option<Timed>, OracleError> {
         let short = self.reference_look.get().copied().filter(|_| rigour == Rigour::Look);
-        let question =
-            Question { script, seed: None, limit: short.unwrap_or(self.settings.reference_limit), check_model: false };
+        let question = Question {
+            script,
+            seed: None,
+            limit: short.unwrap_or(self.settings.reference_limit),
+            check_model: false,
+        };
         let timed = rigour.prover(self.reference, interrupt).ask(&question, interrupt)?.timed;
         self.meter.add(&timed, false);
         let limit = self.settings.reference_limit * REFERENCE_SHARE;
-        if !is_quick(&timed, limit) || self.settings.status.as_ref().is_some_and(|status| *status != timed.answer) {
+        if !is_quick(&timed, limit)
+            || self.settings.status.as_ref().is_some_and(|status| *status != timed.answer)
+        {
             return Ok(None);
         }
         if rigour == Rigour::Whole && self.settings.check_models && timed.answer == Answer::Sat {
             // A check that comes to no end, or crashes, as CVC4's may, refutes nothing.
-            let is_refuted = matches!(self.ask_reference(script, true, interrupt)?.answer, Answer::InvalidModel(_));
+            let is_refuted = matches!(
+                self.ask_reference(script, true, interrupt)?.answer,
+                Answer::InvalidModel(_)
+            );
             return Ok((!is_refuted).then_some(timed));
         }
         Ok(Some(timed))
@@ -269,13 +298,24 @@ impl<'a> Slow<'a> {
 }
 
 impl Property for Slow<'_> {
-    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+    fn unsat_core(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<usize>, OracleError> {
         self.meter.unsat_core([self.reference], script, self.settings.limit, interrupt)
     }
 
-    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+    fn judge(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Judgement, OracleError> {
         // The reference is asked first: it always answers soon, or the script is of no use.
-        let Some(quick) = self.reference_answers(script, rigour, interrupt)? else { return Ok(Judgement::Fails) };
+        let Some(quick) = self.reference_answers(script, rigour, interrupt)? else {
+            return Ok(Judgement::Fails);
+        };
         let seconds = quick.cpu_seconds;
         let beyond_reference = Duration::from_secs_f64(LEAST_RATIO * seconds).min(SHORTEST_LOOK);
         let limit = match rigour {
@@ -286,7 +326,11 @@ impl Property for Slow<'_> {
         let question = Question { script, seed: None, limit, check_model: false };
         let timed = self.run_target(rigour.prover(self.target, interrupt), &question, interrupt)?;
         if !self.fails(&timed, &quick, limit) {
-            return Ok(if timed.answer.is_solved() { Judgement::TargetAnswers } else { Judgement::Fails });
+            return Ok(if timed.answer.is_solved() {
+                Judgement::TargetAnswers
+            } else {
+                Judgement::Fails
+            });
         }
         if self.shortest_look < SHORTEST_LOOK {
             let fitted = Duration::from_secs_f64(2.0 * seconds) + self.shortest_look / 4;
@@ -296,7 +340,8 @@ impl Property for Slow<'_> {
             Rigour::Look => self.unsettled_looks.fetch_add(1, Ordering::Relaxed),
             Rigour::Whole | Rigour::Input => self.unsettled_looks.swap(0, Ordering::Relaxed),
         };
-        if let (Rigour::Whole, Some(Robustness { seeds, at_least })) = (rigour, self.settings.robustness)
+        if let (Rigour::Whole, Some(Robustness { seeds, at_least })) =
+            (rigour, self.settings.robustness)
             && self.slow_seeds(script, seeds, Some(at_least), interrupt)? < at_least
         {
             return Ok(Judgement::Fails);
@@ -310,7 +355,8 @@ impl Property for Slow<'_> {
     }
 
     fn is_milestone_due(&self) -> bool {
-        self.look() * self.unsettled_looks.load(Ordering::Relaxed) >= self.settings.limit * LIMITS_BETWEEN_MILESTONES
+        self.look() * self.unsettled_looks.load(Ordering::Relaxed)
+            >= self.settings.limit * LIMITS_BETWEEN_MILESTONES
     }
 
     fn distrust(&self) {

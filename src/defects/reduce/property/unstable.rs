@@ -17,11 +17,13 @@ use crate::solvers::solver::process::Interrupt;
 
 /// Forms of each change. They are the first ones of `matrix --perturb`.
 const FORMS: u32 = 4;
-/// So many forms must be answered, and so many not. With one, a reduction would keep a rare accident.
+/// So many forms must be answered, and so many not. With one, a reduction would keep a rare
+/// accident.
 const OF_EACH: usize = 2;
 /// A quick check ends if so many forms agree.
 const AGREEING: usize = 6;
-/// A quick check gives a form so many times what the answered ones took, but at least the shortest limit.
+/// A quick check gives a form so many times what the answered ones took, but at least the shortest
+/// limit.
 const QUICK_FACTOR: f64 = 4.0;
 const SHORTEST: Duration = Duration::from_millis(250);
 
@@ -55,13 +57,22 @@ impl<'a> Unstable<'a> {
     fn limit(&self, rigour: Rigour) -> Duration {
         let Quick { seconds, margin } = *self.quick();
         let quick = (QUICK_FACTOR * seconds).max(SHORTEST.as_secs_f64()) * margin;
-        if rigour == Rigour::Look { Duration::from_secs_f64(quick.min(self.limit.as_secs_f64())) } else { self.limit }
+        if rigour == Rigour::Look {
+            Duration::from_secs_f64(quick.min(self.limit.as_secs_f64()))
+        } else {
+            self.limit
+        }
     }
 }
 
 impl Property for Unstable<'_> {
-    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
-        let core = |form: &Script| self.meter.unsat_core([self.target], form, self.limit, interrupt);
+    fn unsat_core(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<usize>, OracleError> {
+        let core =
+            |form: &Script| self.meter.unsat_core([self.target], form, self.limit, interrupt);
         for number in 1..=FORMS {
             // A renaming keeps the positions of the assertions.
             let of_renamed = core(&renamed(script, number))?;
@@ -69,19 +80,31 @@ impl Property for Unstable<'_> {
                 return Ok(of_renamed);
             }
             let form = shuffled(script, number);
-            let needed: FxHashSet<_> = core(&form)?.into_iter().flat_map(|it| form.commands[it].terms()).collect();
+            let needed: FxHashSet<_> =
+                core(&form)?.into_iter().flat_map(|it| form.commands[it].terms()).collect();
             if !needed.is_empty() {
-                let is_needed =
-                    |&it: &usize| matches!(&script.commands[it], Command::Assert(term) if needed.contains(term));
+                let is_needed = |&it: &usize| {
+                    matches!(
+                        &script.commands[it],
+                        Command::Assert(term) if needed.contains(term)
+                    )
+                };
                 return Ok((0..script.commands.len()).filter(is_needed).collect());
             }
         }
         Ok(Vec::new())
     }
 
-    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+    fn judge(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Judgement, OracleError> {
         let (limit, mut answered, mut failed) = (self.limit(rigour), Vec::new(), 0);
-        for (done, form) in std::iter::once(Form::ORIGINAL).chain(Form::all(FORMS, self.target)).enumerate() {
+        for (done, form) in
+            std::iter::once(Form::ORIGINAL).chain(Form::all(FORMS, self.target)).enumerate()
+        {
             if rigour == Rigour::Look && done >= AGREEING && (answered.is_empty() || failed == 0) {
                 break;
             }

@@ -1,8 +1,10 @@
-//! `DeltaSMT` (section 3 of its paper): a new root from the boolean layer, substitution in breadth, a new root.
+//! `DeltaSMT` (section 3 of its paper): a new root from the boolean layer, substitution in breadth,
+//! a new root.
 //!
-//! What the paper leaves open is decided here by its words. Its DAG has one root; here that is the conjunction of all
-//! assertions, whose boolean children they are. A chain is skipped as a whole: only the node at its end is tried, and only if
-//! it has the sort of the node that it stands for. A candidate that is no smaller (one constant for another) is not tried.
+//! What the paper leaves open is decided here by its words. Its DAG has one root; here that is the
+//! conjunction of all assertions, whose boolean children they are. A chain is skipped as a whole:
+//! only the node at its end is tried, and only if it has the sort of the node that it stands for. A
+//! candidate that is no smaller (one constant for another) is not tried.
 
 mod nodes;
 #[cfg(test)]
@@ -39,15 +41,17 @@ impl Search<'_> {
                 [root] => boolean_children(self.best(), root),
                 _ => roots,
             };
-            let candidates: Vec<Script> = children.into_iter().map(|child| asserting(self.best(), child)).collect();
+            let candidates: Vec<Script> =
+                children.into_iter().map(|child| asserting(self.best(), child)).collect();
             if self.first(candidates)?.is_none() {
                 return Ok(());
             }
         }
     }
 
-    /// Each node in breadth: by zero, by one, by a child of its sort, by the end of a chain. Nodes that a substitution
-    /// makes (those above it) go to the end of the queue; a node that was tried is not tried again.
+    /// Each node in breadth: by zero, by one, by a child of its sort, by the end of a chain. Nodes
+    /// that a substitution makes (those above it) go to the end of the queue; a node that was tried
+    /// is not tried again.
     fn substitute_in_breadth(&mut self) -> Result<(), Stop> {
         let mut nodes = Nodes::default();
         let mut queue: VecDeque<Node> = VecDeque::new();
@@ -56,7 +60,12 @@ impl Search<'_> {
             // Accepting compacts the arena, so that the nodes have new ids.
             let numbers = nodes.of(&self.best().terms);
             let reached = levels(self.best()).concat();
-            queue.extend(reached.iter().map(|term| numbers[term.0 as usize]).filter(|&node| queued.insert(node)));
+            queue.extend(
+                reached
+                    .iter()
+                    .map(|term| numbers[term.0 as usize])
+                    .filter(|&node| queued.insert(node)),
+            );
             let places = nodes::places(&numbers, &reached);
             loop {
                 let Some(node) = queue.pop_front() else { return Ok(()) };
@@ -76,11 +85,13 @@ impl Search<'_> {
         loop {
             let roots: Vec<TermId> = self.best().assertions().collect();
             let is_root = |node: &TermId| roots[..] == [*node];
-            let deeper: Vec<TermId> = levels(self.best()).into_iter().flatten().filter(|node| !is_root(node)).collect();
-            let boolean = deeper
-                .into_iter()
-                .filter(|&node| self.best().terms.sort(node) == Sort::BOOL && self.best().terms.is_closed(node));
-            let candidates: Vec<Script> = boolean.map(|node| asserting(self.best(), node)).collect();
+            let deeper: Vec<TermId> =
+                levels(self.best()).into_iter().flatten().filter(|node| !is_root(node)).collect();
+            let boolean = deeper.into_iter().filter(|&node| {
+                self.best().terms.sort(node) == Sort::BOOL && self.best().terms.is_closed(node)
+            });
+            let candidates: Vec<Script> =
+                boolean.map(|node| asserting(self.best(), node)).collect();
             if self.first(candidates)?.is_none() {
                 return Ok(());
             }
@@ -88,9 +99,9 @@ impl Search<'_> {
     }
 }
 
-/// What may stand for a node, in the order in which it is tried: zero and one of its sort (`false` and `true`; of a
-/// bit-vector of any width 0 and 1; an array, a function and a declared sort have none), each child of its sort, and the
-/// end of each chain that begins at a child.
+/// What may stand for a node, in the order in which it is tried: zero and one of its sort (`false`
+/// and `true`; of a bit-vector of any width 0 and 1; an array, a function and a declared sort have
+/// none), each child of its sort, and the end of each chain that begins at a child.
 fn substitutes(draft: &mut Draft, term: TermId) -> Vec<Edit> {
     let mut edits = Kind::Constant.edits(draft, term);
     if draft.script.terms.sort(term) == Sort::BOOL {
@@ -109,8 +120,8 @@ fn substitutes(draft: &mut Draft, term: TermId) -> Vec<Edit> {
     edits
 }
 
-/// The node below all applications of one argument and all writes to an array that stand directly on one another from
-/// `first` on; `None` if `first` is neither.
+/// The node below all applications of one argument and all writes to an array that stand directly
+/// on one another from `first` on; `None` if `first` is neither.
 fn end_of_chain(script: &Script, first: TermId) -> Option<TermId> {
     let mut end = first;
     while let Some(next) = skipped(script, end) {
@@ -119,7 +130,8 @@ fn end_of_chain(script: &Script, first: TermId) -> Option<TermId> {
     (end != first).then_some(end)
 }
 
-/// What a link of a chain is applied to: the argument of an application of one, the array that is written to.
+/// What a link of a chain is applied to: the argument of an application of one, the array that is
+/// written to.
 fn skipped(script: &Script, link: TermId) -> Option<TermId> {
     let parts = script.terms.parts(link);
     match (parts.head, parts.arguments) {

@@ -1,7 +1,9 @@
-//! STORM's minimisation (Algorithm 2): binary search for the fewest assertions, then for the least depth.
+//! STORM's minimisation (Algorithm 2): binary search for the fewest assertions, then for the least
+//! depth.
 //!
-//! STORM makes new instances within each bound by running its fuzzer on the instance again; here an instance within a
-//! bound is a random part of the script: some of its assertions, cut at a depth. Atoms are cut like all terms.
+//! STORM makes new instances within each bound by running its fuzzer on the instance again; here an
+//! instance within a bound is a random part of the script: some of its assertions, cut at a depth.
+//! Atoms are cut like all terms.
 
 use crate::defects::reduce::edit::{Draft, Edit};
 use crate::defects::reduce::search::{Search, Stop};
@@ -10,13 +12,13 @@ use crate::defects::reduce::terms::{Kind, levels};
 use crate::smt::smtlib::script::Script;
 use crate::support::random::{choose_front, rng_for};
 
-/// Instances that are tried within each bound. The paper makes NM (300 to 1000) new instances; ours are only parts of one script,
-/// so fewer suffice.
+/// Instances that are tried within each bound. The paper makes NM (300 to 1000) new instances; ours
+/// are only parts of one script, so fewer suffice.
 const INSTANCES: u32 = 16;
 
 impl Search<'_> {
-    /// Binary search for the least bound on assertions, then for the least bound on depth, within which one of some
-    /// random instances has the property. `seed` decides them.
+    /// Binary search for the least bound on assertions, then for the least bound on depth, within
+    /// which one of some random instances has the property. `seed` decides them.
     ///
     /// # Errors
     /// [`Stop`]
@@ -35,7 +37,8 @@ impl Search<'_> {
         let mut high = measure(self.best());
         while low < high {
             let middle = usize::midpoint(low, high);
-            let instances: Vec<Script> = (0..INSTANCES).map(|slot| within(self.best(), middle, seed, slot)).collect();
+            let instances: Vec<Script> =
+                (0..INSTANCES).map(|slot| within(self.best(), middle, seed, slot)).collect();
             if self.first(instances)?.is_some() {
                 high = measure(self.best()).min(middle);
             } else {
@@ -55,7 +58,8 @@ fn some_assertions(script: &Script, most: usize, seed: u64, slot: u32) -> Script
     Draft::new(script).with(&dropped)
 }
 
-/// The script with a variable or a constant, drawn at random, in the place of each term that nests deeper than `most`.
+/// The script with a variable or a constant, drawn at random, in the place of each term that nests
+/// deeper than `most`.
 fn cut(script: &Script, most: usize, seed: u64, slot: u32) -> Script {
     let mut draft = Draft::new(script);
     let mut rng = rng_for(seed, most as u32, slot);

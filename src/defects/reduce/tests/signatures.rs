@@ -6,7 +6,12 @@ use super::*;
 struct WellFormed(Words);
 
 impl Property for WellFormed {
-    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
+    fn judge(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Judgement, OracleError> {
         if parse(&text_of(script), "", &ParseOptions::default()).is_err() {
             return Ok(Judgement::Fails);
         }
@@ -24,8 +29,10 @@ fn keeping(words: &[&'static str], text: &str) -> String {
 
 #[test]
 fn a_pattern_keeps_its_functions_and_gets_their_new_names() {
-    let text = "(declare-sort |T@U| 0)(declare-fun trigger (T@U Int) Int)(declare-fun holds (T@U) Bool)\
-        (assert (forall ((first T@U) (unused Int)) (! (holds first) :qid axiom :pattern ((trigger first 1)))))(check-sat)";
+    let text = "(declare-sort |T@U| 0)(declare-fun trigger (T@U Int) Int)\
+                (declare-fun holds (T@U) Bool)\
+                (assert (forall ((first T@U) (unused Int)) (! (holds first) :qid axiom :pattern \
+                ((trigger first 1)))))(check-sat)";
     insta::assert_snapshot!(keeping(&["forall", ":pattern ((", " 1))"], text), @r"
         (declare-fun a (Int) Int)
         (assert (forall ((b Int)) (! true :pattern ((a 1)))))
@@ -34,8 +41,9 @@ fn a_pattern_keeps_its_functions_and_gets_their_new_names() {
 
 #[test]
 fn unused_datatypes_constructors_and_fields_go() {
-    let text = "(declare-datatypes ((List 0) (Pair 0)) (((nil) (cons (head Int) (tail List))) ((pair (left List) (right Int)))))\
-        (declare-fun list () List)(assert ((_ is cons) list))(check-sat)";
+    let text = "(declare-datatypes ((List 0) (Pair 0)) (((nil) (cons (head Int) (tail List))) \
+                ((pair (left List) (right Int)))))(declare-fun list () List)\
+                (assert ((_ is cons) list))(check-sat)";
     insta::assert_snapshot!(keeping(&["(_ is"], text), @r"
         (declare-datatypes ((a 0)) (((b))))
         (declare-fun c () a)

@@ -69,9 +69,18 @@ fn a_reason_stands_in_for_the_tables() {
 
 #[test]
 fn growth_is_told_by_a_law_and_a_table() {
-    let measured =
-        |result: &str, seconds, ran_out| Measured { result: result.into(), seconds, ran_out, solved: !ran_out };
-    let point = |factor, size, target| Point { factor, size, target, reference: measured("sat", 0.012, false) };
+    let measured = |result: &str, seconds, ran_out| Measured {
+        result: result.into(),
+        seconds,
+        ran_out,
+        solved: !ran_out,
+    };
+    let point = |factor, size, target| Point {
+        factor,
+        size,
+        target,
+        reference: measured("sat", 0.012, false),
+    };
     let fit = Fit {
         form: Form::Exponential,
         rate: 2.5,
@@ -86,7 +95,10 @@ fn growth_is_told_by_a_law_and_a_table() {
     assert!(law_in_words(&unclear, "assertions", 5.0).starts_with("**No clear law**"));
     let along = |law, budget_ended| Along {
         dimension: Dimension::StringLengths,
-        points: vec![point(0.25, 3.0, measured("sat", 0.5, false)), point(1.0, 10.0, measured("timeout", 5.003, true))],
+        points: vec![
+            point(0.25, 3.0, measured("sat", 0.5, false)),
+            point(1.0, 10.0, measured("timeout", 5.003, true)),
+        ],
         budget_ended,
         law,
     };
@@ -95,7 +107,10 @@ fn growth_is_told_by_a_law_and_a_table() {
         reference: "cvc4@1.6".into(),
         limit_seconds: 5.0,
         trivial_seconds: 0.02,
-        dimensions: vec![along(Law::Fitted(fit), true), along(Law::TooFewPoints { usable: 1 }, false)],
+        dimensions: vec![
+            along(Law::Fitted(fit), true),
+            along(Law::TooFewPoints { usable: 1 }, false),
+        ],
     };
     insta::assert_snapshot!(how_it_grows(&growth), @r#"
 ## How it grows

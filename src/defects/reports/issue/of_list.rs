@@ -1,4 +1,5 @@
-//! The text of an issue for each confirmed defect, and one for all: maintainers want a fuzzer's findings gathered.
+//! The text of an issue for each confirmed defect, and one for all: maintainers want a fuzzer's
+//! findings gathered.
 
 use std::fmt::Write;
 
@@ -24,22 +25,29 @@ impl List {
         Some(self.text(defect)?.markdown + &stuck.unwrap_or_default())
     }
 
-    /// One issue with each cause once, regressions first. Known limits are left out. What an issue has no room for
-    /// follows as comments. There is no text if no defect remains.
+    /// One issue with each cause once, regressions first. Known limits are left out. What an issue
+    /// has no room for follows as comments. There is no text if no defect remains.
     pub(crate) fn combined_issue(&self) -> Vec<String> {
         let reportable = self.defects.iter().filter(|defect| !defect.cause.known_limit);
-        let mut texts: Vec<_> = reportable.filter_map(|defect| Some((defect, self.text(defect)?))).collect();
+        let mut texts: Vec<_> =
+            reportable.filter_map(|defect| Some((defect, self.text(defect)?))).collect();
         texts.sort_by_key(|(_, text)| !text.is_regression);
         let is_slowness = texts.iter().all(|(defect, _)| defect.kind != Some("gives-up"));
-        let defects = counted(texts.len(), if is_slowness { "performance defect" } else { "defect" });
+        let defects =
+            counted(texts.len(), if is_slowness { "performance defect" } else { "defect" });
         let target = plain(&self.conditions.target);
-        let origin = if texts.iter().all(|(defect, _)| defect.is_fuzzed) { " found by fuzzing" } else { "" };
+        let origin =
+            if texts.iter().all(|(defect, _)| defect.is_fuzzed) { " found by fuzzing" } else { "" };
         let mut table = format!(
-            "{target}: {defects}{origin}\n\n| defect | regression | cause | stuck in |\n| --- | --- | --- | --- |\n"
+            "{target}: {defects}{origin}\n\n| defect | regression | cause | stuck in |\n\
+             | --- | --- | --- | --- |\n"
         );
         let mut sections = Vec::new();
-        for (defect @ DefectReport { number, cause, .. }, Text { markdown, is_regression }) in &texts {
-            let otherwise = if defect.is_unstable_in_both() { "unstable in both" } else { "not known" };
+        for (defect @ DefectReport { number, cause, .. }, Text { markdown, is_regression }) in
+            &texts
+        {
+            let otherwise =
+                if defect.is_unstable_in_both() { "unstable in both" } else { "not known" };
             let regression = if *is_regression { "yes" } else { otherwise };
             let _ = writeln!(
                 table,
@@ -62,7 +70,8 @@ impl List {
         let issue = Issue {
             title: &defect.title,
             instance: &defect.instance,
-            found_bytes: found_bytes.map(|printed| if printed.min(file) > reduced { file } else { printed }),
+            found_bytes: found_bytes
+                .map(|printed| if printed.min(file) > reduced { file } else { printed }),
             is_reduced: defect.members.first().is_some_and(Member::is_reduced),
             is_fuzzed: defect.is_fuzzed,
             fails_in_safe_mode: defect.cause.fails_in_safe_mode,
@@ -72,19 +81,26 @@ impl List {
             logic: defect.logic,
             versions: defect.versions.as_ref(),
         };
-        let mut history =
-            issue.history(self.target.has_versions.then_some(&self.conditions.reference), defect.comparison.as_ref());
+        let mut history = issue.history(
+            self.target.has_versions.then_some(&self.conditions.reference),
+            defect.comparison.as_ref(),
+        );
         if let Some(onset) = &defect.cause.onset {
             history.add(onset);
         }
         let spelling = match &defect.evidence {
             Some(Evidence::Inputs(it)) if it.for_reference.text != it.for_target.text => {
-                format!("\n{} was given the script in its own spelling.\n", plain(&issue.confirmed.reference))
+                format!(
+                    "\n{} was given the script in its own spelling.\n",
+                    plain(&issue.confirmed.reference)
+                )
             }
             _ => String::new(),
         };
-        let markdown = issue.markdown(&history) + &spelling + "\n### Cause\n\n" + &defect.cause.explanation();
-        let is_bisected = defect.cause.culprit.is_some() && defect.comparison.as_ref().is_none_or(|it| it.significant);
+        let markdown =
+            issue.markdown(&history) + &spelling + "\n### Cause\n\n" + &defect.cause.explanation();
+        let is_bisected = defect.cause.culprit.is_some()
+            && defect.comparison.as_ref().is_none_or(|it| it.significant);
         Some(Text { markdown, is_regression: history.is_regression() || is_bisected })
     }
 }
@@ -110,8 +126,14 @@ mod tests {
     fn an_issue_that_is_too_long_for_github_goes_on_in_comments_and_loses_nothing() {
         let section = "§".repeat(10_000);
         let texts = split(["table\n"].into_iter().chain([section.as_str(); 7]));
-        assert_eq!(texts.iter().map(|it| it.matches('§').count()).collect::<Vec<_>>(), [30_000, 30_000, 10_000]);
+        assert_eq!(
+            texts.iter().map(|it| it.matches('§').count()).collect::<Vec<_>>(),
+            [30_000, 30_000, 10_000]
+        );
         assert!(texts.iter().all(|it| it.len() < 65_536));
-        assert_eq!(texts.iter().map(|it| it.ends_with("next comment.\n")).collect::<Vec<_>>(), [true, true, false]);
+        assert_eq!(
+            texts.iter().map(|it| it.ends_with("next comment.\n")).collect::<Vec<_>>(),
+            [true, true, false]
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! What each solver's tracker asks for. cvc5 has a template and rules for fuzzers; Z3 and the others have no form.
+//! What each solver's tracker asks for. cvc5 has a template and rules for fuzzers; Z3 and the
+//! others have no form.
 
 use std::fmt::{self, Write};
 
@@ -14,8 +15,11 @@ impl Issue<'_> {
     pub(crate) fn markdown(&self, history: &History) -> String {
         let mut out = String::new();
         // A string cannot fail to be written to.
-        let _ =
-            if self.family == "cvc5" { self.as_cvc5_asks(&mut out, history) } else { self.plainly(&mut out, history) };
+        let _ = if self.family == "cvc5" {
+            self.as_cvc5_asks(&mut out, history)
+        } else {
+            self.plainly(&mut out, history)
+        };
         out
     }
 
@@ -34,22 +38,32 @@ impl Issue<'_> {
         writeln!(out, "**Command line arguments**: {}", self.command())?;
         writeln!(out, "**cvc5 version/commit**: {}", self.version())?;
         writeln!(out, "**Operating system**: {}\n", self.machine.system)?;
-        let released = SolverSpec::parse(&self.confirmed.target).ok().filter(|spec| !spec.is_path());
-        let build =
-            match released.and_then(|spec| Profiles::built_in().get(&spec).ok()).map(|(profile, _)| profile.source) {
-                Some(Source::Pypi { .. }) => {
-                    "Those of cvc5's Python package. The command was mulstringfuzz's launcher on its library."
-                }
-                Some(Source::Debian { .. }) => "Those of Debian's package.",
-                _ => "Not known: add those of your build.",
-            };
+        let released =
+            SolverSpec::parse(&self.confirmed.target).ok().filter(|spec| !spec.is_path());
+        let build = match released
+            .and_then(|spec| Profiles::built_in().get(&spec).ok())
+            .map(|(profile, _)| profile.source)
+        {
+            Some(Source::Pypi { .. }) => {
+                "Those of cvc5's Python package. The command was mulstringfuzz's launcher on its \
+                 library."
+            }
+            Some(Source::Debian { .. }) => "Those of Debian's package.",
+            _ => "Not known: add those of your build.",
+        };
         writeln!(out, "**`configure.sh` options**\n{build}")
     }
 
     fn plainly(&self, out: &mut String, history: &History) -> fmt::Result {
         writeln!(out, "{}\n\n{}\n\n{}\n", self.title(), self.description(), self.input())?;
         writeln!(out, "{}\n- Version: {}", self.measurements(), self.version())?;
-        writeln!(out, "- System: {}\n\nExpected: {}\n\n{history}\n\n{}", self.machine, self.expected(), self.context())
+        writeln!(
+            out,
+            "- System: {}\n\nExpected: {}\n\n{history}\n\n{}",
+            self.machine,
+            self.expected(),
+            self.context()
+        )
     }
 }
 
@@ -59,8 +73,12 @@ mod tests {
 
     #[test]
     fn z3_is_told_the_regression_range() {
-        let versions =
-            matrix(&[("z3@4.12.2", None), ("z3@4.8.5", Some(0.2)), ("cvc5@1.4.2", Some(0.01)), ("z3@6.0", Some(0.1))]);
+        let versions = matrix(&[
+            ("z3@4.12.2", None),
+            ("z3@4.8.5", Some(0.2)),
+            ("cvc5@1.4.2", Some(0.01)),
+            ("z3@6.0", Some(0.1)),
+        ]);
         insta::assert_snapshot!(issue("z3@5.4.1", "z3", Some(&versions)), @r"
         z3@5.4.1 gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s; a QF_BV script of 14 bytes
 

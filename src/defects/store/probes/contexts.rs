@@ -1,5 +1,5 @@
-//! Terms with a hole, on which a solver has to search for long. One that proves two terms equal when it is asked to seldom
-//! sees that they are equal in such a context.
+//! Terms with a hole, on which a solver has to search for long. One that proves two terms equal
+//! when it is asked to seldom sees that they are equal in such a context.
 
 use Shape::{Apply, Hole, Peer, Variable};
 
@@ -19,7 +19,8 @@ enum Shape {
 
 /// At this width Z3 takes long to prove two products equal, and cvc5 two quotients.
 const WIDTH: u32 = 32;
-/// From this width on a term is a factor itself. As a condition it often becomes the same circuit in both forms.
+/// From this width on a term is a factor itself. As a condition it often becomes the same circuit
+/// in both forms.
 const LEAST_WIDTH: u32 = 16;
 
 const X: Shape = Variable(0);
@@ -61,15 +62,16 @@ impl Shape {
             Variable(index) => Some(variables.around[index]),
             Peer => Some(variables.peer),
             Apply(name, shapes) => {
-                let arguments: Option<Vec<_>> = shapes.iter().map(|it| it.filled(terms, hole, variables)).collect();
+                let arguments: Option<Vec<_>> =
+                    shapes.iter().map(|it| it.filled(terms, hole, variables)).collect();
                 terms.applied(name, &arguments?)
             }
         }
     }
 }
 
-/// The sorts of the variables around an application. Strings and wide bit-vectors are costly around a term of any sort. A logic
-/// that has neither leaves only the term's own theory.
+/// The sorts of the variables around an application. Strings and wide bit-vectors are costly around
+/// a term of any sort. A logic that has neither leaves only the term's own theory.
 fn sorts_around(script: &Script, term: TermId) -> Vec<Sort> {
     let terms = &script.terms;
     let own = match terms.arguments(term).first().map(|&it| terms.sort(it)) {
@@ -77,7 +79,8 @@ fn sorts_around(script: &Script, term: TermId) -> Vec<Sort> {
         Some(argument) if terms.sort(term) == Sort::BOOL => argument,
         _ => terms.sort(term),
     };
-    let may_widen = script.logic().is_none_or(|logic| logic.as_str() == "ALL" || logic.as_str().contains("BV"));
+    let may_widen =
+        script.logic().is_none_or(|logic| logic.as_str() == "ALL" || logic.as_str().contains("BV"));
     match own {
         // Only a string can be tested against a regular expression.
         _ if !may_widen || terms.sort(term) == Sort::REGLAN => vec![own],
@@ -98,7 +101,10 @@ fn is_costly(sort: Sort) -> bool {
 
 /// An application and its other form in each context. The script gets the variables.
 pub(super) fn around(script: &mut Script, term: TermId, other: TermId) -> Vec<(TermId, TermId)> {
-    sorts_around(script, term).into_iter().flat_map(|sort| of_sort(script, sort, term, other)).collect()
+    sorts_around(script, term)
+        .into_iter()
+        .flat_map(|sort| of_sort(script, sort, term, other))
+        .collect()
 }
 
 fn of_sort(script: &mut Script, sort: Sort, term: TermId, other: TermId) -> Vec<(TermId, TermId)> {
@@ -109,7 +115,8 @@ fn of_sort(script: &mut Script, sort: Sort, term: TermId, other: TermId) -> Vec<
     };
     let terms = &mut script.terms;
     let [ones, others] = [term, other].map(|term| {
-        let converted = |it: &Shape| it.filled(terms, term, variables).filter(|&it| terms.sort(it) == sort);
+        let converted =
+            |it: &Shape| it.filled(terms, term, variables).filter(|&it| terms.sort(it) == sort);
         let Some(hole) = CONVERSIONS.iter().find_map(converted) else { return Vec::new() };
         CONTEXTS.iter().filter_map(|it| it.filled(terms, hole, variables)).collect()
     });

@@ -12,7 +12,8 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::written::text_for;
 
 impl Session {
-    /// Those of a short run. With `missing` rewrites the target only simplifies their terms, which takes far fewer functions.
+    /// Those of a short run. With `missing` rewrites the target only simplifies their terms, which
+    /// takes far fewer functions.
     pub(super) fn changes_run_by(
         &self,
         script: &Script,
@@ -26,7 +27,8 @@ impl Session {
             question(self.target.solver(), script, &self.differing_terms(script, missing, work)?)
         };
         let Some(text) = text else { return Ok(BTreeSet::new()) };
-        // The target must get as far as the reference does, or it may stop before the change that counts.
+        // The target must get as far as the reference does, or it may stop before the change that
+        // counts.
         let limit = self.short_limit().max(work.reference_limit.unwrap_or_default());
         let (run, seconds) = changes.run_by(&text, limit, work.interrupt)?;
         work.meter.charge(seconds);
@@ -35,9 +37,13 @@ impl Session {
 
     fn changes(&self, work: &Work<'_>) -> Result<Option<&Changes>, OracleError> {
         let target = self.target.solver();
-        // Releases differ in too many functions. With other options, the cause need not be in the code.
+        // Releases differ in too many functions. With other options, the cause need not be in the
+        // code.
         let are_builds = self.has_versions() && !self.has_releases();
-        let reference = self.references.first().filter(|it| are_builds && it.spec.options == target.spec.options);
+        let reference = self
+            .references
+            .first()
+            .filter(|it| are_builds && it.spec.options == target.spec.options);
         if let (Some(reference), None) = (reference, self.changes.get()) {
             let changes = Changes::between(target, reference, work.interrupt);
             // A comparison that was cut short must not stand for the rest of the run.

@@ -1,4 +1,5 @@
-//! The core of a slow script, and the pattern of that: what a triage and a run find out of a defect in the same way.
+//! The core of a slow script, and the pattern of that: what a triage and a run find out of a defect
+//! in the same way.
 
 use std::cell::OnceCell;
 use std::time::Duration;
@@ -17,10 +18,11 @@ use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::random::rng_for;
 
-/// Random seeds of the target that are tried of a core: where it is not slow on all, a script is slow if it is on any.
+/// Random seeds of the target that are tried of a core: where it is not slow on all, a script is
+/// slow if it is on any.
 const SEEDS: u32 = 3;
-/// Looks begin with the limit divided by this: nearly all scripts that use up so much use up all of it, and the result of a
-/// reduction is made sure of under the whole.
+/// Looks begin with the limit divided by this: nearly all scripts that use up so much use up all of
+/// it, and the result of a reduction is made sure of under the whole.
 const LOOK_SHARE: u32 = 8;
 
 /// Who is asked, and what they accept.
@@ -71,8 +73,8 @@ impl Cores<'_> {
         }
     }
 
-    /// The pattern of a core, which gets this name; `None` if none is slow on half of the fresh scripts with it. If it is only to
-    /// explain `others`, it must occur in one of them.
+    /// The pattern of a core, which gets this name; `None` if none is slow on half of the fresh
+    /// scripts with it. If it is only to explain `others`, it must occur in one of them.
     pub(crate) fn learned_by(
         &self,
         slow: &Slow<'_>,
@@ -93,7 +95,9 @@ impl Cores<'_> {
             if let Some(&stable) = stable.get() {
                 return Ok(stable);
             }
-            let slow = (0..SEEDS).try_fold(true, |slow, seed| Ok::<_, OracleError>(slow && ask(core, Some(seed))?))?;
+            let slow = (0..SEEDS).try_fold(true, |slow, seed| {
+                Ok::<_, OracleError>(slow && ask(core, Some(seed))?)
+            })?;
             Ok(*stable.get_or_init(|| slow))
         };
         let mut is_slow = |script: &Script| -> Result<bool, OracleError> {
@@ -104,7 +108,8 @@ impl Cores<'_> {
             seeds.try_fold(false, |slow, seed| Ok(slow || ask(script, Some(seed))?))
         };
         let mut rng = rng_for(0, canonical_hash(core) as u32, 0);
-        let Lesson { pattern, refused } = learn(core, name, (self.fragment, others), &mut rng, &mut is_slow)?;
+        let Lesson { pattern, refused } =
+            learn(core, name, (self.fragment, others), &mut rng, &mut is_slow)?;
         for Trial { pattern, slow, tried } in &refused {
             tracing::info!(%pattern, slow, tried, "too general");
         }

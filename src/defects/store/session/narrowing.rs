@@ -1,4 +1,5 @@
-//! Finds the commands, assertions and operators that a candidate needs. That takes far fewer runs than a reduction.
+//! Finds the commands, assertions and operators that a candidate needs. That takes far fewer runs
+//! than a reduction.
 
 use super::{Session, careful};
 use crate::defects::known::{Numbers, neutralised};
@@ -24,11 +25,16 @@ const MOST_CHECKS: usize = 24;
 pub(super) type IsSlow<'a> = &'a dyn Fn(&Script) -> Result<bool, OracleError>;
 
 /// A quick check.
-pub(super) fn looks_slow(slow: &Slow<'_>, script: &Script, work: &Work<'_>) -> Result<bool, OracleError> {
+pub(super) fn looks_slow(
+    slow: &Slow<'_>,
+    script: &Script,
+    work: &Work<'_>,
+) -> Result<bool, OracleError> {
     Ok(slow.judge(script, Rigour::Look, work.interrupt)? == Judgement::Holds)
 }
 
-/// Whether the target answers a form of a search's candidate within the limit. The ladder's last step is shorter than that.
+/// Whether the target answers a form of a search's candidate within the limit. The ladder's last
+/// step is shorter than that.
 pub(super) fn is_answered_after_all(
     entry: &Entry,
     script: &Script,
@@ -43,21 +49,35 @@ pub(super) fn is_answered_after_all(
 
 impl Session {
     /// The narrowed form or a dismissal, and the parts that are slow without what it needs.
-    pub(super) fn narrowed(&self, entry: &Entry, work: &Work<'_>) -> Result<(Fact, Vec<Script>), OracleError> {
+    pub(super) fn narrowed(
+        &self,
+        entry: &Entry,
+        work: &Work<'_>,
+    ) -> Result<(Fact, Vec<Script>), OracleError> {
         let cores = self.cores(work, &|| false);
         let (quick, careful) = (self.slow(&cores, work)?, careful(&cores, work));
-        // Most candidates of the ladder are answered soon after its last step, so they get the longer check first.
-        let script = match self.opened(entry, if entry.found.individual.is_some() { &careful } else { &quick }, work)? {
+        // Most candidates of the ladder are answered soon after its last step, so they get the
+        // longer check first.
+        let script = match self.opened(
+            entry,
+            if entry.found.individual.is_some() { &careful } else { &quick },
+            work,
+        )? {
             Ok(script) => script,
             Err(why) => return Ok((Fact::Dismissed(why), Vec::new())),
         };
-        // Short runs on the releases in between say nothing about a script that is only a little slow.
-        if !self.between.is_empty() && is_answered_after_all(entry, &entry.found.script.0, &quick, work)? {
+        // Short runs on the releases in between say nothing about a script that is only a little
+        // slow.
+        if !self.between.is_empty()
+            && is_answered_after_all(entry, &entry.found.script.0, &quick, work)?
+        {
             return Ok((Fact::Dismissed(Dismissal::Answered), Vec::new()));
         }
-        let mut narrowed = self.needed(&script, &|script| looks_slow(&quick, script, work), work)?;
+        let mut narrowed =
+            self.needed(&script, &|script| looks_slow(&quick, script, work), work)?;
         let Form { script: Stored(result), signature } = &narrowed.0;
-        let is_doubtful = *result != script && signature.iter().all(|it| it.missing_rewrites.len() != 1);
+        let is_doubtful =
+            *result != script && signature.iter().all(|it| it.missing_rewrites.len() != 1);
         if is_doubtful && careful.look() > quick.look() && !looks_slow(&careful, result, work)? {
             if let Some(why) = dismissal(entry, &careful, &script, work)? {
                 return Ok((Fact::Dismissed(why), Vec::new()));
@@ -71,18 +91,22 @@ impl Session {
         Ok((Fact::Narrowed(Box::new(narrowed.0)), narrowed.1))
     }
 
-    /// The narrowed form of a script that turned out not to be slow, if the target fails on it in another way. Quick checks take
-    /// for slow what needs a while to give up or to fill the memory, above all on a busy machine.
+    /// The narrowed form of a script that turned out not to be slow, if the target fails on it in
+    /// another way. Quick checks take for slow what needs a while to give up or to fill the memory,
+    /// above all on a busy machine.
     pub(super) fn narrowed_otherwise(
         &self,
         entry: &Entry,
         fact: Option<&Fact>,
         work: &mut Work<'_>,
     ) -> Result<Option<(Fact, Vec<Script>)>, OracleError> {
-        if work.symptom != Symptom::Time || !matches!(fact, Some(Fact::Dismissed(Dismissal::Unfit(_)))) {
+        if work.symptom != Symptom::Time
+            || !matches!(fact, Some(Fact::Dismissed(Dismissal::Unfit(_))))
+        {
             return Ok(None);
         }
-        let others = [(Symptom::Memory, self.has_users_scripts), (Symptom::GivesUp, self.has_versions())];
+        let others =
+            [(Symptom::Memory, self.has_users_scripts), (Symptom::GivesUp, self.has_versions())];
         for (symptom, _) in others.into_iter().filter(|(_, counts)| *counts) {
             work.symptom = symptom;
             if let narrowed @ (Fact::Narrowed(_), _) = self.narrowed(entry, work)? {
@@ -100,7 +124,8 @@ impl Session {
         work: &Work<'_>,
     ) -> Result<Result<Script, Dismissal>, OracleError> {
         let whole = &entry.found.script.0;
-        let stuck = stuck_query(whole, slow.target, slow.reference, slow.settings.limit, work.interrupt)?;
+        let stuck =
+            stuck_query(whole, slow.target, slow.reference, slow.settings.limit, work.interrupt)?;
         if let Some((query, _)) = &stuck {
             work.meter.charge(slow.settings.limit.as_secs_f64());
             note::once(&format!(
@@ -112,7 +137,8 @@ impl Session {
         }
         let found = stuck.as_ref().map_or(whole, |(_, script)| script);
         let defined = with_defined_objectives(found);
-        let open = opened(defined.as_ref().unwrap_or(found), &OPENINGS).filter(|open| open != found);
+        let open =
+            opened(defined.as_ref().unwrap_or(found), &OPENINGS).filter(|open| open != found);
         let script = match open {
             Some(open) if looks_slow(slow, &open, work)? => open,
             _ => match dismissal(entry, slow, found, work)? {
@@ -120,11 +146,14 @@ impl Session {
                 None => found.clone(),
             },
         };
-        Ok(match neutralised(&script, &self.known, Numbers::Same).filter(|_| !entry.found.is_known) {
-            None => Ok(script),
-            Some((without, _)) if looks_slow(slow, &without, work)? => Ok(without),
-            Some((_, patterns)) => Err(Dismissal::Known(patterns[0].0.name.to_string())),
-        })
+        Ok(
+            match neutralised(&script, &self.known, Numbers::Same).filter(|_| !entry.found.is_known)
+            {
+                None => Ok(script),
+                Some((without, _)) if looks_slow(slow, &without, work)? => Ok(without),
+                Some((_, patterns)) => Err(Dismissal::Known(patterns[0].0.name.to_string())),
+            },
+        )
     }
 
     fn needed(
@@ -136,23 +165,30 @@ impl Session {
         let (asserted, rest) = needed_assertions(&needed_commands(script, is_slow)?, is_slow)?;
         let mut narrowed = asserted.clone();
         let mut without_needed = Some(asserted.clone());
-        for operator in Signature::of(&asserted).operators.iter().filter(|operator| is_specific(operator)) {
+        for operator in
+            Signature::of(&asserted).operators.iter().filter(|operator| is_specific(operator))
+        {
             match masked(&narrowed, operator) {
                 Some(without) if is_slow(&without)? => narrowed = without,
-                Some(_) if without_needed.as_ref() == Some(&asserted) => without_needed = masked(&asserted, operator),
+                Some(_) if without_needed.as_ref() == Some(&asserted) => {
+                    without_needed = masked(&asserted, operator)
+                }
                 _ => {}
             }
         }
         // An operator that was not needed may be a cause of its own.
-        let without_needed = without_needed.filter(|without| narrowed != asserted && *without != asserted);
+        let without_needed =
+            without_needed.filter(|without| narrowed != asserted && *without != asserted);
         // A check of its own, because the reference may need longer for a part than for the whole.
         let if_slow = |part: Script| -> Result<_, OracleError> {
-            Ok(looks_slow(&self.slow(&self.cores(work, &|| false), work)?, &part, work)?.then_some(part))
+            Ok(looks_slow(&self.slow(&self.cores(work, &|| false), work)?, &part, work)?
+                .then_some(part))
         };
         let mut parts = Vec::new();
         if let Some(rest) = rest {
             parts.extend(if_slow(rest.clone())?);
-            // Assertions that have nothing to do with a second cause may make the rest hard for the reference.
+            // Assertions that have nothing to do with a second cause may make the rest hard for the
+            // reference.
             for piece in if parts.is_empty() { pieces(&rest) } else { Vec::new() } {
                 parts.extend(if_slow(piece)?);
             }
@@ -214,8 +250,12 @@ pub(super) fn needed_commands(script: &Script, is_slow: IsSlow<'_>) -> Result<Sc
     })
 }
 
-/// The script with the assertions that it needs, and the script with only the others, if there are any.
-fn needed_assertions(script: &Script, is_slow: IsSlow<'_>) -> Result<(Script, Option<Script>), OracleError> {
+/// The script with the assertions that it needs, and the script with only the others, if there are
+/// any.
+fn needed_assertions(
+    script: &Script,
+    is_slow: IsSlow<'_>,
+) -> Result<(Script, Option<Script>), OracleError> {
     let with = |is_kept: &dyn Fn(&usize) -> bool| with_assertions(script, is_kept);
     let all = assertion_indices(script);
     let (mut kept, mut chunk, mut checks) = (all.clone(), all.len(), 0);
@@ -225,11 +265,18 @@ fn needed_assertions(script: &Script, is_slow: IsSlow<'_>) -> Result<(Script, Op
         while start < kept.len() && chunk < kept.len() && checks < MOST_CHECKS {
             let fewer = [&kept[..start], &kept[kept.len().min(start + chunk)..]].concat();
             checks += 1;
-            if is_slow(&with(&|index| fewer.binary_search(index).is_ok()))? { kept = fewer } else { start += chunk }
+            if is_slow(&with(&|index| fewer.binary_search(index).is_ok()))? {
+                kept = fewer
+            } else {
+                start += chunk
+            }
         }
     }
     if kept == all {
         return Ok((script.clone(), None));
     }
-    Ok((with(&|index| kept.binary_search(index).is_ok()), Some(with(&|index| kept.binary_search(index).is_err()))))
+    Ok((
+        with(&|index| kept.binary_search(index).is_ok()),
+        Some(with(&|index| kept.binary_search(index).is_err())),
+    ))
 }

@@ -11,10 +11,18 @@ use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::runtime::ran_out;
 
 impl Session {
-    /// `None` if no release between the two is set up, or if only a further reference answers the script.
-    pub(super) fn onset(&self, script: &Script, work: &Work<'_>) -> Result<Option<Onset>, OracleError> {
-        let Some(reference) = self.references.first().filter(|_| !self.between.is_empty()) else { return Ok(None) };
-        let question = Question { script, seed: None, limit: self.short_limit(), check_model: false };
+    /// `None` if no release between the two is set up, or if only a further reference answers the
+    /// script.
+    pub(super) fn onset(
+        &self,
+        script: &Script,
+        work: &Work<'_>,
+    ) -> Result<Option<Onset>, OracleError> {
+        let Some(reference) = self.references.first().filter(|_| !self.between.is_empty()) else {
+            return Ok(None);
+        };
+        let question =
+            Question { script, seed: None, limit: self.short_limit(), check_model: false };
         let run = |release: &dyn Prover| -> Result<Timed, OracleError> {
             let timed = release.ask(&question, work.interrupt)?.timed;
             work.meter.add(&timed, false);
@@ -33,11 +41,16 @@ impl Session {
                 failing.push(version);
             }
         }
-        if answering.is_empty() && run(&InstalledProver::new(reference.clone()))?.answer.is_solved() {
+        if answering.is_empty() && run(&InstalledProver::new(reference.clone()))?.answer.is_solved()
+        {
             answering.push(reference.version.clone());
         }
         Ok(answering.pop().map(|good| {
-            let bad = failing.iter().find(|&it| *it > good).unwrap_or(&self.target.solver().version).clone();
+            let bad = failing
+                .iter()
+                .find(|&it| *it > good)
+                .unwrap_or(&self.target.solver().version)
+                .clone();
             failing.retain(|it| *it < good);
             Onset { good, bad, also_good: answering, also_bad: failing }
         }))

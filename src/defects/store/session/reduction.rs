@@ -1,4 +1,5 @@
-//! Reduces a narrowed candidate without letting it slip to another cause, and samples the result's stacks.
+//! Reduces a narrowed candidate without letting it slip to another cause, and samples the result's
+//! stacks.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -22,15 +23,21 @@ use crate::solvers::solver::process::Interrupt;
 /// CPU time in which a fork server answers a trivial script.
 const AT_ONCE: Duration = Duration::from_millis(15);
 
-/// Against another version, a reduction may end early if its script has at most so many bytes. The last steps cost
-/// most, gain little, and often end in a script that needs several changes of the solver at once.
+/// Against another version, a reduction may end early if its script has at most so many bytes. The
+/// last steps cost most, gain little, and often end in a script that needs several changes of the
+/// solver at once.
 const SMALL_BYTES: usize = 220;
 /// The same if its changed function is known. A smaller script then tells no more about the cause.
 const SMALL_BYTES_OF_CHANGE: usize = 1000;
 
 impl Session {
-    /// The reduced form or a dismissal. After an interrupt it is a narrowed form, from which the next reduction goes on.
-    pub(super) fn reduced(&self, entry: &Entry, work: &Work<'_>) -> Result<Option<Fact>, OracleError> {
+    /// The reduced form or a dismissal. After an interrupt it is a narrowed form, from which the
+    /// next reduction goes on.
+    pub(super) fn reduced(
+        &self,
+        entry: &Entry,
+        work: &Work<'_>,
+    ) -> Result<Option<Fact>, OracleError> {
         let cores = self.cores(work, &|| false);
         let slow = self.slow(&cores, work)?;
         let ended_early = &AtomicBool::new(false);
@@ -49,19 +56,33 @@ impl Session {
         };
         let describe = || -> Result<_, OracleError> {
             // A command that the larger script needed may do nothing for the reduced one.
-            let holds = |it: &Script| slow.judge(it, Rigour::Whole, work.interrupt).map(|it| it == Judgement::Holds);
+            let holds = |it: &Script| {
+                slow.judge(it, Rigour::Whole, work.interrupt).map(|it| it == Judgement::Holds)
+            };
             let is_slow = |it: &Script| Ok(looks_slow(&slow, it, work)? && holds(it)?);
             let script = needed_commands(&script, &is_slow)?;
-            let (_, missing) = self.missing_rewrites(script.clone(), &|it| looks_slow(&slow, it, work), work)?;
+            let (_, missing) =
+                self.missing_rewrites(script.clone(), &|it| looks_slow(&slow, it, work), work)?;
             let (target, text) = (self.target.solver(), as_read(&script, &self.target).text);
-            let stacks = self.sampler.sample(target, &text, SAMPLED.min(cores.limit), &work.meter, work.interrupt)?;
+            let stacks = self.sampler.sample(
+                target,
+                &text,
+                SAMPLED.min(cores.limit),
+                &work.meter,
+                work.interrupt,
+            )?;
             let signature = self.signature(&script, missing, work)?;
             let signature = Some(Signature { onset: self.onset(&script, work)?, ..signature });
             Ok((stacks, Form { script: Stored(script), signature }))
         };
-        let Some(described) = (!work.interrupt.is_set()).then(describe).filter(|_| !work.interrupt.is_set()) else {
+        let Some(described) =
+            (!work.interrupt.is_set()).then(describe).filter(|_| !work.interrupt.is_set())
+        else {
             let script = Stored(unsure.map_or(script, |(reached, _)| reached));
-            return Ok(Some(Fact::Narrowed(Box::new(Form { script, signature: entry.signature().cloned() }))));
+            return Ok(Some(Fact::Narrowed(Box::new(Form {
+                script,
+                signature: entry.signature().cloned(),
+            }))));
         };
         let (stacks, form) = described?;
         Ok(Some(Fact::Reduced(Box::new(Reduced {
@@ -88,16 +109,24 @@ impl Session {
             return Ok(Err(Dismissal::Answered));
         }
         let differing = self.differing_operators(script, work)?;
-        let needs_one = entry.signature().is_some_and(|it| !it.missing_rewrites.is_disjoint(&differing));
+        let needs_one =
+            entry.signature().is_some_and(|it| !it.missing_rewrites.is_disjoint(&differing));
         let narrowed = entry.signature().filter(|it| it.sufficient && script == entry.script());
         let sufficient = narrowed.map(|it| &it.missing_rewrites);
-        let pattern = entry.pattern.as_ref().map(|(_, pattern)| pattern).filter(|pattern| pattern.occurs(script));
+        let pattern = entry
+            .pattern
+            .as_ref()
+            .map(|(_, pattern)| pattern)
+            .filter(|pattern| pattern.occurs(script));
         let may_end_early = entry.reduced.is_none() && self.compares_rewrites();
         let has_change = entry.signature().is_some_and(|it| it.only_change().is_some());
         let small_bytes = if has_change { SMALL_BYTES_OF_CHANGE } else { SMALL_BYTES };
         let is_small = &AtomicBool::new(false);
         let on_best = |best: &Script, _: &_, _: &_| {
-            is_small.store(may_end_early && self.setting.text(best).len() <= small_bytes, Ordering::Relaxed);
+            is_small.store(
+                may_end_early && self.setting.text(best).len() <= small_bytes,
+                Ordering::Relaxed,
+            );
         };
         let same_cause = SameCause {
             is_small,
@@ -112,9 +141,16 @@ impl Session {
         };
         let property = Modulo { property: &same_cause, known: &self.known };
         // The reducer does this late, and might end before.
-        let flat = self.compares_rewrites().then(|| flattened(script)).filter(|flat| flat.tokens() < script.tokens());
+        let flat = self
+            .compares_rewrites()
+            .then(|| flattened(script))
+            .filter(|flat| flat.tokens() < script.tokens());
         let script = match &flat {
-            Some(flat) if property.judge(flat, Rigour::Look, work.interrupt)? == Judgement::Holds => flat,
+            Some(flat)
+                if property.judge(flat, Rigour::Look, work.interrupt)? == Judgement::Holds =>
+            {
+                flat
+            }
             _ => script,
         };
         Ok(match reduce(script, &property, &cores.plan(), &on_best, work.interrupt)? {
@@ -127,7 +163,8 @@ impl Session {
     }
 }
 
-/// Being slow for the input's cause. A reducer puts in literals, and so readily meets other missing rewrites.
+/// Being slow for the input's cause. A reducer puts in literals, and so readily meets other missing
+/// rewrites.
 struct SameCause<'a> {
     slow: &'a Slow<'a>,
     session: &'a Session,
@@ -153,23 +190,41 @@ impl SameCause<'_> {
 }
 
 impl Property for SameCause<'_> {
-    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>, OracleError> {
+    fn unsat_core(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<usize>, OracleError> {
         self.slow.unsat_core(script, interrupt)
     }
 
-    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement, OracleError> {
-        if rigour == Rigour::Look && self.is_small.load(Ordering::Relaxed) && self.session.has_spent_enough(self.work) {
+    fn judge(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Judgement, OracleError> {
+        if rigour == Rigour::Look
+            && self.is_small.load(Ordering::Relaxed)
+            && self.session.has_spent_enough(self.work)
+        {
             self.ended_early.store(true, Ordering::Relaxed);
             return Ok(Judgement::Fails);
         }
-        let lacks_operator = self.needs_one && !self.differing.iter().any(|name| has_named(script, name));
+        let lacks_operator =
+            self.needs_one && !self.differing.iter().any(|name| has_named(script, name));
         if lacks_operator || self.pattern.is_some_and(|pattern| !pattern.occurs(script)) {
             return Ok(Judgement::Fails);
         }
-        // The target answers most scripts at once, and then the up to three runs of the other checks are saved.
+        // The target answers most scripts at once, and then the up to three runs of the other
+        // checks are saved.
         if rigour == Rigour::Look
             && self.session.compares_rewrites()
-            && self.slow.screen_target(script, None, self.slow.look().min(AT_ONCE), interrupt)?.answer.is_solved()
+            && self
+                .slow
+                .screen_target(script, None, self.slow.look().min(AT_ONCE), interrupt)?
+                .answer
+                .is_solved()
         {
             return Ok(Judgement::TargetAnswers);
         }
@@ -182,7 +237,9 @@ impl Property for SameCause<'_> {
             return Ok(Judgement::Fails);
         }
         Ok(match self.slow.judge(script, rigour, interrupt)? {
-            Judgement::Holds if !self.needs_one && !self.has_same_rewrites(script)? => Judgement::Fails,
+            Judgement::Holds if !self.needs_one && !self.has_same_rewrites(script)? => {
+                Judgement::Fails
+            }
             judgement => judgement,
         })
     }

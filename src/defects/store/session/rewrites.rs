@@ -1,5 +1,6 @@
-//! Rewrites that the target lacks and another version of it has. Both are asked to `simplify` each subterm. A difference is a
-//! cause if the target is quick on the script with the reference's result.
+//! Rewrites that the target lacks and another version of it has. Both are asked to `simplify` each
+//! subterm. A difference is a cause if the target is quick on the script with the reference's
+//! result.
 
 use std::collections::BTreeMap;
 
@@ -35,7 +36,8 @@ struct Difference {
 type Differences = BTreeMap<&'static str, Vec<Difference>>;
 
 impl Session {
-    /// The operators whose rewrite makes the script quick, and the script with the reference's other rewrites applied.
+    /// The operators whose rewrite makes the script quick, and the script with the reference's
+    /// other rewrites applied.
     pub(super) fn missing_rewrites(
         &self,
         mut script: Script,
@@ -52,9 +54,13 @@ impl Session {
         for _ in 0..MOST_TESTS {
             let Some((operator, terms)) = differences.pop_first() else { break };
             let mut both = script.clone();
-            let read = |it: &Difference| Some((it.term, read_result(&mut both, it.term, &it.of_reference, dialect)?));
+            let read = |it: &Difference| {
+                Some((it.term, read_result(&mut both, it.term, &it.of_reference, dialect)?))
+            };
             let results: Option<FxHashMap<_, _>> = terms.iter().map(read).collect();
-            let Some(rewritten) = results.map(|by| replaced(both, &by)).filter(|it| *it != script.compacted()) else {
+            let Some(rewritten) =
+                results.map(|by| replaced(both, &by)).filter(|it| *it != script.compacted())
+            else {
                 continue;
             };
             if is_slow(&rewritten)? {
@@ -67,8 +73,8 @@ impl Session {
         Ok((script, missing))
     }
 
-    /// Whether the reference is slow too if it cannot apply this one rewrite. If it stays quick, the script also needs something
-    /// else that the target lacks.
+    /// Whether the reference is slow too if it cannot apply this one rewrite. If it stays quick,
+    /// the script also needs something else that the target lacks.
     pub(super) fn is_sufficient(
         &self,
         script: &Script,
@@ -76,7 +82,9 @@ impl Session {
         work: &Work<'_>,
     ) -> Result<bool, OracleError> {
         let only = missing.first().filter(|_| missing.len() == 1);
-        let Some(script) = only.and_then(|operator| hidden(script, operator)) else { return Ok(false) };
+        let Some(script) = only.and_then(|operator| hidden(script, operator)) else {
+            return Ok(false);
+        };
         let question = Question {
             script: &script,
             seed: None,
@@ -94,7 +102,8 @@ impl Session {
         Ok(ran_out(&timed, question.limit))
     }
 
-    /// The reference's rewrites in a script that the target does not make, as far as their operators are wanted.
+    /// The reference's rewrites in a script that the target does not make, as far as their
+    /// operators are wanted.
     pub(super) fn lost_rewrites(
         &self,
         script: &Script,
@@ -108,23 +117,32 @@ impl Session {
             differences = self.differences_in(unfolded, unfolded.assertions(), work)?;
         }
         let mut rewrites = Vec::new();
-        for (operator, terms) in differences.into_iter().filter(|(operator, _)| is_wanted(operator)) {
+        for (operator, terms) in differences.into_iter().filter(|(operator, _)| is_wanted(operator))
+        {
             for Difference { term, of_reference, .. } in terms {
                 let mut script = unfolded.as_ref().unwrap_or(script).clone();
-                let result = read_result(&mut script, term, &of_reference, self.references.dialect());
+                let result =
+                    read_result(&mut script, term, &of_reference, self.references.dialect());
                 rewrites.extend(result.map(|result| Rewrite { operator, script, term, result }));
             }
         }
         Ok(rewrites)
     }
 
-    /// The script with the target's own result for each term whose difference is that of another operator; `None` if it has no
-    /// such term. A solver rewrites some operators into others, and one lost rewrite must not become a cause for each of them.
-    fn unfolded(&self, script: &Script, outer: &Differences, work: &Work<'_>) -> Result<Option<Script>, OracleError> {
+    /// The script with the target's own result for each term whose difference is that of another
+    /// operator; `None` if it has no such term. A solver rewrites some operators into others, and
+    /// one lost rewrite must not become a cause for each of them.
+    fn unfolded(
+        &self,
+        script: &Script,
+        outer: &Differences,
+        work: &Work<'_>,
+    ) -> Result<Option<Script>, OracleError> {
         let (mut script, mut results) = (script.clone(), FxHashMap::default());
         for Difference { term, of_target, .. } in outer.values().flatten() {
             if words(of_target).len() as u64 <= MOST_TOKENS
-                && let Some(result) = read_result(&mut script, *term, of_target, self.setting.dialect)
+                && let Some(result) =
+                    read_result(&mut script, *term, of_target, self.setting.dialect)
                 && result != *term
             {
                 results.insert(*term, result);
@@ -135,7 +153,8 @@ impl Session {
         Ok((!results.is_empty()).then(|| replaced(script, &results)))
     }
 
-    /// One term for each of these missing rewrites, with what the target and the reference simplify it to.
+    /// One term for each of these missing rewrites, with what the target and the reference simplify
+    /// it to.
     pub(super) fn examples(
         &self,
         script: &Script,
@@ -143,7 +162,9 @@ impl Session {
         work: &Work<'_>,
     ) -> Result<Vec<[String; 3]>, OracleError> {
         let mut examples = Vec::new();
-        for (_, mut terms) in self.differences(script, work)?.into_iter().filter(|(it, _)| missing.contains(*it)) {
+        for (_, mut terms) in
+            self.differences(script, work)?.into_iter().filter(|(it, _)| missing.contains(*it))
+        {
             let Difference { term, of_target, of_reference } = terms.swap_remove(0);
             let text = print_term(&script.terms, term, self.setting.dialect).ok();
             examples.extend(text.map(|text| [text, of_target, of_reference]));
@@ -158,11 +179,16 @@ impl Session {
         missing: &Operators,
         work: &Work<'_>,
     ) -> Result<Vec<TermId>, OracleError> {
-        let differences = self.differences(script, work)?.into_iter().filter(|(it, _)| missing.contains(*it));
+        let differences =
+            self.differences(script, work)?.into_iter().filter(|(it, _)| missing.contains(*it));
         Ok(differences.flat_map(|(_, terms)| terms).map(|it| it.term).collect())
     }
 
-    pub(super) fn differing_operators(&self, script: &Script, work: &Work<'_>) -> Result<Operators, OracleError> {
+    pub(super) fn differing_operators(
+        &self,
+        script: &Script,
+        work: &Work<'_>,
+    ) -> Result<Operators, OracleError> {
         Ok(self.differences(script, work)?.into_keys().map(str::to_owned).collect())
     }
 
@@ -181,32 +207,46 @@ impl Session {
     ) -> Result<Differences, OracleError> {
         let mut differences = Differences::new();
         let target = self.target.screening(work.interrupt).solver();
-        let reference = self.references.screening(work.interrupt).first().filter(|_| self.compares_rewrites());
+        let reference =
+            self.references.screening(work.interrupt).first().filter(|_| self.compares_rewrites());
         let Some(reference) = reference else { return Ok(differences) };
         let terms = &script.terms;
-        let is_application = |&term: &TermId| terms.is_closed(term) && !terms.arguments(term).is_empty();
+        let is_application =
+            |&term: &TermId| terms.is_closed(term) && !terms.arguments(term).is_empty();
         let asked: Vec<TermId> = terms.subterms(roots).filter(is_application).collect();
-        let [ours, theirs] = [target, reference].map(|solver| self.simplified(solver, script, &asked, work));
+        let [ours, theirs] =
+            [target, reference].map(|solver| self.simplified(solver, script, &asked, work));
         let mut differing = FxHashSet::default();
         for ((&term, ours), theirs) in asked.iter().zip(ours?).zip(theirs?) {
-            let has_equal_arguments = !terms.arguments(term).iter().any(|argument| differing.contains(argument));
-            let Some((of_target, of_reference)) = ours.zip(theirs).filter(|_| has_equal_arguments) else {
+            let has_equal_arguments =
+                !terms.arguments(term).iter().any(|argument| differing.contains(argument));
+            let Some((of_target, of_reference)) = ours.zip(theirs).filter(|_| has_equal_arguments)
+            else {
                 differing.insert(term);
                 continue;
             };
-            if let Some(operator) = rewrite_of(terms, term).filter(|_| words(&of_target) != words(&of_reference)) {
+            if let Some(operator) =
+                rewrite_of(terms, term).filter(|_| words(&of_target) != words(&of_reference))
+            {
                 differing.insert(term);
-                differences.entry(operator).or_default().push(Difference { term, of_target, of_reference });
+                differences.entry(operator).or_default().push(Difference {
+                    term,
+                    of_target,
+                    of_reference,
+                });
             }
         }
         Ok(differences)
     }
 }
 
-/// Whether the target's `result` for a term has some of the `inner` differences, and none at the term's own operator.
+/// Whether the target's `result` for a term has some of the `inner` differences, and none at the
+/// term's own operator.
 fn differs_elsewhere(terms: &Terms, term: TermId, result: TermId, inner: &Differences) -> bool {
     let within: FxHashSet<TermId> = terms.subterms([result].into_iter()).collect();
-    let found = inner.iter().filter(|(_, differences)| differences.iter().any(|it| within.contains(&it.term)));
+    let found = inner
+        .iter()
+        .filter(|(_, differences)| differences.iter().any(|it| within.contains(&it.term)));
     let operators: Vec<&str> = found.map(|(&operator, _)| operator).collect();
     !operators.is_empty() && rewrite_of(terms, term).is_some_and(|own| !operators.contains(&own))
 }
@@ -219,13 +259,18 @@ mod tests {
     #[test]
     fn a_difference_in_the_targets_result_replaces_that_of_the_operator_around_it() {
         let text = "(declare-const a (_ BitVec 4))\
-            (assert (= (bvnand a #x3) (bvor (bvnot a) (bvnot #x3)) (bvnot #x3) (bvadd a a)))";
+                    (assert (= (bvnand a #x3) (bvor (bvnot a) (bvnot #x3)) (bvnot #x3) (bvadd a \
+                    a)))";
         let script = parse(text, "", &ParseOptions::default()).expect("a script");
         let sides = script.terms.arguments(script.assertions().next().expect("an assertion"));
         let &[nand, expanded, not, sum] = sides else { panic!("four terms") };
-        let difference = Difference { term: not, of_target: String::new(), of_reference: String::new() };
+        let difference =
+            Difference { term: not, of_target: String::new(), of_reference: String::new() };
         let inner = [("bvnot", vec![difference])].into();
         let is_unfolded = |(term, result)| differs_elsewhere(&script.terms, term, result, &inner);
-        assert_eq!([(nand, expanded), (sum, sum), (not, expanded)].map(is_unfolded), [true, false, false]);
+        assert_eq!(
+            [(nand, expanded), (sum, sum), (not, expanded)].map(is_unfolded),
+            [true, false, false]
+        );
     }
 }

@@ -23,7 +23,8 @@ use crate::solvers::solver::process::Limits;
 const END: &str = "end-of-term";
 
 impl Session {
-    /// What a solver makes of each term; `None` of one that it refuses. The list ends where the solver has stopped.
+    /// What a solver makes of each term; `None` of one that it refuses. The list ends where the
+    /// solver has stopped.
     pub(super) fn simplified(
         &self,
         solver: &Solver,
@@ -32,7 +33,8 @@ impl Session {
         work: &Work<'_>,
     ) -> Result<Vec<Option<String>>, OracleError> {
         let Some(text) = question(solver, script, terms) else { return Ok(Vec::new()) };
-        let (answer, run) = solver.solve(&text, &Limits::cpu(self.short_limit().as_secs_f64()), work.interrupt)?;
+        let (answer, run) =
+            solver.solve(&text, &Limits::cpu(self.short_limit().as_secs_f64()), work.interrupt)?;
         work.meter.charge(run.cpu_seconds);
         if answer == Answer::Interrupted {
             return Err(OracleError::Interrupted);
@@ -44,7 +46,8 @@ impl Session {
     }
 }
 
-/// The commands that ask a solver to simplify these terms; `None` if there are none, or its dialect cannot spell them.
+/// The commands that ask a solver to simplify these terms; `None` if there are none, or its dialect
+/// cannot spell them.
 pub(super) fn question(solver: &Solver, script: &Script, terms: &[TermId]) -> Option<String> {
     terms.first()?;
     let mut text = text_for(&declarations(script), solver).ok()?;
@@ -55,15 +58,19 @@ pub(super) fn question(solver: &Solver, script: &Script, terms: &[TermId]) -> Op
     Some(text)
 }
 
-/// The words of a term in any order: solvers order arguments by internal numbers, which differ between versions.
+/// The words of a term in any order: solvers order arguments by internal numbers, which differ
+/// between versions.
 pub(super) fn words(term: &str) -> Vec<&str> {
-    let mut words: Vec<&str> =
-        term.split(|c: char| c.is_whitespace() || "()".contains(c)).filter(|it| !it.is_empty()).collect();
+    let mut words: Vec<&str> = term
+        .split(|c: char| c.is_whitespace() || "()".contains(c))
+        .filter(|it| !it.is_empty())
+        .collect();
     words.sort_unstable();
     words
 }
 
-/// A result with the standard's names for the operators that solvers use inside. cvc5's `_total` ones give 0 for a divisor of 0.
+/// A result with the standard's names for the operators that solvers use inside. cvc5's `_total`
+/// ones give 0 for a divisor of 0.
 fn with_public_names(result: &str) -> String {
     let public = |piece: &str| {
         let (name, rest) = piece.split_at(piece.find(char::is_whitespace).unwrap_or(0));
@@ -74,15 +81,27 @@ fn with_public_names(result: &str) -> String {
     result.split('(').map(public).collect::<Vec<_>>().join("(")
 }
 
-/// Adds a solver's result for `term` to the script's terms; `None` if it has a symbol that is internal to the solver.
-pub(super) fn read_result(script: &mut Script, term: TermId, result: &str, dialect: Dialect) -> Option<TermId> {
+/// Adds a solver's result for `term` to the script's terms; `None` if it has a symbol that is
+/// internal to the solver.
+pub(super) fn read_result(
+    script: &mut Script,
+    term: TermId,
+    result: &str,
+    dialect: Dialect,
+) -> Option<TermId> {
     let declared = print(&declarations(script), dialect, &PrintOptions::default()).ok()?;
     let (result, is_total) = (with_public_names(result), result.contains("_total "));
     let text = format!("{declared}(assert (= {result} {result}))");
-    let read = opened(&parse(&text, "simplify", &ParseOptions { dialect: Some(dialect) }).ok()?, &[Opening::Lets])?;
+    let read = opened(
+        &parse(&text, "simplify", &ParseOptions { dialect: Some(dialect) }).ok()?,
+        &[Opening::Lets],
+    )?;
     let result = *read.terms.arguments(read.assertions().next()?).first()?;
-    let is_plain = |term| matches!(read.terms.head(term), Head::Literal(_) | Head::Operator(_) | Head::Constant(_));
-    let may_divide_by_zero = || Caveat::all_of(&read).iter().any(|it| matches!(it, Caveat::Partial(_)));
+    let is_plain = |term| {
+        matches!(read.terms.head(term), Head::Literal(_) | Head::Operator(_) | Head::Constant(_))
+    };
+    let may_divide_by_zero =
+        || Caveat::all_of(&read).iter().any(|it| matches!(it, Caveat::Partial(_)));
     if read.terms.sort(result) != script.terms.sort(term)
         || (is_total && may_divide_by_zero())
         || !read.terms.subterms([result].into_iter()).all(is_plain)
@@ -106,7 +125,10 @@ mod tests {
             let result = read_result(&mut both, term, result, Dialect::SmtLib26)?;
             print_term(&both.terms, result, Dialect::SmtLib26).ok()
         };
-        assert_eq!(read("(+ (seq.nth_i s a) (seq.nth_u\n s 0))").as_deref(), Some("(+ (seq.nth s a) (seq.nth s 0))"));
+        assert_eq!(
+            read("(+ (seq.nth_i s a) (seq.nth_u\n s 0))").as_deref(),
+            Some("(+ (seq.nth s a) (seq.nth s 0))")
+        );
         assert_eq!(read("(mod_total a 3)").as_deref(), Some("(mod a 3)"));
         assert_eq!([read("(div_total a 0)"), read("(mod_total 3 a)")], [None, None]);
         assert_eq!(with_public_names("(bvudiv_i x (f_i y))"), "(bvudiv x (f_i y))");

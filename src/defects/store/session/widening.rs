@@ -1,8 +1,9 @@
 //! Widening: a reduced formula of bit-vectors, made slow enough to be confirmed.
 //!
-//! A string solver that is slow usually never answers. The time of a bit-blaster grows gradually with the circuit instead, so a
-//! reduction ends just above its limit, and the longer limit of the confirmation refutes the result. The same formula with wider
-//! bit-vectors is as easy to read, and takes several times as long.
+//! A string solver that is slow usually never answers. The time of a bit-blaster grows gradually
+//! with the circuit instead, so a reduction ends just above its limit, and the longer limit of the
+//! confirmation refutes the result. The same formula with wider bit-vectors is as easy to read, and
+//! takes several times as long.
 
 use std::time::Duration;
 
@@ -25,11 +26,16 @@ pub struct Widening<'a> {
 }
 
 impl Widening<'_> {
-    /// The first copy of `core` with 2, 3 or 4 times its widths that is slow enough; `None` if none is, or it has no bit-vectors.
+    /// The first copy of `core` with 2, 3 or 4 times its widths that is slow enough; `None` if none
+    /// is, or it has no bit-vectors.
     ///
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
-    pub fn wider(&self, core: &Script, interrupt: &Interrupt) -> Result<Option<Script>, OracleError> {
+    pub fn wider(
+        &self,
+        core: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Option<Script>, OracleError> {
         self.first_slow(core, 2.0, interrupt)
     }
 
@@ -37,7 +43,11 @@ impl Widening<'_> {
     ///
     /// # Errors
     /// As [`Self::wider`].
-    pub fn wider_if_needed(&self, core: &Script, interrupt: &Interrupt) -> Result<Option<Script>, OracleError> {
+    pub fn wider_if_needed(
+        &self,
+        core: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Option<Script>, OracleError> {
         self.first_slow(core, 1.0, interrupt)
     }
 
@@ -48,10 +58,16 @@ impl Widening<'_> {
         interrupt: &Interrupt,
     ) -> Result<Option<Script>, OracleError> {
         let Widening { slow, limit, known } = *self;
-        let slower =
-            Slow::new(slow.target, slow.reference, SlowSettings { limit, ..slow.settings.clone() }, slow.meter);
+        let slower = Slow::new(
+            slow.target,
+            slow.reference,
+            SlowSettings { limit, ..slow.settings.clone() },
+            slow.meter,
+        );
         let property = Modulo { property: &slower, known };
-        for copy in scaled(core, Dimension::Widths).into_iter().filter(|copy| copy.factor >= least_factor) {
+        for copy in
+            scaled(core, Dimension::Widths).into_iter().filter(|copy| copy.factor >= least_factor)
+        {
             if property.judge(&copy.script, Rigour::Whole, interrupt)? == Judgement::Holds {
                 return Ok((copy.factor > 1.0).then_some(copy.script));
             }
@@ -76,7 +92,10 @@ mod tests {
     struct Quadratic(f64);
 
     fn width(script: &Script) -> u32 {
-        script.declarations().find_map(|declaration| declaration.sort.width()).expect("a bit-vector")
+        script
+            .declarations()
+            .find_map(|declaration| declaration.sort.width())
+            .expect("a bit-vector")
     }
 
     impl Prover for Quadratic {
@@ -93,10 +112,14 @@ mod tests {
         }
 
         fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
-            let (needed, limit) =
-                (self.0 * f64::from(width(question.script)).powi(2) / 1e4, question.limit.as_secs_f64());
-            let (answer, seconds) = if needed < limit { (Answer::Sat, needed) } else { (Answer::Timeout, limit) };
-            let timed = Timed { answer, cpu_seconds: seconds, wall_seconds: seconds, peak_memory_bytes: 0 };
+            let (needed, limit) = (
+                self.0 * f64::from(width(question.script)).powi(2) / 1e4,
+                question.limit.as_secs_f64(),
+            );
+            let (answer, seconds) =
+                if needed < limit { (Answer::Sat, needed) } else { (Answer::Timeout, limit) };
+            let timed =
+                Timed { answer, cpu_seconds: seconds, wall_seconds: seconds, peak_memory_bytes: 0 };
             Ok(Reply { timed, command: String::new(), output: String::new() })
         }
     }
@@ -105,8 +128,10 @@ mod tests {
     fn chosen(target: f64, reference: f64, known: &[Pattern]) -> Option<u32> {
         let text = "(declare-fun a () (_ BitVec 100))(assert (= a (bvurem a a)))(check-sat)";
         let core = parse(text, "test", &ParseOptions::default()).expect("a script");
-        let (target, reference, meter) = (Quadratic(target), Quadratic(reference), Meter::default());
-        let slow = Slow::new(&target, &reference, SlowSettings::new(Duration::from_secs(1)), &meter);
+        let (target, reference, meter) =
+            (Quadratic(target), Quadratic(reference), Meter::default());
+        let slow =
+            Slow::new(&target, &reference, SlowSettings::new(Duration::from_secs(1)), &meter);
         let widening = Widening { slow: &slow, limit: Duration::from_secs(5), known };
         widening.wider_if_needed(&core, &Interrupt::new()).expect("answers").as_ref().map(width)
     }
@@ -121,7 +146,8 @@ mod tests {
     #[test]
     fn the_reference_must_stay_quick_and_the_defect_unknown() {
         assert_eq!(chosen(2.0, 0.05, &[]), None);
-        let pattern = "(define-fun f ((x (_ BitVec 150))) (_ BitVec 150) (! (bvurem x x) :or-wider))";
+        let pattern =
+            "(define-fun f ((x (_ BitVec 150))) (_ BitVec 150) (! (bvurem x x) :or-wider))";
         assert_eq!(chosen(2.0, 0.001, &known::read(pattern, "test").expect("a pattern")), None);
     }
 }

@@ -8,7 +8,8 @@ fn grouped(atoms: &[(&str, &[(&str, u64)])]) -> Vec<Vec<usize>> {
     let mut store = empty(Path::new(""));
     for (atom, changes) in atoms {
         witness(&mut store, atom, |it| {
-            let changes = changes.iter().map(|&(name, hash)| Change { function: name.into(), hash });
+            let changes =
+                changes.iter().map(|&(name, hash)| Change { function: name.into(), hash });
             it.form.signature.as_mut().expect("one").changes = changes.collect();
         });
     }

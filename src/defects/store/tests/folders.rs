@@ -11,9 +11,15 @@ use crate::solvers::evaluate::individual::Timed;
 
 fn candidate(store: &Store, individual: u32, atom: &str) -> Candidate {
     let [target, reference] = ["slow", "quick"].map(|name| SearchRun::of(name, &Timed::skipped()));
-    let search = SearchResult { generation: 0, limit_seconds: 1.0, target, reference, imported: None };
+    let search =
+        SearchResult { generation: 0, limit_seconds: 1.0, target, reference, imported: None };
     let text = store.setting().text(&script(atom));
-    Candidate { individual: (individual, String::new()), script: Stored(script(atom)), text, search }
+    Candidate {
+        individual: (individual, String::new()),
+        script: Stored(script(atom)),
+        text,
+        search,
+    }
 }
 
 /// A run whose evaluations of these individuals ended in this order.
@@ -40,30 +46,41 @@ fn with_two_defects(root: &Path) -> (Store, RunFolders) {
 
 /// The numbered folders of a run.
 fn numbered(root: &Path) -> impl Iterator<Item = PathBuf> {
-    let entries = ["defects", "candidates"].map(|name| fs::read_dir(root.join(name))).into_iter().flatten().flatten();
+    let entries = ["defects", "candidates"]
+        .map(|name| fs::read_dir(root.join(name)))
+        .into_iter()
+        .flatten()
+        .flatten();
     entries.map(|entry| entry.expect("an entry").path())
 }
 
 /// The number and individual of each folder, and whether it is a defect's.
 fn listed(root: &Path) -> Vec<(u32, u32, bool)> {
-    let records = numbered(root).filter_map(|it| read_json::<DefectRecord>(&it.join("defect.json")).expect("readable"));
-    let mut listed: Vec<_> = records.map(|it| (it.number, it.id, it.state == DefectState::Confirmed)).collect();
+    let records = numbered(root)
+        .filter_map(|it| read_json::<DefectRecord>(&it.join("defect.json")).expect("readable"));
+    let mut listed: Vec<_> =
+        records.map(|it| (it.number, it.id, it.state == DefectState::Confirmed)).collect();
     listed.sort_unstable();
     listed
 }
 
 /// The text of each file in those folders.
 fn contents(root: &Path) -> BTreeMap<PathBuf, String> {
-    let files =
-        numbered(root).flat_map(|it| fs::read_dir(it).expect("a folder")).map(|it| it.expect("an entry").path());
-    files.filter(|it| it.is_file()).map(|it| (it.clone(), fs::read_to_string(it).expect("a text"))).collect()
+    let files = numbered(root)
+        .flat_map(|it| fs::read_dir(it).expect("a folder"))
+        .map(|it| it.expect("an entry").path());
+    files
+        .filter(|it| it.is_file())
+        .map(|it| (it.clone(), fs::read_to_string(it).expect("a text")))
+        .collect()
 }
 
 fn reopened(root: &Path) -> Store {
     import::of_run(root, empty(root).setting()).expect("readable")
 }
 
-const TWO_DEFECTS: [(u32, u32, bool); 4] = [(1, 12, true), (2, 12, true), (4, 10, false), (5, 11, false)];
+const TWO_DEFECTS: [(u32, u32, bool); 4] =
+    [(1, 12, true), (2, 12, true), (4, 10, false), (5, 11, false)];
 
 #[test]
 fn defects_get_the_lowest_numbers_of_a_run_and_no_candidate_is_lost() {
@@ -71,7 +88,11 @@ fn defects_get_the_lowest_numbers_of_a_run_and_no_candidate_is_lost() {
     let (store, folders) = with_two_defects(root.path());
     assert_eq!(listed(root.path()), TWO_DEFECTS);
     assert_eq!(folders.tally(), Some(Tally { defects: 2, candidates: 2, ..Tally::default() }));
-    assert!(fs::read_to_string(root.path().join("defects/002/reduced.smt2")).expect("a script").contains(NUMBER));
+    assert!(
+        fs::read_to_string(root.path().join("defects/002/reduced.smt2"))
+            .expect("a script")
+            .contains(NUMBER)
+    );
     assert_eq!(List::of(&reopened(root.path()), None).json(), List::of(&store, None).json());
 }
 
@@ -92,7 +113,8 @@ fn folders_move_with_their_scripts_when_a_better_witness_is_confirmed() {
     let root = root.path();
     let (mut store, mut folders) = run(root, &[(1, BOTH), (2, AT)]);
     for number in [1, 2] {
-        fs::write(root.join(format!("candidates/00{number}/note")), number.to_string()).expect("writable");
+        fs::write(root.join(format!("candidates/00{number}/note")), number.to_string())
+            .expect("writable");
     }
     for (id, atom) in [(0, BOTH), (1, AT)] {
         store.note(id, Fact::Reduced(Box::new(Reduced::imported(script(atom)))));
@@ -100,7 +122,8 @@ fn folders_move_with_their_scripts_when_a_better_witness_is_confirmed() {
         folders.update(&mut store).expect("writable");
     }
     assert_eq!(listed(root), [(1, 2, true), (3, 1, false)]);
-    let notes = ["candidates/003", "defects/001"].map(|it| fs::read_to_string(root.join(it).join("note")).expect(it));
+    let notes = ["candidates/003", "defects/001"]
+        .map(|it| fs::read_to_string(root.join(it).join("note")).expect(it));
     assert_eq!(notes, ["1", "2"]);
     assert!(!root.join("candidates/003/report.json").exists());
 }
@@ -133,7 +156,8 @@ fn a_run_that_has_lost_its_store_keeps_its_folders() {
 fn a_candidate_says_what_became_of_it() {
     let root = tempfile::tempdir().expect("a folder");
     let (mut store, mut folders) = run(root.path(), &[(1, AT)]);
-    let report = || fs::read_to_string(root.path().join("candidates/001/report.md")).expect("a report");
+    let report =
+        || fs::read_to_string(root.path().join("candidates/001/report.md")).expect("a report");
     assert!(report().contains("Not confirmed yet."), "{}", report());
     store.note(0, Fact::Dismissed(Dismissal::Answered));
     folders.update_candidates(&mut store).expect("writable");

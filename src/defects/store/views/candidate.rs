@@ -21,7 +21,8 @@ pub(super) struct Shown<'a> {
 impl<'a> Shown<'a> {
     /// `None` if no search found the entry's script.
     pub(super) fn of(store: &'a Store, id: usize, folder: Folder) -> Option<Self> {
-        let (entry, search) = (&store.entries[id], store.entries[store.whole(id)].search.as_deref()?);
+        let (entry, search) =
+            (&store.entries[id], store.entries[store.whole(id)].search.as_deref()?);
         let (state, reason) = match folder {
             Folder::Defect(_) => (DefectState::Confirmed, "confirmed".to_owned()),
             Folder::Candidate(_) => standing(store, id, search),
@@ -51,18 +52,24 @@ impl<'a> Shown<'a> {
             .into()
     }
 
-    /// What the folder of a run's defect has beyond that of a triage's. `script` is the one that was confirmed.
+    /// What the folder of a run's defect has beyond that of a triage's. `script` is the one that
+    /// was confirmed.
     pub(super) fn defect_files(&self, script: String) -> BTreeMap<String, String> {
         let mut files = BTreeMap::from([(RUNS.to_owned(), self.table())]);
         if let runs @ [_, ..] = self.confirmation() {
-            files.extend([(CONFIRMED.to_owned(), script), (CONFIRMATION.to_owned(), confirmation_lines(runs))]);
+            files.extend([
+                (CONFIRMED.to_owned(), script),
+                (CONFIRMATION.to_owned(), confirmation_lines(runs)),
+            ]);
         }
         files
     }
 
     fn confirmation(&self) -> &[RunRow] {
         let judged = self.entry.judged.as_ref();
-        judged.and_then(|it| it.refusal().map(|it| &it.runs).or(it.evidence().map(|it| &it.runs))).map_or(&[], |it| it)
+        judged
+            .and_then(|it| it.refusal().map(|it| &it.runs).or(it.evidence().map(|it| &it.runs)))
+            .map_or(&[], |it| it)
     }
 
     fn table(&self) -> String {
@@ -73,18 +80,27 @@ impl<'a> Shown<'a> {
     }
 }
 
-/// The state of a candidate that has no folder in `defects/`, and the reason. The reason is empty until that is settled.
+/// The state of a candidate that has no folder in `defects/`, and the reason. The reason is empty
+/// until that is settled.
 fn standing(store: &Store, id: usize, search: &SearchResult) -> (DefectState, String) {
-    let defect = store.grouping.cause_of(id).filter(|it| it.known.is_none() && store.entries[it.best].is_confirmed());
+    let defect = store
+        .grouping
+        .cause_of(id)
+        .filter(|it| it.known.is_none() && store.entries[it.best].is_confirmed());
     if let Some(number) = defect.and_then(|cause| cause.number) {
         return (DefectState::Candidate, format!("{HAS_CAUSE} {number:03}"));
     }
     let (entry, reason) = (&store.entries[id], why_dropped(store, id).map(|why| why.to_string()));
     let imported = search.imported.as_ref().filter(|it| it.state != DefectState::Confirmed);
-    if let Some(imported) = imported.filter(|it| reason.as_ref().is_none_or(|reason| *reason == it.reason)) {
+    if let Some(imported) =
+        imported.filter(|it| reason.as_ref().is_none_or(|reason| *reason == it.reason))
+    {
         return (imported.state, imported.reason.clone());
     }
-    let is_refuted =
-        entry.dismissed == Some(Dismissal::Answered) || entry.judged.as_ref().is_some_and(|it| it.refutes());
-    (if is_refuted { DefectState::Refuted } else { DefectState::Candidate }, reason.unwrap_or_default())
+    let is_refuted = entry.dismissed == Some(Dismissal::Answered)
+        || entry.judged.as_ref().is_some_and(|it| it.refutes());
+    (
+        if is_refuted { DefectState::Refuted } else { DefectState::Candidate },
+        reason.unwrap_or_default(),
+    )
 }

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use super::{CLUSTERS, COMMENTS, INSTANCE, ISSUE, JSON, LIST, List, REPORT, REPORT_JSON, WITNESSES};
+use super::{
+    CLUSTERS, COMMENTS, INSTANCE, ISSUE, JSON, LIST, List, REPORT, REPORT_JSON, WITNESSES,
+};
 use crate::defects::explain::FLAME_GRAPH;
 use crate::defects::reports::CauseReport;
 use crate::defects::reports::DefectReport;
@@ -16,14 +18,27 @@ use crate::solvers::solver::process::Limits;
 use crate::support::storage::names::{INTERNAL_ERRORS, PATTERN, REDUCED};
 use crate::support::storage::{RecordError, internal_errors, read_json, rendered};
 
-/// Members that get a file although they were not reduced. A night has thousands; the store and the run keep all.
+/// Members that get a file although they were not reduced. A night has thousands; the store and the
+/// run keep all.
 const MOST_UNREDUCED: usize = 200;
 /// The files that a defect may lack. One that an earlier state left is removed.
-pub(super) const OPTIONAL: [&str; 8] =
-    [PATTERN, ISSUE, benchexec::TASK, FLAME_GRAPH, WITNESSES, REPORT_JSON, "growth.svg", "growth.csv"];
+pub(super) const OPTIONAL: [&str; 8] = [
+    PATTERN,
+    ISSUE,
+    benchexec::TASK,
+    FLAME_GRAPH,
+    WITNESSES,
+    REPORT_JSON,
+    "growth.svg",
+    "growth.csv",
+];
 
 /// The files of one of the list's defects, by name.
-pub(super) fn of_defect(store: &Store, list: &List, defect: &DefectReport) -> BTreeMap<String, String> {
+pub(super) fn of_defect(
+    store: &Store,
+    list: &List,
+    defect: &DefectReport,
+) -> BTreeMap<String, String> {
     let (setting, ids) = (store.setting(), &defect.ids);
     let mut files = vec![
         (INSTANCE, defect.as_found.text.clone()),
@@ -33,20 +48,36 @@ pub(super) fn of_defect(store: &Store, list: &List, defect: &DefectReport) -> BT
     ];
     files.extend(defect.pattern.as_ref().map(|pattern| (PATTERN, pattern.text.clone())));
     files.extend(
-        defect.cause.location.as_ref().and_then(|location| Some((FLAME_GRAPH, short(store, &location.flame_graph()?)))),
+        defect
+            .cause
+            .location
+            .as_ref()
+            .and_then(|location| Some((FLAME_GRAPH, short(store, &location.flame_graph()?)))),
     );
     files.extend(list.issue(defect).map(|text| (ISSUE, short(store, &text))));
-    files.extend(defect.confirmed.as_ref().map(|confirmed| (benchexec::TASK, benchexec::task(REDUCED, confirmed))));
-    let mut files: BTreeMap<String, String> = files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect();
+    files.extend(
+        defect
+            .confirmed
+            .as_ref()
+            .map(|confirmed| (benchexec::TASK, benchexec::task(REDUCED, confirmed))),
+    );
+    let mut files: BTreeMap<String, String> =
+        files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect();
     // The list counts a script once, but each of its parts may have a witness.
     let witnesses = store.grouping.cause_of(ids[0]).into_iter().flat_map(|cause| &cause.witnesses);
     let further = witnesses.map(|(id, _)| id).filter(|id| !ids.contains(id));
-    for (place, entry) in ids.iter().chain(further).map(|&id| &store.entries[id]).enumerate().skip(1) {
+    for (place, entry) in
+        ids.iter().chain(further).map(|&id| &store.entries[id]).enumerate().skip(1)
+    {
         if entry.reduced.is_some() || place <= MOST_UNREDUCED {
-            let stem = format!("{WITNESSES}/{:.100}", internal_errors::file_name(&entry.found.name));
+            let stem =
+                format!("{WITNESSES}/{:.100}", internal_errors::file_name(&entry.found.name));
             let name = Some(format!("{stem}.smt2")).filter(|name| !files.contains_key(name));
 
-            files.insert(name.unwrap_or_else(|| format!("{stem}-{place}.smt2")), setting.text(entry.witness()));
+            files.insert(
+                name.unwrap_or_else(|| format!("{stem}-{place}.smt2")),
+                setting.text(entry.witness()),
+            );
         }
     }
     files
@@ -54,26 +85,44 @@ pub(super) fn of_defect(store: &Store, list: &List, defect: &DefectReport) -> BT
 
 /// Writes a folder for each defect, and then the lists.
 pub(crate) fn write_triage(store: &Store, list: &List, out: &Path) -> Result<(), RecordError> {
-    let names: Vec<String> = list.defects.iter().map(|defect| format!("{:03}", defect.number)).collect();
+    let names: Vec<String> =
+        list.defects.iter().map(|defect| format!("{:03}", defect.number)).collect();
     for (defect, name) in list.defects.iter().zip(&names) {
-        rendered::write(&out.join(CLUSTERS).join(name), &of_defect(store, list, defect), &OPTIONAL)?;
+        rendered::write(
+            &out.join(CLUSTERS).join(name),
+            &of_defect(store, list, defect),
+            &OPTIONAL,
+        )?;
     }
-    rendered::keep_only(&out.join(CLUSTERS), |name| name.parse::<u32>().is_err() || names.iter().any(|it| it == name))?;
-    let mut files = BTreeMap::from([(LIST.to_owned(), short(store, &list.markdown())), (JSON.to_owned(), list.json())]);
-    for entry in store.entries.iter().filter(|entry| matches!(entry.dismissed, Some(Dismissal::Internal(_)))) {
+    rendered::keep_only(&out.join(CLUSTERS), |name| {
+        name.parse::<u32>().is_err() || names.iter().any(|it| it == name)
+    })?;
+    let mut files = BTreeMap::from([
+        (LIST.to_owned(), short(store, &list.markdown())),
+        (JSON.to_owned(), list.json()),
+    ]);
+    for entry in
+        store.entries.iter().filter(|entry| matches!(entry.dismissed, Some(Dismissal::Internal(_))))
+    {
         let name = internal_errors::file_name(&entry.found.name);
         files.insert(format!("{INTERNAL_ERRORS}/{name}.smt2"), entry.found.text.clone());
     }
     if list.defects.iter().any(|defect| defect.confirmed.is_some()) {
         let seconds = store.setting().conditions.confirm_limit_seconds;
         let limit = Duration::try_from_secs_f64(seconds).unwrap_or_default();
-        let arguments = benchexec::arguments(list.defects.iter().filter_map(|it| it.confirmed.as_ref()));
-        let benchmark =
-            benchexec::benchmark_with(&store.setting().family, &arguments, limit, Limits::cpu(seconds).memory_bytes);
+        let arguments =
+            benchexec::arguments(list.defects.iter().filter_map(|it| it.confirmed.as_ref()));
+        let benchmark = benchexec::benchmark_with(
+            &store.setting().family,
+            &arguments,
+            limit,
+            Limits::cpu(seconds).memory_bytes,
+        );
         files.insert(benchexec::BENCHMARK.to_owned(), benchmark);
         files.insert(benchexec::PROPERTY.to_owned(), benchexec::PROPERTY_TEXT.to_owned());
     }
-    let names = std::iter::once(ISSUE.to_owned()).chain((1..).map(|number| format!("{COMMENTS}/{number}.md")));
+    let names = std::iter::once(ISSUE.to_owned())
+        .chain((1..).map(|number| format!("{COMMENTS}/{number}.md")));
     files.extend(names.zip(list.combined_issue().iter().map(|text| short(store, text))));
     rendered::write(out, &files, &[ISSUE, COMMENTS, benchexec::BENCHMARK, benchexec::PROPERTY])
 }
@@ -92,13 +141,15 @@ pub(crate) fn withdrawn_in(out: &Path) -> BTreeMap<u32, String> {
     read_json::<Listed>(&out.join(JSON)).ok().flatten().map(|it| it.withdrawn).unwrap_or_default()
 }
 
-/// The files of the triage in `out` that people read: the list, then the reports of the defects with these numbers.
+/// The files of the triage in `out` that people read: the list, then the reports of the defects
+/// with these numbers.
 pub(crate) fn pages(numbers: impl Iterator<Item = usize>, out: &Path) -> Vec<PathBuf> {
     let reports = numbers.map(|number| format!("{CLUSTERS}/{number:03}/{REPORT}"));
     std::iter::once(LIST.to_owned()).chain(reports).map(|name| out.join(name)).collect()
 }
 
-/// The causes in the numbered folders of `defects/` or `clusters/`. Folders of formats 1 and 2 have none.
+/// The causes in the numbered folders of `defects/` or `clusters/`. Folders of formats 1 and 2 have
+/// none.
 pub(crate) fn causes_in(folder: &Path) -> BTreeMap<usize, CauseReport> {
     #[derive(serde::Deserialize)]
     struct Report {
@@ -106,6 +157,7 @@ pub(crate) fn causes_in(folder: &Path) -> BTreeMap<usize, CauseReport> {
         cause: CauseReport,
     }
     let folders = std::fs::read_dir(folder).into_iter().flatten().flatten();
-    let reports = folders.filter_map(|entry| read_json::<Report>(&entry.path().join(REPORT_JSON)).ok().flatten());
+    let reports = folders
+        .filter_map(|entry| read_json::<Report>(&entry.path().join(REPORT_JSON)).ok().flatten());
     reports.map(|report| (report.number, report.cause)).collect()
 }

@@ -22,21 +22,39 @@ use crate::defects::store::{Dismissal, Entry, Explained, Store};
 impl List {
     /// `stopped` says why steps are left, if any are.
     pub(crate) fn of(store: &Store, stopped: Option<Stopped>) -> Self {
-        let mut defects: Vec<_> =
-            store.causes().filter(|cause| is_listed(store, cause)).map(|it| report(store, it)).collect();
+        let mut defects: Vec<_> = store
+            .causes()
+            .filter(|cause| is_listed(store, cause))
+            .map(|it| report(store, it))
+            .collect();
         defects.sort_by_key(|it| {
-            (!it.is_confirmed(), it.is_unstable_in_both(), it.cause.known_limit, it.severity.key(), it.number)
+            (
+                !it.is_confirmed(),
+                it.is_unstable_in_both(),
+                it.cause.known_limit,
+                it.severity.key(),
+                it.number,
+            )
         });
         // The number of a cause is settled when it is confirmed.
         let unnumbered = defects.iter_mut().filter(|defect| defect.number == 0);
-        unnumbered.zip(store.last_number() as usize + 1..).for_each(|(defect, number)| defect.number = number);
+        unnumbered
+            .zip(store.last_number() as usize + 1..)
+            .for_each(|(defect, number)| defect.number = number);
         tell_apart(&mut defects);
-        let listed: BTreeSet<usize> = defects.iter().flat_map(|it| &it.ids).map(|&id| store.whole(id)).collect();
-        let wholes =
-            || store.entries.iter().enumerate().filter(|(_, it)| !it.found.is_known && it.found.part_of.is_none());
+        let listed: BTreeSet<usize> =
+            defects.iter().flat_map(|it| &it.ids).map(|&id| store.whole(id)).collect();
+        let wholes = || {
+            store
+                .entries
+                .iter()
+                .enumerate()
+                .filter(|(_, it)| !it.found.is_known && it.found.part_of.is_none())
+        };
         let dropped = |(id, entry): (usize, &Entry)| Dropped {
             instance: entry.found.name.clone(),
-            reason: why_dropped(store, id).unwrap_or(Reason::NotTried(stopped.unwrap_or(Stopped::Budget))),
+            reason: why_dropped(store, id)
+                .unwrap_or(Reason::NotTried(stopped.unwrap_or(Stopped::Budget))),
             confirmed_by_run: entry.found.confirmed_by_run,
         };
         let setting = store.setting();
@@ -64,46 +82,63 @@ impl List {
 fn tell_apart(defects: &mut [DefectReport]) {
     let own = |defect: &DefectReport| {
         let function = defect.cause.function.as_ref()?;
-        let alike =
-            defects.iter().filter(|it| it.number != defect.number && it.cause.function.as_ref() == Some(function));
+        let alike = defects.iter().filter(|it| {
+            it.number != defect.number && it.cause.function.as_ref() == Some(function)
+        });
         let others: Vec<&Location> = alike.filter_map(|it| it.cause.location.as_ref()).collect();
         defect.cause.location.as_ref()?.function_unlike(&others).filter(|it| it != function)
     };
     let functions: Vec<_> = defects.iter().map(own).collect();
-    defects.iter_mut().zip(functions).for_each(|(defect, function)| defect.cause.own_function = function);
+    defects
+        .iter_mut()
+        .zip(functions)
+        .for_each(|(defect, function)| defect.cause.own_function = function);
 }
 
 /// What became of each defect that was confirmed under a number which the list no longer has.
 fn withdrawn(store: &Store, defects: &[DefectReport]) -> BTreeMap<u32, String> {
-    let numbered = store.entries.iter().enumerate().filter_map(|(id, entry)| Some((entry.number?, id)));
-    let gone = numbered.filter(|(number, _)| defects.iter().all(|it| it.number != *number as usize));
-    let why = |id: usize| match store.grouping.cause_of(id).filter(|it| is_listed(store, it)).and_then(|it| it.number) {
+    let numbered =
+        store.entries.iter().enumerate().filter_map(|(id, entry)| Some((entry.number?, id)));
+    let gone =
+        numbered.filter(|(number, _)| defects.iter().all(|it| it.number != *number as usize));
+    let why = |id: usize| match store
+        .grouping
+        .cause_of(id)
+        .filter(|it| is_listed(store, it))
+        .and_then(|it| it.number)
+    {
         Some(other) => format!("it has the cause of defect {other:03}"),
-        None => {
-            why_dropped(store, id).map_or_else(|| "its cause is no longer confirmed".to_owned(), |it| it.to_string())
-        }
+        None => why_dropped(store, id)
+            .map_or_else(|| "its cause is no longer confirmed".to_owned(), |it| it.to_string()),
     };
     gone.map(|(number, id)| (number, why(id))).collect()
 }
 
-/// A cause whose witnesses are all refuted is not listed, unless solvers contradict each other on it.
+/// A cause whose witnesses are all refuted is not listed, unless solvers contradict each other on
+/// it.
 fn is_listed(store: &Store, cause: &Cause) -> bool {
     let judged = store.entries[cause.best].judged.as_ref();
-    judged.is_none_or(|it| !it.refutes() || it.refusal().is_some_and(|refusal| !refusal.contradictions.is_empty()))
+    judged.is_none_or(|it| {
+        !it.refutes() || it.refusal().is_some_and(|refusal| !refusal.contradictions.is_empty())
+    })
 }
 
 /// Why a candidate is in no confirmed defect; `None` if that is not settled.
 pub(super) fn why_dropped(store: &Store, id: usize) -> Option<Reason> {
-    let refusal = |id: usize| Some(store.entries[id].judged.as_ref()?.refusal()?.reason.to_string());
+    let refusal =
+        |id: usize| Some(store.entries[id].judged.as_ref()?.refusal()?.reason.to_string());
     Some(match (&store.entries[id].dismissed, store.grouping.cause_of(id)) {
         (Some(Dismissal::Answered), _) => Reason::Unfit("not slow at the whole limit".to_owned()),
-        (Some(Dismissal::Known(name)), _) => Reason::Unfit(format!("explained by {THE_KNOWN} pattern {name}")),
+        (Some(Dismissal::Known(name)), _) => {
+            Reason::Unfit(format!("explained by {THE_KNOWN} pattern {name}"))
+        }
         (Some(Dismissal::SameAs(name)), _) => Reason::SameAs(name.clone()),
         (Some(Dismissal::Unfit(why)), _) => Reason::Unfit(why.clone()),
         (Some(Dismissal::Internal(message)), _) => Reason::Internal(message.clone()),
-        (None, Some(&Cause { known: Some(known), .. })) => {
-            Reason::Unfit(format!("the same defect as {THE_KNOWN} {}", store.entries[known].found.name))
-        }
+        (None, Some(&Cause { known: Some(known), .. })) => Reason::Unfit(format!(
+            "the same defect as {THE_KNOWN} {}",
+            store.entries[known].found.name
+        )),
         (None, cause) => Reason::Unfit(match refusal(id) {
             Some(refusal) => refusal,
             None => format!("a witness of its cause was not confirmed: {}", refusal(cause?.best)?),
@@ -121,15 +156,32 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
     let ids: Vec<usize> = links.iter().map(|&(id, _)| id).collect();
     let judged = best.judged.as_deref();
     let evidence = judged.and_then(|judged| judged.evidence());
-    let Explained { variants, cures, fails_in_safe_mode, comparison, limit_seconds, versions, where_time_goes, growth } =
-        best.explained.as_deref().cloned().unwrap_or_default();
-    let other_versions = versions.iter().flat_map(Matrix::releases).map(|it| Release::total(&it)).sum();
+    let Explained {
+        variants,
+        cures,
+        fails_in_safe_mode,
+        comparison,
+        limit_seconds,
+        versions,
+        where_time_goes,
+        growth,
+    } = best.explained.as_deref().cloned().unwrap_or_default();
+    let other_versions =
+        versions.iter().flat_map(Matrix::releases).map(|it| Release::total(&it)).sum();
     let learned = cause.witnesses.iter().filter_map(|&(id, _)| store.entries[id].pattern.as_ref());
-    let pattern = learned.into_iter().find(|(_, pattern)| pattern.occurs(best.script())).map(|(learned, pattern)| {
-        let unreduced = ids.iter().map(|&id| &store.entries[id]).filter(|entry| entry.reduced.is_none());
-        let explains = unreduced.filter(|entry| pattern.occurs(entry.script())).count();
-        PatternReport { text: learned.text.clone(), slow: learned.slow, tried: learned.tried, explains }
-    });
+    let pattern = learned.into_iter().find(|(_, pattern)| pattern.occurs(best.script())).map(
+        |(learned, pattern)| {
+            let unreduced =
+                ids.iter().map(|&id| &store.entries[id]).filter(|entry| entry.reduced.is_none());
+            let explains = unreduced.filter(|entry| pattern.occurs(entry.script())).count();
+            PatternReport {
+                text: learned.text.clone(),
+                slow: learned.slow,
+                tried: learned.tried,
+                explains,
+            }
+        },
+    );
     let key = cause.key.clone().unwrap_or_default();
     let is_reported_as_reduced = best.reported().compacted() == best.script().compacted();
     let cause_report = CauseReport {
@@ -145,7 +197,11 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
         cures,
         culprit: ids.iter().find_map(|&id| store.entries[id].culprit.clone()),
         onset: best.signature().and_then(|it| it.onset.clone()).filter(|_| is_reported_as_reduced),
-        function: best.location.as_ref().and_then(|location| location.function()).map(str::to_owned),
+        function: best
+            .location
+            .as_ref()
+            .and_then(|location| location.function())
+            .map(str::to_owned),
         own_function: None,
         changed_function: cause.change().map(|it| it.function.clone()),
         fails_in_safe_mode,
@@ -156,8 +212,10 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
     let instance = setting.text(best.reported());
     DefectReport {
         number: cause.number.unwrap_or(0) as usize,
-        title: evidence
-            .map_or_else(|| format!("{} {state} slow", setting.conditions.target), |it| title(it, &instance)),
+        title: evidence.map_or_else(
+            || format!("{} {state} slow", setting.conditions.target),
+            |it| title(it, &instance),
+        ),
         severity: Severity::of(
             evidence,
             other_versions,
@@ -176,17 +234,25 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
         answer_verified: evidence.map(|it| it.verification.is_verified()),
         not_confirmed: judged.and_then(|judged| judged.refusal()).cloned(),
         confirmed_by_run: judged.is_some_and(|judged| judged.verdict.is_none())
-            || ids
-                .iter()
-                .any(|&id| store.entries[id].found.confirmed_by_run && store.entries[id].found.part_of.is_none()),
-        limit_seconds: if variants.is_empty() { setting.conditions.limit_seconds } else { limit_seconds },
+            || ids.iter().any(|&id| {
+                store.entries[id].found.confirmed_by_run
+                    && store.entries[id].found.part_of.is_none()
+            }),
+        limit_seconds: if variants.is_empty() {
+            setting.conditions.limit_seconds
+        } else {
+            limit_seconds
+        },
         variants,
         versions,
         stuck: best.location.as_deref().map(Location::json),
         where_time_goes,
         growth,
         evidence: judged.filter(|_| best.is_confirmed()).map(|judged| judged.report.clone()),
-        as_found: Instance { dialect: setting.dialect.name().to_owned(), text: best.found.text.clone() },
+        as_found: Instance {
+            dialect: setting.dialect.name().to_owned(),
+            text: best.found.text.clone(),
+        },
         logic: certain_logic(best.reported()),
         ids,
     }
@@ -200,7 +266,10 @@ fn member(store: &Store, entry: &Entry) -> Member {
         path: entry.found.path.clone(),
         found: Size::of(&whole.script.0, setting.dialect),
         reduced: reduced.map(|script| Size::of(script, setting.dialect)),
-        unfinished: entry.reduced.as_ref().is_some_and(|reduced| reduced.unfinished || reduced.ended_early),
+        unfinished: entry
+            .reduced
+            .as_ref()
+            .is_some_and(|reduced| reduced.unfinished || reduced.ended_early),
         text: reduced.map(|script| setting.text(script)),
     }
 }

@@ -1,7 +1,7 @@
 //! Writes a run's `defects/` and `candidates/` from its store.
 //!
-//! The store is saved first, and a folder appears, moves and disappears as a whole. So a kill neither removes a script nor shows
-//! it twice, and the next process completes the folders.
+//! The store is saved first, and a folder appears, moves and disappears as a whole. So a kill
+//! neither removes a script nor shows it twice, and the next process completes the folders.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -61,7 +61,11 @@ impl RunFolders {
     }
 
     /// Saves a candidate of the search in the store, unless it is there, and writes its folder.
-    pub(crate) fn add(&mut self, store: &mut Store, candidate: Candidate) -> Result<(), RecordError> {
+    pub(crate) fn add(
+        &mut self,
+        store: &mut Store,
+        candidate: Candidate,
+    ) -> Result<(), RecordError> {
         let Some(id) = store.add_candidate(candidate) else { return Ok(()) };
         store.save()?;
         store.entries[id].folder.map_or(Ok(()), |folder| self.write_candidate(store, id, folder))
@@ -75,8 +79,14 @@ impl RunFolders {
 
     /// The same, but `defects/` stays as it is unless a folder is missing there.
     pub(crate) fn update_candidates(&mut self, store: &mut Store) -> Result<(), RecordError> {
-        let is_missing = |folder: Folder| matches!(folder, Folder::Defect(_)) && !folder.path(&self.root).is_dir();
-        if store.folders().into_keys().any(is_missing) { self.update(store) } else { self.write(store, false) }
+        let is_missing = |folder: Folder| {
+            matches!(folder, Folder::Defect(_)) && !folder.path(&self.root).is_dir()
+        };
+        if store.folders().into_keys().any(is_missing) {
+            self.update(store)
+        } else {
+            self.write(store, false)
+        }
     }
 
     fn write(&mut self, store: &mut Store, with_defects: bool) -> Result<(), RecordError> {
@@ -87,7 +97,8 @@ impl RunFolders {
         let folders = store.folders();
         let has_changed = !self.written.keys().eq(folders.keys());
         let list = with_defects.then(|| List::of(store, None));
-        // Candidates come first, so a replaced witness has left the folder of its defect before the next one moves in.
+        // Candidates come first, so a replaced witness has left the folder of its defect before the
+        // next one moves in.
         for (&folder, &id) in &folders {
             match folder {
                 Folder::Candidate(_) => self.write_candidate(store, id, folder)?,
@@ -98,7 +109,12 @@ impl RunFolders {
         if has_changed { self.remove_others(store.last_folder) } else { Ok(()) }
     }
 
-    fn write_candidate(&mut self, store: &Store, id: usize, folder: Folder) -> Result<(), RecordError> {
+    fn write_candidate(
+        &mut self,
+        store: &Store,
+        id: usize,
+        folder: Folder,
+    ) -> Result<(), RecordError> {
         let Some(shown) = Shown::of(store, id, folder) else { return Ok(()) };
         if self.written.get(&folder) != Some(&shown.record) {
             // The record is written last, so a folder that has it is complete.
@@ -117,10 +133,14 @@ impl RunFolders {
         id: usize,
         folder: Folder,
     ) -> Result<(), RecordError> {
-        let (entry, Some(shown)) = (&store.entries[id], Shown::of(store, id, folder)) else { return Ok(()) };
-        // The store lacks the evidence of an imported defect, so its folder stays until it is confirmed again.
+        let (entry, Some(shown)) = (&store.entries[id], Shown::of(store, id, folder)) else {
+            return Ok(());
+        };
+        // The store lacks the evidence of an imported defect, so its folder stays until it is
+        // confirmed again.
         let is_imported = entry.judged.as_ref().is_some_and(|judged| judged.verdict.is_none());
-        let listed = list.and_then(|list| Some((list, list.defects.iter().find(|it| it.ids[0] == id)?)));
+        let listed =
+            list.and_then(|list| Some((list, list.defects.iter().find(|it| it.ids[0] == id)?)));
         if let Some((list, defect)) = listed
             && !(is_imported && self.has_file(folder, INSTANCE, &entry.found.text))
         {
@@ -136,10 +156,13 @@ impl RunFolders {
         fs::read(folder.path(&self.root).join(name)).is_ok_and(|there| there == text.as_bytes())
     }
 
-    /// The folder that still shows an entry's script, although the store has given the script another one.
+    /// The folder that still shows an entry's script, although the store has given the script
+    /// another one.
     fn left_behind(&self, store: &Store, id: usize) -> Option<Folder> {
         let (whole, text) = (store.whole(id), &store.entries[id].found.text);
-        let is_kept = |folder: Folder| store.folders().get(&folder).is_some_and(|&other| store.whole(other) == whole);
+        let is_kept = |folder: Folder| {
+            store.folders().get(&folder).is_some_and(|&other| store.whole(other) == whole)
+        };
         let mut former = store.entries[whole].former_folders.iter().rev().copied();
         former.find(|&folder| self.has_file(folder, INSTANCE, text) && !is_kept(folder))
     }
@@ -153,7 +176,9 @@ impl RunFolders {
     ) -> Result<(), RecordError> {
         let Some(folder) = store.entries[id].folder else { return Ok(()) };
         let optional = match folder {
-            Folder::Defect(_) => [&OPTIONAL[..], &[names::REDUCED, CONFIRMATION, CONFIRMED]].concat(),
+            Folder::Defect(_) => {
+                [&OPTIONAL[..], &[names::REDUCED, CONFIRMATION, CONFIRMED]].concat()
+            }
             // A former defect keeps its evidence, which the store lacks if it was imported.
             Folder::Candidate(_) => vec![WITNESSES, REPORT_JSON, ISSUE],
         };
@@ -174,7 +199,9 @@ impl RunFolders {
         };
         // A folder in `defects/` must have the report of a defect at any moment.
         let from = match self.left_behind(store, id) {
-            Some(former @ Folder::Defect(_)) => return move_here(&former.path(&self.root)).and_then(|()| fill(&path)),
+            Some(former @ Folder::Defect(_)) => {
+                return move_here(&former.path(&self.root)).and_then(|()| fill(&path));
+            }
             Some(former) => former.path(&self.root),
             None => self.cleared()?,
         };
@@ -182,14 +209,21 @@ impl RunFolders {
         move_here(&from)
     }
 
-    /// Removes the folders that the store has given up. One with a number above `last` is the user's.
+    /// Removes the folders that the store has given up. One with a number above `last` is the
+    /// user's.
     fn remove_others(&self, last: u32) -> Result<(), RecordError> {
-        let kinds = [(names::CANDIDATES, Folder::Candidate as fn(u32) -> Folder), (names::DEFECTS, Folder::Defect)];
+        let kinds = [
+            (names::CANDIDATES, Folder::Candidate as fn(u32) -> Folder),
+            (names::DEFECTS, Folder::Defect),
+        ];
         for (name, kind) in kinds {
             let entries = fs::read_dir(self.root.join(name)).into_iter().flatten().flatten();
-            let numbers: Vec<u32> = entries.filter_map(|entry| entry.file_name().to_str()?.parse().ok()).collect();
+            let numbers: Vec<u32> =
+                entries.filter_map(|entry| entry.file_name().to_str()?.parse().ok()).collect();
             let others = numbers.into_iter().filter(|&number| number <= last).map(kind);
-            for path in others.filter(|it| !self.written.contains_key(it)).map(|it| it.path(&self.root)) {
+            for path in
+                others.filter(|it| !self.written.contains_key(it)).map(|it| it.path(&self.root))
+            {
                 if path.is_dir() {
                     fs::rename(&path, self.cleared()?).map_err(RecordError::write(&path))?;
                 }

@@ -1,5 +1,6 @@
-//! NSGA-II in which offspring first compete with their parent, and a line of descent ends when it stops improving. Without
-//! that, one family of costly but solvable scripts fills the population for good.
+//! NSGA-II in which offspring first compete with their parent, and a line of descent ends when it
+//! stops improving. Without that, one family of costly but solvable scripts fills the population
+//! for good.
 
 use super::{Contest, Nsga2, Scheduler};
 use crate::fuzzing::campaign::error::CampaignError;
@@ -15,12 +16,14 @@ use crate::support::random::{FuzzRng, below, pick};
 const OFFSPRING_PER_MEMBER: usize = 3;
 /// Few mutations make a script costlier, so the best members need most of the offspring.
 const TOURNAMENT: usize = 8;
-/// After so many offspring that are no better, a member's merit is a quarter; after so many it has no more.
+/// After so many offspring that are no better, a member's merit is a quarter; after so many it has
+/// no more.
 const PATIENCE: f64 = 4.0;
 const MOST_FRUITLESS: u32 = 24;
 /// A slow child counts as so many: its slow siblings would show the same defect again.
 const SLOW_CHILD: u32 = 8;
-/// Slow scripts have no offspring, but the newest fill up to one part in so many of the population, which is the run's result.
+/// Slow scripts have no offspring, but the newest fill up to one part in so many of the population,
+/// which is the run's result.
 const SLOW_ONE_IN: u32 = 4;
 /// Below this work ratio, a parent's slow offspring are mostly slow for the reference too.
 const LEAST_RATIO: f64 = 2.0;
@@ -32,24 +35,28 @@ pub(in crate::fuzzing::campaign) struct Lineages {
     pub(in crate::fuzzing::campaign) survival: Nsga2,
     /// Whether only a script on which the solvers' work differs has offspring.
     pub(in crate::fuzzing::campaign) needs_difference: bool,
-    /// Whether merit is divided by complexity. Any script becomes costly if it grows, but those are answered in the end.
+    /// Whether merit is divided by complexity. Any script becomes costly if it grows, but those are
+    /// answered in the end.
     pub(in crate::fuzzing::campaign) per_complexity: bool,
 }
 
 impl Lineages {
     fn may_breed(&self, known: &Known, fruitless: u32, state: &State, config: &RunConfig) -> bool {
-        // Only two versions count in the same units. Without blocks, a small difference is the only sign of changed code.
-        let differs = differs(&known.behaviour, config.has_versions() && state.exploration.has_blocks());
+        // Only two versions count in the same units. Without blocks, a small difference is the only
+        // sign of changed code.
+        let differs =
+            differs(&known.behaviour, config.has_versions() && state.exploration.has_blocks());
         fruitless < MOST_FRUITLESS
             && known.evaluated.observation.target.answer.is_solved()
             && (differs || !self.needs_difference || state.has_added_objectives())
             && !state.knowledge.explains(&known.evaluated.individual.script)
     }
 
-    /// What members are compared by: the first feedback, and those that a preset or a program adds. In three objectives
-    /// hardly any member dominates another.
+    /// What members are compared by: the first feedback, and those that a preset or a program adds.
+    /// In three objectives hardly any member dominates another.
     fn merits(&self, known: &Known, point: &Point, state: &State) -> Point {
-        let complexity = if self.per_complexity { known.evaluated.complexity.max(1) as f64 } else { 1.0 };
+        let complexity =
+            if self.per_complexity { known.evaluated.complexity.max(1) as f64 } else { 1.0 };
         [&[point[0] / complexity], &point[state.feedbacks.len().min(OWN_FEEDBACKS)..]].concat()
     }
 }
@@ -60,11 +67,21 @@ fn differs(behaviour: &Behaviour, clearly: bool) -> bool {
 }
 
 impl Scheduler for Lineages {
-    fn parents(&self, state: &State, config: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+    fn parents(
+        &self,
+        state: &State,
+        config: &RunConfig,
+        count: usize,
+        rng: &mut FuzzRng,
+    ) -> Vec<usize> {
         let mut active = Vec::new();
         for (index, it) in state.population.iter().enumerate() {
             if self.may_breed(&it.known, it.fruitless, state, config) {
-                let mut merits = self.merits(&it.known, &state.objectives(&it.known, it.coverage_score, config), state);
+                let mut merits = self.merits(
+                    &it.known,
+                    &state.objectives(&it.known, it.coverage_score, config),
+                    state,
+                );
                 merits[0] /= (1.0 + f64::from(it.fruitless) / PATIENCE).powi(2);
                 active.push((index, merits));
             }
@@ -83,7 +100,9 @@ impl Scheduler for Lineages {
         let relative = |(it, point): (&Contender, &Point)| {
             let parent = it.known.evaluated.individual.parents.first();
             Relative {
-                parent: parent.and_then(|id| contenders[..parents].iter().position(|it| it.known.id() == id.0)),
+                parent: parent.and_then(|id| {
+                    contenders[..parents].iter().position(|it| it.known.id() == id.0)
+                }),
                 merits: self
                     .may_breed(&it.known, it.fruitless, state, config)
                     .then(|| self.merits(&it.known, point, state)),
@@ -94,7 +113,8 @@ impl Scheduler for Lineages {
         let mut all: Vec<Relative> = contenders.iter().zip(&*points).map(relative).collect();
         (0..parents).for_each(|parent| compete(&mut all, parent, parents));
         let mut places = 0..config.population.div_ceil(SLOW_ONE_IN);
-        for ((point, contender), it) in points.iter_mut().zip(contenders.iter_mut()).zip(all).rev() {
+        for ((point, contender), it) in points.iter_mut().zip(contenders.iter_mut()).zip(all).rev()
+        {
             contender.fruitless = it.fruitless;
             let breeds = it.merits.is_some() && it.fruitless < MOST_FRUITLESS;
             if !(breeds || (it.is_slow && places.next().is_some())) {
@@ -114,9 +134,11 @@ struct Relative {
     fruitless: u32,
 }
 
-/// Leaves the best of a parent and its children by each merit, and retires the others. The offspring begin at `offspring`.
+/// Leaves the best of a parent and its children by each merit, and retires the others. The
+/// offspring begin at `offspring`.
 fn compete(all: &mut [Relative], parent: usize, offspring: usize) {
-    let mut family: Vec<usize> = (offspring..all.len()).filter(|&it| all[it].parent == Some(parent)).collect();
+    let mut family: Vec<usize> =
+        (offspring..all.len()).filter(|&it| all[it].parent == Some(parent)).collect();
     let tries = family.iter().map(|&it| if all[it].is_slow { SLOW_CHILD } else { 1 });
     let fruitless = all[parent].fruitless.saturating_add(tries.sum());
     // The last of equals wins.
@@ -144,7 +166,12 @@ mod tests {
     fn fruitless(merits: &[&[f64]]) -> Vec<u32> {
         let relative = |it: &&[f64]| {
             let is_slow = it.is_empty();
-            Relative { parent: Some(0), merits: (!is_slow).then(|| it.to_vec()), is_slow, fruitless: 2 }
+            Relative {
+                parent: Some(0),
+                merits: (!is_slow).then(|| it.to_vec()),
+                is_slow,
+                fruitless: 2,
+            }
         };
         let mut all: Vec<Relative> = merits.iter().map(relative).collect();
         compete(&mut all, 0, 1);
@@ -153,7 +180,10 @@ mod tests {
 
     #[test]
     fn a_clear_difference_is_twice_the_work_on_the_side_of_the_target() {
-        let both = |work| [false, true].map(|clearly| differs(&Behaviour { work, ..Behaviour::default() }, clearly));
+        let both = |work| {
+            [false, true]
+                .map(|clearly| differs(&Behaviour { work, ..Behaviour::default() }, clearly))
+        };
         assert_eq!([both(None), both(Some([9000, 9000]))], [[false; 2]; 2]);
         assert_eq!([both(Some([9000, 8000])), both(Some([9000, 90_000]))], [[true, false]; 2]);
         assert_eq!(both(Some([9000, 4000])), [true; 2]);

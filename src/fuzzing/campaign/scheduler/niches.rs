@@ -17,7 +17,13 @@ const MEMBERS_PER_NICHE: usize = 8;
 pub(in crate::fuzzing::campaign) struct Niches;
 
 impl Scheduler for Niches {
-    fn parents(&self, state: &State, config: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+    fn parents(
+        &self,
+        state: &State,
+        config: &RunConfig,
+        count: usize,
+        rng: &mut FuzzRng,
+    ) -> Vec<usize> {
         Nsga2(Crowded::Never).parents(state, config, count, rng)
     }
 
@@ -27,9 +33,12 @@ impl Scheduler for Niches {
         let (mut slow, others): (Vec<usize>, Vec<usize>) =
             (0..contenders.len()).partition(|&it| known(it).trace_lines.is_some());
         slow.sort_by_key(|&it| known(it).evaluated.complexity);
-        let (traced, store): (Vec<&Known>, _) = (slow.iter().map(|&it| known(it)).collect(), recorder.traces());
+        let (traced, store): (Vec<&Known>, _) =
+            (slow.iter().map(|&it| known(it)).collect(), recorder.traces());
         let log = setup.source.log(recorder);
-        state.similarities.know(&traced, log, setup.pool, setup.similarity, |lost| retrace(setup, store, lost))?;
+        state
+            .similarities
+            .know(&traced, log, setup.pool, setup.similarity, |lost| retrace(setup, store, lost))?;
         let similarity = |one: usize, other: usize| state.similarities.of(known(one), known(other));
         // The record has Eq. 3 and the lengths, but not the traces of earlier generations.
         let lacking = |script: usize, founder: usize| {

@@ -10,7 +10,9 @@ impl ScriptSource for AddedGenerator {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let fragment = generation.setup.fragment;
         for slot in slots {
-            generation.draw(slot, |rng| Some(Bred::new(slot, self.script(fragment, rng).ok()?, &self.name)));
+            generation.draw(slot, |rng| {
+                Some(Bred::new(slot, self.script(fragment, rng).ok()?, &self.name))
+            });
         }
     }
 }

@@ -35,12 +35,17 @@ impl<'a> Generation<'a> {
         change: impl Fn(&mut Script, &mut FuzzRng) -> Option<&'static str>,
     ) {
         // Few members may be costly enough to be parents.
-        let of_corpus = self.state.exploration.parents(slots.len(), &mut self.rng_of_parents(&slots));
+        let of_corpus =
+            self.state.exploration.parents(slots.len(), &mut self.rng_of_parents(&slots));
         for (parent, slot) in self.parents(&slots).into_iter().chain(of_corpus).zip(slots) {
             self.draw(slot, |rng| {
                 let mut script = parent.script.clone();
                 let operator = change(&mut script, rng)?;
-                Some(Bred { origin: Origin::Mutation, parents: vec![parent.id], ..Bred::new(slot, script, operator) })
+                Some(Bred {
+                    origin: Origin::Mutation,
+                    parents: vec![parent.id],
+                    ..Bred::new(slot, script, operator)
+                })
             });
         }
     }
@@ -62,7 +67,9 @@ impl ScriptSource for Children {
             fresh: setup.fresh,
         };
         let children =
-            offspring(&scripts, &variation, config.seed, number, &generation.context(), &|it| state.seen.contains(&it));
+            offspring(&scripts, &variation, config.seed, number, &generation.context(), &|it| {
+                state.seen.contains(&it)
+            });
         for (child, slot) in children.into_iter().zip(slots) {
             let origin = match (child.crossed, child.mutations.is_empty()) {
                 _ if child.parents.is_empty() => Origin::Generated,
@@ -82,19 +89,27 @@ impl ScriptSource for Children {
     }
 }
 
-/// The `StringFuzz` baseline: each child is a survivor after four rounds of mutation. Its world has a size of its own.
+/// The `StringFuzz` baseline: each child is a survivor after four rounds of mutation. Its world has
+/// a size of its own.
 #[derive(Debug)]
 pub(in crate::fuzzing::campaign) struct Stringbreak;
 
 impl ScriptSource for Stringbreak {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let (context, mutators) = (generation.context(), mutators::of(generation.setup.config));
-        let count = single_objective::children(generation.state.population.iter().filter(|it| it.breeds).count());
+        let count = single_objective::children(
+            generation.state.population.iter().filter(|it| it.breeds).count(),
+        );
         let is_published = generation.setup.config.has_papers_generator();
         generation.mutate(slots.start..slots.start + count as u32, |script, rng| {
             // Two of the four published mutations leave the script as it is.
             let rounds = (0..MUTATION_ROUNDS).filter(|_| !is_published || chance(rng, 0.5)).count();
-            Some((0..rounds).filter_map(|_| mutate_once(script, mutators, rng, &context)).last().unwrap_or_default())
+            Some(
+                (0..rounds)
+                    .filter_map(|_| mutate_once(script, mutators, rng, &context))
+                    .last()
+                    .unwrap_or_default(),
+            )
         });
     }
 }

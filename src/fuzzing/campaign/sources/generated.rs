@@ -13,7 +13,8 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Origin;
 use crate::support::random::{below, between, chance};
 
-/// An extended script begins as one of the first 2^k small ones, for a k between these, and gets so many further leaves.
+/// An extended script begins as one of the first 2^k small ones, for a k between these, and gets so
+/// many further leaves.
 const EXTENDED_AMONG: (u32, u32) = (7, 12);
 const FURTHER_LEAVES: (u32, u32) = (2, 6);
 
@@ -52,7 +53,8 @@ impl ScriptSource for Immigrants {
 }
 
 fn small_scripts<'a>(setup: &Setup<'_>, state: &'a State) -> MutexGuard<'a, Small> {
-    let small = state.small.get_or_init(|| Mutex::new(Small::new(setup.fragment, setup.config.seed)));
+    let small =
+        state.small.get_or_init(|| Mutex::new(Small::new(setup.fragment, setup.config.seed)));
     small.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -78,8 +80,8 @@ impl ScriptSource for Smallest {
     }
 }
 
-/// Small scripts whose leaves become short concatenations, sums or products. Most reduced defects have this form, and the
-/// enumeration does not get that far in a run.
+/// Small scripts whose leaves become short concatenations, sums or products. Most reduced defects
+/// have this form, and the enumeration does not get that far in a run.
 #[derive(Debug)]
 pub(in crate::fuzzing::campaign) struct Extended;
 
@@ -92,7 +94,12 @@ impl ScriptSource for Extended {
                 let among = 1 << between(rng, EXTENDED_AMONG.0, EXTENDED_AMONG.1);
                 let mut script = small.nth(below(rng, among))?;
                 let literals = small.literals(&mut script.terms);
-                extend_leaves(&mut script, between(rng, FURTHER_LEAVES.0, FURTHER_LEAVES.1), &literals, rng)?;
+                extend_leaves(
+                    &mut script,
+                    between(rng, FURTHER_LEAVES.0, FURTHER_LEAVES.1),
+                    &literals,
+                    rng,
+                )?;
                 setup.fragment.admits(&script).is_ok().then(|| Bred::new(slot, script, "extended"))
             });
         }
@@ -113,7 +120,8 @@ impl ScriptSource for Probes {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let fragment = generation.setup.fragment;
         for (slot, script) in slots.zip(&generation.state.knowledge.probes) {
-            // No fragment has a solver's own operators, but a search without a logic tests those too.
+            // No fragment has a solver's own operators, but a search without a logic tests those
+            // too.
             if fragment.logic.as_str() == LOGIC || fragment.admits(script).is_ok() {
                 generation.add(Bred::new(slot, script.clone(), "probe"));
             }
@@ -151,7 +159,9 @@ pub(in crate::fuzzing::campaign) struct Theories;
 
 impl ScriptSource for Theories {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
-        let (setup, Some(schedule)) = (generation.setup, &generation.state.schedule) else { return };
+        let (setup, Some(schedule)) = (generation.setup, &generation.state.schedule) else {
+            return;
+        };
         let knowledge = &generation.state.knowledge;
         for (slot, source) in slots.clone().zip(schedule.turns(slots.len() as u32)) {
             generation.draw(slot, |rng| {

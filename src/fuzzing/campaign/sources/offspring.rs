@@ -1,4 +1,5 @@
-//! Offspring in any theory: a parent, sometimes crossed with a second script, after a few mutations.
+//! Offspring in any theory: a parent, sometimes crossed with a second script, after a few
+//! mutations.
 
 use std::ops::Range;
 
@@ -38,12 +39,15 @@ impl ScriptSource for Offspring {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let Generation { setup, state, .. } = *generation;
         let parents: Vec<&Individual> = match self {
-            Offspring::Corpus => state.exploration.parents(2 * slots.len(), &mut generation.rng_of_parents(&slots)),
+            Offspring::Corpus => {
+                state.exploration.parents(2 * slots.len(), &mut generation.rng_of_parents(&slots))
+            }
             Offspring::Population => generation.parents(&slots),
             Offspring::Random => Vec::new(),
         };
         // The corpus is empty at first, without block coverage, and while all seeds are slow.
-        let is_random = *self == Offspring::Random || (*self == Offspring::Corpus && parents.is_empty());
+        let is_random =
+            *self == Offspring::Random || (*self == Offspring::Corpus && parents.is_empty());
         let generated = |rng: &mut FuzzRng| match &state.schedule {
             Some(schedule) => schedule.any_script(setup, rng),
             None => Some(setup.fresh.generate(rng)),
@@ -52,20 +56,24 @@ impl ScriptSource for Offspring {
             if !is_random {
                 return pick(rng, &parents).map(|it| (it.script.clone(), Some(it.id)));
             }
-            let generated = (setup.seeds.is_empty() || chance(rng, 0.5)).then(|| generated(rng)).flatten();
+            let generated =
+                (setup.seeds.is_empty() || chance(rng, 0.5)).then(|| generated(rng)).flatten();
             Some((generated.or_else(|| Some(pick(rng, setup.seeds)?.1.clone()))?, None))
         };
         for slot in slots {
             generation.draw_unexplained(slot, |rng| {
                 let (script, first) = parent(rng)?;
                 let guest = chance(rng, CROSSED).then(|| parent(rng)).flatten();
-                let crossed = guest.and_then(|(guest, id)| Some((spliced(&script, &guest, rng)?, id)));
-                // A swarm keeps to one logic, which a received term may leave.
                 let crossed =
-                    crossed.filter(|(it, _)| setup.config.is_scheduled() || setup.fragment.admits(it).is_ok());
+                    guest.and_then(|(guest, id)| Some((spliced(&script, &guest, rng)?, id)));
+                // A swarm keeps to one logic, which a received term may leave.
+                let crossed = crossed.filter(|(it, _)| {
+                    setup.config.is_scheduled() || setup.fragment.admits(it).is_ok()
+                });
                 let is_crossed = crossed.is_some();
                 let (mut script, second) = crossed.unwrap_or((script, None));
-                let count = usize::from(!is_crossed) + repeats(rng, ONE_MORE, MOST_FURTHER_MUTATIONS);
+                let count =
+                    usize::from(!is_crossed) + repeats(rng, ONE_MORE, MOST_FURTHER_MUTATIONS);
                 let operator = mutate(&mut script, count, setup, rng);
                 let origin = match (is_crossed, operator) {
                     (true, Some(_)) => Origin::CrossoverMutation,
@@ -73,14 +81,23 @@ impl ScriptSource for Offspring {
                     (false, _) => Origin::Mutation,
                 };
                 let parents = first.into_iter().chain(second).collect();
-                Some(Bred { origin, parents, ..Bred::new(slot, script, operator.unwrap_or_default()) })
+                Some(Bred {
+                    origin,
+                    parents,
+                    ..Bred::new(slot, script, operator.unwrap_or_default())
+                })
             });
         }
     }
 }
 
 /// Mutates so many times, and names the last operator.
-fn mutate(script: &mut Script, count: usize, setup: &Setup<'_>, rng: &mut FuzzRng) -> Option<&'static str> {
+fn mutate(
+    script: &mut Script,
+    count: usize,
+    setup: &Setup<'_>,
+    rng: &mut FuzzRng,
+) -> Option<&'static str> {
     let fragment = limits(script, setup, rng).as_ref().unwrap_or(setup.fragment).admitting(script);
     let context = Context { fragment: &fragment, grammar: setup.grammar };
     let step = |_| {
@@ -94,11 +111,14 @@ fn mutate(script: &mut Script, count: usize, setup: &Setup<'_>, rng: &mut FuzzRn
     (0..count).filter_map(step).last()
 }
 
-/// What the script's logic allows, or else one of the theories that the user has asked for; `None` if there is no limit.
+/// What the script's logic allows, or else one of the theories that the user has asked for; `None`
+/// if there is no limit.
 fn limits(script: &Script, setup: &Setup<'_>, rng: &mut FuzzRng) -> Option<Fragment> {
     match script.logic() {
         _ if !setup.config.is_scheduled() => None,
-        Some(logic) if logic.as_str() != parts::LOGIC => parts::limits_of(logic.as_str(), setup.fragment),
+        Some(logic) if logic.as_str() != parts::LOGIC => {
+            parts::limits_of(logic.as_str(), setup.fragment)
+        }
         _ if setup.config.generator == parts::ALL => None,
         _ => pick(rng, &parts::of(&setup.config.generator))?.limits(setup.fragment),
     }

@@ -17,7 +17,8 @@ pub(crate) struct BlocksRow {
 }
 
 impl Row for BlocksRow {
-    const COLUMNS: &'static [&'static str] = &["generation", "blocks", "functions", "changed_functions", "corpus"];
+    const COLUMNS: &'static [&'static str] =
+        &["generation", "blocks", "functions", "changed_functions", "corpus"];
 }
 
 /// A function of the target that the reference lacks.

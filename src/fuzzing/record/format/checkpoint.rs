@@ -1,4 +1,5 @@
-//! The checkpoint: the state of the search after a generation, apart from what the observation log holds.
+//! The checkpoint: the state of the search after a generation, apart from what the observation log
+//! holds.
 
 use serde::{Deserialize, Serialize};
 
@@ -88,6 +89,7 @@ pub struct CheckpointRecord {
     /// Of these, what the search pays for.
     #[serde(default)]
     pub charged_seconds: f64,
-    /// The best mean t-score of a generation so far, and the generation: what stagnation is measured by.
+    /// The best mean t-score of a generation so far, and the generation: what stagnation is
+    /// measured by.
     pub best_mean_t_score: (f64, u32),
 }

@@ -9,7 +9,10 @@ use crate::support::storage::Row;
 
 /// One line of the archive.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(missing_docs, reason = "the columns are described in docs/reference/run-directory.md, with units")]
+#[expect(
+    missing_docs,
+    reason = "the columns are described in docs/reference/run-directory.md, with units"
+)]
 pub struct CoverageRow {
     pub file: String,
     pub line: u32,
@@ -42,7 +45,8 @@ impl LineTable {
             && self.file_of_slot.last().is_none_or(|&last| (last as usize) < self.files.len())
     }
 
-    /// Whether counts of one table mean the same in the other: the same sources, built again by the same compiler.
+    /// Whether counts of one table mean the same in the other: the same sources, built again by the
+    /// same compiler.
     pub(crate) fn has_same_lines(&self, other: &LineTable) -> bool {
         (&self.files, &self.file_of_slot, &self.line_of_slot)
             == (&other.files, &other.file_of_slot, &other.line_of_slot)
@@ -67,7 +71,12 @@ impl From<&CoverageMap> for LineTable {
             }
             line_of_slot.push(line);
         }
-        LineTable { fingerprint: map.fingerprint(), files, file_of_slot: map.file_of_slot(), line_of_slot }
+        LineTable {
+            fingerprint: map.fingerprint(),
+            files,
+            file_of_slot: map.file_of_slot(),
+            line_of_slot,
+        }
     }
 }
 
@@ -84,7 +93,9 @@ mod tests {
             line_of_slot: line_of_slot.to_vec(),
         };
         assert!(table(&[], &[]).is_sound() && table(&[0, 1], &[3, 1]).is_sound());
-        for (files, lines) in [(&[0, 2][..], &[3, 1][..]), (&[u32::MAX], &[1]), (&[1, 0], &[1, 1]), (&[0], &[])] {
+        for (files, lines) in
+            [(&[0, 2][..], &[3, 1][..]), (&[u32::MAX], &[1]), (&[1, 0], &[1, 1]), (&[0], &[])]
+        {
             assert!(!table(files, lines).is_sound(), "{files:?} {lines:?}");
         }
     }

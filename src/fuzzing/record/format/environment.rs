@@ -38,7 +38,8 @@ pub struct SolverRecord {
     pub executable: String,
     /// Its arguments.
     pub arguments: Vec<String>,
-    /// When the executable was written, in seconds since 1970: a new build may have the old version.
+    /// When the executable was written, in seconds since 1970: a new build may have the old
+    /// version.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub modified_at: Option<i64>,
 }

@@ -22,7 +22,10 @@ pub struct Place {
 
 /// One evaluation. Times are CPU seconds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[expect(missing_docs, reason = "the columns are described in docs/reference/run-directory.md, with units")]
+#[expect(
+    missing_docs,
+    reason = "the columns are described in docs/reference/run-directory.md, with units"
+)]
 pub struct EvaluationRow {
     pub id: u32,
     pub generation: u32,
@@ -80,8 +83,8 @@ impl Row for EvaluationRow {
 }
 
 impl EvaluationRow {
-    /// The row of an evaluation. `bytes` is the length of the script as the target reads it; `trace_lines` the length
-    /// of its trace.
+    /// The row of an evaluation. `bytes` is the length of the script as the target reads it;
+    /// `trace_lines` the length of its trace.
     pub fn new(evaluated: &Evaluated, bytes: u64, trace_lines: Option<u64>, place: Place) -> Self {
         let Evaluated { individual, observation, t_score, complexity, valid } = evaluated;
         let parents: Vec<String> = individual.parents.iter().map(ToString::to_string).collect();

@@ -1,5 +1,5 @@
-//! A row of `generations.csv`. It depends on the seed and the recorded evaluations alone, never on the clock of the
-//! process that writes it, so that a replay writes the same bytes.
+//! A row of `generations.csv`. It depends on the seed and the recorded evaluations alone, never on
+//! the clock of the process that writes it, so that a replay writes the same bytes.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,7 +7,10 @@ use crate::support::storage::Row;
 
 /// One generation, after survival. Means are over the population.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[expect(missing_docs, reason = "the columns are described in docs/reference/run-directory.md, with units")]
+#[expect(
+    missing_docs,
+    reason = "the columns are described in docs/reference/run-directory.md, with units"
+)]
 pub struct GenerationRow {
     pub generation: u32,
     /// Individuals bred and evaluated in this generation.

@@ -5,8 +5,9 @@ use std::fmt::Write;
 use super::LineTable;
 use crate::solvers::coverage::{Archive, LineSlot};
 
-/// The tracefile of an archive: per file, ascending, each line of `lines` with the most that any run executed it (0 if none
-/// did), then how many lines there are (`LF`) and how many ran (`LH`). A line that several functions share counts once.
+/// The tracefile of an archive: per file, ascending, each line of `lines` with the most that any
+/// run executed it (0 if none did), then how many lines there are (`LF`) and how many ran (`LH`). A
+/// line that several functions share counts once.
 pub fn tracefile(lines: &LineTable, archive: &Archive) -> String {
     let mut text = String::new();
     let mut ran = archive.iter().peekable();
@@ -41,7 +42,9 @@ mod tests {
             line_of_slot: vec![3, 7, 1],
         };
         let mut archive = Archive::new(lines.file_of_slot.clone());
-        archive.merge(&[(LineSlot::new(1), 12), (LineSlot::new(2), 1)].into_iter().collect::<LineCounts>());
+        archive.merge(
+            &[(LineSlot::new(1), 12), (LineSlot::new(2), 1)].into_iter().collect::<LineCounts>(),
+        );
         insta::assert_snapshot!(tracefile(&lines, &archive), @r"
         TN:
         SF:src/a.cpp

@@ -12,10 +12,14 @@ impl Summary {
     }
 }
 
-/// The run in numbers. Means are over the result set, that is the final population. Times are seconds.
+/// The run in numbers. Means are over the result set, that is the final population. Times are
+/// seconds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(remote = "Self")]
-#[expect(missing_docs, reason = "the keys are described in docs/reference/run-directory.md, with units")]
+#[expect(
+    missing_docs,
+    reason = "the keys are described in docs/reference/run-directory.md, with units"
+)]
 pub struct Summary {
     pub variant: String,
     pub seed: u64,
@@ -40,8 +44,8 @@ pub struct Summary {
     pub candidates: u64,
     pub refuted: u64,
     pub mean_complexity: f64,
-    /// See `campaign::statistics` for the axes and the reference point; none if nothing counted lines, which are one of
-    /// the axes.
+    /// See `campaign::statistics` for the axes and the reference point; none if nothing counted
+    /// lines, which are one of the axes.
     pub hypervolume: Option<f64>,
     pub invalid: u64,
     #[serde(default)]
@@ -54,7 +58,8 @@ pub struct Summary {
     /// CPU seconds of this process and all its children.
     pub total_core_seconds: f64,
     pub solver_share: f64,
-    /// CPU seconds of the evaluations and the learning that the search pays for: what a solver budget limits.
+    /// CPU seconds of the evaluations and the learning that the search pays for: what a solver
+    /// budget limits.
     #[serde(default)]
     pub charged_seconds: f64,
     /// Patterns of defects that the run learned.
@@ -95,7 +100,8 @@ impl<'de> Deserialize<'de> for Summary {
 pub struct Aftermath {
     /// Distinct defects that the triage or the run confirmed.
     pub distinct_defects: Option<u64>,
-    /// Confirmed defects that the triage did not get to: which of the distinct ones they are is not known.
+    /// Confirmed defects that the triage did not get to: which of the distinct ones they are is not
+    /// known.
     pub untriaged_defects: Option<u64>,
     /// The list of the triage, below the run directory.
     pub triage: Option<String>,
@@ -103,7 +109,8 @@ pub struct Aftermath {
     pub wrong_answers: Option<u64>,
     /// What else the hunt found, each once: contradictions of which nothing tells who is wrong.
     pub other_findings: Option<u64>,
-    /// Findings of the hunt that are probably the same as an earlier one, and are not among those counts.
+    /// Findings of the hunt that are probably the same as an earlier one, and are not among those
+    /// counts.
     pub alike_findings: Option<u64>,
     /// Suspects that no hunt has judged.
     pub unjudged_suspects: Option<u64>,

@@ -1,4 +1,5 @@
-//! The binary head of an evaluation by the ladder. A night has millions of them, and JSON takes six times the bytes.
+//! The binary head of an evaluation by the ladder. A night has millions of them, and JSON takes six
+//! times the bytes.
 
 use serde::{Deserialize, Serialize};
 
@@ -103,7 +104,8 @@ pub(super) fn encode(
         id: observation.id,
         generation: observation.generation,
         fingerprint: fingerprint.to_le_bytes(),
-        spent: [wall_seconds, core_seconds, solver_seconds, confirm_seconds].map(|it| microseconds(it) / 1000),
+        spent: [wall_seconds, core_seconds, solver_seconds, confirm_seconds]
+            .map(|it| microseconds(it) / 1000),
         target: Timed::from(observation.target).into(),
         reference: Timed::from(observation.reference).into(),
         solver_microseconds: microseconds(observation.solver_seconds),
@@ -112,11 +114,18 @@ pub(super) fn encode(
         climbed,
     };
     let (bytes, behaviour) = (postcard::to_extend(&head, vec![MARK])?, &head.climbed.behaviour);
-    let bytes = if *behaviour == Behaviour::default() { bytes } else { postcard::to_extend(behaviour, bytes)? };
+    let bytes = if *behaviour == Behaviour::default() {
+        bytes
+    } else {
+        postcard::to_extend(behaviour, bytes)?
+    };
     // The distance from one block to the next mostly fits into a byte.
     let mut last = 0;
-    let steps: Vec<u32> =
-        behaviour.blocks.iter().map(|&it| it.wrapping_sub(std::mem::replace(&mut last, it))).collect();
+    let steps: Vec<u32> = behaviour
+        .blocks
+        .iter()
+        .map(|&it| it.wrapping_sub(std::mem::replace(&mut last, it)))
+        .collect();
     if steps.is_empty() { Ok(bytes) } else { postcard::to_extend(&steps, bytes) }
 }
 
@@ -133,13 +142,17 @@ fn behaviour_in(bytes: &[u8]) -> postcard::Result<Behaviour> {
 /// Reads a head of either kind.
 pub(super) fn decode(bytes: &[u8]) -> Result<(FrameHead, Climbed), String> {
     let [MARK, bytes @ ..] = bytes else {
-        return serde_json::from_slice(bytes).map(|head| (head, Climbed::default())).map_err(|error| error.to_string());
+        return serde_json::from_slice(bytes)
+            .map(|head| (head, Climbed::default()))
+            .map_err(|error| error.to_string());
     };
-    let (mut head, rest) = postcard::take_from_bytes::<Head>(bytes).map_err(|error| error.to_string())?;
+    let (mut head, rest) =
+        postcard::take_from_bytes::<Head>(bytes).map_err(|error| error.to_string())?;
     if !rest.is_empty() {
         head.climbed.behaviour = behaviour_in(rest).map_err(|error| error.to_string())?;
     }
-    let [wall_seconds, core_seconds, solver_seconds, confirm_seconds] = head.spent.map(|it| it as f64 / 1e3);
+    let [wall_seconds, core_seconds, solver_seconds, confirm_seconds] =
+        head.spent.map(|it| it as f64 / 1e3);
     let observation = Box::new(ObservationHead {
         id: head.id,
         generation: head.generation,
@@ -162,9 +175,19 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_head_reads_back(fingerprint: u128, work: Option<u64>, time in 0_u32.., message in ".{0,9}") {
+        fn a_head_reads_back(
+            fingerprint: u128,
+            work: Option<u64>,
+            time in 0_u32..,
+            message in ".{0,9}",
+        ) {
             let seconds = f64::from(time) / 1e6;
-            let timed = Timed { answer: Answer::Crash(message), cpu_seconds: seconds, wall_seconds: 0.25, peak_memory_bytes: 4096 };
+            let timed = Timed {
+                answer: Answer::Crash(message),
+                cpu_seconds: seconds,
+                wall_seconds: 0.25,
+                peak_memory_bytes: 4096,
+            };
             let observation = ObservationHead {
                 id: time,
                 generation: 7,
@@ -175,11 +198,25 @@ mod tests {
                 has_coverage: false,
                 trace_lines: None,
             };
-            let behaviour = work.map(|work| Behaviour { work: Some([work, 3]), features: vec![1, 300], blocks: vec![] });
-            let behaviour = Behaviour { blocks: [7, 9, 1 << 30][..time as usize % 4].to_vec(), ..behaviour.unwrap_or_default() };
-            let (climbed, spent) = (Climbed { work, reference: 2, behaviour }, Spent { core_seconds: 1.5, ..Spent::default() });
-            let bytes = encode(observation.clone(), fingerprint, climbed.clone(), spent).expect("a head");
-            prop_assert_eq!(decode(&bytes), Ok((FrameHead::Observation { spent, observation: Box::new(observation) }, climbed)));
+            let behaviour = work.map(|work| Behaviour {
+                work: Some([work, 3]),
+                features: vec![1, 300],
+                blocks: vec![],
+            });
+            let behaviour = Behaviour {
+                blocks: [7, 9, 1 << 30][..time as usize % 4].to_vec(),
+                ..behaviour.unwrap_or_default()
+            };
+            let (climbed, spent) = (
+                Climbed { work, reference: 2, behaviour },
+                Spent { core_seconds: 1.5, ..Spent::default() },
+            );
+            let bytes =
+                encode(observation.clone(), fingerprint, climbed.clone(), spent).expect("a head");
+            prop_assert_eq!(
+                decode(&bytes),
+                Ok((FrameHead::Observation { spent, observation: Box::new(observation) }, climbed))
+            );
         }
 
         #[test]

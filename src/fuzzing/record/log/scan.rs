@@ -14,10 +14,11 @@ const STRETCH: usize = 1 << 20;
 /// What a log holds besides sound frames.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Damage {
-    /// Bytes that are no frame, with sound frames behind them: something has changed the file after it was written.
+    /// Bytes that are no frame, with sound frames behind them: something has changed the file after
+    /// it was written.
     pub gaps: Vec<Range<u64>>,
-    /// What was cut off behind the last sound frame, and where it is kept now: a process was killed while it wrote, or
-    /// the last frame is damaged; the two cannot be told apart.
+    /// What was cut off behind the last sound frame, and where it is kept now: a process was killed
+    /// while it wrote, or the last frame is damaged; the two cannot be told apart.
     pub cut: Option<(u64, PathBuf)>,
 }
 
@@ -27,14 +28,15 @@ impl Damage {
         let path = path.display();
         let gap = |gap: &Range<u64>| {
             format!(
-                "{path} is damaged from byte {} to byte {}: that part is lost, the rest is used, and the file was \
-                 not changed",
+                "{path} is damaged from byte {} to byte {}: that part is lost, the rest is used, \
+                 and the file was not changed",
                 gap.start, gap.end
             )
         };
         let cut = self.cut.iter().map(|(length, kept)| {
             format!(
-                "the last {length} bytes of {path} were an incomplete record; they are kept at the end of {}",
+                "the last {length} bytes of {path} were an incomplete record; they are kept at \
+                 the end of {}",
                 kept.display()
             )
         });
@@ -43,7 +45,10 @@ impl Damage {
 }
 
 /// The bytes of the sound frame at an offset; `None` if there is none.
-pub(in crate::fuzzing::record) fn frame_at(file: &AppendFile, offset: u64) -> Result<Option<Vec<u8>>, RecordError> {
+pub(in crate::fuzzing::record) fn frame_at(
+    file: &AppendFile,
+    offset: u64,
+) -> Result<Option<Vec<u8>>, RecordError> {
     let left = file.length().saturating_sub(offset);
     if left < frame::PREFIX as u64 {
         return Ok(None);
@@ -57,7 +62,10 @@ pub(in crate::fuzzing::record) fn frame_at(file: &AppendFile, offset: u64) -> Re
 }
 
 /// Where the next sound frame begins, from an offset on.
-pub(in crate::fuzzing::record) fn next_frame(file: &AppendFile, from: u64) -> Result<Option<u64>, RecordError> {
+pub(in crate::fuzzing::record) fn next_frame(
+    file: &AppendFile,
+    from: u64,
+) -> Result<Option<u64>, RecordError> {
     let mut start = from;
     while start < file.length() {
         // Stretches overlap by less than a mark, so that none is missed or found twice.

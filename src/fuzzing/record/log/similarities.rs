@@ -5,8 +5,8 @@ use std::io::Read;
 /// The level at which zstd compresses similarities: its default.
 const COMPRESSION_LEVEL: i32 = 3;
 
-/// How large similarities may become when they are unpacked: those of all pairs of 4,000 individuals. A few bytes may
-/// claim to be terabytes.
+/// How large similarities may become when they are unpacked: those of all pairs of 4,000
+/// individuals. A few bytes may claim to be terabytes.
 const LARGEST: u64 = 1 << 27;
 
 /// Two numbers and the bits of the similarity, each little-endian, compressed.
@@ -29,10 +29,14 @@ pub(super) fn decode(body: &[u8]) -> Option<Vec<((u32, u32), f64)>> {
         .ok()
         .filter(|&length| length as u64 <= LARGEST)?;
     let (triples, rest) = plain.as_chunks::<16>();
-    let number = |bytes: &[u8]| bytes.iter().rev().fold(0_u64, |sum, &byte| (sum << 8) | u64::from(byte));
+    let number =
+        |bytes: &[u8]| bytes.iter().rev().fold(0_u64, |sum, &byte| (sum << 8) | u64::from(byte));
     rest.is_empty().then(|| {
         let triple = |bytes: &[u8; 16]| {
-            ((number(&bytes[..4]) as u32, number(&bytes[4..8]) as u32), f64::from_bits(number(&bytes[8..])))
+            (
+                (number(&bytes[..4]) as u32, number(&bytes[4..8]) as u32),
+                f64::from_bits(number(&bytes[8..])),
+            )
         };
         triples.iter().map(triple).collect()
     })

@@ -2,13 +2,15 @@
 
 use super::*;
 
-/// A log of four generations, each with a similarity, and where their frames begin and the last one ends.
+/// A log of four generations, each with a similarity, and where their frames begin and the last one
+/// ends.
 fn written(path: &Path) -> Vec<u64> {
     let mut log = ObservationLog::open(path).unwrap();
     let mut places = vec![0];
     for generation in 0..4 {
         let similarities = Similarities::from([((generation, generation + 1), 0.5)]);
-        log.append_generation(generation, 10 + generation, &similarities, Spent::default()).unwrap();
+        log.append_generation(generation, 10 + generation, &similarities, Spent::default())
+            .unwrap();
         places.push(log.file.length());
     }
     places
@@ -26,18 +28,33 @@ fn whichever_byte_is_changed_all_other_frames_are_used_and_nothing_is_lost() {
         std::fs::write(&path, &bytes).unwrap();
         let log = ObservationLog::open(&path).unwrap();
         let hit = places.iter().rposition(|&begin| begin <= place as u64).unwrap() as u32;
-        let found: Vec<u32> = (0..4).filter(|&generation| log.offspring(generation).is_some()).collect();
-        assert_eq!(found, (0..4).filter(|&generation| generation != hit).collect::<Vec<_>>(), "byte {place}");
-        assert!((0..4).all(|each| log.similarity(each, each + 1).is_some() == (each != hit)), "byte {place}");
+        let found: Vec<u32> =
+            (0..4).filter(|&generation| log.offspring(generation).is_some()).collect();
+        assert_eq!(
+            found,
+            (0..4).filter(|&generation| generation != hit).collect::<Vec<_>>(),
+            "byte {place}"
+        );
+        assert!(
+            (0..4).all(|each| log.similarity(each, each + 1).is_some() == (each != hit)),
+            "byte {place}"
+        );
         let (begin, end) = (places[hit as usize], places[hit as usize + 1]);
         if hit < 3 {
             let gap = begin..end;
             assert_eq!(log.damage(), &Damage { gaps: vec![gap], cut: None });
             assert_eq!(std::fs::read(&path).unwrap(), bytes, "the file stays as it is");
-            assert!(log.notes()[0].contains(&format!("from byte {begin} to byte {end}")), "{:?}", log.notes());
+            assert!(
+                log.notes()[0].contains(&format!("from byte {begin} to byte {end}")),
+                "{:?}",
+                log.notes()
+            );
         } else {
             let kept = folder.path().join("log.damaged");
-            assert_eq!(log.damage(), &Damage { gaps: vec![], cut: Some((end - begin, kept.clone())) });
+            assert_eq!(
+                log.damage(),
+                &Damage { gaps: vec![], cut: Some((end - begin, kept.clone())) }
+            );
             assert_eq!(std::fs::read(&path).unwrap(), bytes[..begin as usize]);
             assert_eq!(std::fs::read(&kept).unwrap(), bytes[begin as usize..]);
             std::fs::remove_file(kept).unwrap();
@@ -95,5 +112,8 @@ fn what_was_recorded_by_numbers_is_forgotten_where_the_run_becomes_another() {
     drop(log);
     let log = ObservationLog::read(&path).unwrap();
     assert_eq!(log.last_generation(), Some(1));
-    assert_eq!((log.similarity(0, 1), log.similarity(1, 2), log.similarity(2, 3)), (Some(0.5), None, None));
+    assert_eq!(
+        (log.similarity(0, 1), log.similarity(1, 2), log.similarity(2, 3)),
+        (Some(0.5), None, None)
+    );
 }

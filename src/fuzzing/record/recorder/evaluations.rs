@@ -13,11 +13,17 @@ impl Recorder {
         self.work.clear();
     }
 
-    /// Records an evaluation as it ends. One that the log holds already gets its row again, and no more.
+    /// Records an evaluation as it ends. One that the log holds already gets its row again, and no
+    /// more.
     ///
     /// # Errors
     /// [`RecordError::Write`]; earlier records stay.
-    pub fn evaluation(&mut self, evaluated: &Evaluated, row: &EvaluationRow, spent: Spent) -> Result<(), RecordError> {
+    pub fn evaluation(
+        &mut self,
+        evaluated: &Evaluated,
+        row: &EvaluationRow,
+        spent: Spent,
+    ) -> Result<(), RecordError> {
         self.climbed(evaluated, Climbed::default(), row, spent)
     }
 
@@ -30,33 +36,51 @@ impl Recorder {
         spent: Spent,
     ) -> Result<(), RecordError> {
         let individual = &evaluated.individual;
-        if let (Some(trace), false) = (&evaluated.observation.trace, self.log.contains(individual.fingerprint)) {
+        if let (Some(trace), false) =
+            (&evaluated.observation.trace, self.log.contains(individual.fingerprint))
+        {
             // Before the log knows of the evaluation: what the log knows must have its trace.
             self.traces.save(individual.id.0, trace)?;
         }
         self.work.insert(row.id, climbed.clone());
-        self.log.append_evaluation(evaluated, row.trace_lines, self.has_ladder.then_some(climbed), spent)?;
+        self.log.append_evaluation(
+            evaluated,
+            row.trace_lines,
+            self.has_ladder.then_some(climbed),
+            spent,
+        )?;
         self.write_rows(self.evaluations.position(), std::slice::from_ref(row))
     }
 
     /// Replaces the rows from a position on.
-    pub(super) fn write_rows(&mut self, position: u64, rows: &[EvaluationRow]) -> Result<(), RecordError> {
+    pub(super) fn write_rows(
+        &mut self,
+        position: u64,
+        rows: &[EvaluationRow],
+    ) -> Result<(), RecordError> {
         if !self.has_ladder {
             return self.evaluations.replace_from(position, rows);
         }
         let none = Climbed::default();
         let rows = rows.iter().map(|row| (row, self.work.get(&row.id).unwrap_or(&none)));
         if !self.has_columns_of_work {
-            return self.evaluations.replace_from(position, &rows.map(|(row, it)| (row, it.work)).collect::<Vec<_>>());
+            return self
+                .evaluations
+                .replace_from(position, &rows.map(|(row, it)| (row, it.work)).collect::<Vec<_>>());
         }
         let rows = rows.map(|(row, Climbed { work, behaviour, .. })| {
-            (row, work, behaviour.work.map(|_| behaviour.work_ratio() as f32), behaviour.features.len())
+            (
+                row,
+                work,
+                behaviour.work.map(|_| behaviour.work_ratio() as f32),
+                behaviour.features.len(),
+            )
         });
         self.evaluations.replace_from(position, &rows.collect::<Vec<_>>())
     }
 
-    /// The fingerprints of all individuals with numbers below `id`, in no particular order: those whose evaluations the
-    /// log has lost are in `evaluations.csv`.
+    /// The fingerprints of all individuals with numbers below `id`, in no particular order: those
+    /// whose evaluations the log has lost are in `evaluations.csv`.
     ///
     /// # Errors
     /// [`RecordError`] if that cannot be read.
@@ -76,7 +100,11 @@ impl Recorder {
     ///
     /// # Errors
     /// [`RecordError::Write`].
-    pub fn evaluation_again(&mut self, evaluated: &Evaluated, spent: Spent) -> Result<Option<u64>, RecordError> {
+    pub fn evaluation_again(
+        &mut self,
+        evaluated: &Evaluated,
+        spent: Spent,
+    ) -> Result<Option<u64>, RecordError> {
         let lines = evaluated.observation.trace.as_ref().map(|trace| trace.len());
         if let Some(trace) = &evaluated.observation.trace {
             self.traces.save(evaluated.individual.id.0, trace)?;

@@ -5,13 +5,15 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use super::Recorder;
-use crate::fuzzing::record::format::{CheckpointRecord, EvaluationRow, GenerationRow, PopulationRow, Spent};
+use crate::fuzzing::record::format::{
+    CheckpointRecord, EvaluationRow, GenerationRow, PopulationRow, Spent,
+};
 use crate::fuzzing::record::{Checkpoint, ScriptLog, Similarities, StoppedWithin};
 use crate::solvers::evaluate::individual::Individual;
 use crate::support::storage::RecordError;
 
-/// A run with a ladder ends many generations a second, and writes a checkpoint only so often. A kill loses nothing in between:
-/// a resumed run goes through the log from the last checkpoint.
+/// A run with a ladder ends many generations a second, and writes a checkpoint only so often. A
+/// kill loses nothing in between: a resumed run goes through the log from the last checkpoint.
 const CHECKPOINT_INTERVAL: Duration = Duration::from_secs(2);
 
 impl Recorder {
@@ -21,7 +23,11 @@ impl Recorder {
     }
 
     /// Records the scripts of a generation, before any of them is evaluated.
-    pub(crate) fn bred(&mut self, generation: u32, individuals: &[Arc<Individual>]) -> Result<(), RecordError> {
+    pub(crate) fn bred(
+        &mut self,
+        generation: u32,
+        individuals: &[Arc<Individual>],
+    ) -> Result<(), RecordError> {
         self.scripts.append(generation, individuals)?;
         // With a ladder, the next checkpoint waits for the disk.
         if self.has_ladder { Ok(()) } else { self.scripts.sync() }
@@ -29,10 +35,12 @@ impl Recorder {
 
     /// Whether a generation that ends now is to be followed by a checkpoint.
     pub(crate) fn is_checkpoint_due(&self) -> bool {
-        !self.has_ladder || self.checkpointed.is_none_or(|last| last.elapsed() >= CHECKPOINT_INTERVAL)
+        !self.has_ladder
+            || self.checkpointed.is_none_or(|last| last.elapsed() >= CHECKPOINT_INTERVAL)
     }
 
-    /// Records the end of a generation: its rows once more, in slot order and with ranks, and its own row.
+    /// Records the end of a generation: its rows once more, in slot order and with ranks, and its
+    /// own row.
     ///
     /// # Errors
     /// [`RecordError::Write`].
@@ -64,7 +72,11 @@ impl Recorder {
         self.rows_of_generation(rows, row)
     }
 
-    fn rows_of_generation(&mut self, rows: &[EvaluationRow], row: &GenerationRow) -> Result<(), RecordError> {
+    fn rows_of_generation(
+        &mut self,
+        rows: &[EvaluationRow],
+        row: &GenerationRow,
+    ) -> Result<(), RecordError> {
         self.write_rows(self.generation_start, rows)?;
         self.generations.append(row)
     }
@@ -108,14 +120,20 @@ impl Recorder {
         self.traces.keep_only(is_needed)
     }
 
-    /// Ends a generation whose `evaluations` are in the tables already; its own `row` is added unless it is there too.
+    /// Ends a generation whose `evaluations` are in the tables already; its own `row` is added
+    /// unless it is there too.
     pub(crate) fn close_generation(
         &mut self,
         generation: u32,
         evaluations: usize,
         row: Option<&GenerationRow>,
     ) -> Result<(), RecordError> {
-        self.log.append_generation(generation, evaluations as u32, &Similarities::new(), self.log.spent())?;
+        self.log.append_generation(
+            generation,
+            evaluations as u32,
+            &Similarities::new(),
+            self.log.spent(),
+        )?;
         self.log.sync()?;
         let Some(row) = row else { return Ok(()) };
         self.generations.keep_while(|_| true)?;

@@ -17,7 +17,8 @@ impl<F: Fn(usize, usize) -> f64> Similarity for F {
 /// Crowding of a front's only member: Eq. 4 would divide by zero, and nobody crowds it.
 const LONE_MEMBER: f64 = 1.0;
 
-/// Eq. 4: one minus the mean similarity to the others of the front; from 0, crowded, to 1, alone. In the front's order.
+/// Eq. 4: one minus the mean similarity to the others of the front; from 0, crowded, to 1, alone.
+/// In the front's order.
 pub fn trace_crowding(front: &[usize], similarity: &(impl Similarity + ?Sized)) -> Vec<f64> {
     if front.len() < 2 {
         return vec![LONE_MEMBER; front.len()];
@@ -34,9 +35,9 @@ pub fn trace_crowding(front: &[usize], similarity: &(impl Similarity + ?Sized)) 
     sums.iter().map(|sum| 1.0 - sum / others).collect()
 }
 
-/// NSGA-II's crowding distance: for each objective, the gap between a point's two neighbours over the objective's
-/// range, summed; ∞ at the ends of each objective. An objective that is constant in the front says nothing. In the
-/// front's order.
+/// NSGA-II's crowding distance: for each objective, the gap between a point's two neighbours over
+/// the objective's range, summed; ∞ at the ends of each objective. An objective that is constant in
+/// the front says nothing. In the front's order.
 pub fn crowding_distance(front: &[usize], objectives: &[Objectives]) -> Vec<f64> {
     distances(front, objectives)
 }
@@ -93,7 +94,8 @@ mod tests {
 
     #[test]
     fn crowding_distance_of_a_hand_worked_line() {
-        let points = [[0.0, 4.0, 0.0], [1.0, 3.0, 0.0], [3.0, 1.0, 0.0], [4.0, 0.0, 0.0]].map(Objectives);
+        let points =
+            [[0.0, 4.0, 0.0], [1.0, 3.0, 0.0], [3.0, 1.0, 0.0], [4.0, 0.0, 0.0]].map(Objectives);
         let distances = crowding_distance(&[0, 1, 2, 3], &points);
         assert_eq!(distances, [f64::INFINITY, 1.5, 1.5, f64::INFINITY]);
     }
@@ -116,9 +118,10 @@ mod tests {
     proptest! {
         #[test]
         fn boundary_points_crowd_to_infinity(
-            points in proptest::collection::vec(proptest::array::uniform3(-50_i32..50), 3..30)
+            points in proptest::collection::vec(proptest::array::uniform3(-50_i32..50), 3..30),
         ) {
-            let points: Vec<Objectives> = points.iter().map(|point| Objectives(point.map(f64::from))).collect();
+            let points: Vec<Objectives> =
+                points.iter().map(|point| Objectives(point.map(f64::from))).collect();
             let front: Vec<usize> = (0..points.len()).collect();
             let distances = crowding_distance(&front, &points);
             for axis in 0..Objectives::COUNT {
@@ -126,8 +129,16 @@ mod tests {
                 let highest = front.iter().map(of).fold(f64::MIN, f64::max);
                 let lowest = front.iter().map(of).fold(f64::MAX, f64::min);
                 if highest > lowest {
-                    prop_assert!(front.iter().any(|place| of(place) == highest && distances[*place].is_infinite()));
-                    prop_assert!(front.iter().any(|place| of(place) == lowest && distances[*place].is_infinite()));
+                    prop_assert!(
+                        front
+                            .iter()
+                            .any(|place| of(place) == highest && distances[*place].is_infinite())
+                    );
+                    prop_assert!(
+                        front
+                            .iter()
+                            .any(|place| of(place) == lowest && distances[*place].is_infinite())
+                    );
                 }
             }
             prop_assert!(distances.iter().all(|distance| *distance >= 0.0));

@@ -3,10 +3,12 @@
 use crate::fuzzing::search::Objectives;
 use crate::fuzzing::search::objectives::dominates;
 
-/// Sorts individuals into fronts, the best first: front 0 holds those whom nobody dominates, front *k* those whom only
-/// members of fronts before *k* dominate. Every position occurs exactly once; each front is in ascending order.
+/// Sorts individuals into fronts, the best first: front 0 holds those whom nobody dominates, front
+/// *k* those whom only members of fronts before *k* dominate. Every position occurs exactly once;
+/// each front is in ascending order.
 ///
-/// Quadratic in the number of individuals, which is at most twice the population: 3,160 comparisons at 80.
+/// Quadratic in the number of individuals, which is at most twice the population: 3,160 comparisons
+/// at 80.
 pub fn fast_non_dominated_sort(objectives: &[Objectives]) -> Vec<Vec<usize>> {
     fronts(objectives)
 }
@@ -60,7 +62,10 @@ mod tests {
             [5.0, 1.0, -9.0], // 4: equal to 0, so front 0
             [0.5, 0.5, -9.5], // 5: dominated by 3 too
         ];
-        assert_eq!(fast_non_dominated_sort(&points.map(Objectives)), [vec![0, 1, 2, 4], vec![3], vec![5]]);
+        assert_eq!(
+            fast_non_dominated_sort(&points.map(Objectives)),
+            [vec![0, 1, 2, 4], vec![3], vec![5]]
+        );
     }
 
     #[test]
@@ -71,9 +76,10 @@ mod tests {
     proptest! {
         #[test]
         fn fronts_partition_and_respect_dominance(
-            points in proptest::collection::vec(proptest::array::uniform3(-3_i8..4), 0..50)
+            points in proptest::collection::vec(proptest::array::uniform3(-3_i8..4), 0..50),
         ) {
-            let points: Vec<Objectives> = points.iter().map(|point| Objectives(point.map(f64::from))).collect();
+            let points: Vec<Objectives> =
+                points.iter().map(|point| Objectives(point.map(f64::from))).collect();
             let fronts = fast_non_dominated_sort(&points);
             let mut all: Vec<usize> = fronts.concat();
             all.sort_unstable();
@@ -85,7 +91,11 @@ mod tests {
                         prop_assert!(!points[*later].dominates(points[member]));
                     }
                     if rank > 0 {
-                        prop_assert!(fronts[rank - 1].iter().any(|&each| points[each].dominates(points[member])));
+                        prop_assert!(
+                            fronts[rank - 1]
+                                .iter()
+                                .any(|&each| points[each].dominates(points[member]))
+                        );
                     }
                 }
             }

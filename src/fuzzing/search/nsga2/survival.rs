@@ -10,19 +10,24 @@ pub struct Ranked {
     pub index: usize,
     /// The front: 0 is the best.
     pub rank: usize,
-    /// Crowding within the front, the larger the lonelier; none if no member of the front survives, because then
-    /// nobody needs to know.
+    /// Crowding within the front, the larger the lonelier; none if no member of the front survives,
+    /// because then nobody needs to know.
     pub crowding: Option<f64>,
     /// Whether the individual is in the next population.
     pub survives: bool,
 }
 
-/// NSGA-II survival (Algorithm 1, lines 13 to 17): of all individuals, the `size` best by front, and within the front
-/// that does not fit whole, by crowding; a tie goes to the lower position.
+/// NSGA-II survival (Algorithm 1, lines 13 to 17): of all individuals, the `size` best by front,
+/// and within the front that does not fit whole, by crowding; a tie goes to the lower position.
 ///
-/// `crowding` gets one front (positions, ascending) and gives its members' crowding in that order. It is asked only for
-/// fronts with survivors, the best front first. The answer is in the order of positions.
-pub fn survive(objectives: &[Objectives], size: usize, crowding: impl FnMut(&[usize]) -> Vec<f64>) -> Vec<Ranked> {
+/// `crowding` gets one front (positions, ascending) and gives its members' crowding in that order.
+/// It is asked only for fronts with survivors, the best front first. The answer is in the order of
+/// positions.
+pub fn survive(
+    objectives: &[Objectives],
+    size: usize,
+    crowding: impl FnMut(&[usize]) -> Vec<f64>,
+) -> Vec<Ranked> {
     survivors(objectives, size, crowding)
 }
 
@@ -35,8 +40,11 @@ pub(crate) fn survivors(
     let mut ranked: Vec<Ranked> = Vec::with_capacity(objectives.len());
     let mut places_left = size;
     for (rank, front) in fronts(objectives).into_iter().enumerate() {
-        let values =
-            if places_left > 0 { crowding(&front).into_iter().map(Some).collect() } else { vec![None; front.len()] };
+        let values = if places_left > 0 {
+            crowding(&front).into_iter().map(Some).collect()
+        } else {
+            vec![None; front.len()]
+        };
         let mut members: Vec<Ranked> = front
             .iter()
             .zip(values)
@@ -79,7 +87,8 @@ mod tests {
             front.iter().map(|&each| if each == 3 { 0.1 } else { 0.5 }).collect()
         });
         assert_eq!(asked, [vec![0, 1, 2], vec![3, 4, 5]], "the last front is not asked about");
-        let survivors: Vec<usize> = ranked.iter().filter(|each| each.survives).map(|each| each.index).collect();
+        let survivors: Vec<usize> =
+            ranked.iter().filter(|each| each.survives).map(|each| each.index).collect();
         assert_eq!(survivors, [0, 1, 2, 4, 5]);
         assert_eq!(ranked.iter().map(|each| each.rank).collect::<Vec<_>>(), [0, 0, 0, 1, 1, 1, 2]);
         assert_eq!(ranked[6].crowding, None);
@@ -90,7 +99,10 @@ mod tests {
     fn equal_crowding_is_cut_by_position() {
         let points = [Objectives([1.0, 1.0, 1.0]); 4];
         let ranked = survive(&points, 2, |front| vec![0.5; front.len()]);
-        assert_eq!(ranked.iter().map(|each| each.survives).collect::<Vec<_>>(), [true, true, false, false]);
+        assert_eq!(
+            ranked.iter().map(|each| each.survives).collect::<Vec<_>>(),
+            [true, true, false, false]
+        );
     }
 
     #[test]

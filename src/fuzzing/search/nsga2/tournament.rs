@@ -6,17 +6,18 @@ use rand::seq::SliceRandom;
 use crate::fuzzing::search::Objectives;
 use crate::fuzzing::search::objectives::dominates;
 
-/// Chooses `count` parents for generation 0 by binary tournament on rank (Algorithm 1, line 6: crowding is not known
-/// yet). `ranks` holds the front of each individual, 0 the best; a tie goes to the lower position.
+/// Chooses `count` parents for generation 0 by binary tournament on rank (Algorithm 1, line 6:
+/// crowding is not known yet). `ranks` holds the front of each individual, 0 the best; a tie goes
+/// to the lower position.
 pub fn rank_tournament(ranks: &[usize], count: usize, rng: &mut impl Rng) -> Vec<usize> {
     tournament(ranks.len(), count, rng, |one, other| ranks[other] < ranks[one])
 }
 
-/// Chooses `count` parents by binary tournament on dominance, then on crowding, the larger the better (Algorithm 1,
-/// line 18: DEAP's `selTournamentDCD`); a tie goes to the lower position.
+/// Chooses `count` parents by binary tournament on dominance, then on crowding, the larger the
+/// better (Algorithm 1, line 18: DEAP's `selTournamentDCD`); a tie goes to the lower position.
 ///
-/// As in DEAP, everybody fights once in each of a series of random pairings, so nobody can win more often than there
-/// are pairings; unlike DEAP's, it takes populations and counts of any size.
+/// As in DEAP, everybody fights once in each of a series of random pairings, so nobody can win more
+/// often than there are pairings; unlike DEAP's, it takes populations and counts of any size.
 pub fn dominance_tournament(
     objectives: &[Objectives],
     crowding: &[f64],
@@ -44,8 +45,14 @@ pub(crate) fn by_dominance(
     })
 }
 
-/// Plays pairings until `count` have won. `beats(one, other)` tells whether `other`, the higher position, wins.
-fn tournament(size: usize, count: usize, rng: &mut impl Rng, second_wins: impl Fn(usize, usize) -> bool) -> Vec<usize> {
+/// Plays pairings until `count` have won. `beats(one, other)` tells whether `other`, the higher
+/// position, wins.
+fn tournament(
+    size: usize,
+    count: usize,
+    rng: &mut impl Rng,
+    second_wins: impl Fn(usize, usize) -> bool,
+) -> Vec<usize> {
     let mut winners = Vec::with_capacity(count);
     if size == 0 {
         return winners;
@@ -56,7 +63,8 @@ fn tournament(size: usize, count: usize, rng: &mut impl Rng, second_wins: impl F
         // The odd one out of a pairing has nobody to fight; alone in the population, it wins.
         let pairs = if size == 1 { order.chunks(1) } else { order.chunks(2) };
         for pair in pairs.filter(|pair| size == 1 || pair.len() == 2) {
-            let (one, other) = (pair[0].min(pair[pair.len() - 1]), pair[0].max(pair[pair.len() - 1]));
+            let (one, other) =
+                (pair[0].min(pair[pair.len() - 1]), pair[0].max(pair[pair.len() - 1]));
             winners.push(if second_wins(one, other) { other } else { one });
         }
     }
@@ -108,7 +116,10 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_size_gives_exactly_the_count_and_nobody_wins_twice_in_a_pairing(size in 1_usize..70, count in 0_usize..80) {
+        fn any_size_gives_exactly_the_count_and_nobody_wins_twice_in_a_pairing(
+            size in 1_usize..70,
+            count in 0_usize..80,
+        ) {
             let ranks: Vec<usize> = (0..size).map(|each| each % 5).collect();
             let winners = rank_tournament(&ranks, count, &mut rng());
             prop_assert_eq!(winners.len(), count);

@@ -31,8 +31,8 @@ pub(super) enum Construct {
     Options,
 }
 
-/// How likely a script has each construct, unless its part says otherwise. About one script in four has no command or
-/// definition, and few have more than two.
+/// How likely a script has each construct, unless its part says otherwise. About one script in four
+/// has no command or definition, and few have more than two.
 pub(super) const LIKELIHOODS: [(Construct, f64); 21] = [
     (Construct::Extensions, 0.3),
     (Construct::Linear, 0.2),
@@ -58,18 +58,24 @@ pub(super) const LIKELIHOODS: [(Construct, f64); 21] = [
 ];
 
 impl Construct {
-    /// Commands that a solver accepts only if it has the construct. They may use the variables `a` and `b` of the sort `S`.
+    /// Commands that a solver accepts only if it has the construct. They may use the variables `a`
+    /// and `b` of the sort `S`.
     pub(super) fn trial(self) -> Option<&'static str> {
         Some(match self {
-            Construct::DeclaredSort => "(declare-sort U 0)(declare-const u U)(declare-const v U)(assert (= u v))",
+            Construct::DeclaredSort => {
+                "(declare-sort U 0)(declare-const u U)(declare-const v U)(assert (= u v))"
+            }
             Construct::Datatype => {
-                "(declare-datatypes ((D 0)) (((c) (d (s S)))))(declare-const u D)(assert ((_ is d) u))"
+                "(declare-datatypes ((D 0)) (((c) (d (s S)))))(declare-const u D)\
+                 (assert ((_ is d) u))"
             }
             Construct::Functions => "(declare-fun f (S) S)(assert (= (f a) b))",
             Construct::Definition => "(define-fun f ((x S)) S x)(assert (= (f a) b))",
             Construct::Recursion => "(define-fun-rec f ((x S)) S x)(assert (= (f a) b))",
             Construct::Quantifiers => "(assert (forall ((x S)) (= x a)))",
-            Construct::Patterns => "(declare-fun f (S) S)(assert (forall ((x S)) (! (= (f x) a) :pattern ((f x)))))",
+            Construct::Patterns => {
+                "(declare-fun f (S) S)(assert (forall ((x S)) (! (= (f x) a) :pattern ((f x)))))"
+            }
             Construct::Scopes => "(push 1)(assert (= a b))(check-sat)(pop 1)",
             Construct::Assumptions => "(declare-const p Bool)(check-sat-assuming (p))",
             Construct::SoftAssertions => "(assert-soft (= a b) :weight 2)",

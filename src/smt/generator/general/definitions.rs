@@ -1,4 +1,5 @@
-//! Draws what a script is made of: its topics and their operators, and the sorts and functions that it declares or defines.
+//! Draws what a script is made of: its topics and their operators, and the sorts and functions that
+//! it declares or defines.
 
 use super::construct::Construct;
 use super::draft::{Draft, Rule};
@@ -23,7 +24,8 @@ impl Draft<'_> {
         for _ in 0..if self.chance(0.25) { 2 } else { 1 } {
             let Some(topic) = self.topic() else { continue };
             self.add_sort(topic);
-            // Without a product or quotient, a script of a nonlinear logic would be one of the linear logic.
+            // Without a product or quotient, a script of a nonlinear logic would be one of the
+            // linear logic.
             if self.vocabulary.is_limited && !self.has(Construct::Linear) {
                 self.add_operator(topic, |it| it.linear);
             }
@@ -84,7 +86,10 @@ impl Draft<'_> {
         for number in 1..=self.between(1, 2) {
             let (mut fields, mut parameters) = (Vec::new(), Vec::new());
             for place in 0..self.between(1, 3) {
-                let field = self.one_of(&elements).filter(|_| place == 0 || self.chance(0.3)).unwrap_or(sort);
+                let field = self
+                    .one_of(&elements)
+                    .filter(|_| place == 0 || self.chance(0.3))
+                    .unwrap_or(sort);
                 let selector = Rule::function(format!("s{number}{place}"), vec![sort], field);
                 fields.push(format!("({} {field})", selector.head));
                 parameters.push(field);
@@ -95,14 +100,16 @@ impl Draft<'_> {
             self.add_rule(Rule::function(format!("c{number}"), parameters, sort));
         }
         self.add_rule(Rule::function("(_ is c1)".to_owned(), vec![sort], Sort::BOOL));
-        self.declarations.push(format!("(declare-datatypes ((D 0)) (({})))", constructors.join(" ")));
+        self.declarations
+            .push(format!("(declare-datatypes ((D 0)) (({})))", constructors.join(" ")));
         recursive
     }
 
     /// A function from and to sorts that the script has.
     fn prototype(&mut self, name: String) -> Rule {
-        let mut sorts: Vec<Sort> =
-            (0..self.between(2, 3)).map(|_| self.sort_with(Use::Variables).unwrap_or(Sort::BOOL)).collect();
+        let mut sorts: Vec<Sort> = (0..self.between(2, 3))
+            .map(|_| self.sort_with(Use::Variables).unwrap_or(Sort::BOOL))
+            .collect();
         let result = sorts.pop().filter(|_| self.chance(0.75)).unwrap_or(Sort::BOOL);
         Rule::function(name, sorts, result)
     }
@@ -128,14 +135,21 @@ impl Draft<'_> {
         self.add_rule(function);
     }
 
-    /// One or two functions that call themselves or each other. Most count down or follow a `selector`; the others may never end.
+    /// One or two functions that call themselves or each other. Most count down or follow a
+    /// `selector`; the others may never end.
     fn define_recursion(&mut self, selector: Option<Rule>) {
         let counts = self.vocabulary.kind_of(Sort::INT).is_some() && self.chance(0.6);
         let descent = match selector {
-            Some(Rule { head, result, .. }) => {
-                Some(Descent { sort: result, end: format!("((_ is {EMPTY}) q0)"), next: format!("({head} q0)") })
-            }
-            None => counts.then(|| Descent { sort: Sort::INT, end: "(<= q0 0)".into(), next: "(- q0 1)".into() }),
+            Some(Rule { head, result, .. }) => Some(Descent {
+                sort: result,
+                end: format!("((_ is {EMPTY}) q0)"),
+                next: format!("({head} q0)"),
+            }),
+            None => counts.then(|| Descent {
+                sort: Sort::INT,
+                end: "(<= q0 0)".into(),
+                next: "(- q0 1)".into(),
+            }),
         };
         let mut function = self.prototype(String::new());
         if let Some(descent) = &descent {
@@ -144,12 +158,21 @@ impl Draft<'_> {
         let names = if self.chance(0.2) { &["r0", "r1"][..] } else { &["r0"] };
         let (mut prototypes, mut bodies) = (Vec::new(), Vec::new());
         for name in names {
-            prototypes.push(format!("({name} {} {})", self.bind(&function.parameters), function.result));
-            let callee = Rule { head: self.one_of(names).unwrap_or(name).to_string(), ..function.clone() };
+            prototypes.push(format!(
+                "({name} {} {})",
+                self.bind(&function.parameters),
+                function.result
+            ));
+            let callee =
+                Rule { head: self.one_of(names).unwrap_or(name).to_string(), ..function.clone() };
             bodies.push(self.recursive_body(&callee, descent.as_ref()));
             self.scope.clear();
         }
-        self.declarations.push(format!("(define-funs-rec ({}) ({}))", prototypes.join(" "), bodies.join(" ")));
+        self.declarations.push(format!(
+            "(define-funs-rec ({}) ({}))",
+            prototypes.join(" "),
+            bodies.join(" ")
+        ));
         // Twice, because a definition that no assertion uses tests little.
         for _ in 0..2 {
             self.add_rule(Rule { head: names[0].to_owned(), ..function.clone() });
@@ -158,7 +181,8 @@ impl Draft<'_> {
     }
 
     fn recursive_body(&mut self, callee: &Rule, descent: Option<&Descent>) -> String {
-        let mut arguments: Vec<String> = callee.parameters.iter().map(|&sort| self.small_term(sort)).collect();
+        let mut arguments: Vec<String> =
+            callee.parameters.iter().map(|&sort| self.small_term(sort)).collect();
         let end = match descent {
             Some(Descent { end, next, .. }) => {
                 next.clone_into(&mut arguments[0]);
@@ -166,9 +190,13 @@ impl Draft<'_> {
             }
             None => self.chance(0.7).then(|| self.formula(2)),
         };
-        let (base, call, size) = (self.small_term(callee.result), callee.applied(&arguments), self.between(1, 3));
+        let (base, call, size) =
+            (self.small_term(callee.result), callee.applied(&arguments), self.between(1, 3));
         self.scope.extend(std::iter::repeat_n((call.clone(), callee.result), 2));
-        let step = (0..4).map(|_| self.term(callee.result, size)).find(|it| it.contains(&call)).unwrap_or(call);
+        let step = (0..4)
+            .map(|_| self.term(callee.result, size))
+            .find(|it| it.contains(&call))
+            .unwrap_or(call);
         end.map_or_else(|| step.clone(), |end| format!("(ite {end} {base} {step})"))
     }
 

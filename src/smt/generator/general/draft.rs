@@ -7,8 +7,8 @@ use super::vocabulary::{Use, Vocabulary};
 use crate::smt::smtlib::sort::Sort;
 use crate::support::random::{FuzzRng, between, chance, pick};
 
-/// A script has two to seven operators. Their number doubles again and again with this probability, up to the second
-/// number.
+/// A script has two to seven operators. Their number doubles again and again with this probability,
+/// up to the second number.
 const DOUBLING: f64 = 0.2;
 const LARGEST: u32 = 96;
 
@@ -31,7 +31,11 @@ impl Rule {
     }
 
     pub(super) fn applied(&self, arguments: &[String]) -> String {
-        if arguments.is_empty() { self.head.clone() } else { format!("({} {})", self.head, arguments.join(" ")) }
+        if arguments.is_empty() {
+            self.head.clone()
+        } else {
+            format!("({} {})", self.head, arguments.join(" "))
+        }
     }
 }
 
@@ -67,11 +71,14 @@ pub(super) struct Draft<'a> {
 
 impl<'a> Draft<'a> {
     pub(super) fn new(vocabulary: &'a Vocabulary, rng: &'a mut FuzzRng) -> Self {
-        let drawn = vocabulary.constructs.iter().filter(|(_, likelihood)| chance(rng, **likelihood));
+        let drawn =
+            vocabulary.constructs.iter().filter(|(_, likelihood)| chance(rng, **likelihood));
         let mut constructs: BTreeSet<Construct> = drawn.map(|(construct, _)| *construct).collect();
         if constructs.contains(&Construct::Horn) {
-            constructs
-                .retain(|it| [Construct::Horn, Construct::Logic, Construct::Linear, Construct::Options].contains(it));
+            constructs.retain(|it| {
+                [Construct::Horn, Construct::Logic, Construct::Linear, Construct::Options]
+                    .contains(it)
+            });
         }
         Draft {
             vocabulary,
@@ -128,7 +135,8 @@ impl<'a> Draft<'a> {
 
     /// One of its sorts that has this use.
     pub(super) fn sort_with(&mut self, wanted: Use) -> Option<Sort> {
-        let fitting: Vec<Sort> = self.sorts.iter().copied().filter(|&sort| self.allows(sort, wanted)).collect();
+        let fitting: Vec<Sort> =
+            self.sorts.iter().copied().filter(|&sort| self.allows(sort, wanted)).collect();
         self.one_of(&fitting)
     }
 

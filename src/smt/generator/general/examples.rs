@@ -1,5 +1,5 @@
-//! Small applications of each operator, on which two solvers' rewriters are compared. Random scripts have some operators too
-//! seldom for that, and too few literals.
+//! Small applications of each operator, on which two solvers' rewriters are compared. Random
+//! scripts have some operators too seldom for that, and too few literals.
 
 use super::construct::Construct;
 use super::draft::Draft;
@@ -26,9 +26,12 @@ impl Subject {
     pub(super) fn all_of(vocabularies: &[Vocabulary]) -> Vec<Subject> {
         let mut all: Vec<Subject> = Vec::new();
         for (vocabulary, Vocabulary { kinds, core, .. }) in vocabularies.iter().enumerate() {
-            let of_kinds = kinds.iter().flat_map(|kind| kind.operators.iter().map(move |&it| (Some(kind), it)));
+            let of_kinds = kinds
+                .iter()
+                .flat_map(|kind| kind.operators.iter().map(move |&it| (Some(kind), it)));
             for (kind, operator) in of_kinds.chain(core.iter().map(|&it| (None, it))) {
-                let is_new = all.iter().all(|it| !std::ptr::eq(it.operator.signature, operator.signature));
+                let is_new =
+                    all.iter().all(|it| !std::ptr::eq(it.operator.signature, operator.signature));
                 if is_new && !operator.signature.parameters.is_empty() {
                     let kind = kind.map(|kind| Kind { operators: vec![operator], ..kind.clone() });
                     all.push(Subject { vocabulary, kind, operator });
@@ -40,8 +43,11 @@ impl Subject {
 
     /// A script that has the operator in each assertion; `None` if the drawn sorts do not fit.
     pub(super) fn script(&self, vocabulary: &Vocabulary, rng: &mut FuzzRng) -> Option<String> {
-        let mut draft =
-            Draft { size: LARGEST, variable_likelihood: VARIABLE_LIKELIHOOD, ..Draft::new(vocabulary, rng) };
+        let mut draft = Draft {
+            size: LARGEST,
+            variable_likelihood: VARIABLE_LIKELIHOOD,
+            ..Draft::new(vocabulary, rng)
+        };
         draft.constructs.extend(self.operator.signature.extension.then_some(Construct::Extensions));
         draft.declare_sort();
         let sort = self.kind.as_ref().map_or(Some(Sort::BOOL), |kind| draft.sort_of(kind))?;
@@ -56,8 +62,12 @@ impl Subject {
             let term = draft.applied(&rule, size);
             assertions.push(match rule.result {
                 Sort::BOOL => format!("(assert {term})"),
-                Sort::REGLAN => format!("(assert (str.in_re {} {term}))", draft.term(Sort::STRING, 0)),
-                sort if draft.allows(sort, Use::Equality) => format!("(assert (= {term} {}))", draft.term(sort, 0)),
+                Sort::REGLAN => {
+                    format!("(assert (str.in_re {} {term}))", draft.term(Sort::STRING, 0))
+                }
+                sort if draft.allows(sort, Use::Equality) => {
+                    format!("(assert (= {term} {}))", draft.term(sort, 0))
+                }
                 _ => return None,
             });
         }

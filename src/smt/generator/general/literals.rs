@@ -16,15 +16,24 @@ impl Draft<'_> {
         Some(match sort {
             Sort::BOOL => self.chance(0.5).to_string(),
             Sort::INT => signed(self.magnitude().to_string()),
-            Sort::REAL => signed(format!("{}.{}", self.magnitude(), if self.chance(0.2) { 5 } else { 0 })),
+            Sort::REAL => {
+                signed(format!("{}.{}", self.magnitude(), if self.chance(0.2) { 5 } else { 0 }))
+            }
             Sort::STRING => {
                 let length = self.magnitude().min(12);
-                format!("\"{}\"", (0..length).filter_map(|_| self.one_of(&LETTERS)).collect::<String>())
+                format!(
+                    "\"{}\"",
+                    (0..length).filter_map(|_| self.one_of(&LETTERS)).collect::<String>()
+                )
             }
             _ => {
-                let (width, bits) =
-                    (sort.width()?, if self.chance(0.2) { self.rng.random() } else { self.magnitude() });
-                let digit = |place| if (place < 64 && bits >> place & 1 == 1) == is_negative { '0' } else { '1' };
+                let (width, bits) = (
+                    sort.width()?,
+                    if self.chance(0.2) { self.rng.random() } else { self.magnitude() },
+                );
+                let digit = |place| {
+                    if (place < 64 && bits >> place & 1 == 1) == is_negative { '0' } else { '1' }
+                };
                 format!("#b{}", (0..width).rev().map(digit).collect::<String>())
             }
         })

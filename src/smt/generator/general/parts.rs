@@ -19,7 +19,8 @@ pub(crate) struct Part {
     pub(crate) name: &'static str,
     pub(crate) theory: &'static str,
     pub(crate) logic: &'static str,
-    /// The sort that its scripts are mainly about, if that is not the logic's last one in the table.
+    /// The sort that its scripts are mainly about, if that is not the logic's last one in the
+    /// table.
     pub(super) topic: Option<&'static str>,
     /// What each of its scripts has, beyond what the logic says.
     pub(super) always: &'static [Construct],

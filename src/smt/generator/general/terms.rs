@@ -19,7 +19,8 @@ impl Draft<'_> {
         {
             return earlier;
         }
-        let text = if sort == Sort::BOOL { self.formula(size) } else { self.application(sort, size) };
+        let text =
+            if sort == Sort::BOOL { self.formula(size) } else { self.application(sort, size) };
         if self.scope.is_empty() {
             self.earlier.push((text.clone(), sort));
         }
@@ -28,7 +29,10 @@ impl Draft<'_> {
 
     pub(super) fn formula(&mut self, size: u32) -> String {
         let quantifies = if self.scope.is_empty() { 0.6 } else { 0.2 };
-        let text = if self.has(Construct::Quantifiers) && self.scope.len() < MOST_BOUND && self.chance(quantifies) {
+        let text = if self.has(Construct::Quantifiers)
+            && self.scope.len() < MOST_BOUND
+            && self.chance(quantifies)
+        {
             self.quantified(size)
         } else if self.between(0, size + 8) > 9 {
             self.connected(size)
@@ -49,24 +53,31 @@ impl Draft<'_> {
 
     fn quantified(&mut self, size: u32) -> String {
         let outside = self.scope.len();
-        let trigger = self.one_of(&self.functions.clone()).filter(|_| self.has(Construct::Patterns));
+        let trigger =
+            self.one_of(&self.functions.clone()).filter(|_| self.has(Construct::Patterns));
         let sorts = match &trigger {
             Some(function) => function.parameters.clone(),
-            None => (0..self.between(1, 2)).map(|_| self.sort_with(Use::Variables).unwrap_or(Sort::BOOL)).collect(),
+            None => (0..self.between(1, 2))
+                .map(|_| self.sort_with(Use::Variables).unwrap_or(Sort::BOOL))
+                .collect(),
         };
         let list = self.bind(&sorts);
-        let pattern = trigger.map(|function| (function.applied(&self.last_bound(sorts.len())), function.result));
+        let pattern = trigger
+            .map(|function| (function.applied(&self.last_bound(sorts.len())), function.result));
         self.scope.extend(pattern.clone());
         let body = self.formula(size);
         self.scope.truncate(outside);
         match pattern {
             Some((pattern, _)) => format!("(forall {list} (! {body} :pattern ({pattern})))"),
-            None => format!("({} {list} {body})", if self.chance(0.7) { "forall" } else { "exists" }),
+            None => {
+                format!("({} {list} {body})", if self.chance(0.7) { "forall" } else { "exists" })
+            }
         }
     }
 
     pub(super) fn lambda(&mut self, sort: Sort, size: u32) -> Option<String> {
-        let (&result, parameters) = sort.expression().arguments.split_last().filter(|(_, rest)| !rest.is_empty())?;
+        let (&result, parameters) =
+            sort.expression().arguments.split_last().filter(|(_, rest)| !rest.is_empty())?;
         let outside = self.scope.len();
         let (list, body) = (self.bind(parameters), self.term(result, size));
         self.scope.truncate(outside);
@@ -74,7 +85,8 @@ impl Draft<'_> {
     }
 
     fn application(&mut self, sort: Sort, size: u32) -> String {
-        let rules: Vec<&Rule> = self.rules.iter().filter(|it| it.result == sort && !it.parameters.is_empty()).collect();
+        let rules: Vec<&Rule> =
+            self.rules.iter().filter(|it| it.result == sort && !it.parameters.is_empty()).collect();
         let rule = pick(self.rng, &rules).map(|&rule| rule.clone());
         match rule {
             Some(rule) => self.applied(&rule, size),
@@ -82,14 +94,16 @@ impl Draft<'_> {
         }
     }
 
-    /// The rule's application. The arguments that can be more than a leaf share the rest of the size.
+    /// The rule's application. The arguments that can be more than a leaf share the rest of the
+    /// size.
     pub(super) fn applied(&mut self, rule: &Rule, size: u32) -> String {
         let mut sorts = rule.parameters.clone();
         while rule.is_variadic && sorts.len() < 5 && self.chance(0.2) {
             sorts.insert(0, sorts[0]);
         }
         let can_grow = |&place: &usize| self.rules.iter().any(|it| it.result == sorts[place]);
-        let growing: Vec<usize> = (0..sorts.len().min(rule.literals_from)).filter(can_grow).collect();
+        let growing: Vec<usize> =
+            (0..sorts.len().min(rule.literals_from)).filter(can_grow).collect();
         let mut sizes = vec![0; sorts.len()];
         for _ in 1..size {
             if let Some(place) = self.one_of(&growing) {
@@ -101,7 +115,9 @@ impl Draft<'_> {
             arguments.push(match sort {
                 _ if place >= rule.literals_from => self.value(sort),
                 // A Boolean variable as a condition tells little about a theory.
-                Sort::BOOL if size == 0 && rule.result != Sort::BOOL && self.chance(0.5) => self.formula(1),
+                Sort::BOOL if size == 0 && rule.result != Sort::BOOL && self.chance(0.5) => {
+                    self.formula(1)
+                }
                 _ => self.term(sort, size),
             });
         }
@@ -125,20 +141,24 @@ impl Draft<'_> {
         }
         // Solvers give up on most variables that stand for regular expressions.
         let likelihood = if sort == Sort::REGLAN { 0.02 } else { self.variable_likelihood };
-        let is_variable = !is_closed && self.allows(sort, Use::Variables) && self.chance(likelihood);
+        let is_variable =
+            !is_closed && self.allows(sort, Use::Variables) && self.chance(likelihood);
         let constant = if is_variable { None } else { self.constant(sort, false) };
         constant.unwrap_or_else(|| self.variable(sort))
     }
 
     /// A larger script has more variables of a sort, but far fewer than leaves.
     fn variable(&mut self, sort: Sort) -> String {
-        let (known, number) = (of_sort(&self.variables, sort), self.between(0, (self.size * 2 / 3).isqrt()));
+        let (known, number) =
+            (of_sort(&self.variables, sort), self.between(0, (self.size * 2 / 3).isqrt()));
         known.get(number as usize).cloned().unwrap_or_else(|| self.new_variable(sort))
     }
 
     /// A term without variables, if the sort has one.
     pub(super) fn value(&mut self, sort: Sort) -> String {
-        self.plain_literal(sort).or_else(|| self.constant(sort, true)).unwrap_or_else(|| self.variable(sort))
+        self.plain_literal(sort)
+            .or_else(|| self.constant(sort, true))
+            .unwrap_or_else(|| self.variable(sort))
     }
 
     /// A literal, an operator without arguments, or a constructor's application to leaves.
@@ -158,6 +178,9 @@ impl Draft<'_> {
         let rule = self.one_of(&constructors).and_then(|operator| self.rule(operator, sort))?;
         // A logic may lack the operators of the arguments' sorts, even the minus sign.
         let is_value = is_value || self.vocabulary.is_limited || self.chance(0.7);
-        Some(self.applied(&Rule { literals_from: if is_value { 0 } else { rule.literals_from }, ..rule }, 1))
+        Some(self.applied(
+            &Rule { literals_from: if is_value { 0 } else { rule.literals_from }, ..rule },
+            1,
+        ))
     }
 }

@@ -16,9 +16,14 @@ fn text(script: &Script) -> String {
 
 /// Scripts of a generator, for solvers that accept what `accepts` says.
 fn scripts(name: &str, count: u32, accepts: &dyn Fn(&Script) -> bool) -> Vec<Script> {
-    let settings = Settings { options: vec!["(set-option :a.b true)".into()], tactics: vec!["qe".into()] };
+    let settings =
+        Settings { options: vec!["(set-option :a.b true)".into()], tactics: vec!["qe".into()] };
     let parts = parts::of(name);
-    let general = General::new(&Vocabulary::accepted(&fragment(), &parts, settings, accepts), &parts, &fragment());
+    let general = General::new(
+        &Vocabulary::accepted(&fragment(), &parts, settings, accepts),
+        &parts,
+        &fragment(),
+    );
     (0..count)
         .zip(general.families.iter().cycle())
         .map(|(slot, family)| family.script(|_| true, &mut rng_for(1, 0, slot)))
@@ -27,7 +32,8 @@ fn scripts(name: &str, count: u32, accepts: &dyn Fn(&Script) -> bool) -> Vec<Scr
 
 #[test]
 fn nearly_every_text_is_well_sorted_and_stays_within_its_logic() {
-    let whole = Vocabulary::accepted(&fragment(), &parts::of(parts::ALL), Settings::default(), &|_| true);
+    let whole =
+        Vocabulary::accepted(&fragment(), &parts::of(parts::ALL), Settings::default(), &|_| true);
     for part in parts::of(parts::ALL) {
         let vocabulary = whole.within(part, &fragment()).expect(part.name);
         let texts = (0..150).flat_map(|slot| {
@@ -52,13 +58,19 @@ fn mixed_scripts_are_small_and_have_every_operator_and_construct() {
     let all = scripts(parts::MIXED, 30_000, &|_| true);
     let mut sizes: Vec<u64> = all.iter().map(Script::tokens).collect();
     sizes.sort_unstable();
-    assert!(sizes[sizes.len() / 2] <= 25 && sizes[sizes.len() - 1] > 200, "{}", sizes[sizes.len() / 2]);
+    assert!(
+        sizes[sizes.len() / 2] <= 25 && sizes[sizes.len() - 1] > 200,
+        "{}",
+        sizes[sizes.len() / 2]
+    );
     let texts: String = all.iter().map(text).collect();
     let words: BTreeSet<&str> = texts.split(['(', ')', ' ', '\n']).collect();
-    let constructs = "forall exists :pattern lambda define-fun define-fun-rec declare-datatypes declare-sort push pop \
-        check-sat-assuming minimize maximize assert-soft check-sat-using :named :produce-proofs :produce-models :a.b const";
+    let constructs = "forall exists :pattern lambda define-fun define-fun-rec declare-datatypes \
+                      declare-sort push pop check-sat-assuming minimize maximize assert-soft \
+                      check-sat-using :named :produce-proofs :produce-models :a.b const";
     let operators = table().operators().map(Op::name);
-    let missing: Vec<&str> = operators.chain(constructs.split_whitespace()).filter(|it| !words.contains(it)).collect();
+    let missing: Vec<&str> =
+        operators.chain(constructs.split_whitespace()).filter(|it| !words.contains(it)).collect();
     assert_eq!(missing, [""; 0]);
     for nested in ["(Seq (Array ", "(Array (Seq ", "(Array Int (Array ", "(Seq U)"] {
         assert!(texts.contains(nested), "{nested}");
@@ -103,8 +115,10 @@ fn the_same_seed_gives_the_same_scripts() {
 fn the_examples_apply_every_operator_that_takes_arguments() {
     let general = General::unasked(parts::ALL, &fragment());
     let rng = &mut rng_for(1, 0, 0);
-    let applied: BTreeSet<&str> =
-        (0..general.examples()).flat_map(|number| general.example(number, rng).operator_counts().into_keys()).collect();
-    let operators = table().operators().filter(|op| !op.signature().parameters.is_empty()).map(Op::name);
+    let applied: BTreeSet<&str> = (0..general.examples())
+        .flat_map(|number| general.example(number, rng).operator_counts().into_keys())
+        .collect();
+    let operators =
+        table().operators().filter(|op| !op.signature().parameters.is_empty()).map(Op::name);
     assert_eq!(operators.filter(|it| !applied.contains(it)).collect::<Vec<_>>(), [""; 0]);
 }

@@ -1,5 +1,5 @@
-//! Finds out what solvers accept, with one tiny script for each sort, operator and construct. Lists by hand would be wrong for
-//! most releases, and for a developer's own build.
+//! Finds out what solvers accept, with one tiny script for each sort, operator and construct. Lists
+//! by hand would be wrong for most releases, and for a developer's own build.
 
 use super::construct::Construct;
 use super::draft::Draft;
@@ -14,7 +14,8 @@ use crate::support::random::{FuzzRng, rng_for};
 /// Some solvers take functions as values only in this logic.
 const HIGHER_ORDER: &str = "HO_ALL";
 
-/// Operators that are first tried in one script. Most are accepted, and a run of a solver costs the same for one.
+/// Operators that are first tried in one script. Most are accepted, and a run of a solver costs the
+/// same for one.
 const AT_ONCE: usize = 8;
 
 struct Trials<'a> {
@@ -34,8 +35,11 @@ impl Vocabulary {
         accepts: &dyn Fn(&Script) -> bool,
     ) -> Self {
         let mut vocabulary = Vocabulary::whole(fragment, settings);
-        let needed: Vec<Vocabulary> = parts.iter().filter_map(|part| vocabulary.within(part, fragment)).collect();
-        vocabulary.kinds.retain(|kind| needed.iter().flat_map(|it| &it.kinds).any(|it| it.name == kind.name));
+        let needed: Vec<Vocabulary> =
+            parts.iter().filter_map(|part| vocabulary.within(part, fragment)).collect();
+        vocabulary
+            .kinds
+            .retain(|kind| needed.iter().flat_map(|it| &it.kinds).any(|it| it.name == kind.name));
         let takes = |text: String| read(&text).is_some_and(|script| accepts(&script));
         if !takes("(declare-const p Bool)(assert p)(check-sat)".to_owned()) {
             vocabulary.default_logic = Some(parts::LOGIC);
@@ -45,7 +49,10 @@ impl Vocabulary {
         trials.try_core();
         trials.try_constructs();
         let is_known = |part: &&&Part| trials.knows_logic(part, fragment);
-        Vocabulary { logics: parts.iter().filter(is_known).map(|part| part.logic).collect(), ..trials.vocabulary }
+        Vocabulary {
+            logics: parts.iter().filter(is_known).map(|part| part.logic).collect(),
+            ..trials.vocabulary
+        }
     }
 }
 
@@ -61,18 +68,28 @@ impl Trials<'_> {
 
     fn draft<'a>(&'a self, rng: &'a mut FuzzRng) -> Draft<'a> {
         let constructs = [Construct::Extensions].into();
-        Draft { constructs, sorts: vec![self.base], has_one_sort: true, ..Draft::new(&self.vocabulary, rng) }
+        Draft {
+            constructs,
+            sorts: vec![self.base],
+            has_one_sort: true,
+            ..Draft::new(&self.vocabulary, rng)
+        }
     }
 
     /// A sort of this kind that the operator takes.
     fn sample(&self, kind: &Kind, operator: Operator) -> Option<Sort> {
-        let only =
-            Kind { operators: vec![operator], defined: kind.defined.iter().copied().take(1).collect(), ..kind.clone() };
+        let only = Kind {
+            operators: vec![operator],
+            defined: kind.defined.iter().copied().take(1).collect(),
+            ..kind.clone()
+        };
         // Not so narrow that an operator takes no indices, nor so wide that a solver takes long.
         let is_usual = |sort: &Sort| {
-            !only.defined.is_empty() || sort.expression().indices.iter().all(|&index| (4..=16).contains(&index))
+            !only.defined.is_empty()
+                || sort.expression().indices.iter().all(|&index| (4..=16).contains(&index))
         };
-        (0..32).find_map(|slot| self.draft(&mut rng_for(0, 0, slot)).sort_of(&only).filter(is_usual))
+        (0..32)
+            .find_map(|slot| self.draft(&mut rng_for(0, 0, slot)).sort_of(&only).filter(is_usual))
     }
 
     fn try_kinds(&mut self) {
@@ -93,7 +110,9 @@ impl Trials<'_> {
         if kind.defined.is_empty() != self.vocabulary.kinds[place].defined.is_empty() {
             return false;
         }
-        let Some(sort) = kind.operators.iter().find_map(|&it| self.sample(&kind, it)) else { return false };
+        let Some(sort) = kind.operators.iter().find_map(|&it| self.sample(&kind, it)) else {
+            return false;
+        };
         if sort.is_function() && !self.has(sort, Use::Variables) {
             kind.logic = Some(HIGHER_ORDER);
         }
@@ -106,15 +125,27 @@ impl Trials<'_> {
         self.vocabulary.kinds[place] = kind.clone();
         let has_variables = kind.uses.contains(&Use::Variables);
         // Without variables, the other trials need constructors that are accepted.
-        kind.constructors = kind.constructors.iter().filter_map(|&it| self.tried(&kind, it, has_variables)).collect();
+        kind.constructors = kind
+            .constructors
+            .iter()
+            .filter_map(|&it| self.tried(&kind, it, has_variables))
+            .collect();
         if !has_variables && kind.constructors.is_empty() {
             return false;
         }
         self.vocabulary.kinds[place] = kind.clone();
         kind.uses.remove(&Use::Equality);
-        kind.uses.extend([Use::Equality, Use::Lambda, Use::Objective].into_iter().filter(|&it| self.has(sort, it)));
+        kind.uses.extend(
+            [Use::Equality, Use::Lambda, Use::Objective]
+                .into_iter()
+                .filter(|&it| self.has(sort, it)),
+        );
         self.vocabulary.kinds[place] = kind.clone();
-        kind.operators = kind.operators.chunks(AT_ONCE).flat_map(|some| self.tried_together(&kind, some)).collect();
+        kind.operators = kind
+            .operators
+            .chunks(AT_ONCE)
+            .flat_map(|some| self.tried_together(&kind, some))
+            .collect();
         kind.find_constructors();
         if self.base == Sort::BOOL && kind.is_simple() {
             self.base = sort;
@@ -129,12 +160,24 @@ impl Trials<'_> {
             draft.add_sort(sort);
             Some(match wanted {
                 Use::Variables => {
-                    format!("(assert (distinct {} {}))", draft.new_variable(sort), draft.new_variable(sort))
+                    format!(
+                        "(assert (distinct {} {}))",
+                        draft.new_variable(sort),
+                        draft.new_variable(sort)
+                    )
                 }
-                Use::Equality => format!("(assert (= {} {}))", argument(draft, sort), argument(draft, sort)),
-                Use::Lambda => format!("(assert (= {} {}))", draft.lambda(sort, 0)?, argument(draft, sort)),
+                Use::Equality => {
+                    format!("(assert (= {} {}))", argument(draft, sort), argument(draft, sort))
+                }
+                Use::Lambda => {
+                    format!("(assert (= {} {}))", draft.lambda(sort, 0)?, argument(draft, sort))
+                }
                 Use::Objective if sort.expression().arguments.is_empty() => {
-                    format!("(assert (= {0} {1}))(minimize {0})", draft.new_variable(sort), draft.literal(sort)?)
+                    format!(
+                        "(assert (= {0} {1}))(minimize {0})",
+                        draft.new_variable(sort),
+                        draft.literal(sort)?
+                    )
                 }
                 Use::Objective => return None,
             })
@@ -162,9 +205,14 @@ impl Trials<'_> {
             .all(|name| self.vocabulary.kinds.iter().any(|kind| kind.name == name))
     }
 
-    /// The operator with as few literal arguments as the solvers allow. Unless `is_asserted`, its application is only read.
+    /// The operator with as few literal arguments as the solvers allow. Unless `is_asserted`, its
+    /// application is only read.
     fn tried(&self, kind: &Kind, operator: Operator, is_asserted: bool) -> Option<Operator> {
-        self.tried_at(self.sample(kind, operator).filter(|_| self.has_sorts_of(operator))?, operator, is_asserted)
+        self.tried_at(
+            self.sample(kind, operator).filter(|_| self.has_sorts_of(operator))?,
+            operator,
+            is_asserted,
+        )
     }
 
     fn tried_at(&self, sort: Sort, operator: Operator, is_asserted: bool) -> Option<Operator> {
@@ -181,7 +229,9 @@ impl Trials<'_> {
 
     /// Z3 takes any name for a logic, so the trial also has a variable of the part's topic.
     fn knows_logic(&self, part: &Part, fragment: &Fragment) -> bool {
-        let Some(within) = self.vocabulary.within(part, fragment).filter(|it| it.is_limited) else { return false };
+        let Some(within) = self.vocabulary.within(part, fragment).filter(|it| it.is_limited) else {
+            return false;
+        };
         let topic = within.kinds.last().filter(|_| within.kinds.iter().any(Kind::is_simple));
         let sort = topic.and_then(|kind| Draft::new(&within, &mut rng_for(0, 0, 0)).sort_of(kind));
         self.accept(|draft| {
@@ -193,7 +243,11 @@ impl Trials<'_> {
 
     fn try_core(&mut self) {
         let core = self.vocabulary.core.iter().filter_map(|&operator| {
-            if operator.signature.extension { self.tried_at(Sort::BOOL, operator, true) } else { Some(operator) }
+            if operator.signature.extension {
+                self.tried_at(Sort::BOOL, operator, true)
+            } else {
+                Some(operator)
+            }
         });
         self.vocabulary.core = core.collect();
     }
@@ -202,9 +256,13 @@ impl Trials<'_> {
         let is_accepted = |construct: Construct| match (construct.trial(), construct.option()) {
             (Some(commands), _) => {
                 let variables = "(declare-const a S)(declare-const b S)";
-                self.accept(|_| Some(format!("{variables}{commands}").replace('S', &self.base.to_string())))
+                self.accept(|_| {
+                    Some(format!("{variables}{commands}").replace('S', &self.base.to_string()))
+                })
             }
-            (_, Some(_)) => self.accept(|draft| draft.constructs.insert(construct).then(String::new)),
+            (_, Some(_)) => {
+                self.accept(|draft| draft.constructs.insert(construct).then(String::new))
+            }
             _ => true,
         };
         let mut constructs = self.vocabulary.constructs.clone();
@@ -220,10 +278,17 @@ fn argument(draft: &mut Draft<'_>, sort: Sort) -> String {
 }
 
 /// A command with an application of the operator at this sort: an assertion, or else a definition.
-fn commands(draft: &mut Draft<'_>, operator: Operator, sort: Sort, is_asserted: bool) -> Option<String> {
+fn commands(
+    draft: &mut Draft<'_>,
+    operator: Operator,
+    sort: Sort,
+    is_asserted: bool,
+) -> Option<String> {
     let rule = draft.rule(operator, sort)?;
     rule.parameters.iter().chain([&rule.result]).for_each(|&it| draft.add_sort(it));
-    let each = |(place, &sort)| if place < rule.literals_from { argument(draft, sort) } else { draft.value(sort) };
+    let each = |(place, &sort)| {
+        if place < rule.literals_from { argument(draft, sort) } else { draft.value(sort) }
+    };
     let term = rule.applied(&rule.parameters.iter().enumerate().map(each).collect::<Vec<_>>());
     if is_asserted {
         assertion(draft, &term, rule.result)

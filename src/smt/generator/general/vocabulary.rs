@@ -1,4 +1,5 @@
-//! What scripts may be made of: the table's operators by the sort that they belong to, constructs, logics and settings.
+//! What scripts may be made of: the table's operators by the sort that they belong to, constructs,
+//! logics and settings.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -13,7 +14,8 @@ use crate::smt::smtlib::symbol::Symbol;
 /// The reader knows these without a line in the table.
 const UNLISTED: &str = "(theory Sequences)(par (A) (seq.empty (Seq A)))
     (theory Extensions :extension)(par (X Y) (const Y (Array X Y)))";
-static WITH_UNLISTED: LazyLock<Table> = LazyLock::new(|| table().extended(UNLISTED, "").unwrap_or_default());
+static WITH_UNLISTED: LazyLock<Table> =
+    LazyLock::new(|| table().extended(UNLISTED, "").unwrap_or_default());
 
 /// What only one solver reads. A vocabulary has these if both solvers are versions of it.
 #[derive(Clone, Debug, Default, serde::Serialize, serde::Deserialize)]
@@ -48,7 +50,8 @@ pub(super) struct Kind {
     pub(super) name: Symbol,
     /// An operator belongs to the last kind that its signature names.
     pub(super) operators: Vec<Operator>,
-    /// Those that make a term of this kind from none. A logic keeps them even if it lacks their arguments' sorts.
+    /// Those that make a term of this kind from none. A logic keeps them even if it lacks their
+    /// arguments' sorts.
     pub(super) constructors: Vec<Operator>,
     /// If the table defines names for some of these sorts, such as `Float32`, no others are used.
     pub(super) defined: Vec<Sort>,
@@ -93,7 +96,8 @@ impl Vocabulary {
         let mut listed = table().operators();
         for signature in WITH_UNLISTED.signatures() {
             let operator = Operator { signature, op: listed.next(), literals_from: usize::MAX };
-            let is_allowed = signature.extension || operator.op.is_none_or(|op| fragment.operators.contains(op));
+            let is_allowed =
+                signature.extension || operator.op.is_none_or(|op| fragment.operators.contains(op));
             let place = sort_names(signature).into_iter().map(|name| whole.place_of(name)).max();
             match place {
                 _ if !is_allowed => {}
@@ -110,10 +114,19 @@ impl Vocabulary {
     fn place_of(&mut self, name: Symbol) -> usize {
         self.kinds.iter().position(|kind| kind.name == name).unwrap_or_else(|| {
             let mut defined: Vec<Sort> = table().defined_sorts().collect();
-            defined.retain(|sort| sort.expression().name == name && !sort.expression().indices.is_empty());
+            defined.retain(|sort| {
+                sort.expression().name == name && !sort.expression().indices.is_empty()
+            });
             defined.sort_by_key(|sort| &sort.expression().indices);
             let uses = [Use::Variables, Use::Equality].into();
-            self.kinds.push(Kind { name, operators: Vec::new(), constructors: Vec::new(), defined, uses, logic: None });
+            self.kinds.push(Kind {
+                name,
+                operators: Vec::new(),
+                constructors: Vec::new(),
+                defined,
+                uses,
+                logic: None,
+            });
             self.kinds.len() - 1
         })
     }
@@ -123,7 +136,8 @@ impl Vocabulary {
         self.kinds.iter().find(|kind| kind.name == name)
     }
 
-    /// What a part has of it; `None` if the solvers lack something that each of the part's scripts needs.
+    /// What a part has of it; `None` if the solvers lack something that each of the part's scripts
+    /// needs.
     pub(super) fn within(&self, part: &Part, fragment: &Fragment) -> Option<Vocabulary> {
         let (mut within, mut always) = (self.clone(), part.always.to_vec());
         within.logics.retain(|&logic| logic == part.logic && logic != parts::LOGIC);
@@ -134,8 +148,13 @@ impl Vocabulary {
             let is_listed = |kind: &&Kind| kind.operators.iter().any(|it| it.is_in(&limits));
             let wanted = Vocabulary::whole(&Fragment::standard(), Settings::default());
             let in_standard = part.limits(&Fragment::standard())?;
-            let topic = wanted.kinds.iter().rfind(|kind| kind.operators.iter().any(|it| it.is_in(&in_standard)));
-            if topic.map(|kind| kind.name) != self.kinds.iter().rfind(is_listed).map(|kind| kind.name) {
+            let topic = wanted
+                .kinds
+                .iter()
+                .rfind(|kind| kind.operators.iter().any(|it| it.is_in(&in_standard)));
+            if topic.map(|kind| kind.name)
+                != self.kinds.iter().rfind(is_listed).map(|kind| kind.name)
+            {
                 return None;
             }
             always.extend(within.limit_to(&limits));
@@ -144,7 +163,8 @@ impl Vocabulary {
         for construct in always {
             *within.constructs.get_mut(&construct)? = 1.0;
         }
-        (within.has_simple_kind() || within.constructs.contains_key(&Construct::DeclaredSort)).then_some(within)
+        (within.has_simple_kind() || within.constructs.contains_key(&Construct::DeclaredSort))
+            .then_some(within)
     }
 
     /// Drops what a logic lacks, and returns the constructs that the logic is about.
@@ -154,7 +174,8 @@ impl Vocabulary {
         let names: Vec<Symbol> = self.kinds.iter().map(|kind| kind.name).collect();
         (self.topic, self.is_limited) = (names.last().copied(), true);
         for kind in &mut self.kinds {
-            let has_its_sorts = |it: &Operator| sort_names(it.signature).iter().all(|name| names.contains(name));
+            let has_its_sorts =
+                |it: &Operator| sort_names(it.signature).iter().all(|name| names.contains(name));
             kind.operators.retain(|it| it.is_in(limits) && has_its_sorts(it));
             kind.constructors.retain(|it| !it.signature.extension);
         }
@@ -169,16 +190,23 @@ impl Vocabulary {
         // A datatype is for the part to ask for.
         self.constructs.entry(Construct::Datatype).and_modify(|likelihood| *likelihood = 0.0);
         self.constructs.retain(|construct, _| !decided.contains(&(*construct, false)));
-        decided.into_iter().filter_map(|(construct, is_there)| is_there.then_some(construct)).collect()
+        decided
+            .into_iter()
+            .filter_map(|(construct, is_there)| is_there.then_some(construct))
+            .collect()
     }
 
     /// The same about each kind of the standard, and once more about any kind, with extensions.
     pub(super) fn by_topic(&self) -> Vec<Vocabulary> {
-        let is_standard = |it: &Operator| !it.signature.extension && !it.signature.parameters.is_empty();
+        let is_standard =
+            |it: &Operator| !it.signature.extension && !it.signature.parameters.is_empty();
         let topics = self.kinds.iter().filter(|kind| kind.operators.iter().any(is_standard));
         let mut extended = self.clone();
         extended.constructs.insert(Construct::Extensions, 1.0);
-        topics.map(|kind| Vocabulary { topic: Some(kind.name), ..self.clone() }).chain([extended]).collect()
+        topics
+            .map(|kind| Vocabulary { topic: Some(kind.name), ..self.clone() })
+            .chain([extended])
+            .collect()
     }
 
     /// The same without constructs, but those that its terms cannot do without.
@@ -205,18 +233,27 @@ impl Operator {
 
 impl Kind {
     /// The sorts of this kind in a signature.
-    pub(super) fn patterns(&self, signature: &'static Signature) -> impl Iterator<Item = &'static SortPattern> {
-        signature.parameters.iter().chain([&signature.result]).filter(|pattern| name_of(pattern) == Some(self.name))
+    pub(super) fn patterns(
+        &self,
+        signature: &'static Signature,
+    ) -> impl Iterator<Item = &'static SortPattern> {
+        signature
+            .parameters
+            .iter()
+            .chain([&signature.result])
+            .filter(|pattern| name_of(pattern) == Some(self.name))
     }
 
     /// Whether its sorts have variables and contain no others.
     pub(super) fn is_simple(&self) -> bool {
-        self.uses.contains(&Use::Variables) && self.operators.iter().any(|it| it.signature.variables.is_empty())
+        self.uses.contains(&Use::Variables)
+            && self.operators.iter().any(|it| it.signature.variables.is_empty())
     }
 
     pub(super) fn find_constructors(&mut self) {
         let constructs = |it: &&Operator| {
-            name_of(&it.signature.result) == Some(self.name) && self.patterns(it.signature).count() == 1
+            name_of(&it.signature.result) == Some(self.name)
+                && self.patterns(it.signature).count() == 1
         };
         self.constructors = self.operators.iter().filter(constructs).copied().collect();
     }

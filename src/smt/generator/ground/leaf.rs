@@ -1,5 +1,5 @@
-//! Literals of every sort, most of them where operators change their behaviour: zero, the ends of ranges, short strings
-//! over few characters.
+//! Literals of every sort, most of them where operators change their behaviour: zero, the ends of
+//! ranges, short strings over few characters.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,7 +15,8 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{TermId, Terms};
 use crate::support::random::{FuzzRng, below, between, chance, pick};
 
-/// Characters that meet often, and those beside the ranges that operators know: digits, letters, ASCII, all.
+/// Characters that meet often, and those beside the ranges that operators know: digits, letters,
+/// ASCII, all.
 const CHARACTERS: &[u32] = &[0x61, 0x61, 0x61, 0x62, 0x62, 0x63, 0x30, 0x31, 0x39];
 const EDGE_CHARACTERS: &[u32] = &[
     0,
@@ -41,7 +42,8 @@ const EDGE_CHARACTERS: &[u32] = &[
 ];
 
 /// Integers beside what operators on strings know.
-const CODES: &[u32] = &[0x2F, 0x30, 0x39, 0x3A, 0x41, 0x61, 0x7F, 0xFF, LARGEST_CODE_POINT, LARGEST_CODE_POINT + 1];
+const CODES: &[u32] =
+    &[0x2F, 0x30, 0x39, 0x3A, 0x41, 0x61, 0x7F, 0xFF, LARGEST_CODE_POINT, LARGEST_CODE_POINT + 1];
 
 /// The longest random string, sequence or list of an array's entries.
 const LONGEST: usize = 5;
@@ -83,8 +85,11 @@ pub(super) fn value(sort: Sort, rng: &mut FuzzRng) -> Option<Value> {
         _ => {}
     }
     let expression = sort.expression();
-    match (expression.name.as_str(), expression.indices.as_slice(), expression.arguments.as_slice()) {
-        ("BitVec", &[width], []) => (width <= BitVector::WIDEST).then(|| Value::BitVector(bits(width, rng))),
+    match (expression.name.as_str(), expression.indices.as_slice(), expression.arguments.as_slice())
+    {
+        ("BitVec", &[width], []) => {
+            (width <= BitVector::WIDEST).then(|| Value::BitVector(bits(width, rng)))
+        }
         ("Array", [], &[index, element]) => {
             let mut entries = BTreeMap::new();
             for _ in 0..below(rng, LONGEST) {
@@ -94,17 +99,21 @@ pub(super) fn value(sort: Sort, rng: &mut FuzzRng) -> Option<Value> {
             Some(Value::Array(Arc::new(array)))
         }
         ("Seq", [], &[element]) => {
-            let items: Option<Vec<Value>> = (0..below(rng, LONGEST)).map(|_| small(element, rng)).collect();
+            let items: Option<Vec<Value>> =
+                (0..below(rng, LONGEST)).map(|_| small(element, rng)).collect();
             Some(Value::sequence(element, items?))
         }
         _ => None,
     }
 }
 
-/// A value that may stand in a constant array: CVC4 takes no negative number there, and cvc5 no array but a constant one.
+/// A value that may stand in a constant array: CVC4 takes no negative number there, and cvc5 no
+/// array but a constant one.
 fn everywhere(sort: Sort, rng: &mut FuzzRng) -> Option<Value> {
     match sort.expression().arguments[..] {
-        [index, element] => Some(Value::Array(Arc::new(Array::constant(index, element, everywhere(element, rng)?)))),
+        [index, element] => {
+            Some(Value::Array(Arc::new(Array::constant(index, element, everywhere(element, rng)?))))
+        }
         _ if sort == Sort::INT => Some(Value::int(between(rng, 0, 3))),
         _ => value(sort, rng),
     }
@@ -112,7 +121,11 @@ fn everywhere(sort: Sort, rng: &mut FuzzRng) -> Option<Value> {
 
 /// A value of few, so that sequences have items in common.
 fn small(sort: Sort, rng: &mut FuzzRng) -> Option<Value> {
-    if sort == Sort::INT && chance(rng, 0.9) { Some(Value::int(below(rng, 3))) } else { value(sort, rng) }
+    if sort == Sort::INT && chance(rng, 0.9) {
+        Some(Value::int(below(rng, 3)))
+    } else {
+        value(sort, rng)
+    }
 }
 
 fn integer(rng: &mut FuzzRng) -> BigInt {

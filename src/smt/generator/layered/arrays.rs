@@ -1,4 +1,5 @@
-//! Arrays of bit-vectors: reads and writes that the main layers interleave with, and equalities of arrays.
+//! Arrays of bit-vectors: reads and writes that the main layers interleave with, and equalities of
+//! arrays.
 
 use super::bit_vectors::as_bit;
 use super::build::{Build, operator};
@@ -27,7 +28,8 @@ impl Arrays {
     }
 
     fn sort(build: &mut Build<'_>) -> Sort {
-        let (index, element) = (build.parameters.draw_width(build.rng), build.parameters.draw_width(build.rng));
+        let (index, element) =
+            (build.parameters.draw_width(build.rng), build.parameters.draw_width(build.rng));
         Sort::array(Sort::bit_vec(index), Sort::bit_vec(element))
     }
 
@@ -110,8 +112,8 @@ impl Part for Arrays {
         true
     }
 
-    /// Half of what is due: writes, then the equalities that become bits, then reads, so that reads occur in the indices
-    /// and elements of writes and the other way round.
+    /// Half of what is due: writes, then the equalities that become bits, then reads, so that reads
+    /// occur in the indices and elements of writes and the other way round.
     fn between(&self, build: &mut Build<'_>) -> bool {
         let half = |due: u32| due.div_ceil(2);
         let due = build.due;
@@ -122,7 +124,8 @@ impl Part for Arrays {
             }
         }
         for _ in 0..as_bits {
-            if let Some(term) = Arrays::equality(build).and_then(|equality| as_bit(equality, build)) {
+            if let Some(term) = Arrays::equality(build).and_then(|equality| as_bit(equality, build))
+            {
                 build.add(term);
             }
         }
@@ -148,7 +151,9 @@ impl Part for Arrays {
 /// The names of variables of a sort of arrays: `a8_4`.
 fn stem(sort: Sort) -> String {
     let width = |sort: Sort| sort.expression().indices.first().copied().unwrap_or_default();
-    sides(sort).map_or_else(String::new, |(index, element)| format!("a{}_{}", width(index), width(element)))
+    sides(sort).map_or_else(String::new, |(index, element)| {
+        format!("a{}_{}", width(index), width(element))
+    })
 }
 
 /// Any array.

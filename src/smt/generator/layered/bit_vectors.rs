@@ -1,4 +1,5 @@
-//! Bit-vectors: every operator of `QF_BV`, with operands of different widths made equal by extension or slicing.
+//! Bit-vectors: every operator of `QF_BV`, with operands of different widths made equal by
+//! extension or slicing.
 
 use num_bigint::BigUint;
 use rand::Rng;
@@ -15,7 +16,8 @@ use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{TermId, Terms};
 use crate::support::random::{below, between, chance, pick};
 
-/// How often an unequal pair is made equal by extending the smaller operand, not by slicing the larger one.
+/// How often an unequal pair is made equal by extending the smaller operand, not by slicing the
+/// larger one.
 const EXTENDED: f64 = 0.5;
 
 /// Divisions whose divisor must not be 0.
@@ -24,8 +26,10 @@ const DIVISIONS: [&str; 5] = ["bvudiv", "bvurem", "bvsdiv", "bvsrem", "bvsmod"];
 const SIGNED: [&str; 3] = ["bvsdiv", "bvsrem", "bvsmod"];
 
 /// The predicates of SMT-LIB 2.7, and the operators that came with them.
-const NEWER: [&str; 10] =
-    ["bvnego", "bvuaddo", "bvsaddo", "bvumulo", "bvsmulo", "bvusubo", "bvssubo", "bvsdivo", "bvredor", "bvredand"];
+const NEWER: [&str; 10] = [
+    "bvnego", "bvuaddo", "bvsaddo", "bvumulo", "bvsmulo", "bvusubo", "bvssubo", "bvsdivo",
+    "bvredor", "bvredand",
+];
 
 /// What an operator needs of its operands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -74,7 +78,8 @@ impl BitVectors {
             }
         }
         let predicates = terms.iter().copied().filter(|(_, kind)| is_predicate(*kind)).collect();
-        let [zero_extend, sign_extend, extract] = ["zero_extend", "sign_extend", "extract"].map(operator);
+        let [zero_extend, sign_extend, extract] =
+            ["zero_extend", "sign_extend", "extract"].map(operator);
         Box::new(BitVectors { terms, predicates, zero_extend, sign_extend, extract })
     }
 
@@ -85,9 +90,15 @@ impl BitVectors {
         self.of_one_width(one, other, build)
     }
 
-    fn of_one_width(&self, one: TermId, other: TermId, build: &mut Build<'_>) -> Option<(TermId, TermId)> {
+    fn of_one_width(
+        &self,
+        one: TermId,
+        other: TermId,
+        build: &mut Build<'_>,
+    ) -> Option<(TermId, TermId)> {
         let (first, second) = (width(build.terms, one)?, width(build.terms, other)?);
-        let target = if chance(build.rng, EXTENDED) { first.max(second) } else { first.min(second) };
+        let target =
+            if chance(build.rng, EXTENDED) { first.max(second) } else { first.min(second) };
         Some((self.adapted(one, target, build)?, self.adapted(other, target, build)?))
     }
 
@@ -136,7 +147,8 @@ impl BitVectors {
                 // Slices of both, so that the result is not too wide.
                 let left = between(build.rng, 1, first.min(most - 1));
                 let right = second.min(most - left);
-                let (one, other) = (self.adapted(one, left, build)?, self.adapted(other, right, build)?);
+                let (one, other) =
+                    (self.adapted(one, left, build)?, self.adapted(other, right, build)?);
                 build.apply(op, &[], &[one, other])
             }
             Kind::Extract => {
@@ -246,7 +258,8 @@ impl Part for BitVectors {
             1 => BigUint::from(1_u32),
             2 => (BigUint::from(1_u32) << width) - 1_u32,
             3 => BigUint::from(1_u32) << (width - 1),
-            _ => (0..width.div_ceil(64)).fold(BigUint::ZERO, |sum, _| (sum << 64) + build.rng.next_u64()),
+            _ => (0..width.div_ceil(64))
+                .fold(BigUint::ZERO, |sum, _| (sum << 64) + build.rng.next_u64()),
         };
         Some(Value::BitVector(BitVector::new(width, number)).term(build.terms))
     }
@@ -295,13 +308,17 @@ fn kind_of(op: &str, signature: &Signature) -> Option<Kind> {
     Some(match op {
         "=" | "distinct" => Kind::Plain { operands: 2, predicate: true },
         "ite" => Kind::Choose,
-        _ if !signature.parameters.iter().all(is_bits) || signature.parameters.is_empty() => return None,
+        _ if !signature.parameters.iter().all(is_bits) || signature.parameters.is_empty() => {
+            return None;
+        }
         "concat" => Kind::Concat,
         "extract" => Kind::Extract,
         "repeat" => Kind::Repeat,
         "zero_extend" | "sign_extend" => Kind::Extend,
         "rotate_left" | "rotate_right" => Kind::Rotate,
-        _ if !signature.indices.is_empty() || !(predicate || is_bits(&signature.result)) => return None,
+        _ if !signature.indices.is_empty() || !(predicate || is_bits(&signature.result)) => {
+            return None;
+        }
         _ if DIVISIONS.contains(&op) => Kind::Divides { signed: SIGNED.contains(&op) },
         _ => Kind::Plain { operands: signature.parameters.len(), predicate },
     })

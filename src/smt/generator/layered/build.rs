@@ -66,8 +66,14 @@ impl<'a> Build<'a> {
     }
 
     /// An operator applied to arguments; `None` if it does not take them.
-    pub(super) fn apply(&mut self, op: Op, indices: &[u32], arguments: &[TermId]) -> Option<TermId> {
-        let sorts: Vec<Sort> = arguments.iter().map(|&argument| self.terms.sort(argument)).collect();
+    pub(super) fn apply(
+        &mut self,
+        op: Op,
+        indices: &[u32],
+        arguments: &[TermId],
+    ) -> Option<TermId> {
+        let sorts: Vec<Sort> =
+            arguments.iter().map(|&argument| self.terms.sort(argument)).collect();
         let sort = op.signature().apply(indices, &sorts)?;
         Some(self.terms.apply_indexed(op, indices, arguments, sort))
     }
@@ -82,17 +88,19 @@ impl<'a> Build<'a> {
         self.nodes.draw(wanted, self.rng)
     }
 
-    /// A random node made to this sort: as it is, or by what its part does to make it fit; a literal if there is none.
+    /// A random node made to this sort: as it is, or by what its part does to make it fit; a
+    /// literal if there is none.
     pub(super) fn argument(&mut self, sort: Sort) -> Option<TermId> {
         let parts = self.parts;
         parts.iter().find_map(|part| part.argument(sort, self))
     }
 
-    /// A fresh symbol, declared: `stem_0`, `stem_1`, and so on. Stems tell signatures apart, so that scripts that exchange
-    /// assertions mean the same by the same name.
+    /// A fresh symbol, declared: `stem_0`, `stem_1`, and so on. Stems tell signatures apart, so
+    /// that scripts that exchange assertions mean the same by the same name.
     pub(super) fn declare(&mut self, stem: &str, parameters: Vec<Sort>, sort: Sort) -> Symbol {
         let name = (0..).map(|number| Symbol::new(&format!("{stem}_{number}")));
-        let name = name.into_iter().find(|name| !self.declarations.iter().any(|each| each.name == *name));
+        let name =
+            name.into_iter().find(|name| !self.declarations.iter().any(|each| each.name == *name));
         let name = name.expect("there are more names than declarations");
         self.declarations.push(Declaration { name, parameters, sort });
         name

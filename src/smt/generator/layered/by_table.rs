@@ -1,4 +1,5 @@
-//! A theory whose terms are drawn from the signature table alone: each operator as often as any other.
+//! A theory whose terms are drawn from the signature table alone: each operator as often as any
+//! other.
 
 use super::build::Build;
 use super::nodes::Wanted;
@@ -48,16 +49,22 @@ pub(super) struct ByTable {
 
 impl ByTable {
     /// What `fragment` admits of a theory.
-    pub(super) fn of(domain: Domain, fragment: &Fragment, parameters: &Parameters) -> Box<dyn Part> {
+    pub(super) fn of(
+        domain: Domain,
+        fragment: &Fragment,
+        parameters: &Parameters,
+    ) -> Box<dyn Part> {
         let Domain { theories, sorts, without_variables, declared, literal } = domain;
         let values: Vec<Sort> = sorts.iter().map(|&(sort, _)| sort).collect();
         let all: Vec<Sort> = values.iter().copied().chain(without_variables).collect();
         let is_known = |instance: &Instance| {
             let signature = instance.op.signature();
             let theory = signature.theory.as_str();
-            let divides = DIVISIONS.contains(&instance.op.name()) && parameters.division == Division::None;
+            let divides =
+                DIVISIONS.contains(&instance.op.name()) && parameters.division == Division::None;
             // What every sort has would take languages, which no solver compares.
-            let generic = !signature.variables.is_empty() && instance.parameters.contains(&Sort::REGLAN);
+            let generic =
+                !signature.variables.is_empty() && instance.parameters.contains(&Sort::REGLAN);
             (theory == "Core" || theories.contains(&theory))
                 && fragment.operators.contains(instance.op)
                 && !instance.parameters.is_empty()
@@ -84,7 +91,15 @@ impl ByTable {
             instances.retain(|instance| !instance.parameters.contains(&Sort::BOOL));
             !instances.is_empty()
         });
-        Box::new(ByTable { sorts, all, declared, linear: fragment.linear, literal, terms, predicates })
+        Box::new(ByTable {
+            sorts,
+            all,
+            declared,
+            linear: fragment.linear,
+            literal,
+            terms,
+            predicates,
+        })
     }
 
     /// A random operator of these applied to random nodes.
@@ -92,8 +107,11 @@ impl ByTable {
         let (op, instances) = pick(build.rng, choices)?;
         let instance = pick(build.rng, instances)?;
         let signature = op.signature();
-        let ordered: Vec<&Vec<u32>> =
-            instance.indices.iter().filter(|indices| instance.result != Sort::REGLAN || indices.is_sorted()).collect();
+        let ordered: Vec<&Vec<u32>> = instance
+            .indices
+            .iter()
+            .filter(|indices| instance.result != Sort::REGLAN || indices.is_sorted())
+            .collect();
         let indices = pick(build.rng, &ordered)?;
         if !signature.literal_arguments.is_empty() {
             let bounds = literal::character_range(&[], build.terms, build.rng);
@@ -101,7 +119,8 @@ impl ByTable {
         }
         let divides = DIVISIONS.contains(&op.name());
         let restricted = self.linear && signature.linear;
-        let free = if restricted && !divides { below(build.rng, instance.parameters.len()) } else { 0 };
+        let free =
+            if restricted && !divides { below(build.rng, instance.parameters.len()) } else { 0 };
         let mut arguments = Vec::with_capacity(instance.parameters.len());
         for (place, &sort) in instance.parameters.iter().enumerate() {
             let argument = match sort {

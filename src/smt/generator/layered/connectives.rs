@@ -84,7 +84,11 @@ fn clauses(build: &mut Build<'_>, left: usize) {
                 _ => pick(build.rng, &predicates).copied(),
             };
             let negated = chance(build.rng, 0.5);
-            literals.extend(predicate.and_then(|each| if negated { build.named("not", &[each]) } else { Some(each) }));
+            literals.extend(
+                predicate.and_then(
+                    |each| if negated { build.named("not", &[each]) } else { Some(each) },
+                ),
+            );
         }
         clauses.extend(joined(build, "or", &literals));
     }

@@ -15,7 +15,11 @@ use crate::support::random::{below, pick};
 pub(super) fn floats(fragment: &Fragment, parameters: &Parameters) -> Box<dyn Part> {
     let domain = Domain {
         theories: &["FloatingPoint"],
-        sorts: vec![(format(8, 24), "s"), (format(11, 53), "d"), (Sort::named(Symbol::new("RoundingMode")), "m")],
+        sorts: vec![
+            (format(8, 24), "s"),
+            (format(11, 53), "d"),
+            (Sort::named(Symbol::new("RoundingMode")), "m"),
+        ],
         without_variables: Vec::new(),
         declared: false,
         literal: literal_of,

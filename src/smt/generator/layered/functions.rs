@@ -15,16 +15,24 @@ pub(super) struct Functions {
 }
 
 impl Functions {
-    fn declare(&self, least: Option<u32>, most: Option<u32>, is_predicate: bool, build: &mut Build<'_>) {
+    fn declare(
+        &self,
+        least: Option<u32>,
+        most: Option<u32>,
+        is_predicate: bool,
+        build: &mut Build<'_>,
+    ) {
         let most = most.unwrap_or(self.usual.max(least.unwrap_or(0)));
         let least = least.unwrap_or(self.usual).min(most);
         for _ in 0..between(build.rng, least, most) {
-            let arguments = between(build.rng, build.parameters.min_arguments, build.parameters.max_arguments);
+            let arguments =
+                between(build.rng, build.parameters.min_arguments, build.parameters.max_arguments);
             let parameters: Vec<Sort> = (0..arguments).filter_map(|_| build.some_sort()).collect();
             let result = if is_predicate { Some(Sort::BOOL) } else { build.some_sort() };
             if let (Some(result), false) = (result, parameters.is_empty()) {
                 let letter = if is_predicate { "p" } else { "f" };
-                let signature: Vec<String> = parameters.iter().copied().chain([result]).map(short).collect();
+                let signature: Vec<String> =
+                    parameters.iter().copied().chain([result]).map(short).collect();
                 build.declare(&format!("{letter}{}", signature.join("_")), parameters, result);
             }
         }
@@ -32,12 +40,21 @@ impl Functions {
 
     /// A random declared function, or predicate, applied to random terms.
     fn applied(is_predicate: bool, build: &mut Build<'_>) -> Option<TermId> {
-        let is_so = |each: &&Declaration| !each.parameters.is_empty() && (each.sort == Sort::BOOL) == is_predicate;
+        let is_so = |each: &&Declaration| {
+            !each.parameters.is_empty() && (each.sort == Sort::BOOL) == is_predicate
+        };
         let declared: Vec<&Declaration> = build.declarations.iter().filter(is_so).collect();
         let Declaration { name, parameters, sort } = (*pick(build.rng, &declared)?).clone();
-        let arguments: Option<Vec<TermId>> = parameters.into_iter().map(|sort| build.argument(sort)).collect();
+        let arguments: Option<Vec<TermId>> =
+            parameters.into_iter().map(|sort| build.argument(sort)).collect();
         let (head, arguments) = (Head::Function(name), arguments?);
-        Some(build.terms.intern(Parts { head, sort, arguments: &arguments, words: &[], binders: &[] }))
+        Some(build.terms.intern(Parts {
+            head,
+            sort,
+            arguments: &arguments,
+            words: &[],
+            binders: &[],
+        }))
     }
 }
 
@@ -89,7 +106,13 @@ fn short(sort: Sort) -> String {
     let expression = sort.expression();
     match expression.indices[..] {
         [width] => width.to_string(),
-        _ => expression.name.as_str().chars().take(1).chain(digits(expression.name.as_str())).collect(),
+        _ => expression
+            .name
+            .as_str()
+            .chars()
+            .take(1)
+            .chain(digits(expression.name.as_str()))
+            .collect(),
     }
 }
 

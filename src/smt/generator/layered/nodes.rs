@@ -7,8 +7,8 @@ use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::TermId;
 use crate::support::random::{FuzzRng, chance, pick};
 
-/// How often an operand of a compact formula is drawn from the nodes that still lack uses: without that, the last node of
-/// a layer waits for its use while the layer grows.
+/// How often an operand of a compact formula is drawn from the nodes that still lack uses: without
+/// that, the last node of a layer waits for its use while the layer grows.
 const UNUSED_FIRST: f64 = 0.5;
 
 /// A node and the name of its sort without indices and arguments: `BitVec`.
@@ -69,7 +69,8 @@ impl Nodes {
 
     /// From now on, every node so far whose sort `counts` lacks this many uses.
     pub(super) fn begin_layer(&mut self, uses: u32, counts: impl Fn(Sort) -> bool) {
-        self.wanted = self.all.iter().filter(|node| counts(node.sort)).map(|&node| (node, uses)).collect();
+        self.wanted =
+            self.all.iter().filter(|node| counts(node.sort)).map(|&node| (node, uses)).collect();
     }
 
     /// A node that is there lacks a use, whatever else does.
@@ -90,7 +91,8 @@ impl Nodes {
     /// A random node; `None` if there is none. That is a use of it.
     pub(super) fn draw(&mut self, wanted: Wanted, rng: &mut FuzzRng) -> Option<TermId> {
         if self.compact && !self.wanted.is_empty() && chance(rng, UNUSED_FIRST) {
-            let fitting: Vec<usize> = (0..self.wanted.len()).filter(|&at| wanted.fits(&self.wanted[at].0)).collect();
+            let fitting: Vec<usize> =
+                (0..self.wanted.len()).filter(|&at| wanted.fits(&self.wanted[at].0)).collect();
             if let Some(&at) = pick(rng, &fitting) {
                 let term = self.wanted[at].0.term;
                 self.use_at(at);
@@ -103,8 +105,12 @@ impl Nodes {
                 *pick(rng, terms)?
             }
             Wanted::Sort(sort) => {
-                let terms: Vec<TermId> =
-                    self.all.iter().filter(|node| node.sort == sort).map(|node| node.term).collect();
+                let terms: Vec<TermId> = self
+                    .all
+                    .iter()
+                    .filter(|node| node.sort == sort)
+                    .map(|node| node.term)
+                    .collect();
                 *pick(rng, &terms)?
             }
         };

@@ -12,8 +12,8 @@ use crate::support::random::{FuzzRng, between};
 pub enum Division {
     /// No divisions.
     None,
-    /// Divisors are asserted to differ from 0, and signed divisors also from −1, so that no answer depends on how a
-    /// solver treats division by 0.
+    /// Divisors are asserted to differ from 0, and signed divisors also from −1, so that no answer
+    /// depends on how a solver treats division by 0.
     #[default]
     Guarded,
     /// Any term may be a divisor.
@@ -52,13 +52,31 @@ pub struct Parameters {
     #[arg(long, visible_alias = "Mc", value_name = "N", default_value_t = 2)]
     pub max_constants: u32,
     /// The smallest width of an input in bits
-    #[arg(long, visible_alias = "mbw", value_name = "BITS", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=4096))]
+    #[arg(
+        long,
+        visible_alias = "mbw",
+        value_name = "BITS",
+        default_value_t = 1,
+        value_parser = clap::value_parser!(u32).range(1..=4096)
+    )]
     pub min_width: u32,
     /// The largest width of any term in bits; constants of other sorts have at most this many bits
-    #[arg(long, visible_alias = "Mbw", value_name = "BITS", default_value_t = 16, value_parser = clap::value_parser!(u32).range(1..=4096))]
+    #[arg(
+        long,
+        visible_alias = "Mbw",
+        value_name = "BITS",
+        default_value_t = 16,
+        value_parser = clap::value_parser!(u32).range(1..=4096)
+    )]
     pub max_width: u32,
     /// Minimum number of uses of each term in the next layer
-    #[arg(long, visible_alias = "ref", value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=1000))]
+    #[arg(
+        long,
+        visible_alias = "ref",
+        value_name = "N",
+        default_value_t = 1,
+        value_parser = clap::value_parser!(u32).range(1..=1000)
+    )]
     pub references: u32,
     /// Minimum number of array variables
     #[arg(long, visible_alias = "mar", value_name = "N", default_value_t = 1)]
@@ -90,17 +108,31 @@ pub struct Parameters {
     /// Maximum number of functions [default: 1 in logics with functions but no arrays, else 0]
     #[arg(long, visible_alias = "Mf", value_name = "N")]
     pub max_functions: Option<u32>,
-    /// Minimum number of declared predicates [default: 1 in logics with functions but no arrays, else 0]
+    /// Minimum number of declared predicates [default: 1 in logics with functions but no arrays,
+    /// else 0]
     #[arg(long, visible_alias = "mp", value_name = "N")]
     pub min_predicates: Option<u32>,
-    /// Maximum number of declared predicates [default: 1 in logics with functions but no arrays, else 0]
+    /// Maximum number of declared predicates [default: 1 in logics with functions but no arrays,
+    /// else 0]
     #[arg(long, visible_alias = "Mp", value_name = "N")]
     pub max_predicates: Option<u32>,
     /// Minimum number of arguments of functions and predicates
-    #[arg(long, visible_alias = "ma", value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=16))]
+    #[arg(
+        long,
+        visible_alias = "ma",
+        value_name = "N",
+        default_value_t = 1,
+        value_parser = clap::value_parser!(u32).range(1..=16)
+    )]
     pub min_arguments: u32,
     /// Maximum number of arguments of functions and predicates
-    #[arg(long, visible_alias = "Ma", value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=16))]
+    #[arg(
+        long,
+        visible_alias = "Ma",
+        value_name = "N",
+        default_value_t = 3,
+        value_parser = clap::value_parser!(u32).range(1..=16)
+    )]
     pub max_arguments: u32,
     /// Divisions: none (FuzzSMT's -n), guarded, or free (-g)
     #[arg(long, value_enum, default_value_t)]
@@ -108,8 +140,8 @@ pub struct Parameters {
     /// Use the predicates of SMT-LIB 2.7 that tell whether a bit-vector operation overflows
     #[arg(long)]
     pub overflows: bool,
-    /// Draw every second operand from terms that nothing uses yet, which keeps formulas small. By default this applies
-    /// only to logics with arrays, as in FuzzSMT
+    /// Draw every second operand from terms that nothing uses yet, which keeps formulas small. By
+    /// default this applies only to logics with arrays, as in FuzzSMT
     #[arg(long)]
     pub compact: bool,
     /// How the predicates are connected
@@ -119,9 +151,15 @@ pub struct Parameters {
     #[arg(long, value_name = "FACTOR", default_value_t = 1.0)]
     pub clauses: f64,
     /// Maximum number of assertions that the formula is split into; FuzzSMT uses one
-    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=1000))]
+    #[arg(
+        long,
+        value_name = "N",
+        default_value_t = 1,
+        value_parser = clap::value_parser!(u32).range(1..=1000)
+    )]
     pub max_assertions: u32,
-    /// Assertions of up to this many symbols repeat shared subterms; larger ones bind them with `let`
+    /// Assertions of up to this many symbols repeat shared subterms; larger ones bind them with
+    /// `let`
     #[arg(long, value_name = "N", default_value_t = 400)]
     pub written_out: u64,
 }
@@ -162,7 +200,8 @@ impl Default for Parameters {
 }
 
 impl Parameters {
-    /// Formulas that a search starts from: a few small assertions, for crossover to exchange and selection to compare.
+    /// Formulas that a search starts from: a few small assertions, for crossover to exchange and
+    /// selection to compare.
     pub fn small() -> Self {
         Parameters {
             max_variables: 3,
@@ -197,7 +236,10 @@ impl Parameters {
         ];
         for (name, least, most) in pairs {
             InvalidParameters::unless(least <= most, || {
-                format!("--min-{name} is {least} and --max-{name} {most}: give both, the smaller one first")
+                format!(
+                    "--min-{name} is {least} and --max-{name} {most}: give both, the smaller one \
+                     first"
+                )
             })?;
         }
         Ok(())

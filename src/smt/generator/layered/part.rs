@@ -42,7 +42,8 @@ pub(super) trait Part: Send + Sync + Debug {
         true
     }
 
-    /// Whether the part has values, of which functions can be: arrays and functions themselves are none here.
+    /// Whether the part has values, of which functions can be: arrays and functions themselves are
+    /// none here.
     fn has_values(&self) -> bool {
         true
     }
@@ -52,8 +53,8 @@ pub(super) trait Part: Send + Sync + Debug {
         false
     }
 
-    /// What is made between the two main layers, a half at a time; `false` if nothing is left. Whatever it makes is
-    /// used in the second main layer, which there is only then.
+    /// What is made between the two main layers, a half at a time; `false` if nothing is left.
+    /// Whatever it makes is used in the second main layer, which there is only then.
     fn between(&self, _: &mut Build<'_>) -> bool {
         false
     }

@@ -33,8 +33,18 @@ const OF_STRINGS: &str = "qf-slia";
 /// All of them.
 pub const PRESETS: &[Preset] = &[
     row("qf-bv", "QF_BV", "FuzzSMT: bit-vectors", &[BitVectors::of]),
-    row("qf-abv", "QF_ABV", "FuzzSMT: bit-vectors and arrays of them", &[BitVectors::of, Arrays::of]),
-    row("qf-ufbv", "QF_UFBV", "FuzzSMT: bit-vectors and functions", &[BitVectors::of, one_function]),
+    row(
+        "qf-abv",
+        "QF_ABV",
+        "FuzzSMT: bit-vectors and arrays of them",
+        &[BitVectors::of, Arrays::of],
+    ),
+    row(
+        "qf-ufbv",
+        "QF_UFBV",
+        "FuzzSMT: bit-vectors and functions",
+        &[BitVectors::of, one_function],
+    ),
     row(
         "qf-aufbv",
         "QF_AUFBV",
@@ -46,12 +56,27 @@ pub const PRESETS: &[Preset] = &[
     row("qf-lra", "QF_LRA", "FuzzSMT: linear reals", &[reals]),
     row("qf-ax", "QF_AX", "FuzzSMT: arrays of declared sorts", &[extensional]),
     row("qf-uf", "QF_UF", "FuzzSMT: declared sorts and functions", &[uninterpreted, one_function]),
-    row("qf-uflia", "QF_UFLIA", "FuzzSMT: linear integers and functions", &[integers, one_function]),
-    row(OF_STRINGS, "QF_SLIA", "Layered like FuzzSMT: strings, integers and regular expressions", &[strings]),
+    row(
+        "qf-uflia",
+        "QF_UFLIA",
+        "FuzzSMT: linear integers and functions",
+        &[integers, one_function],
+    ),
+    row(
+        OF_STRINGS,
+        "QF_SLIA",
+        "Layered like FuzzSMT: strings, integers and regular expressions",
+        &[strings],
+    ),
     row("qf-fp", "QF_FP", "Layered like FuzzSMT: floating-point numbers", &[floats]),
 ];
 
-const fn row(name: &'static str, logic: &'static str, about: &'static str, parts: &'static [Make]) -> Preset {
+const fn row(
+    name: &'static str,
+    logic: &'static str,
+    about: &'static str,
+    parts: &'static [Make],
+) -> Preset {
     Preset { name, logic, about, parts }
 }
 
@@ -61,8 +86,8 @@ impl Preset {
         PRESETS.iter().find(|preset| preset.name == name)
     }
 
-    /// That of this logic. Logics of strings have none: the grammar of strings knows more of them, as what makes two strings
-    /// meet.
+    /// That of this logic. Logics of strings have none: the grammar of strings knows more of them,
+    /// as what makes two strings meet.
     pub fn of_logic(logic: &str) -> Option<&'static Preset> {
         PRESETS.iter().find(|preset| preset.logic == logic && preset.name != OF_STRINGS)
     }

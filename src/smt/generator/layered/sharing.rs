@@ -1,12 +1,13 @@
-//! Terms that occur several times in a large formula are named by `let`, so that it stays as small as its graph.
+//! Terms that occur several times in a large formula are named by `let`, so that it stays as small
+//! as its graph.
 
 use rustc_hash::FxHashMap;
 
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
 
-/// The term with a name for each of its subterms that occurs several times; as it is if it has at most so many symbols
-/// without names.
+/// The term with a name for each of its subterms that occurs several times; as it is if it has at
+/// most so many symbols without names.
 pub(super) fn with_names(terms: &mut Terms, root: TermId, most: u64) -> TermId {
     let all: Vec<TermId> = terms.subterms(std::iter::once(root)).collect();
     let mut symbols: FxHashMap<TermId, u64> = FxHashMap::default();
@@ -26,13 +27,20 @@ pub(super) fn with_names(terms: &mut Terms, root: TermId, most: u64) -> TermId {
     let mut values = Vec::new();
     for term in all {
         let parts = terms.parts(term);
-        let arguments: Vec<TermId> = parts.arguments.iter().map(|argument| named[argument]).collect();
+        let arguments: Vec<TermId> =
+            parts.arguments.iter().map(|argument| named[argument]).collect();
         let made = if arguments == parts.arguments {
             term
         } else {
             let (head, sort) = (parts.head, parts.sort);
             let (words, binders) = (parts.words.to_vec(), parts.binders.to_vec());
-            terms.intern(Parts { head, sort, arguments: &arguments, words: &words, binders: &binders })
+            terms.intern(Parts {
+                head,
+                sort,
+                arguments: &arguments,
+                words: &words,
+                binders: &binders,
+            })
         };
         let is_shared = uses.get(&term).is_some_and(|&uses| uses > 1) && !arguments.is_empty();
         let stands_for = if is_shared {

@@ -33,7 +33,8 @@ fn literal_of(sort: Sort, build: &mut Build<'_>) -> Option<TermId> {
             Some(build.terms.numeral(value))
         }
         Sort::STRING => {
-            let text: Vec<u32> = (0..between(build.rng, 0, LONGEST)).map(|_| fuzz_character(build.rng)).collect();
+            let text: Vec<u32> =
+                (0..between(build.rng, 0, LONGEST)).map(|_| fuzz_character(build.rng)).collect();
             Some(build.terms.string(&text))
         }
         Sort::REGLAN if below(build.rng, 4) == 0 => build.apply(operator("re.allchar"), &[], &[]),

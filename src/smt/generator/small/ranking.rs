@@ -1,6 +1,8 @@
-//! Counts the terms of each sort and size, so that a number names one of them without the others being made.
+//! Counts the terms of each sort and size, so that a number names one of them without the others
+//! being made.
 //!
-//! A term's size is the number of arguments in it: its symbols and literals, less one. Every operator has a variable below it, except in sorts without variables.
+//! A term's size is the number of arguments in it: its symbols and literals, less one. Every
+//! operator has a variable below it, except in sorts without variables.
 
 use super::vocabulary::{BOOL, Kind, Rule, kinds, rules};
 use crate::smt::smtlib::fragment::Fragment;
@@ -27,7 +29,8 @@ pub(super) struct Ranking {
     terms: Vec<Vec<u128>>,
     /// By size: how many scripts there are.
     scripts: Vec<u128>,
-    /// By rule and size: the ways to share the size among the arguments, each with its number of terms.
+    /// By rule and size: the ways to share the size among the arguments, each with its number of
+    /// terms.
     shapes: Vec<Vec<Vec<Shape>>>,
 }
 
@@ -44,11 +47,14 @@ impl Ranking {
     pub(super) fn new(fragment: &Fragment) -> Self {
         let kinds = kinds(fragment);
         let rules = rules(fragment, &kinds);
-        let terms = kinds.iter().map(|kind| vec![if kind.has_variables { VARIABLES } else { 0 }]).collect();
+        let terms =
+            kinds.iter().map(|kind| vec![if kind.has_variables { VARIABLES } else { 0 }]).collect();
         let shapes = rules.iter().map(|_| vec![Vec::new()]).collect();
-        let mut ranking = Ranking { logic: fragment.logic, kinds, rules, terms, scripts: vec![0], shapes };
+        let mut ranking =
+            Ranking { logic: fragment.logic, kinds, rules, terms, scripts: vec![0], shapes };
         for size in 1..=LARGEST {
-            let shapes: Vec<_> = ranking.rules.iter().map(|rule| ranking.shapes_of(rule, size)).collect();
+            let shapes: Vec<_> =
+                ranking.rules.iter().map(|rule| ranking.shapes_of(rule, size)).collect();
             ranking.terms.iter_mut().for_each(|counts| counts.push(0));
             for (number, shapes) in shapes.into_iter().enumerate() {
                 ranking.terms[ranking.rules[number].result][size] +=
@@ -74,25 +80,35 @@ impl Ranking {
 
     fn shapes_of(&self, rule: &Rule, size: usize) -> Vec<Shape> {
         // Each with the size that is left.
-        let mut shapes = Vec::from_iter(size.checked_sub(rule.parameters.len()).map(|left| (Vec::new(), 1, left)));
+        let mut shapes = Vec::from_iter(
+            size.checked_sub(rule.parameters.len()).map(|left| (Vec::new(), 1, left)),
+        );
         for &kind in &rule.parameters {
             let longer = |(arguments, count, left): (Vec<Argument>, u128, usize)| {
                 let choices = (0..=left).map(move |size| (Argument::Term(size), left - size));
                 choices.chain([(Argument::Literal, left)]).map(move |(argument, left)| {
-                    ([&arguments[..], &[argument]].concat(), count * self.count(kind, argument), left)
+                    (
+                        [&arguments[..], &[argument]].concat(),
+                        count * self.count(kind, argument),
+                        left,
+                    )
                 })
             };
-            shapes = shapes.into_iter().flat_map(longer).filter(|(_, count, _)| *count > 0).collect();
+            shapes =
+                shapes.into_iter().flat_map(longer).filter(|(_, count, _)| *count > 0).collect();
         }
         let can_vary = |kind: usize| kind == BOOL || self.kinds[kind].has_variables;
         let is_wanted = |arguments: &[Argument]| {
             let mut all = arguments.iter().zip(&rule.parameters);
-            let varies = all.any(|(argument, &kind)| *argument != Argument::Literal && can_vary(kind));
+            let varies =
+                all.any(|(argument, &kind)| *argument != Argument::Literal && can_vary(kind));
             // An equation has its larger side first.
-            let is_ordered = rule.op.is_none_or(|op| op.name() != "=") || arguments[0] >= arguments[1];
+            let is_ordered =
+                rule.op.is_none_or(|op| op.name() != "=") || arguments[0] >= arguments[1];
             (varies || !can_vary(rule.result)) && is_ordered
         };
-        let whole = shapes.into_iter().filter(|(arguments, _, left)| *left == 0 && is_wanted(arguments));
+        let whole =
+            shapes.into_iter().filter(|(arguments, _, left)| *left == 0 && is_wanted(arguments));
         whole.map(|(arguments, count, _)| (arguments, count)).collect()
     }
 
@@ -108,27 +124,37 @@ impl Ranking {
 
     /// The sizes that the first assertion may have, each with the number of scripts.
     fn splits(&self, size: usize) -> impl Iterator<Item = (usize, u128)> {
-        let rest =
-            move |first: usize| if first == size { 1 } else { self.scripts[size.saturating_sub(first + JOINING)] };
+        let rest = move |first: usize| {
+            if first == size { 1 } else { self.scripts[size.saturating_sub(first + JOINING)] }
+        };
         (1..=size).map(move |first| (first, self.assertions(first) * rest(first)))
     }
 
-    /// The script of this size and number; `None` if it is another one with its variables renamed, or says something twice.
+    /// The script of this size and number; `None` if it is another one with its variables renamed,
+    /// or says something twice.
     pub(super) fn script(&self, mut size: usize, mut number: u128) -> Option<Script> {
-        let mut build =
-            Build { script: Script::new(), variables: vec![Vec::new(); self.kinds.len()], declared: Vec::new() };
+        let mut build = Build {
+            script: Script::new(),
+            variables: vec![Vec::new(); self.kinds.len()],
+            declared: Vec::new(),
+        };
         let mut atoms = Vec::new();
         let mut assertions = Vec::new();
         while size > 0 {
             let first = choose(self.splits(size), &mut number)?;
             let is_negated = digit(&mut number, 2) == 1;
-            let atom = self.term(&mut build, BOOL, first, digit(&mut number, self.terms[BOOL][first]))?;
+            let atom =
+                self.term(&mut build, BOOL, first, digit(&mut number, self.terms[BOOL][first]))?;
             if atoms.contains(&atom) {
                 return None;
             }
             atoms.push(atom);
             let not = table().canonical("not")?;
-            assertions.push(if is_negated { build.script.terms.apply(not, &[atom], Sort::BOOL) } else { atom });
+            assertions.push(if is_negated {
+                build.script.terms.apply(not, &[atom], Sort::BOOL)
+            } else {
+                atom
+            });
             size = size.saturating_sub(first + JOINING);
         }
         let Build { mut script, declared, .. } = build;
@@ -143,19 +169,29 @@ impl Ranking {
         Some(script)
     }
 
-    fn term(&self, build: &mut Build, kind: usize, size: usize, mut number: u128) -> Option<TermId> {
+    fn term(
+        &self,
+        build: &mut Build,
+        kind: usize,
+        size: usize,
+        mut number: u128,
+    ) -> Option<TermId> {
         let sort = self.kinds[kind].sort;
         if size == 0 {
             return build.variable(kind, sort, number as usize);
         }
         let rules = self.rules.iter().zip(&self.shapes).filter(|(rule, _)| rule.result == kind);
-        let shapes = rules.flat_map(|(rule, all)| all[size].iter().map(move |(shape, count)| ((rule, shape), *count)));
+        let shapes = rules.flat_map(|(rule, all)| {
+            all[size].iter().map(move |(shape, count)| ((rule, shape), *count))
+        });
         let (rule, shape) = choose(shapes, &mut number)?;
         let mut arguments = Vec::with_capacity(shape.len());
         for (&argument, &kind) in shape.iter().zip(&rule.parameters) {
             let which = digit(&mut number, self.count(kind, argument));
             arguments.push(match argument {
-                Argument::Literal => self.kinds[kind].literal(which as usize, &mut build.script.terms),
+                Argument::Literal => {
+                    self.kinds[kind].literal(which as usize, &mut build.script.terms)
+                }
                 Argument::Term(size) => self.term(build, kind, size, which)?,
             });
         }
@@ -197,7 +233,8 @@ impl Build {
     /// `None` if the variable occurs before the one below it does: one of all renamings is enough.
     fn variable(&mut self, kind: usize, sort: Sort, number: usize) -> Option<TermId> {
         if number == self.variables[kind].len() {
-            let name = Symbol::new(&format!("var{}", self.variables.iter().map(Vec::len).sum::<usize>()));
+            let name =
+                Symbol::new(&format!("var{}", self.variables.iter().map(Vec::len).sum::<usize>()));
             self.declared.push(Declaration { name, parameters: Vec::new(), sort });
             self.variables[kind].push(self.script.terms.constant(name, sort));
         }
@@ -209,6 +246,12 @@ impl Build {
         if self.declared.iter().all(|each| each.name != name) {
             self.declared.push(Declaration { name, parameters: vec![sort], sort });
         }
-        self.script.terms.intern(Parts { head: Head::Function(name), sort, arguments, words: &[], binders: &[] })
+        self.script.terms.intern(Parts {
+            head: Head::Function(name),
+            sort,
+            arguments,
+            words: &[],
+            binders: &[],
+        })
     }
 }

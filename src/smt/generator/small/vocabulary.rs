@@ -1,4 +1,5 @@
-//! What small scripts of a logic are made of: a few sorts, their literals, and the signature table's operators on them.
+//! What small scripts of a logic are made of: a few sorts, their literals, and the signature
+//! table's operators on them.
 
 use crate::smt::semantics::value::Value;
 use crate::smt::smtlib::fragment::Fragment;
@@ -71,7 +72,10 @@ pub(super) fn kinds(fragment: &Fragment) -> Vec<Kind> {
     } else if has("BV") {
         sorts.extend([(Sort::bit_vec(32), true), (Sort::bit_vec(16), true)]);
     } else if has("FP") {
-        sorts.extend([(Sort::new(Symbol::new("FloatingPoint"), &[8, 24], &[]), true), (named("RoundingMode"), false)]);
+        sorts.extend([
+            (Sort::new(Symbol::new("FloatingPoint"), &[8, 24], &[]), true),
+            (named("RoundingMode"), false),
+        ]);
     } else if has("RA") || has("RDL") {
         sorts.push((Sort::REAL, true));
     } else if has("IA") || has("IDL") {
@@ -98,40 +102,57 @@ fn literals(sort: Sort, fragment: &Fragment) -> Vec<Literal> {
         Sort::BOOL => return Vec::new(),
         Sort::STRING => ["", "a", "0"].map(text).into(),
         Sort::INT => [0, 1].map(|number| Value::Int(number.into())).into(),
-        Sort::REAL => [0, 1].map(|number| Value::Real(num_bigint::BigInt::from(number).into())).into(),
-        _ => sort.width().map(|width| [0, 1].map(|bits| Value::bits(width, bits)).into()).unwrap_or_default(),
+        Sort::REAL => {
+            [0, 1].map(|number| Value::Real(num_bigint::BigInt::from(number).into())).into()
+        }
+        _ => sort
+            .width()
+            .map(|width| [0, 1].map(|bits| Value::bits(width, bits)).into())
+            .unwrap_or_default(),
     };
     if !values.is_empty() {
         return values.into_iter().map(Literal::Value).collect();
     }
     let instances = table().instances(sort, &[sort]);
     let admitted = || instances.iter().filter(|instance| fragment.operators.contains(instance.op));
-    let constants = admitted().filter(|instance| instance.parameters.is_empty()).take(MOST_CONSTANTS);
-    let constants = constants.map(|each| Literal::Constant(each.op, each.indices.first().cloned().unwrap_or_default()));
+    let constants =
+        admitted().filter(|instance| instance.parameters.is_empty()).take(MOST_CONSTANTS);
+    let constants = constants
+        .map(|each| Literal::Constant(each.op, each.indices.first().cloned().unwrap_or_default()));
     let conversion = admitted().find(|instance| instance.parameters == [Sort::STRING]);
-    let converted =
-        conversion.into_iter().flat_map(|each| ["a", "0"].map(|word| Literal::Converted(each.op, text(word))));
+    let converted = conversion
+        .into_iter()
+        .flat_map(|each| ["a", "0"].map(|word| Literal::Converted(each.op, text(word))));
     constants.chain(converted).collect()
 }
 
-/// The fragment's operators on these kinds, without connectives: scripts negate and join assertions by themselves.
+/// The fragment's operators on these kinds, without connectives: scripts negate and join assertions
+/// by themselves.
 pub(super) fn rules(fragment: &Fragment, kinds: &[Kind]) -> Vec<Rule> {
     let place = |sort: &Sort| kinds.iter().position(|kind| kind.sort == *sort);
-    let values: Vec<Sort> = kinds.iter().filter(|kind| kind.has_variables).map(|kind| kind.sort).collect();
+    let values: Vec<Sort> =
+        kinds.iter().filter(|kind| kind.has_variables).map(|kind| kind.sort).collect();
     let mut rules = Vec::new();
     for (result, kind) in kinds.iter().enumerate() {
         for instance in table().instances(kind.sort, &values) {
-            let Some(parameters) = instance.parameters.iter().map(place).collect::<Option<Vec<usize>>>() else {
+            let Some(parameters) =
+                instance.parameters.iter().map(place).collect::<Option<Vec<usize>>>()
+            else {
                 continue;
             };
             // A sort without variables holds constants, which are made of nothing else.
-            let is_closed = result == BOOL || kind.has_variables || parameters.iter().all(|&each| each == result);
+            let is_closed = result == BOOL
+                || kind.has_variables
+                || parameters.iter().all(|&each| each == result);
             let is_wanted = fragment.operators.contains(instance.op)
                 // Solvers of linear logics refuse a division by a variable or by 0.
                 && !(fragment.linear && instance.op.name() == "/")
                 && !MIRRORED.contains(&instance.op.name())
                 && parameters.iter().any(|&each| each != BOOL)
-                && (kind.has_variables || result == BOOL || instance.op.signature().variables.is_empty());
+                && (
+                    kind.has_variables || result == BOOL
+                        || instance.op.signature().variables.is_empty()
+                );
             // One choice of indices, the first that does more than nothing.
             let ordered = || instance.indices.iter().filter(|each| each.is_sorted());
             let indices = ordered().find(|each| each.iter().any(|&index| index > 1));

@@ -25,7 +25,11 @@ pub enum DepthType {
 #[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
 pub struct Concats {
     /// How deep concatenations nest
-    #[arg(long, default_value_t = Concats::default().depth, value_parser = clap::value_parser!(u32).range(1..=100_000))]
+    #[arg(
+        long,
+        default_value_t = Concats::default().depth,
+        value_parser = clap::value_parser!(u32).range(1..=100_000)
+    )]
     pub depth: u32,
     /// What nests: terms, or definitions
     #[arg(long, value_enum, default_value_t)]
@@ -34,10 +38,18 @@ pub struct Concats {
     #[arg(long)]
     pub solution: Option<String>,
     /// Number of variables that get an assertion on one character
-    #[arg(long, default_value_t = Concats::default().extract, value_parser = clap::value_parser!(u32).range(0..=100_000))]
+    #[arg(
+        long,
+        default_value_t = Concats::default().extract,
+        value_parser = clap::value_parser!(u32).range(0..=100_000)
+    )]
     pub extract: u32,
     /// The greatest index of such a character
-    #[arg(long, default_value_t = Concats::default().extract_max, value_parser = clap::value_parser!(u32).range(0..=100_000))]
+    #[arg(
+        long,
+        default_value_t = Concats::default().extract_max,
+        value_parser = clap::value_parser!(u32).range(0..=100_000)
+    )]
     pub extract_max: u32,
     /// Nest on both sides, in a tree of 2^depth leaves
     #[arg(long)]
@@ -47,7 +59,14 @@ pub struct Concats {
 impl Default for Concats {
     fn default() -> Self {
         let depth_type = DepthType::Syntactic;
-        Concats { depth: 5, depth_type, solution: None, extract: 0, extract_max: 10, balanced: false }
+        Concats {
+            depth: 5,
+            depth_type,
+            solution: None,
+            extract: 0,
+            extract_max: 10,
+            balanced: false,
+        }
     }
 }
 
@@ -57,7 +76,8 @@ impl Concats {
         if self.balanced { (1 << self.depth) - 1 } else { self.depth as usize }
     }
 
-    /// How many variables: the outermost, and the operands of all concatenations that are variables.
+    /// How many variables: the outermost, and the operands of all concatenations that are
+    /// variables.
     fn variables(&self) -> usize {
         match self.depth_type {
             DepthType::Syntactic => self.concatenations() + 2,
@@ -121,7 +141,8 @@ impl Shape for Concats {
                 for number in 0..self.concatenations() {
                     // As in a heap, or only the second of two is a concatenation again.
                     let whole = if self.balanced { number } else { 2 * number };
-                    let concatenation = sketch.apply("str.++", &variables[2 * number + 1..2 * number + 3]);
+                    let concatenation =
+                        sketch.apply("str.++", &variables[2 * number + 1..2 * number + 3]);
                     sketch.assert_equal(variables[whole], concatenation);
                 }
             }

@@ -5,7 +5,8 @@ use crate::smt::generator::parameters::probability;
 use crate::smt::smtlib::term::TermId;
 use crate::support::random::{between, chance};
 
-/// One variable is equal to several concatenations of a prefix, variables of their own, and a suffix.
+/// One variable is equal to several concatenations of a prefix, variables of their own, and a
+/// suffix.
 #[derive(Clone, Debug, PartialEq, clap::Args)]
 pub struct Equality {
     /// Number of concatenations
@@ -17,13 +18,25 @@ pub struct Equality {
         value_parser = clap::value_parser!(u32).range(2..=100_000))]
     pub terms: u32,
     /// The length of the prefixes
-    #[arg(long, default_value_t = Equality::default().prefix_len, value_parser = clap::value_parser!(u32).range(0..=100_000))]
+    #[arg(
+        long,
+        default_value_t = Equality::default().prefix_len,
+        value_parser = clap::value_parser!(u32).range(0..=100_000)
+    )]
     pub prefix_len: u32,
     /// The length of the suffixes
-    #[arg(long, default_value_t = Equality::default().suffix_len, value_parser = clap::value_parser!(u32).range(0..=100_000))]
+    #[arg(
+        long,
+        default_value_t = Equality::default().suffix_len,
+        value_parser = clap::value_parser!(u32).range(0..=100_000)
+    )]
     pub suffix_len: u32,
     /// The length of the infixes
-    #[arg(long, default_value_t = Equality::default().infix_len, value_parser = clap::value_parser!(u32).range(0..=100_000))]
+    #[arg(
+        long,
+        default_value_t = Equality::default().infix_len,
+        value_parser = clap::value_parser!(u32).range(0..=100_000)
+    )]
     pub infix_len: u32,
     /// Probability that an infix replaces a variable
     #[arg(long, default_value_t = Equality::default().infix_chance, value_parser = probability)]
@@ -61,7 +74,11 @@ impl Equality {
         let mut operands = vec![self.constant(self.prefix_len, sketch)];
         for _ in 2..self.terms {
             let infix = self.add_infixes && chance(sketch.rng, self.infix_chance);
-            operands.push(if infix { self.constant(self.infix_len, sketch) } else { sketch.variable() });
+            operands.push(if infix {
+                self.constant(self.infix_len, sketch)
+            } else {
+                sketch.variable()
+            });
         }
         operands.push(self.constant(self.suffix_len, sketch));
         sketch.join("str.++", &operands)

@@ -48,7 +48,9 @@ impl Shape for Lengths {
         let mut variables: Vec<_> = sketch
             .variables(self.variables as usize)
             .into_iter()
-            .map(|variable| (variable, u64::from(between(sketch.rng, self.min_length, self.max_length))))
+            .map(|variable| {
+                (variable, u64::from(between(sketch.rng, self.min_length, self.max_length)))
+            })
             .collect();
         let assert_length = |term, length, sketch: &mut Sketch<'_>| {
             let relations: &[&str] = if self.random_relations { &["=", ">", "<"] } else { &["="] };

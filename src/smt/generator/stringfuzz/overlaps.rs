@@ -1,4 +1,5 @@
-//! `overlaps`: a string that begins with one constant and ends with another, with the same variables beside them.
+//! `overlaps`: a string that begins with one constant and ends with another, with the same
+//! variables beside them.
 
 use super::sketch::{Shape, Sketch};
 
@@ -10,8 +11,12 @@ pub struct Overlaps {
         value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub variables: u32,
     /// The length of the two constants
-    #[arg(long, visible_alias = "length-of-consts", default_value_t = Overlaps::default().string_length,
-        value_parser = clap::value_parser!(u32).range(0..=100_000))]
+    #[arg(
+        long,
+        visible_alias = "length-of-consts",
+        default_value_t = Overlaps::default().string_length,
+        value_parser = clap::value_parser!(u32).range(0..=100_000)
+    )]
     pub string_length: u32,
 }
 
@@ -28,7 +33,8 @@ impl Shape for Overlaps {
         let [left, right] = [(); 2].map(|()| sketch.random_string(self.string_length));
         let variables = sketch.variables(self.variables as usize);
         let middle = sketch.join("str.++", &variables);
-        let (one, other) = (sketch.apply("str.++", &[left, middle]), sketch.apply("str.++", &[middle, right]));
+        let (one, other) =
+            (sketch.apply("str.++", &[left, middle]), sketch.apply("str.++", &[middle, right]));
         sketch.assert_equal(one, other);
     }
 }

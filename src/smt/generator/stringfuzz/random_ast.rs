@@ -1,8 +1,9 @@
 //! `random-ast`: random terms over `StringFuzz`'s operators.
 //!
-//! Scripts are always well-sorted. `StringFuzz` makes ill-sorted ones unless it is told not to, which no solver answers.
-//! It lists the operators that take any number of arguments, and reads the most arguments that they may have, but never
-//! draws them; here they are drawn, unless at most one argument is allowed, which gives what `StringFuzz` gives.
+//! Scripts are always well-sorted. `StringFuzz` makes ill-sorted ones unless it is told not to,
+//! which no solver answers. It lists the operators that take any number of arguments, and reads the
+//! most arguments that they may have, but never draws them; here they are drawn, unless at most one
+//! argument is allowed, which gives what `StringFuzz` gives.
 
 use super::{InvalidParameters, Recipe};
 use crate::smt::generator::parameters::probability;
@@ -32,7 +33,8 @@ pub(super) const DRAWN: [&str; 17] = [
 ];
 
 /// Those that it lists besides, of any number of arguments or on literals, but does not draw.
-const LISTED: [&str; 9] = ["str.++", "re.++", "and", "or", "=", "re.union", "re.inter", "str.to_re", "re.range"];
+const LISTED: [&str; 9] =
+    ["str.++", "re.++", "and", "or", "=", "re.union", "re.inter", "str.to_re", "re.range"];
 
 /// Random assertions over variables of three sorts.
 #[derive(Clone, Debug, PartialEq, clap::Args)]
@@ -46,13 +48,25 @@ pub struct RandomAst {
         value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub assertions: u32,
     /// Maximum nesting depth of an assertion
-    #[arg(long, default_value_t = RandomAst::default().depth, value_parser = clap::value_parser!(u32).range(1..=12))]
+    #[arg(
+        long,
+        default_value_t = RandomAst::default().depth,
+        value_parser = clap::value_parser!(u32).range(1..=12)
+    )]
     pub depth: u32,
     /// Maximum number of arguments of n-ary operators; 1 disables these operators
-    #[arg(long, default_value_t = RandomAst::default().max_terms, value_parser = clap::value_parser!(u32).range(1..=16))]
+    #[arg(
+        long,
+        default_value_t = RandomAst::default().max_terms,
+        value_parser = clap::value_parser!(u32).range(1..=16)
+    )]
     pub max_terms: u32,
     /// The length of string literals
-    #[arg(long, default_value_t = RandomAst::default().max_string, value_parser = clap::value_parser!(u32).range(0..=100_000))]
+    #[arg(
+        long,
+        default_value_t = RandomAst::default().max_string,
+        value_parser = clap::value_parser!(u32).range(0..=100_000)
+    )]
     pub max_string: u32,
     /// The largest numeral
     #[arg(long, default_value_t = RandomAst::default().max_int)]
@@ -60,7 +74,8 @@ pub struct RandomAst {
     /// Probability that a leaf is a literal
     #[arg(long, default_value_t = RandomAst::default().literal_chance, value_parser = probability)]
     pub literal_chance: f64,
-    /// Has no effect, because scripts are always well-sorted; accepted for compatibility with StringFuzz
+    /// Has no effect, because scripts are always well-sorted; accepted for compatibility with
+    /// StringFuzz
     #[arg(long = "meaningful")]
     pub meaningful: bool,
 }
@@ -103,7 +118,8 @@ impl RandomAst {
     /// The operators of the scripts.
     fn operators(&self) -> OperatorSet {
         let listed: &[&str] = if self.max_terms > 1 { &LISTED } else { &[] };
-        OperatorSet::from_names(DRAWN.iter().chain(listed).copied()).expect("operators of the built-in theories")
+        OperatorSet::from_names(DRAWN.iter().chain(listed).copied())
+            .expect("operators of the built-in theories")
     }
 }
 

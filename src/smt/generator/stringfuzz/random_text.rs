@@ -1,6 +1,7 @@
 //! `random-text`: random characters, which ask a solver's parser how it takes them.
 //!
-//! It is no script. `StringFuzz`'s own `random-text` ends in an error, because it puts a command before the text.
+//! It is no script. `StringFuzz`'s own `random-text` ends in an error, because it puts a command
+//! before the text.
 
 use crate::smt::generator::text_character;
 use crate::support::random::FuzzRng;
@@ -9,7 +10,11 @@ use crate::support::random::FuzzRng;
 #[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
 pub struct RandomText {
     /// The length of the text
-    #[arg(long, default_value_t = RandomText::default().length, value_parser = clap::value_parser!(u32).range(0..=100_000_000))]
+    #[arg(
+        long,
+        default_value_t = RandomText::default().length,
+        value_parser = clap::value_parser!(u32).range(0..=100_000_000)
+    )]
     pub length: u32,
 }
 

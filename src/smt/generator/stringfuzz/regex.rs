@@ -46,7 +46,8 @@ pub enum OperatorType {
 pub struct Operators(Vec<&'static str>);
 
 /// The letters of [`Operators`].
-const LETTERS: [(char, &str); 5] = [('s', "re.*"), ('p', "re.+"), ('u', "re.union"), ('i', "re.inter"), ('c', "re.++")];
+const LETTERS: [(char, &str); 5] =
+    [('s', "re.*"), ('p', "re.+"), ('u', "re.union"), ('i', "re.inter"), ('c', "re.++")];
 
 impl FromStr for Operators {
     type Err = String;
@@ -55,13 +56,17 @@ impl FromStr for Operators {
         let mut operators = Vec::new();
         for letter in letters.chars() {
             let known = LETTERS.iter().find(|(each, _)| *each == letter);
-            let (_, operator) =
-                known.ok_or_else(|| format!("{letter:?} is not one of the letters s, p, u, i and c"))?;
+            let (_, operator) = known
+                .ok_or_else(|| format!("{letter:?} is not one of the letters s, p, u, i and c"))?;
             if !operators.contains(operator) {
                 operators.push(*operator);
             }
         }
-        if operators.is_empty() { Err("at least one letter".to_owned()) } else { Ok(Operators(operators)) }
+        if operators.is_empty() {
+            Err("at least one letter".to_owned())
+        } else {
+            Ok(Operators(operators))
+        }
     }
 }
 
@@ -73,7 +78,9 @@ impl Default for Operators {
 
 impl std::fmt::Display for Operators {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let letter = |operator| LETTERS.iter().find(|(_, each)| *each == operator).map_or(' ', |(letter, _)| *letter);
+        let letter = |operator| {
+            LETTERS.iter().find(|(_, each)| *each == operator).map_or(' ', |(letter, _)| *letter)
+        };
         self.0.iter().try_for_each(|&operator| write!(f, "{}", letter(operator)))
     }
 }
@@ -86,13 +93,25 @@ pub struct Regex {
         value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub terms: u32,
     /// The minimum length of a literal
-    #[arg(long, default_value_t = Regex::default().lit_min, value_parser = clap::value_parser!(u32).range(1..=10_000))]
+    #[arg(
+        long,
+        default_value_t = Regex::default().lit_min,
+        value_parser = clap::value_parser!(u32).range(1..=10_000)
+    )]
     pub lit_min: u32,
     /// The maximum length of a literal
-    #[arg(long, default_value_t = Regex::default().lit_max, value_parser = clap::value_parser!(u32).range(1..=10_000))]
+    #[arg(
+        long,
+        default_value_t = Regex::default().lit_max,
+        value_parser = clap::value_parser!(u32).range(1..=10_000)
+    )]
     pub lit_max: u32,
     /// How deep operators nest in a term
-    #[arg(long, default_value_t = Regex::default().depth, value_parser = clap::value_parser!(u32).range(0..=12))]
+    #[arg(
+        long,
+        default_value_t = Regex::default().depth,
+        value_parser = clap::value_parser!(u32).range(0..=12)
+    )]
     pub depth: u32,
     /// Regular expressions
     #[arg(long, visible_alias = "num-regexes", default_value_t = Regex::default().regexes,
@@ -140,15 +159,17 @@ impl Default for Regex {
     }
 }
 
-/// The alphabet of increasing literals: `StringFuzz`'s (digits, letters, punctuation), but for the backslash, which
-/// solvers read in different ways.
+/// The alphabet of increasing literals: `StringFuzz`'s (digits, letters, punctuation), but for the
+/// backslash, which solvers read in different ways.
 fn alphabet() -> impl Iterator<Item = u32> + Clone {
-    let punctuation = (b'!'..=b'~').filter(|character| character.is_ascii_punctuation() && *character != b'\\');
+    let punctuation =
+        (b'!'..=b'~').filter(|character| character.is_ascii_punctuation() && *character != b'\\');
     (b'0'..=b'9').chain(b'a'..=b'z').chain(b'A'..=b'Z').chain(punctuation).map(u32::from)
 }
 
 impl Regex {
-    /// A regular expression that nests `depth` operators, the outermost of them the one of this number.
+    /// A regular expression that nests `depth` operators, the outermost of them the one of this
+    /// number.
     fn term(
         &self,
         depth: u32,
@@ -166,7 +187,8 @@ impl Regex {
         };
         let name = operators[operator];
         let arity = if matches!(name, "re.*" | "re.+") { 1 } else { 2 };
-        let arguments: Vec<TermId> = (0..arity).map(|_| self.term(depth - 1, next, fillers, sketch)).collect();
+        let arguments: Vec<TermId> =
+            (0..arity).map(|_| self.term(depth - 1, next, fillers, sketch)).collect();
         sketch.apply(name, &arguments)
     }
 
@@ -182,7 +204,11 @@ impl Regex {
         sketch.apply("str.to_re", &[literal])
     }
 
-    fn expression(&self, fillers: &mut dyn Iterator<Item = u32>, sketch: &mut Sketch<'_>) -> TermId {
+    fn expression(
+        &self,
+        fillers: &mut dyn Iterator<Item = u32>,
+        sketch: &mut Sketch<'_>,
+    ) -> TermId {
         let terms: Vec<TermId> = (0..self.terms)
             .map(|_| {
                 let first = match self.operator_type {

@@ -47,8 +47,13 @@ impl<S: Shape> Generator for Sketched<S> {
         script.commands.clear();
         script.terms.clear();
         script.commands.push(Command::SetLogic(self.logic));
-        let mut sketch =
-            Sketch { terms: &mut script.terms, rng, variables: Vec::new(), assertions: Vec::new(), text: Vec::new() };
+        let mut sketch = Sketch {
+            terms: &mut script.terms,
+            rng,
+            variables: Vec::new(),
+            assertions: Vec::new(),
+            text: Vec::new(),
+        };
         self.shape.draw(&mut sketch);
         let Sketch { variables, assertions, .. } = sketch;
         let declare = |name| Declaration { name, parameters: Vec::new(), sort: Sort::STRING };
@@ -99,7 +104,8 @@ impl Sketch<'_> {
         self.terms.numeral(value)
     }
 
-    /// An operator of the built-in theories, by its SMT-LIB 2.6 name, applied to arguments of its sorts.
+    /// An operator of the built-in theories, by its SMT-LIB 2.6 name, applied to arguments of its
+    /// sorts.
     pub(super) fn apply(&mut self, operator: &str, arguments: &[TermId]) -> TermId {
         self.terms.applied(operator, arguments).expect("a built-in operator on its sorts")
     }

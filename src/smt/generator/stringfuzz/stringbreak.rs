@@ -16,8 +16,9 @@ const PROGENITOR_DEPTH: u32 = 3;
 /// How deep an assertion nests operators that it adds.
 const ASSERTION_DEPTH: u32 = 5;
 
-/// Scripts and assertions as `stringbreak` has them: `random-ast` over one variable of each sort, half of the leaves
-/// literals, strings of 10 characters, numerals up to 30; five assertions of depth 3 to begin with, and others of depth 5.
+/// Scripts and assertions as `stringbreak` has them: `random-ast` over one variable of each sort,
+/// half of the leaves literals, strings of 10 characters, numerals up to 30; five assertions of
+/// depth 3 to begin with, and others of depth 5.
 #[derive(Debug)]
 pub struct Stringbreak {
     progenitors: StringGenerator,
@@ -25,7 +26,8 @@ pub struct Stringbreak {
 }
 
 impl Stringbreak {
-    /// The operators that it draws, and `str.to_int`, which `StringFuzz` puts in the place of `str.len`.
+    /// The operators that it draws, and `str.to_int`, which `StringFuzz` puts in the place of
+    /// `str.len`.
     pub(crate) fn operators() -> OperatorSet {
         let names = DRAWN.into_iter().chain(["str.to_int", "true", "false"]);
         OperatorSet::from_names(names).expect("operators of the built-in theories")
@@ -45,7 +47,10 @@ impl Stringbreak {
             meaningful: true,
         };
         let assertions = RandomAst { depth: ASSERTION_DEPTH, ..progenitors.clone() };
-        Stringbreak { progenitors: progenitors.generator(fragment), assertions: assertions.generator(fragment) }
+        Stringbreak {
+            progenitors: progenitors.generator(fragment),
+            assertions: assertions.generator(fragment),
+        }
     }
 }
 
@@ -64,11 +69,24 @@ impl Grammar for Stringbreak {
         Grammar::assertion(&self.assertions, terms, scope, rng)
     }
 
-    fn assertion_using(&self, terms: &mut Terms, scope: &Scope, variable: TermId, rng: &mut FuzzRng) -> Option<TermId> {
+    fn assertion_using(
+        &self,
+        terms: &mut Terms,
+        scope: &Scope,
+        variable: TermId,
+        rng: &mut FuzzRng,
+    ) -> Option<TermId> {
         Grammar::assertion_using(&self.assertions, terms, scope, variable, rng)
     }
 
-    fn term(&self, terms: &mut Terms, scope: &Scope, sort: Sort, depth: u32, rng: &mut FuzzRng) -> Option<TermId> {
+    fn term(
+        &self,
+        terms: &mut Terms,
+        scope: &Scope,
+        sort: Sort,
+        depth: u32,
+        rng: &mut FuzzRng,
+    ) -> Option<TermId> {
         Grammar::term(&self.assertions, terms, scope, sort, depth, rng)
     }
 
@@ -89,7 +107,11 @@ mod tests {
         for slot in 0..50 {
             let script = stringbreak.generate(&mut rng_for(1, 0, slot));
             assert_eq!(script.assertions().count(), 5);
-            let declared = script.commands.iter().filter(|command| matches!(command, Command::Declare(_))).count();
+            let declared = script
+                .commands
+                .iter()
+                .filter(|command| matches!(command, Command::Declare(_)))
+                .count();
             assert!((1..=3).contains(&declared), "{declared} variables");
         }
     }

@@ -25,7 +25,11 @@ fn assertions(recipe: &dyn Recipe) -> Vec<String> {
 /// The text with every literal replaced by `"…"`.
 fn without_literals(text: &str) -> String {
     let joined = text.replace("\"\"", "");
-    joined.split('"').enumerate().map(|(part, piece)| if part % 2 == 0 { piece } else { "\"…\"" }).collect()
+    joined
+        .split('"')
+        .enumerate()
+        .map(|(part, piece)| if part % 2 == 0 { piece } else { "\"…\"" })
+        .collect()
 }
 
 #[test]
@@ -41,7 +45,8 @@ fn every_kind_is_sound_and_the_same_for_the_same_seed() {
                 assert_eq!(fragment.admits(&script), Ok(()), "{}", recipe.name());
                 assert_eq!(script.logic(), Some(fragment.logic));
                 let dialect = fragment.dialects[0];
-                let text = print(&script, dialect, &PrintOptions::default()).expect("the dialect spells it");
+                let text = print(&script, dialect, &PrintOptions::default())
+                    .expect("the dialect spells it");
                 let read = parse(&text, recipe.name(), &ParseOptions { dialect: Some(dialect) });
                 assert_eq!(read.expect("a well-sorted script"), script);
             }
@@ -51,8 +56,10 @@ fn every_kind_is_sound_and_the_same_for_the_same_seed() {
 
 #[test]
 fn each_kind_looks_like_this() {
-    let samples: Vec<String> =
-        recipes().iter().map(|recipe| format!("; {}\n{}", recipe.name(), printed(recipe.as_ref(), 0))).collect();
+    let samples: Vec<String> = recipes()
+        .iter()
+        .map(|recipe| format!("; {}\n{}", recipe.name(), printed(recipe.as_ref(), 0)))
+        .collect();
     insta::assert_snapshot!(samples.concat());
 }
 
@@ -61,23 +68,38 @@ fn concatenations_nest_in_terms_or_in_definitions() {
     let syntactic = Concats { depth: 2, ..Concats::default() };
     assert_eq!(assertions(&syntactic), ["(= var0 (str.++ var1 (str.++ var2 var3)))"]);
     let semantic = Concats { depth_type: DepthType::Semantic, ..syntactic.clone() };
-    assert_eq!(assertions(&semantic), ["(= var0 (str.++ var1 var2))", "(= var2 (str.++ var3 var4))"]);
+    assert_eq!(
+        assertions(&semantic),
+        ["(= var0 (str.++ var1 var2))", "(= var2 (str.++ var3 var4))"]
+    );
     let balanced = Concats { balanced: true, ..syntactic };
     assert_eq!(assertions(&balanced), ["(= var0 (str.++ (str.++ var1 var2) (str.++ var3 var4)))"]);
     let both = Concats { balanced: true, ..semantic };
-    let expected = ["(= var0 (str.++ var1 var2))", "(= var1 (str.++ var3 var4))", "(= var2 (str.++ var5 var6))"];
+    let expected = [
+        "(= var0 (str.++ var1 var2))",
+        "(= var1 (str.++ var3 var4))",
+        "(= var2 (str.++ var5 var6))",
+    ];
     assert_eq!(assertions(&both), expected);
 }
 
 #[test]
 fn a_solution_and_characters_are_asserted() {
-    let all = Concats { depth: 1, solution: Some("a\\b".to_owned()), extract: 6, extract_max: 1, ..Concats::default() };
+    let all = Concats {
+        depth: 1,
+        solution: Some("a\\b".to_owned()),
+        extract: 6,
+        extract_max: 1,
+        ..Concats::default()
+    };
     let found = assertions(&all);
     assert_eq!(found[1], r#"(= var0 "a\x5cb")"#);
-    let mut extracted: Vec<&str> = found[2..].iter().map(|each| &each[each.find("(str.at").expect("one")..]).collect();
+    let mut extracted: Vec<&str> =
+        found[2..].iter().map(|each| &each[each.find("(str.at").expect("one")..]).collect();
     extracted.sort_unstable();
-    let expected: Vec<String> =
-        (0..3).flat_map(|variable| (0..2).map(move |index| format!("(str.at var{variable} {index}))"))).collect();
+    let expected: Vec<String> = (0..3)
+        .flat_map(|variable| (0..2).map(move |index| format!("(str.at var{variable} {index}))")))
+        .collect();
     assert_eq!(extracted, expected);
     let too_many = Concats { extract: 7, ..all };
     assert!(too_many.prepare(&Fragment::paper()).is_err());
@@ -87,7 +109,8 @@ fn a_solution_and_characters_are_asserted() {
 
 #[test]
 fn lengths_add_up() {
-    let lengths = Lengths { variables: 2, min_length: 3, max_length: 3, concats: 1, random_relations: false };
+    let lengths =
+        Lengths { variables: 2, min_length: 3, max_length: 3, concats: 1, random_relations: false };
     let found = assertions(&lengths);
     assert_eq!(found[..2], ["(= 3 (str.len var0))", "(= 3 (str.len var1))"]);
     assert!(found[2].starts_with("(= 6 (str.len (str.++ var"), "{found:?}");
@@ -136,7 +159,9 @@ fn regular_expressions_follow_their_parameters() {
         var_min: Some(1),
         var_max: Some(9),
     };
-    let term = |one, other| format!(r#"(re.union (re.* (str.to.re "{one}")) (re.* (str.to.re "{other}")))"#);
+    let term = |one, other| {
+        format!(r#"(re.union (re.* (str.to.re "{one}")) (re.* (str.to.re "{other}")))"#)
+    };
     let member = format!("(str.in.re var0 (re.++ {} {}))", term("00", "11"), term("22", "33"));
     let expected = [
         member.clone(),
@@ -165,7 +190,16 @@ fn random_terms_have_operators_of_many_arguments_only_if_they_may() {
         without_literals(&printed(&recipe, 0))
     };
     let (few, many) = (drawn(1), drawn(5));
-    for name in ["(str.++ ", "(and ", "(or ", "(= ", "(re.union ", "(re.inter ", "(str.to.re ", "(re.range "] {
+    for name in [
+        "(str.++ ",
+        "(and ",
+        "(or ",
+        "(= ",
+        "(re.union ",
+        "(re.inter ",
+        "(str.to.re ",
+        "(re.range ",
+    ] {
         assert!(!few.contains(name) && many.contains(name), "{name}");
     }
     for name in ["(not ", "(str.replace ", "(re.* ", "re.allchar"] {

@@ -22,12 +22,16 @@ fn operators_of(script: &Script, found: &mut OperatorSet) {
 #[test]
 fn every_operator_of_the_fragment_is_drawn_and_no_other() {
     for fragment in [Fragment::paper(), Fragment::standard()] {
-        let generator = StringGenerator::new(Parameters { string_weight: 1, ..Parameters::default() }, &fragment);
+        let generator = StringGenerator::new(
+            Parameters { string_weight: 1, ..Parameters::default() },
+            &fragment,
+        );
         let mut found = OperatorSet::new();
         for slot in 0..3000 {
             operators_of(&generator.generate(&mut rng_for(1, 0, slot)), &mut found);
         }
-        let missing: Vec<&str> = fragment.operators.difference(&found).iter().map(Op::name).collect();
+        let missing: Vec<&str> =
+            fragment.operators.difference(&found).iter().map(Op::name).collect();
         assert_eq!(missing, Vec::<&str>::new());
         assert!(found.difference(&fragment.operators).is_empty());
     }
@@ -91,7 +95,9 @@ fn a_forced_assertion_has_its_variable() {
             let variable = terms.constant(Symbol::new("v"), sort);
             let mut scope = Scope::default();
             scope.add(variable, sort);
-            let root = generator.assertion_using(&mut terms, &scope, variable, &mut rng).expect("the sort has takers");
+            let root = generator
+                .assertion_using(&mut terms, &scope, variable, &mut rng)
+                .expect("the sort has takers");
             assert!(terms.contains(root, variable));
         }
     }

@@ -2,7 +2,8 @@
 
 use crate::smt::generator::fuzz_character;
 use crate::smt::generator::stringfuzz::{
-    Concats, DepthType, Equality, Lengths, LiteralType, Membership, OperatorType, Overlaps, RandomAst, Recipe, Regex,
+    Concats, DepthType, Equality, Lengths, LiteralType, Membership, OperatorType, Overlaps,
+    RandomAst, Recipe, Regex,
 };
 use crate::support::random::{FuzzRng, below, between, chance, pick};
 
@@ -30,7 +31,11 @@ pub(super) fn drawn(rng: &mut FuzzRng) -> Box<dyn Recipe> {
 }
 
 fn random_ast(rng: &mut FuzzRng) -> RandomAst {
-    RandomAst { variables: between(rng, 1, 3), assertions: between(rng, 1, 6), ..RandomAst::default() }
+    RandomAst {
+        variables: between(rng, 1, 3),
+        assertions: between(rng, 1, 6),
+        ..RandomAst::default()
+    }
 }
 
 fn concats(rng: &mut FuzzRng) -> Concats {
@@ -76,8 +81,10 @@ fn lengths(rng: &mut FuzzRng) -> Lengths {
 fn regex(rng: &mut FuzzRng) -> Regex {
     let lit_min = between(rng, 1, 2);
     let first = below(rng, LETTERS.len());
-    let letters: String =
-        (0..LETTERS.len()).filter(|&each| each == first || is_so(rng)).map(|each| LETTERS[each]).collect();
+    let letters: String = (0..LETTERS.len())
+        .filter(|&each| each == first || is_so(rng))
+        .map(|each| LETTERS[each])
+        .collect();
     Regex {
         terms: between(rng, 1, 4),
         lit_min,
@@ -85,7 +92,10 @@ fn regex(rng: &mut FuzzRng) -> Regex {
         depth: between(rng, 0, 2),
         regexes: between(rng, 1, 3),
         literal_type: one_of(rng, &[LiteralType::Random, LiteralType::Increasing]),
-        membership: one_of(rng, &[Membership::In, Membership::NotIn, Membership::Alternating, Membership::Random]),
+        membership: one_of(
+            rng,
+            &[Membership::In, Membership::NotIn, Membership::Alternating, Membership::Random],
+        ),
         operators: letters.parse().unwrap_or_default(),
         operator_type: one_of(rng, &[OperatorType::Random, OperatorType::Alternating]),
         coincide: is_so(rng),

@@ -1,13 +1,16 @@
-//! Configurations with one topic: two or three constraints of related operators, on short words over two letters.
+//! Configurations with one topic: two or three constraints of related operators, on short words
+//! over two letters.
 //!
-//! Today's solvers decide most scripts with long random literals by rewriting, because no literal fits into another. Here
-//! everything nearly fits and the constraints share their variables, so a solver has to search.
+//! Today's solvers decide most scripts with long random literals by rewriting, because no literal
+//! fits into another. Here everything nearly fits and the constraints share their variables, so a
+//! solver has to search.
 
 use crate::smt::generator::{Parameters, StringGenerator};
 use crate::smt::smtlib::fragment::Fragment;
 use crate::support::random::{FuzzRng, below, between, chance};
 
-/// Operators that a solver reasons about together: word equations, regular expressions, conversions, and positions.
+/// Operators that a solver reasons about together: word equations, regular expressions,
+/// conversions, and positions.
 const TOPICS: [&str; 4] = [
     "str.< str.<= str.prefixof str.suffixof str.contains str.len",
     "str.in_re re.* re.+ re.opt re.comp re.++ re.union re.inter re.diff re.allchar",

@@ -6,8 +6,8 @@ use crate::smt::operator::{Context, declarations};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::support::random::FuzzRng;
 
-/// "We add a random assertion. When adding an assertion, we need to check the validity of the variables": the
-/// assertion uses declared variables only, and at least one.
+/// "We add a random assertion. When adding an assertion, we need to check the validity of the
+/// variables": the assertion uses declared variables only, and at least one.
 #[derive(Clone, Copy, Debug)]
 pub struct AddAssertion;
 
@@ -16,7 +16,12 @@ impl Mutator for AddAssertion {
         "add-assertion"
     }
 
-    fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, context: &Context<'_>) -> MutationResult {
+    fn mutate(
+        &self,
+        script: &mut Script,
+        rng: &mut FuzzRng,
+        context: &Context<'_>,
+    ) -> MutationResult {
         let scope = Scope::of(script);
         add_assertion(script, &scope, rng, context)
     }

@@ -8,13 +8,14 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
 use crate::support::random::FuzzRng;
 
-/// How many first positions are drawn, and how many second ones for each: most have a partner, and most partners are
-/// disjoint from them.
+/// How many first positions are drawn, and how many second ones for each: most have a partner, and
+/// most partners are disjoint from them.
 const DRAWS: usize = 16;
 
-/// "We iterate through the assertion list, and randomly pick two identical nodes to swap their positions": identical
-/// in sort, as Fig. 1 shows it (A→B exchanges a numeral with an application of `str.to.int`, B→C a variable with a
-/// literal). The two are different and disjoint, anywhere in the assertions, and no bound variable leaves its scope.
+/// "We iterate through the assertion list, and randomly pick two identical nodes to swap their
+/// positions": identical in sort, as Fig. 1 shows it (A→B exchanges a numeral with an application
+/// of `str.to.int`, B→C a variable with a literal). The two are different and disjoint, anywhere in
+/// the assertions, and no bound variable leaves its scope.
 #[derive(Clone, Copy, Debug)]
 pub struct ExchangeSubterms;
 
@@ -32,8 +33,8 @@ impl Mutator for ExchangeSubterms {
     }
 }
 
-/// Exchanges a subterm that `one` selects with another of its sort that `other` selects, in places that `enter` does
-/// not refuse; `false` if no two were found that are different and disjoint.
+/// Exchanges a subterm that `one` selects with another of its sort that `other` selects, in places
+/// that `enter` does not refuse; `false` if no two were found that are different and disjoint.
 pub(in crate::smt::operator) fn exchange(
     script: &mut Script,
     one: impl Fn(&Terms, TermId) -> bool,
@@ -45,7 +46,8 @@ pub(in crate::smt::operator) fn exchange(
     for _ in 0..DRAWS {
         let Some((first, term)) = all.draw(script, &enter, rng) else { break };
         let sort = script.terms.sort(term);
-        let is_partner = |terms: &Terms, each| each != term && terms.sort(each) == sort && other(terms, each);
+        let is_partner =
+            |terms: &Terms, each| each != term && terms.sort(each) == sort && other(terms, each);
         let partners = Occurrences::new(script, is_partner, &enter);
         for _ in 0..DRAWS {
             let Some((second, partner)) = partners.draw(script, &enter, rng) else { break };
@@ -64,7 +66,8 @@ pub(in crate::smt::operator) fn is_movable(terms: &Terms, term: TermId) -> bool 
     terms.is_closed(term) && has_own_sort(terms, term)
 }
 
-/// Whether a term has the same sort wherever it stands. That of a `lambda` depends on its place: Z3's are arrays.
+/// Whether a term has the same sort wherever it stands. That of a `lambda` depends on its place:
+/// Z3's are arrays.
 pub(in crate::smt::operator) fn has_own_sort(terms: &Terms, term: TermId) -> bool {
     terms.sort(term) != Sort::UNKNOWN && !matches!(terms.head(term), Head::Binder(_))
 }

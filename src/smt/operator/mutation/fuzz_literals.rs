@@ -13,9 +13,10 @@ use crate::support::random::{FuzzRng, below, between, chance};
 /// How likely one more literal changes after each that did.
 const ANOTHER: f64 = 0.5;
 
-/// "We randomly change the string or number that appears in the test case": one literal, a second one half of the
-/// time, and so on. A numeral n becomes one of 0 to 2n and each character of a string is replaced, kept, doubled by
-/// another or deleted, as in `StringFuzz`; bounds of `re.range` stay in order; indices of operators count as numbers.
+/// "We randomly change the string or number that appears in the test case": one literal, a second
+/// one half of the time, and so on. A numeral n becomes one of 0 to 2n and each character of a
+/// string is replaced, kept, doubled by another or deleted, as in `StringFuzz`; bounds of
+/// `re.range` stay in order; indices of operators count as numbers.
 #[derive(Clone, Copy, Debug)]
 pub struct FuzzLiterals;
 
@@ -24,7 +25,12 @@ impl Mutator for FuzzLiterals {
         "fuzz-literals"
     }
 
-    fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, context: &Context<'_>) -> MutationResult {
+    fn mutate(
+        &self,
+        script: &mut Script,
+        rng: &mut FuzzRng,
+        context: &Context<'_>,
+    ) -> MutationResult {
         loop {
             let literals = Occurrences::new(script, holds_literal, is_free_place);
             let Some((position, term)) = literals.draw(script, is_free_place, rng) else {
@@ -39,7 +45,8 @@ impl Mutator for FuzzLiterals {
     }
 }
 
-/// Whether a term is a literal, or an operator with literals of its own: indices, or arguments that must be literals.
+/// Whether a term is a literal, or an operator with literals of its own: indices, or arguments that
+/// must be literals.
 fn holds_literal(terms: &Terms, term: TermId) -> bool {
     match terms.head(term) {
         Head::Literal(_) => true,
@@ -67,7 +74,9 @@ pub(in crate::smt::operator) fn fuzz_numeral(
 ) -> TermId {
     match terms.numeral_value(term) {
         Some(0) => terms.numeral(u64::from(between(rng, 0, instead_of_zero))),
-        Some(value) if value < u64::MAX / 2 => terms.numeral(below(rng, 2 * value as usize + 1) as u64),
+        Some(value) if value < u64::MAX / 2 => {
+            terms.numeral(below(rng, 2 * value as usize + 1) as u64)
+        }
         // Beyond 64 bits a change of one digit is change enough.
         _ => fuzz_digit(terms, term, LiteralKind::Numeral, rng),
     }
@@ -108,7 +117,8 @@ fn fuzz_digit(terms: &mut Terms, term: TermId, kind: LiteralKind, rng: &mut Fuzz
         LiteralKind::Hexadecimal => b"0123456789abcdef",
         _ => b"123456789",
     };
-    let places: Vec<usize> = (0..text.len()).filter(|&place| text[place] != u32::from(b'.')).collect();
+    let places: Vec<usize> =
+        (0..text.len()).filter(|&place| text[place] != u32::from(b'.')).collect();
     if let Some(&place) = crate::support::random::pick(rng, &places) {
         text[place] = u32::from(digits[below(rng, digits.len())]);
     }
@@ -137,7 +147,9 @@ fn fuzz_index(terms: &mut Terms, term: TermId, rng: &mut FuzzRng) -> TermId {
         indices.sort_unstable();
     }
     match table().resolve(op.name(), &indices, &sorts) {
-        Ok((same, result)) if same == op && result == sort => terms.apply_indexed(op, &indices, &arguments, sort),
+        Ok((same, result)) if same == op && result == sort => {
+            terms.apply_indexed(op, &indices, &arguments, sort)
+        }
         _ => term,
     }
 }

@@ -15,9 +15,16 @@ impl Mutator for NewVariable {
         "new-variable"
     }
 
-    fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, context: &Context<'_>) -> MutationResult {
+    fn mutate(
+        &self,
+        script: &mut Script,
+        rng: &mut FuzzRng,
+        context: &Context<'_>,
+    ) -> MutationResult {
         let mut scope = Scope::of(script);
-        let Some(sort) = context.grammar.variable_sort(&scope, rng) else { return MutationResult::Skipped };
+        let Some(sort) = context.grammar.variable_sort(&scope, rng) else {
+            return MutationResult::Skipped;
+        };
         let name = declarations::fresh_name(script, |_| false);
         let variable = script.terms.constant(name, sort);
         scope.add(variable, sort);

@@ -10,14 +10,17 @@ use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::support::random::rng_for;
 
 fn script(text: &str) -> Script {
-    parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib25) }).expect("a well-sorted script")
+    parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib25) })
+        .expect("a well-sorted script")
 }
 
 /// A script over three variables, with these assertions.
 fn asserting(assertions: &[&str]) -> Script {
-    let assertions: Vec<String> = assertions.iter().map(|each| format!("(assert {each})\n")).collect();
+    let assertions: Vec<String> =
+        assertions.iter().map(|each| format!("(assert {each})\n")).collect();
     let mut parsed = script(&format!(
-        "(set-logic QF_S)\n(declare-fun n () Int)\n(declare-fun s () String)\n(declare-fun t () String)\n{}(check-sat)\n",
+        "(set-logic QF_S)\n(declare-fun n () Int)\n(declare-fun s () String)\n\
+         (declare-fun t () String)\n{}(check-sat)\n",
         assertions.concat()
     ));
     declarations::tidy(&mut parsed);
@@ -50,9 +53,14 @@ fn assert_reaches(from: &Script, mutator: &dyn Mutator, to: &Script) {
 
 #[test]
 fn the_steps_of_figure_1_are_mutations() {
-    let a = asserting(&["(< (str.to.int t) (str.to.int s))", r#"(> (str.indexof "ab1c1" "1c1" n) 9)"#]);
-    let b = asserting(&["(< (str.to.int t) 9)", r#"(> (str.indexof "ab1c1" "1c1" n) (str.to.int s))"#]);
-    let c = asserting(&[r#"(< (str.to.int "1c1") 9)"#, r#"(> (str.indexof "ab1c1" t n) (str.to.int s))"#]);
+    let a =
+        asserting(&["(< (str.to.int t) (str.to.int s))", r#"(> (str.indexof "ab1c1" "1c1" n) 9)"#]);
+    let b =
+        asserting(&["(< (str.to.int t) 9)", r#"(> (str.indexof "ab1c1" "1c1" n) (str.to.int s))"#]);
+    let c = asserting(&[
+        r#"(< (str.to.int "1c1") 9)"#,
+        r#"(> (str.indexof "ab1c1" t n) (str.to.int s))"#,
+    ]);
     let d = asserting(&[r#"(> (str.indexof "ab1c1" t n) (str.to.int s))"#]);
     assert_reaches(&a, &ExchangeSubterms, &b);
     assert_reaches(&b, &ExchangeSubterms, &c);
@@ -109,13 +117,19 @@ fn operators_give_way_to_those_of_the_same_signature() {
 
 #[test]
 fn literals_change_and_nothing_else() {
-    let before = asserting(&[r#"(str.in.re s (re.++ (re.range "b" "d") ((_ re.loop 1 2) (str.to.re "xy"))))"#]);
+    let before = asserting(&[
+        r#"(str.in.re s (re.++ (re.range "b" "d") ((_ re.loop 1 2) (str.to.re "xy"))))"#,
+    ]);
     let found = reachable(&before, &FuzzLiterals);
     assert!(found.iter().any(|mutant| !text(mutant).contains("(re.range \"b\" \"d\")")));
     assert!(found.iter().any(|mutant| !text(mutant).contains(" 1 2)")));
     assert!(found.iter().any(|mutant| !text(mutant).contains("\"xy\"")));
     for mutant in &found {
-        assert!(text(mutant).contains("(assert (str.in.re s (re.++ (re.range "), "{}", text(mutant));
+        assert!(
+            text(mutant).contains("(assert (str.in.re s (re.++ (re.range "),
+            "{}",
+            text(mutant)
+        );
     }
 }
 

@@ -1,5 +1,5 @@
-//! Random assignments of our own: boundary values, values that occur in the seed, and lengths of the strings that were
-//! drawn before. No solver is asked.
+//! Random assignments of our own: boundary values, values that occur in the seed, and lengths of
+//! the strings that were drawn before. No solver is asked.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -59,12 +59,16 @@ impl<'a> Assignments<'a> {
     pub fn draw(&self, rng: &mut FuzzRng) -> Interpretation {
         let mut drawn = Interpretation::new();
         // Strings first: integers are their lengths as often as not.
-        let (strings, others): (Vec<_>, Vec<_>) =
-            self.seed.declarations().partition(|each| each.sort == Sort::STRING && each.parameters.is_empty());
+        let (strings, others): (Vec<_>, Vec<_>) = self
+            .seed
+            .declarations()
+            .partition(|each| each.sort == Sort::STRING && each.parameters.is_empty());
         let mut lengths = Vec::new();
         for declaration in strings.into_iter().chain(others) {
             if !declaration.parameters.is_empty() {
-                if let Some(function) = self.function(&declaration.parameters, declaration.sort, &lengths, rng) {
+                if let Some(function) =
+                    self.function(&declaration.parameters, declaration.sort, &lengths, rng)
+                {
                     drawn.set_function(declaration.name, function);
                 }
                 continue;
@@ -78,16 +82,19 @@ impl<'a> Assignments<'a> {
         drawn
     }
 
-    /// Of several at random the one under which most of the seed's assertions hold, or, if `holding` is false, fewest:
-    /// what STORM gets from a solver as a model of the seed or of its negation.
+    /// Of several at random the one under which most of the seed's assertions hold, or, if
+    /// `holding` is false, fewest: what STORM gets from a solver as a model of the seed or of its
+    /// negation.
     pub fn inclined(&self, holding: bool, rng: &mut FuzzRng) -> Interpretation {
         let wanted = self.seed.assertions().count();
         let mut best = (0, self.draw(rng));
         for attempt in 0..TRIES {
             let candidate = if attempt == 0 { best.1.clone() } else { self.draw(rng) };
             let mut evaluator = Evaluator::with_limits(self.seed, &candidate, Limits::SMALL);
-            let fitting =
-                self.seed.assertions().filter(|&assertion| evaluator.value(assertion) == Ok(Value::Bool(holding)));
+            let fitting = self
+                .seed
+                .assertions()
+                .filter(|&assertion| evaluator.value(assertion) == Ok(Value::Bool(holding)));
             let fitting = fitting.count();
             if fitting > best.0 {
                 best = (fitting, candidate);
@@ -99,12 +106,21 @@ impl<'a> Assignments<'a> {
         best.1
     }
 
-    fn function(&self, parameters: &[Sort], sort: Sort, lengths: &[usize], rng: &mut FuzzRng) -> Option<Function> {
+    fn function(
+        &self,
+        parameters: &[Sort],
+        sort: Sort,
+        lengths: &[usize],
+        rng: &mut FuzzRng,
+    ) -> Option<Function> {
         let default = Some(self.value(sort, lengths, rng)?);
         let mut entries = BTreeMap::new();
         for _ in 0..between(rng, 0, MOST_ENTRIES) {
             let arguments = parameters.iter().map(|&parameter| self.value(parameter, lengths, rng));
-            entries.insert(arguments.collect::<Option<Vec<Value>>>()?, self.value(sort, lengths, rng)?);
+            entries.insert(
+                arguments.collect::<Option<Vec<Value>>>()?,
+                self.value(sort, lengths, rng)?,
+            );
         }
         Some(Function::Table { entries, default })
     }
@@ -121,19 +137,27 @@ impl<'a> Assignments<'a> {
         }
         let expression = sort.expression();
         match (expression.name.as_str(), &expression.indices[..], &expression.arguments[..]) {
-            ("BitVec", &[width], []) => (width <= BitVector::WIDEST).then(|| bit_vector(width, known, rng)),
+            ("BitVec", &[width], []) => {
+                (width <= BitVector::WIDEST).then(|| bit_vector(width, known, rng))
+            }
             ("Array", [], &[index, element]) => {
                 let mut array = Array::constant(index, element, self.value(element, lengths, rng)?);
                 for _ in 0..between(rng, 0, MOST_ENTRIES) {
-                    array = array.store(self.value(index, lengths, rng)?, self.value(element, lengths, rng)?);
+                    array = array.store(
+                        self.value(index, lengths, rng)?,
+                        self.value(element, lengths, rng)?,
+                    );
                 }
                 Some(Value::Array(Arc::new(array)))
             }
             ("Seq", [], &[element]) => {
-                let items = (0..between(rng, 0, MOST_ENTRIES)).map(|_| self.value(element, lengths, rng));
+                let items =
+                    (0..between(rng, 0, MOST_ENTRIES)).map(|_| self.value(element, lengths, rng));
                 Some(Value::sequence(element, items.collect::<Option<Vec<Value>>>()?))
             }
-            (name, [], _) if !self.datatypes && !table().sort_names().contains(&expression.name) => {
+            (name, [], _)
+                if !self.datatypes && !table().sort_names().contains(&expression.name) =>
+            {
                 let number = between(rng, 0, ELEMENTS - 1);
                 Some(Value::Abstract(sort, Symbol::new(&format!("{name}!val!{number}"))))
             }
@@ -144,7 +168,9 @@ impl<'a> Assignments<'a> {
     fn real(&self, known: &[Value], rng: &mut FuzzRng) -> BigRational {
         let integers = self.literals.get(&Sort::INT).map_or(&[][..], Vec::as_slice);
         match known.get(below(rng, known.len() + 2)) {
-            Some(Value::Real(value)) => value + BigRational::new(between(rng, 0, 2).into(), 2.into()),
+            Some(Value::Real(value)) => {
+                value + BigRational::new(between(rng, 0, 2).into(), 2.into())
+            }
             _ if chance(rng, 0.7) => integer(integers, &[], rng).into(),
             _ => BigRational::new(integer(integers, &[], rng), between(rng, 1, 9).into()),
         }
@@ -153,10 +179,13 @@ impl<'a> Assignments<'a> {
 
 /// A string: a literal of the seed, several, a part of one, or random letters of theirs.
 fn text(known: &[Value], rng: &mut FuzzRng) -> Arc<[u32]> {
-    let texts: Vec<&[u32]> =
-        known.iter().filter_map(|value| if let Value::String(text) = value { Some(&text[..]) } else { None }).collect();
+    let texts: Vec<&[u32]> = known
+        .iter()
+        .filter_map(|value| if let Value::String(text) = value { Some(&text[..]) } else { None })
+        .collect();
     // To old solvers there are no others, and what holds for one of those may be false to them.
-    let texts: Vec<&[u32]> = texts.into_iter().filter(|text| text.iter().all(|&letter| letter <= 0xFF)).collect();
+    let texts: Vec<&[u32]> =
+        texts.into_iter().filter(|text| text.iter().all(|&letter| letter <= 0xFF)).collect();
     let letter = |rng: &mut FuzzRng| match texts.get(below(rng, texts.len() + 1)) {
         Some(text) if !text.is_empty() => text[below(rng, text.len())],
         _ => u32::from(LETTERS[below(rng, LETTERS.len())]),
@@ -164,7 +193,9 @@ fn text(known: &[Value], rng: &mut FuzzRng) -> Arc<[u32]> {
     match between(rng, 0, 9) {
         0 => Arc::from([]),
         1..=4 if !texts.is_empty() => Arc::from(texts[below(rng, texts.len())]),
-        5..=6 if !texts.is_empty() => (0..2).flat_map(|_| texts[below(rng, texts.len())].iter().copied()).collect(),
+        5..=6 if !texts.is_empty() => {
+            (0..2).flat_map(|_| texts[below(rng, texts.len())].iter().copied()).collect()
+        }
         7 if !texts.is_empty() => {
             let text = texts[below(rng, texts.len())];
             let start = below(rng, text.len() + 1);
@@ -177,7 +208,8 @@ fn text(known: &[Value], rng: &mut FuzzRng) -> Arc<[u32]> {
     }
 }
 
-/// An integer: small, a literal of the seed or beside one, a length, or at a boundary of machine numbers.
+/// An integer: small, a literal of the seed or beside one, a length, or at a boundary of machine
+/// numbers.
 fn integer(known: &[Value], lengths: &[usize], rng: &mut FuzzRng) -> BigInt {
     let beside = |rng: &mut FuzzRng| i64::from(between(rng, 0, 2)) - 1;
     match between(rng, 0, 9) {
@@ -210,7 +242,8 @@ fn bit_vector(width: u32, known: &[Value], rng: &mut FuzzRng) -> Value {
         3 => (one << (width - 1)) - i32::from(chance(rng, 0.5)),
         4 => one << below(rng, width as usize),
         5 if !known.is_empty() => return known[below(rng, known.len())].clone(),
-        _ => (0..width.div_ceil(64)).fold(BigInt::from(0), |bits, _| (bits << 64) + rng.random::<u64>()),
+        _ => (0..width.div_ceil(64))
+            .fold(BigInt::from(0), |bits, _| (bits << 64) + rng.random::<u64>()),
     };
     Value::BitVector(BitVector::from_integer(width, &integer))
 }

@@ -1,4 +1,5 @@
-//! The two pools of formulas with their truth: fragments of the seed, and formulas constructed of them.
+//! The two pools of formulas with their truth: fragments of the seed, and formulas constructed of
+//! them.
 
 use rustc_hash::FxHashSet;
 
@@ -34,14 +35,15 @@ pub struct Pools {
 /// Constructions that are tried for each formula: with a small depth, few different ones may exist.
 const TRIES: usize = 4;
 
-/// The most characters of a formula. An instance repeats a fragment hundreds of times, so one with a literal of megabytes
-/// would be written out as gigabytes.
+/// The most characters of a formula. An instance repeats a fragment hundreds of times, so one with
+/// a literal of megabytes would be written out as gigabytes.
 const MOST_LENGTH: u64 = 250_000;
 
 impl Pools {
-    /// Phases 1 and 2 of Algorithm 1 on a [`prepared`](super::prepared) seed: fragments are all Boolean subterms, of any
-    /// place, that stand for themselves (no variable of a quantifier around them) and whose truth `truth` knows,
-    /// unless they are longer than some 250,000 characters. `None` if there are none.
+    /// Phases 1 and 2 of Algorithm 1 on a [`prepared`](super::prepared) seed: fragments are all
+    /// Boolean subterms, of any place, that stand for themselves (no variable of a quantifier
+    /// around them) and whose truth `truth` knows, unless they are longer than some 250,000
+    /// characters. `None` if there are none.
     pub fn of(
         seed: Script,
         bounds: Bounds,
@@ -58,8 +60,14 @@ impl Pools {
         Some(pools)
     }
 
-    /// The same, where what is true is what our evaluator says under `assignment`, within small limits.
-    pub fn under(seed: Script, assignment: &Interpretation, bounds: Bounds, rng: &mut FuzzRng) -> Option<Pools> {
+    /// The same, where what is true is what our evaluator says under `assignment`, within small
+    /// limits.
+    pub fn under(
+        seed: Script,
+        assignment: &Interpretation,
+        bounds: Bounds,
+        rng: &mut FuzzRng,
+    ) -> Option<Pools> {
         let outcomes = Evaluator::with_limits(&seed, assignment, Limits::SMALL).values();
         let truth = |term: TermId| match outcomes.get(term.0 as usize) {
             Some(Some(Ok(Value::Bool(holds)))) => Some(*holds),
@@ -85,8 +93,11 @@ impl Pools {
 
     /// A formula of either pool.
     pub(super) fn draw(&self, rng: &mut FuzzRng) -> Formula {
-        let pool =
-            if self.constructed.is_empty() || chance(rng, FROM_INITIAL) { &self.initial } else { &self.constructed };
+        let pool = if self.constructed.is_empty() || chance(rng, FROM_INITIAL) {
+            &self.initial
+        } else {
+            &self.constructed
+        };
         pool[below(rng, pool.len())]
     }
 
@@ -121,28 +132,36 @@ impl Pools {
             let length = 1 + parts.map(|part| lengths[part.0 as usize]).sum::<u64>();
             // The formula is the only term that may be new.
             lengths.resize(self.script.terms.len(), length);
-            if formula.depth <= bounds.depth && length <= MOST_LENGTH && known.insert(formula.term) {
+            if formula.depth <= bounds.depth && length <= MOST_LENGTH && known.insert(formula.term)
+            {
                 self.constructed.push(formula);
             }
         }
     }
 }
 
-/// Whether a [`prepared`](super::prepared) seed would have fragments if the truth of all its formulas were known.
+/// Whether a [`prepared`](super::prepared) seed would have fragments if the truth of all its
+/// formulas were known.
 pub fn has_fragments(seed: &Script, bounds: Bounds) -> bool {
     !fragments(seed, bounds.depth, |_| Some(true)).is_empty()
 }
 
-fn fragments(seed: &Script, most_depth: u32, truth: impl Fn(TermId) -> Option<bool>) -> Vec<Formula> {
+fn fragments(
+    seed: &Script,
+    most_depth: u32,
+    truth: impl Fn(TermId) -> Option<bool>,
+) -> Vec<Formula> {
     let terms = &seed.terms;
     let mut used = vec![false; terms.len()];
     terms.mark_used(seed.assertions(), &mut used);
     let (depths, lengths, typed) = (depths(terms), lengths(terms), typed(terms));
     let formula = |index: usize| {
         let term = TermId(index as u32);
-        let fits = used[index] && terms.sort(term) == Sort::BOOL && typed[index] && terms.is_closed(term);
+        let fits =
+            used[index] && terms.sort(term) == Sort::BOOL && typed[index] && terms.is_closed(term);
         let (depth, length) = (depths[index], lengths[index]);
-        let holds = (fits && depth <= most_depth && length <= MOST_LENGTH).then(|| truth(term))??;
+        let holds =
+            (fits && depth <= most_depth && length <= MOST_LENGTH).then(|| truth(term))??;
         Some(Formula { term, holds, depth })
     };
     (0..terms.len()).filter_map(formula).collect()
@@ -154,19 +173,22 @@ pub fn depth(script: &Script) -> u32 {
     script.assertions().map(|root| depths[root.0 as usize]).max().unwrap_or(0)
 }
 
-/// How deep connectives nest in each term of the arena. What is not Boolean hides what is inside it.
+/// How deep connectives nest in each term of the arena. What is not Boolean hides what is inside
+/// it.
 fn depths(terms: &Terms) -> Vec<u32> {
     let mut depths: Vec<u32> = Vec::with_capacity(terms.len());
     for index in 0..terms.len() as u32 {
         let term = TermId(index);
-        let inside = terms.arguments(term).iter().filter(|&&argument| terms.sort(argument) == Sort::BOOL);
+        let inside =
+            terms.arguments(term).iter().filter(|&&argument| terms.sort(argument) == Sort::BOOL);
         let deepest = inside.map(|argument| depths[argument.0 as usize] + 1).max();
         depths.push(deepest.filter(|_| terms.sort(term) == Sort::BOOL).unwrap_or(0));
     }
     depths
 }
 
-/// The characters of the literals and variables in each term of the arena, and one for each other symbol; saturates.
+/// The characters of the literals and variables in each term of the arena, and one for each other
+/// symbol; saturates.
 fn lengths(terms: &Terms) -> Vec<u64> {
     let mut lengths: Vec<u64> = Vec::with_capacity(terms.len());
     for index in 0..terms.len() as u32 {
@@ -181,13 +203,16 @@ fn lengths(terms: &Terms) -> Vec<u64> {
     lengths
 }
 
-/// Which terms hold nothing that could not be typed, such as the name of a named term, which their copies would need.
+/// Which terms hold nothing that could not be typed, such as the name of a named term, which their
+/// copies would need.
 fn typed(terms: &Terms) -> Vec<bool> {
     let mut typed: Vec<bool> = Vec::with_capacity(terms.len());
     for index in 0..terms.len() as u32 {
         let term = TermId(index);
-        let known = terms.sort(term) != Sort::UNKNOWN && !matches!(terms.head(term), Head::Annotation(_));
-        typed.push(known && terms.arguments(term).iter().all(|argument| typed[argument.0 as usize]));
+        let known =
+            terms.sort(term) != Sort::UNKNOWN && !matches!(terms.head(term), Head::Annotation(_));
+        typed
+            .push(known && terms.arguments(term).iter().all(|argument| typed[argument.0 as usize]));
     }
     typed
 }

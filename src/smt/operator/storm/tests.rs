@@ -11,18 +11,21 @@ use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::term::{Head, Terms};
 use crate::support::random::rng_for;
 
-const SEED: &str = "(set-logic QF_UF)\n(set-info :status sat)\n(declare-fun p () Bool)\n(declare-fun q () Bool)\n\
-    (declare-fun unused () Bool)\n(assert (let ((r (and p (not q)))) (or r (! (=> q p) :named n))))\n\
-    (assert (forall ((x Bool)) (or x p)))\n(check-sat)\n(get-model)\n(exit)\n";
+const SEED: &str = "(set-logic QF_UF)\n(set-info :status sat)\n(declare-fun p () Bool)\n\
+                    (declare-fun q () Bool)\n(declare-fun unused () Bool)\n\
+                    (assert (let ((r (and p (not q)))) (or r (! (=> q p) :named n))))\n\
+                    (assert (forall ((x Bool)) (or x p)))\n(check-sat)\n(get-model)\n(exit)\n";
 
 fn seed() -> Script {
-    let script = parse(SEED, "seed", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a script");
+    let script =
+        parse(SEED, "seed", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a script");
     prepared(&script).expect("small lets")
 }
 
 /// Evaluates connectives with `p` true and `q` false; quantifiers stay open.
 fn truth(terms: &Terms, term: TermId) -> Option<bool> {
-    let values: Option<Vec<bool>> = terms.arguments(term).iter().map(|&argument| truth(terms, argument)).collect();
+    let values: Option<Vec<bool>> =
+        terms.arguments(term).iter().map(|&argument| truth(terms, argument)).collect();
     match terms.head(term) {
         Head::Constant(name) => Some(name.as_str() == "p"),
         Head::Operator(op) => {
@@ -42,20 +45,31 @@ fn truth(terms: &Terms, term: TermId) -> Option<bool> {
 fn pools(bounds: Bounds, seed_of_rng: u64) -> Pools {
     let script = seed();
     let terms = script.terms.clone();
-    Pools::of(script, bounds, |term| truth(&terms, term), &mut rng_for(seed_of_rng, 0, 0)).expect("fragments")
+    Pools::of(script, bounds, |term| truth(&terms, term), &mut rng_for(seed_of_rng, 0, 0))
+        .expect("fragments")
 }
 
 #[test]
 fn fragments_are_the_closed_boolean_subterms_whose_truth_is_known() {
     let pools = pools(Bounds::default(), 1);
     let terms = &pools.seed().terms;
-    assert_eq!(pools.initial().len(), 6, "p, q, not q, and, =>, or; not what is below or is a quantifier");
+    assert_eq!(
+        pools.initial().len(),
+        6,
+        "p, q, not q, and, =>, or; not what is below or is a quantifier"
+    );
     for formula in pools.initial() {
         assert_eq!(truth(terms, formula.term), Some(formula.holds));
     }
-    assert_eq!(pools.initial().iter().map(|formula| formula.depth).max(), Some(3), "or over and over not");
+    assert_eq!(
+        pools.initial().iter().map(|formula| formula.depth).max(),
+        Some(3),
+        "or over and over not"
+    );
     assert_eq!(pools.constructed().len(), constructed_for(6));
-    assert!(pools.constructed().iter().all(|formula| truth(terms, formula.term) == Some(formula.holds)));
+    assert!(
+        pools.constructed().iter().all(|formula| truth(terms, formula.term) == Some(formula.holds))
+    );
 }
 
 #[test]
@@ -69,8 +83,12 @@ fn every_instance_holds_and_keeps_its_bounds() {
         for assertion in assertions {
             assert_eq!(truth(&instance.terms, assertion), Some(true));
         }
-        let text = print(&instance, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
-        assert!(!text.contains("let") && !text.contains(":named") && !text.contains("unused"), "{text}");
+        let text =
+            print(&instance, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+        assert!(
+            !text.contains("let") && !text.contains(":named") && !text.contains("unused"),
+            "{text}"
+        );
         assert!(text.starts_with("(set-logic QF_UF)") && text.ends_with("(check-sat)\n"), "{text}");
         parse(&text, "instance", &ParseOptions { dialect: None }).expect("it sort-checks");
     }
@@ -110,14 +128,18 @@ fn pools_grow_with_the_seed_within_the_papers_ranges() {
     assert_eq!([1, 30, 50, 100, 9999].map(instances_for), [300, 300, 500, 1000, 1000]);
 }
 
-const STRINGS: &str = "(declare-sort A 0)\n(declare-fun a () String)\n(declare-fun x () Int)\n(declare-fun f (Int A) A)\n\
-    (declare-fun e () A)\n(declare-fun m () (Array Int String))\n(declare-fun v () (_ BitVec 70))\n(declare-fun r () Real)\n\
-    (assert (or (= x 0) (str.contains a \"needle\")))\n(assert (or (= x 1) (= (str.len a) x)))\n\
-    (assert (or (= (f x e) e) (= (select m x) a) (bvult v (_ bv5 70)) (< r 2.5)))\n(assert (> x 2))\n(check-sat)\n";
+const STRINGS: &str = "(declare-sort A 0)\n(declare-fun a () String)\n(declare-fun x () Int)\n\
+                       (declare-fun f (Int A) A)\n(declare-fun e () A)\n\
+                       (declare-fun m () (Array Int String))\n(declare-fun v () (_ BitVec 70))\n\
+                       (declare-fun r () Real)\n(assert (or (= x 0) (str.contains a \"needle\")))\n\
+                       (assert (or (= x 1) (= (str.len a) x)))\n\
+                       (assert (or (= (f x e) e) (= (select m x) a) (bvult v (_ bv5 70)) (< r \
+                       2.5)))\n(assert (> x 2))\n(check-sat)\n";
 
 #[test]
 fn assignments_give_every_symbol_a_value_of_its_sort() {
-    let script = parse(STRINGS, "seed", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a script");
+    let script = parse(STRINGS, "seed", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
+        .expect("a script");
     let assignments = Assignments::of(&script);
     for number in 0..200 {
         let drawn = assignments.draw(&mut rng_for(1, 0, number));
@@ -133,17 +155,26 @@ fn assignments_give_every_symbol_a_value_of_its_sort() {
 
 #[test]
 fn inclined_assignments_hold_where_random_ones_hardly_do() {
-    let script = parse(STRINGS, "seed", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a script");
+    let script = parse(STRINGS, "seed", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
+        .expect("a script");
     let assignments = Assignments::of(&script);
     let holding = |assignment: &Interpretation| {
         let mut evaluator = Evaluator::new(&script, assignment);
-        script.assertions().filter(|&assertion| evaluator.value(assertion) == Ok(Value::Bool(true))).count()
+        script
+            .assertions()
+            .filter(|&assertion| evaluator.value(assertion) == Ok(Value::Bool(true)))
+            .count()
     };
     let wholly = |count: usize| count == 4;
-    let models = (0..20).filter(|&number| wholly(holding(&assignments.inclined(true, &mut rng_for(2, 0, number)))));
-    let by_chance = (0..20).filter(|&number| wholly(holding(&assignments.draw(&mut rng_for(2, 0, number)))));
+    let models = (0..20)
+        .filter(|&number| wholly(holding(&assignments.inclined(true, &mut rng_for(2, 0, number)))));
+    let by_chance =
+        (0..20).filter(|&number| wholly(holding(&assignments.draw(&mut rng_for(2, 0, number)))));
     let (models, by_chance) = (models.count(), by_chance.count());
-    assert!(models > 10 && models > by_chance, "{models} of 20 satisfy the seed, {by_chance} by chance");
+    assert!(
+        models > 10 && models > by_chance,
+        "{models} of 20 satisfy the seed, {by_chance} by chance"
+    );
 }
 
 #[test]
@@ -155,7 +186,8 @@ fn long_literals_do_not_make_huge_instances() {
     };
     assert!(pools(300_000).is_none());
     let pools = pools(100_000).expect("a fragment");
-    let instance = pools.instance(Bounds { depth: 64, assertions: 8 }, false, &mut rng_for(1, 0, 1));
+    let instance =
+        pools.instance(Bounds { depth: 64, assertions: 8 }, false, &mut rng_for(1, 0, 1));
     let text = print(&instance, Dialect::SmtLib26, &PrintOptions::default()).expect("printable");
     assert!(text.len() < 250_000 * instance.assertions().count(), "{}", text.len());
 }

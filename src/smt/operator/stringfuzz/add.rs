@@ -10,8 +10,8 @@ use crate::support::random::FuzzRng;
 /// `stringbreak` adds to scripts of fewer commands only.
 const MOST_COMMANDS: usize = 20;
 
-/// A fresh assertion behind the others, over one variable of each sort: those of the script, or new ones where it has none
-/// any more.
+/// A fresh assertion behind the others, over one variable of each sort: those of the script, or new
+/// ones where it has none any more.
 #[derive(Clone, Copy, Debug)]
 pub struct Add;
 
@@ -20,7 +20,12 @@ impl Mutator for Add {
         "add"
     }
 
-    fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, context: &Context<'_>) -> MutationResult {
+    fn mutate(
+        &self,
+        script: &mut Script,
+        rng: &mut FuzzRng,
+        context: &Context<'_>,
+    ) -> MutationResult {
         if script.commands.len() >= MOST_COMMANDS {
             return MutationResult::Skipped;
         }

@@ -1,15 +1,18 @@
 //! `graft`: for each sort, a subtree and a leaf change places.
 
 use crate::smt::operator::Context;
-use crate::smt::operator::mutation::{MutationResult, Mutator, exchange, is_free_place, is_movable};
+use crate::smt::operator::mutation::{
+    MutationResult, Mutator, exchange, is_free_place, is_movable,
+};
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
 use crate::support::random::FuzzRng;
 
-/// Of each sort (strings, integers, truth values, languages) a random application and a random leaf change places. The
-/// leaf is outside the application, so that no term comes to be part of itself; `StringFuzz` does not see to that, and
-/// takes literals alone for leaves because it does not know the sorts of variables.
+/// Of each sort (strings, integers, truth values, languages) a random application and a random leaf
+/// change places. The leaf is outside the application, so that no term comes to be part of itself;
+/// `StringFuzz` does not see to that, and takes literals alone for leaves because it does not know
+/// the sorts of variables.
 #[derive(Clone, Copy, Debug)]
 pub struct Graft {
     /// Take strings out of `str.to_re` too, which is the leaf among languages otherwise.
@@ -39,10 +42,12 @@ impl Mutator for Graft {
     }
 }
 
-/// Whether a term is a literal, a variable, an operator without arguments, or the language of one string.
+/// Whether a term is a literal, a variable, an operator without arguments, or the language of one
+/// string.
 fn is_leaf(terms: &Terms, term: TermId) -> bool {
     let arguments = terms.arguments(term);
-    arguments.is_empty() || (is_string_language(terms.head(term)) && terms.arguments(arguments[0]).is_empty())
+    arguments.is_empty()
+        || (is_string_language(terms.head(term)) && terms.arguments(arguments[0]).is_empty())
 }
 
 /// Whether `str.to_re` stands at the head of a term.

@@ -8,8 +8,8 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{Head, LiteralKind, TermId, Terms};
 use crate::support::random::FuzzRng;
 
-/// Each numeral is multiplied, bounds of loops included, and each character of a string is repeated as often. Bounds of
-/// `re.range` stay single characters.
+/// Each numeral is multiplied, bounds of loops included, and each character of a string is repeated
+/// as often. Bounds of `re.range` stay single characters.
 #[derive(Clone, Copy, Debug)]
 pub struct Multiply {
     /// By what.
@@ -31,11 +31,14 @@ impl Mutator for Multiply {
             }
             Head::Literal(LiteralKind::String) if !self.fits(terms.text(term).len()) => term,
             Head::Literal(LiteralKind::String) => {
-                let repeated = |&character: &u32| std::iter::repeat_n(character, self.factor as usize);
+                let repeated =
+                    |&character: &u32| std::iter::repeat_n(character, self.factor as usize);
                 let text: Vec<u32> = terms.text(term).iter().flat_map(repeated).collect();
                 terms.string(&text)
             }
-            Head::Operator(_) if terms.sort(term) == Sort::REGLAN => self.multiply_loop(terms, term),
+            Head::Operator(_) if terms.sort(term) == Sort::REGLAN => {
+                self.multiply_loop(terms, term)
+            }
             _ => term,
         })
     }
@@ -47,10 +50,15 @@ impl Multiply {
         length.saturating_mul(self.factor as usize) <= self.most as usize
     }
 
-    /// The term with its indices multiplied: those of the operators that give languages are numbers of repetitions.
+    /// The term with its indices multiplied: those of the operators that give languages are numbers
+    /// of repetitions.
     fn multiply_loop(self, terms: &mut Terms, term: TermId) -> TermId {
-        let product = |index: &u32| index.checked_mul(self.factor).filter(|product| *product <= self.most);
-        match (terms.head(term), terms.indices(term).iter().map(product).collect::<Option<Vec<u32>>>()) {
+        let product =
+            |index: &u32| index.checked_mul(self.factor).filter(|product| *product <= self.most);
+        match (
+            terms.head(term),
+            terms.indices(term).iter().map(product).collect::<Option<Vec<u32>>>(),
+        ) {
             (Head::Operator(op), Some(indices)) if !indices.is_empty() => {
                 let (arguments, sort) = (terms.arguments(term).to_vec(), terms.sort(term));
                 terms.apply_indexed(op, &indices, &arguments, sort)

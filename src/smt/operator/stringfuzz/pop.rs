@@ -5,7 +5,8 @@ use crate::smt::operator::{Context, declarations};
 use crate::smt::smtlib::script::Script;
 use crate::support::random::FuzzRng;
 
-/// The last assertion goes. One stays, unlike in `stringbreak`, because a script without assertions asks nothing.
+/// The last assertion goes. One stays, unlike in `stringbreak`, because a script without assertions
+/// asks nothing.
 #[derive(Clone, Copy, Debug)]
 pub struct Pop;
 

@@ -7,7 +7,8 @@ use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::{Head, LiteralKind};
 use crate::support::random::FuzzRng;
 
-/// Each string literal is reversed, and so are the operands of each concatenation of strings or languages.
+/// Each string literal is reversed, and so are the operands of each concatenation of strings or
+/// languages.
 #[derive(Clone, Copy, Debug)]
 pub struct Reverse;
 

@@ -8,8 +8,9 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{Head, TermId, Terms};
 use crate::support::random::FuzzRng;
 
-/// A tree rotation, of operators whose arguments all have one sort: in `(f a (g b c))` the arguments go round one
-/// place, to `(f b (g c a))`; in `(f (g b c) a)` likewise, to `(f (g c a) b)`.
+/// A tree rotation, of operators whose arguments all have one sort: in `(f a (g b c))` the
+/// arguments go round one place, to `(f b (g c a))`; in `(f (g b c) a)` likewise, to
+/// `(f (g c a) b)`.
 #[derive(Clone, Copy, Debug)]
 pub struct Rotate;
 
@@ -38,8 +39,8 @@ fn uniform_sort(terms: &Terms, term: TermId) -> Option<Sort> {
     uniform.then_some(sort)
 }
 
-/// Each argument of the term that is uniform too exchanges arguments with the term: its first for the term's last (for
-/// the term's first, if the argument is the last).
+/// Each argument of the term that is uniform too exchanges arguments with the term: its first for
+/// the term's last (for the term's first, if the argument is the last).
 fn rotated(terms: &mut Terms, term: TermId, sort: Sort) -> TermId {
     let mut arguments = terms.arguments(term).to_vec();
     let last = arguments.len() - 1;

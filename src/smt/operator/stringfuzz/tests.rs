@@ -15,15 +15,17 @@ use crate::support::random::rng_for;
 /// A script over an integer `n`, a truth value `p` and strings `s` and `t`.
 fn asserting(assertion: &str) -> Script {
     let text = format!(
-        "(set-logic QF_S)\n(declare-fun n () Int)\n(declare-fun p () Bool)\n(declare-fun s () String)\n\
-         (declare-fun t () String)\n(assert {assertion})\n(check-sat)\n"
+        "(set-logic QF_S)\n(declare-fun n () Int)\n(declare-fun p () Bool)\n\
+         (declare-fun s () String)\n(declare-fun t () String)\n(assert {assertion})\n(check-sat)\n"
     );
-    parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib25) }).expect("a well-sorted script")
+    parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib25) })
+        .expect("a well-sorted script")
 }
 
 /// The text of the last assertion, without `(assert ` and its parenthesis.
 fn assertion(script: &Script) -> String {
-    let text = print(script, Dialect::SmtLib25, &PrintOptions::default()).expect("the dialect spells it");
+    let text =
+        print(script, Dialect::SmtLib25, &PrintOptions::default()).expect("the dialect spells it");
     let line = text.lines().rev().find_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')'));
     line.expect("an assertion").to_owned()
 }
@@ -71,8 +73,7 @@ fn strings_and_concatenations_are_reversed() {
 #[test]
 fn numerals_and_strings_are_multiplied() {
     let before = r#"(and (= n 12 0 99999999999999999999) (= s "abc") (str.in.re t (re.loop (re.range "a" "b") 1 3)))"#;
-    let after =
-        r#"(and (= n 36 0 299999999999999999997) (= s "aaabbbccc") (str.in.re t (re.loop (re.range "a" "b") 3 9)))"#;
+    let after = r#"(and (= n 36 0 299999999999999999997) (= s "aaabbbccc") (str.in.re t (re.loop (re.range "a" "b") 3 9)))"#;
     assert_eq!(transformed(&Multiply { factor: 3, most: u32::MAX }, before, 0), after);
     assert_eq!(transformed(&Multiply { factor: 1, most: u32::MAX }, before, 0), before);
     let nothing = r#"(and (= n 0 0 0) (= s "") (str.in.re t (re.loop (re.range "a" "b") 0 0)))"#;
@@ -82,8 +83,14 @@ fn numerals_and_strings_are_multiplied() {
 #[test]
 fn arguments_go_round() {
     let cases = [
-        (r#"(= t (str.++ s (str.replace t "b" "c")))"#, r#"(= t (str.++ t (str.replace "b" "c" s)))"#),
-        (r#"(= t (str.++ (str.replace t "b" "c") s))"#, r#"(= t (str.++ (str.replace "b" "c" s) t))"#),
+        (
+            r#"(= t (str.++ s (str.replace t "b" "c")))"#,
+            r#"(= t (str.++ t (str.replace "b" "c" s)))"#,
+        ),
+        (
+            r#"(= t (str.++ (str.replace t "b" "c") s))"#,
+            r#"(= t (str.++ (str.replace "b" "c" s) t))"#,
+        ),
         (
             r#"(str.in.re s (re.union (re.* re.allchar) (re.range "a" "b")))"#,
             r#"(str.in.re s (re.union (re.* (re.range "a" "b")) re.allchar))"#,
@@ -106,9 +113,15 @@ fn literals_and_operators_become_similar_ones() {
     assert_eq!(found.len(), 10, "{found:?}");
     assert!(found.contains("(= (str.len s) 0)") && found.contains("(= (str.to.int s) 4)"));
     assert!(reachable(&Fuzz { re_range: false }, "(= n 0)").iter().eq(["(= n 0)"]));
-    let found = reachable(&Fuzz { re_range: false }, r#"(str.in.re s (re.loop (re.* (re.range "a" "b")) 1 2))"#);
+    let found = reachable(
+        &Fuzz { re_range: false },
+        r#"(str.in.re s (re.loop (re.* (re.range "a" "b")) 1 2))"#,
+    );
     assert!(found.iter().all(|each| each.contains(r#"(re.range "a" "b")"#)), "{found:?}");
-    assert!(found.iter().any(|each| each.contains("(re.+ ") && each.ends_with(" 0 4))")), "{found:?}");
+    assert!(
+        found.iter().any(|each| each.contains("(re.+ ") && each.ends_with(" 0 4))")),
+        "{found:?}"
+    );
     let found = reachable(&Fuzz { re_range: true }, r#"(str.in.re s (re.range "a" "b"))"#);
     assert!(found.len() > 100);
 }
@@ -128,7 +141,10 @@ fn a_subtree_and_a_leaf_change_places() {
     assert!(found.contains("(and (< n (str.len s)) p)"), "{found:?}");
     let languages = r#"(str.in.re s (re.++ (re.* re.allchar) (str.to.re "a")))"#;
     let found = reachable(&Graft { str_to_re: false }, languages);
-    assert!(found.contains(r#"(str.in.re s (re.++ (str.to.re "a") (re.* re.allchar)))"#), "{found:?}");
+    assert!(
+        found.contains(r#"(str.in.re s (re.++ (str.to.re "a") (re.* re.allchar)))"#),
+        "{found:?}"
+    );
 }
 
 #[test]
@@ -142,14 +158,17 @@ fn strings_stay_languages_unless_they_are_let_out() {
 #[test]
 fn a_tree_without_another_leaf_is_not_grafted() {
     let mut script = asserting("(str.prefixof s s)");
-    let result = with_context(|context| Graft { str_to_re: true }.mutate(&mut script, &mut rng_for(1, 0, 0), context));
+    let result = with_context(|context| {
+        Graft { str_to_re: true }.mutate(&mut script, &mut rng_for(1, 0, 0), context)
+    });
     assert_eq!(result, MutationResult::Skipped);
 }
 
 /// The characters of all string literals of an assertion, in order.
 fn characters(text: &str) -> Vec<u32> {
     let script = asserting(text).compacted();
-    let is_string = |&index: &u32| script.terms.head(TermId(index)) == Head::Literal(LiteralKind::String);
+    let is_string =
+        |&index: &u32| script.terms.head(TermId(index)) == Head::Literal(LiteralKind::String);
     (0..script.terms.len() as u32)
         .filter(is_string)
         .flat_map(|index| script.terms.text(TermId(index)).to_vec())
@@ -164,11 +183,18 @@ fn unprintable_characters_stand_each_for_one() {
         let after = characters(&transformed(&Unprintable, &before, slot));
         let before = characters(&before);
         assert_eq!(after.len(), before.len());
-        let pairs: std::collections::BTreeSet<(u32, u32)> = before.iter().copied().zip(after.iter().copied()).collect();
-        let distinct = |side: fn(&(u32, u32)) -> u32| pairs.iter().map(side).collect::<std::collections::BTreeSet<_>>();
+        let pairs: std::collections::BTreeSet<(u32, u32)> =
+            before.iter().copied().zip(after.iter().copied()).collect();
+        let distinct = |side: fn(&(u32, u32)) -> u32| {
+            pairs.iter().map(side).collect::<std::collections::BTreeSet<_>>()
+        };
         assert_eq!(distinct(|pair| pair.0).len(), pairs.len());
         assert_eq!(distinct(|pair| pair.1).len(), pairs.len());
-        assert!(pairs.iter().all(|&(_, each)| !(0x20..=0x7E).contains(&each) && ![0, 9, 10].contains(&each)));
+        assert!(
+            pairs
+                .iter()
+                .all(|&(_, each)| !(0x20..=0x7E).contains(&each) && ![0, 9, 10].contains(&each))
+        );
         assert!(pairs.contains(&(0xFF, 0xFF)));
     }
     let few = characters(&transformed(&Unprintable, r#"(= s "abc")"#, 0));
@@ -195,7 +221,11 @@ fn bounds_of_ranges_stay_characters_in_order() {
 
 #[test]
 fn a_literal_is_translated_alike_everywhere() {
-    let after = transformed(&Translate { integers: false, re_range: false }, r#"(= "ab1" (str.++ s "ba2"))"#, 3);
+    let after = transformed(
+        &Translate { integers: false, re_range: false },
+        r#"(= "ab1" (str.++ s "ba2"))"#,
+        3,
+    );
     let characters = characters(&after);
     assert_eq!((characters[0], characters[1]), (characters[4], characters[3]));
     assert_eq!((characters[2], characters[5]), (u32::from('1'), u32::from('2')));

@@ -8,7 +8,8 @@ use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::{Head, LiteralKind};
 use crate::support::random::{FuzzRng, choose_front};
 
-/// Printable characters and white space are exchanged for one another, in all string literals alike; others stay.
+/// Printable characters and white space are exchanged for one another, in all string literals
+/// alike; others stay.
 #[derive(Clone, Copy, Debug)]
 pub struct Translate {
     /// Exchange digits too. Without them strings stay numbers, if they are.
@@ -25,7 +26,8 @@ impl Mutator for Translate {
     fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, _: &Context<'_>) -> MutationResult {
         let permutation = self.permutation(rng);
         let mut result = MutationResult::Skipped;
-        let translated = |character: u32| permutation.get(character as usize).copied().unwrap_or(character);
+        let translated =
+            |character: u32| permutation.get(character as usize).copied().unwrap_or(character);
         change_everywhere(script, |terms, term| match terms.head(term) {
             Head::Literal(LiteralKind::String) => {
                 // What stayed by chance may change the next time.
@@ -47,7 +49,8 @@ impl Translate {
     /// For each character below 128, the one that takes its place.
     fn permutation(self, rng: &mut FuzzRng) -> Vec<u32> {
         let is_digit = |character: &u32| (u32::from(b'0')..=u32::from(b'9')).contains(character);
-        let characters: Vec<u32> = text_characters().filter(|each| self.integers || !is_digit(each)).collect();
+        let characters: Vec<u32> =
+            text_characters().filter(|each| self.integers || !is_digit(each)).collect();
         let mut shuffled = characters.clone();
         choose_front(rng, &mut shuffled, characters.len());
         let mut permutation: Vec<u32> = (0..128).collect();
@@ -70,7 +73,8 @@ mod tests {
             let mut sorted = permutation.clone();
             sorted.sort_unstable();
             assert_eq!(sorted, (0..128).collect::<Vec<u32>>());
-            let digits_stay = (b'0'..=b'9').all(|digit| permutation[usize::from(digit)] == u32::from(digit));
+            let digits_stay =
+                (b'0'..=b'9').all(|digit| permutation[usize::from(digit)] == u32::from(digit));
             assert_eq!(digits_stay, !integers);
         }
     }

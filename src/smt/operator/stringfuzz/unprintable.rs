@@ -10,14 +10,14 @@ use crate::support::random::{FuzzRng, choose_front};
 
 /// The control characters that stand for others: all but NUL, tab and line feed.
 const CONTROLS: [u32; 29] = [
-    0x01, 0x02, 0x03, 0x04, 0x05, 0x06, 0x07, 0x08, 0x0B, 0x0C, 0x0D, 0x0E, 0x0F, 0x10, 0x11, 0x12, 0x13, 0x14, 0x15,
-    0x16, 0x17, 0x18, 0x19, 0x1A, 0x1B, 0x1C, 0x1D, 0x1E, 0x1F,
+    0x01, 0x02, 0x03, 0x04, 0x05, 0x06, 0x07, 0x08, 0x0B, 0x0C, 0x0D, 0x0E, 0x0F, 0x10, 0x11, 0x12,
+    0x13, 0x14, 0x15, 0x16, 0x17, 0x18, 0x19, 0x1A, 0x1B, 0x1C, 0x1D, 0x1E, 0x1F,
 ];
 
-/// Each character of a string literal that can be printed, and white space, is replaced by another that cannot: a
-/// control character, or a byte beyond ASCII where there are more characters than those. Different ones stay different
-/// (in `StringFuzz` they may become one), so that equal strings are those that were. Bounds of `re.range` are replaced
-/// and put in order.
+/// Each character of a string literal that can be printed, and white space, is replaced by another
+/// that cannot: a control character, or a byte beyond ASCII where there are more characters than
+/// those. Different ones stay different (in `StringFuzz` they may become one), so that equal
+/// strings are those that were. Bounds of `re.range` are replaced and put in order.
 #[derive(Clone, Copy, Debug)]
 pub struct Unprintable;
 
@@ -40,7 +40,8 @@ impl Mutator for Unprintable {
     }
 }
 
-/// For each character below 128, what stands for it: another only if it occurs in a literal of the script.
+/// For each character below 128, what stands for it: another only if it occurs in a literal of the
+/// script.
 fn character_map(script: &Script, rng: &mut FuzzRng) -> Vec<u32> {
     let mut occurs = [false; 256];
     for index in 0..script.terms.len() as u32 {
@@ -59,7 +60,8 @@ fn character_map(script: &Script, rng: &mut FuzzRng) -> Vec<u32> {
     choose_front(rng, &mut controls, some);
     choose_front(rng, &mut beyond, more);
     // What stays in the script must not come to stand for something else.
-    let mut targets = controls.into_iter().chain(beyond).filter(|&each| is_text(each) || !occurs[each as usize]);
+    let mut targets =
+        controls.into_iter().chain(beyond).filter(|&each| is_text(each) || !occurs[each as usize]);
     let mut map: Vec<u32> = (0..128).collect();
     for character in text_characters().filter(|&each| occurs[each as usize]) {
         map[character as usize] = targets.next().unwrap_or(character);

@@ -1,7 +1,8 @@
-//! A walk over every occurrence of every subterm: equal terms at two places may become two different ones.
+//! A walk over every occurrence of every subterm: equal terms at two places may become two
+//! different ones.
 //!
-//! It takes as long as printing the script. Literals that an operator demands as arguments (the bounds of `re.range`)
-//! are part of the operator.
+//! It takes as long as printing the script. Literals that an operator demands as arguments (the
+//! bounds of `re.range`) are part of the operator.
 
 use crate::smt::operator::mutation::{MutationResult, takes_literals};
 use crate::smt::operator::seed::change_terms;
@@ -14,8 +15,8 @@ enum Step {
     Leave(TermId),
 }
 
-/// Replaces each occurrence of each subterm by what `change` makes of it, arguments before their terms. What it gives
-/// must have the sort of what it was given. Skipped if nothing changed.
+/// Replaces each occurrence of each subterm by what `change` makes of it, arguments before their
+/// terms. What it gives must have the sort of what it was given. Skipped if nothing changed.
 pub(super) fn change_everywhere(
     script: &mut Script,
     mut change: impl FnMut(&mut Terms, TermId) -> TermId,
@@ -31,7 +32,11 @@ pub(super) fn change_everywhere(
     result
 }
 
-fn changed(terms: &mut Terms, root: TermId, change: &mut impl FnMut(&mut Terms, TermId) -> TermId) -> TermId {
+fn changed(
+    terms: &mut Terms,
+    root: TermId,
+    change: &mut impl FnMut(&mut Terms, TermId) -> TermId,
+) -> TermId {
     let mut steps = vec![Step::Enter(root)];
     // The results of the subterms that were left and whose terms are not yet.
     let mut results: Vec<TermId> = Vec::new();
@@ -40,12 +45,15 @@ fn changed(terms: &mut Terms, root: TermId, change: &mut impl FnMut(&mut Terms, 
             Step::Enter(term) if is_whole(terms, term) => results.push(change(terms, term)),
             Step::Enter(term) => {
                 steps.push(Step::Leave(term));
-                steps.extend(terms.arguments(term).iter().rev().map(|&argument| Step::Enter(argument)));
+                steps.extend(
+                    terms.arguments(term).iter().rev().map(|&argument| Step::Enter(argument)),
+                );
             }
             Step::Leave(term) => {
                 let first = results.len() - terms.arguments(term).len();
                 let same = results[first..] == *terms.arguments(term);
-                let rebuilt = if same { term } else { terms.with_arguments(term, &results[first..]) };
+                let rebuilt =
+                    if same { term } else { terms.with_arguments(term, &results[first..]) };
                 results.truncate(first);
                 results.push(change(terms, rebuilt));
             }
@@ -56,12 +64,19 @@ fn changed(terms: &mut Terms, root: TermId, change: &mut impl FnMut(&mut Terms, 
 
 /// Whether a term is changed without its arguments being changed before.
 fn is_whole(terms: &Terms, term: TermId) -> bool {
-    terms.arguments(term).is_empty() || matches!(terms.head(term), Head::Operator(op) if takes_literals(op))
+    terms.arguments(term).is_empty()
+        || matches!(terms.head(term), Head::Operator(op) if takes_literals(op))
 }
 
-/// The term with its literal arguments of one character (the bounds of `re.range`) mapped, and put in order.
-pub(super) fn with_bounds(terms: &mut Terms, term: TermId, mut map: impl FnMut(u32) -> u32) -> TermId {
-    let bounds: Vec<u32> = terms.arguments(term).iter().flat_map(|&bound| terms.text(bound)).copied().collect();
+/// The term with its literal arguments of one character (the bounds of `re.range`) mapped, and put
+/// in order.
+pub(super) fn with_bounds(
+    terms: &mut Terms,
+    term: TermId,
+    mut map: impl FnMut(u32) -> u32,
+) -> TermId {
+    let bounds: Vec<u32> =
+        terms.arguments(term).iter().flat_map(|&bound| terms.text(bound)).copied().collect();
     if bounds.len() != terms.arguments(term).len() {
         // No range, and so the empty language: what some solvers read, and most reject.
         return term;

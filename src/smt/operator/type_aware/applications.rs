@@ -1,4 +1,5 @@
-//! What makes a term of a sort: the operators of the table at the sorts of a seed, and the seed's own functions.
+//! What makes a term of a sort: the operators of the table at the sorts of a seed, and the seed's
+//! own functions.
 
 use std::rc::Rc;
 
@@ -21,7 +22,8 @@ pub(super) struct Application {
     pub(super) indices: Vec<Vec<u32>>,
     /// The sorts of the arguments, in the number in which the signature is written.
     pub(super) parameters: Vec<Sort>,
-    /// The sort of a further argument, where the operator takes any number of them to the same result.
+    /// The sort of a further argument, where the operator takes any number of them to the same
+    /// result.
     pub(super) further: Option<Sort>,
 }
 
@@ -38,8 +40,8 @@ pub(super) struct Applications<'a> {
 }
 
 impl<'a> Applications<'a> {
-    /// Those of a seed, with its functions: declared ones, and whatever is applied in the assertions (constructors,
-    /// selectors and testers of datatypes among them).
+    /// Those of a seed, with its functions: declared ones, and whatever is applied in the
+    /// assertions (constructors, selectors and testers of datatypes among them).
     pub(super) fn of(script: &Script, only: Option<&'a OperatorSet>) -> Self {
         let mut functions: Vec<(Application, Sort)> = Vec::new();
         let mut add = |head: Head, parameters: Vec<Sort>, sort: Sort| {
@@ -48,30 +50,51 @@ impl<'a> Applications<'a> {
             };
             let is_sorted = sort != Sort::UNKNOWN && !parameters.contains(&Sort::UNKNOWN);
             if is_sorted && !parameters.is_empty() && !functions.iter().any(known) {
-                functions.push((Application { head, indices: vec![Vec::new()], parameters, further: None }, sort));
+                functions.push((
+                    Application { head, indices: vec![Vec::new()], parameters, further: None },
+                    sort,
+                ));
             }
         };
         for command in &script.commands {
             match command {
-                Command::Declare(each) => add(Head::Function(each.name), each.parameters.clone(), each.sort),
+                Command::Declare(each) => {
+                    add(Head::Function(each.name), each.parameters.clone(), each.sort)
+                }
                 Command::Define(each) => {
-                    add(Head::Function(each.name), each.parameters.iter().map(|it| it.1).collect(), each.sort);
+                    add(
+                        Head::Function(each.name),
+                        each.parameters.iter().map(|it| it.1).collect(),
+                        each.sort,
+                    );
                 }
                 _ => {}
             }
         }
         for term in script.terms.subterms(script.assertions()) {
             let parts = script.terms.parts(term);
-            if matches!(parts.head, Head::Function(_) | Head::Verbatim(_)) && takes_any_term(parts.head) {
-                add(parts.head, parts.arguments.iter().map(|&it| script.terms.sort(it)).collect(), parts.sort);
+            if matches!(parts.head, Head::Function(_) | Head::Verbatim(_))
+                && takes_any_term(parts.head)
+            {
+                add(
+                    parts.head,
+                    parts.arguments.iter().map(|&it| script.terms.sort(it)).collect(),
+                    parts.sort,
+                );
             }
         }
         Applications { only, functions, of_sort: FxHashMap::default() }
     }
 
-    /// The ways to make a term of `sort` from expressions of the seed with what `fragment` admits. An operator of which
-    /// some argument's sort no expression has is none: drawing it could only fail.
-    pub(super) fn making(&mut self, sort: Sort, expressions: &Expressions, fragment: &Fragment) -> Ways {
+    /// The ways to make a term of `sort` from expressions of the seed with what `fragment` admits.
+    /// An operator of which some argument's sort no expression has is none: drawing it could only
+    /// fail.
+    pub(super) fn making(
+        &mut self,
+        sort: Sort,
+        expressions: &Expressions,
+        fragment: &Fragment,
+    ) -> Ways {
         if let Some(known) = self.of_sort.get(&sort) {
             return known.clone();
         }
@@ -88,15 +111,25 @@ impl<'a> Applications<'a> {
         for instance in table().instances(sort, expressions.sorts()) {
             // Values are no replacements: the paper's operators take arguments.
             let is_wanted = self.only.is_none_or(|only| only.contains(instance.op));
-            let is_admitted = is_wanted && !instance.parameters.is_empty() && fragment.operators.contains(instance.op);
+            let is_admitted = is_wanted
+                && !instance.parameters.is_empty()
+                && fragment.operators.contains(instance.op);
             if is_admitted && !is_read_as_another(instance.op, &instance.parameters) {
                 let further = instance.further();
                 let head = Head::Operator(instance.op);
-                add(Application { head, indices: instance.indices, parameters: instance.parameters, further });
+                add(Application {
+                    head,
+                    indices: instance.indices,
+                    parameters: instance.parameters,
+                    further,
+                });
             }
         }
         if fragment.functions && self.only.is_none() {
-            self.functions.iter().filter(|(_, result)| *result == sort).for_each(|(each, _)| add(each.clone()));
+            self.functions
+                .iter()
+                .filter(|(_, result)| *result == sort)
+                .for_each(|(each, _)| add(each.clone()));
         }
         let ways: Ways = ways.into();
         self.of_sort.insert(sort, ways.clone());
@@ -104,13 +137,14 @@ impl<'a> Applications<'a> {
     }
 }
 
-/// Whether the parser takes `op` at these sorts for another operator of the same name. A curried function fits both
-/// signatures of `@`, and a mutant must be read again as what it is.
+/// Whether the parser takes `op` at these sorts for another operator of the same name. A curried
+/// function fits both signatures of `@`, and a mutant must be read again as what it is.
 fn is_read_as_another(op: Op, parameters: &[Sort]) -> bool {
     table().resolve(op.name(), &[], parameters).is_ok_and(|(read, _)| read != op)
 }
 
-/// Whether any term of the sort may be an argument. Not so for constant arrays, whose element must be a value.
+/// Whether any term of the sort may be an argument. Not so for constant arrays, whose element must
+/// be a value.
 pub(super) fn takes_any_term(head: Head) -> bool {
     !matches!(head, Head::Verbatim(name) if name.as_str().starts_with("(as const"))
 }
@@ -125,12 +159,16 @@ mod tests {
         let text = "(declare-const f (-> Int Int Int)) (assert (= (@ f 0) (@ f 1)))";
         let script = parse(text, "test", &ParseOptions { dialect: None }).expect("a script");
         let terms = &script.terms;
-        let applied = terms.parts(terms.parts(script.assertions().next().expect("an assertion")).arguments[0]);
+        let applied = terms
+            .parts(terms.parts(script.assertions().next().expect("an assertion")).arguments[0]);
         let sorts: Vec<Sort> = applied.arguments.iter().map(|&it| terms.sort(it)).collect();
         let mut fitting = table().instances(applied.sort, &[sorts[0], sorts[1], applied.sort]);
         fitting.retain(|each| each.op.name() == "@" && each.parameters == sorts);
         assert_eq!(fitting.len(), 2);
         fitting.retain(|each| !is_read_as_another(each.op, &each.parameters));
-        assert_eq!(fitting.iter().map(|each| Head::Operator(each.op)).collect::<Vec<_>>(), [applied.head]);
+        assert_eq!(
+            fitting.iter().map(|each| Head::Operator(each.op)).collect::<Vec<_>>(),
+            [applied.head]
+        );
     }
 }

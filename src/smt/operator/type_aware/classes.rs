@@ -1,8 +1,8 @@
 //! Which operators may stand for one another, as a user writes it for OpFuzz: one rule a line.
 //!
-//! `a,b,c` says that each may stand for each, `a,b :arity 2` that they may with two arguments alone (`:arity 2+`: two or
-//! more), `a -> b` that `b` may stand for `a` and not the reverse. A semicolon begins a comment. That the arguments' sorts
-//! fit is made sure of anyway.
+//! `a,b,c` says that each may stand for each, `a,b :arity 2` that they may with two arguments alone
+//! (`:arity 2+`: two or more), `a -> b` that `b` may stand for `a` and not the reverse. A semicolon
+//! begins a comment. That the arguments' sorts fit is made sure of anyway.
 
 use std::collections::BTreeMap;
 
@@ -98,7 +98,9 @@ impl Classes {
     pub fn allows(&self, from: Head, to: Head, arguments: usize) -> bool {
         let (Some(from), Some(to)) = (spelled(from), spelled(to)) else { return false };
         let rules = self.allowed.get(&from).map_or(&[][..], Vec::as_slice);
-        rules.iter().any(|&(other, arity)| other == to && (arity.least..=arity.most).contains(&arguments))
+        rules
+            .iter()
+            .any(|&(other, arity)| other == to && (arity.least..=arity.most).contains(&arguments))
     }
 }
 
@@ -128,9 +130,12 @@ fn name(text: &str, start: usize) -> Result<Symbol, (usize, String)> {
 
 /// `arity N` or `arity N+`.
 fn arity(attribute: &str, start: usize) -> Result<Arity, (usize, String)> {
-    let wrong = || (start, format!("expected :arity N or :arity N+, found \":{}\"", attribute.trim()));
-    let number =
-        attribute.strip_prefix("arity").filter(|rest| rest.starts_with(char::is_whitespace)).ok_or_else(wrong)?;
+    let wrong =
+        || (start, format!("expected :arity N or :arity N+, found \":{}\"", attribute.trim()));
+    let number = attribute
+        .strip_prefix("arity")
+        .filter(|rest| rest.starts_with(char::is_whitespace))
+        .ok_or_else(wrong)?;
     let number = number.trim();
     let (digits, is_open) = match number.strip_suffix('+') {
         Some(digits) => (digits, true),
@@ -151,10 +156,14 @@ mod tests {
     #[test]
     fn classes_hold_both_ways_and_arrows_one_way() {
         let classes =
-            Classes::read("; comparisons\n<=,<,>= ; no >\n= -> distinct\nforall,exists\n", "rules").expect("rules");
+            Classes::read("; comparisons\n<=,<,>= ; no >\n= -> distinct\nforall,exists\n", "rules")
+                .expect("rules");
         assert!(classes.allows(op("<="), op(">="), 2) && classes.allows(op(">="), op("<="), 2));
         assert!(!classes.allows(op("<="), op(">"), 2));
-        assert!(classes.allows(op("="), op("distinct"), 3) && !classes.allows(op("distinct"), op("="), 3));
+        assert!(
+            classes.allows(op("="), op("distinct"), 3)
+                && !classes.allows(op("distinct"), op("="), 3)
+        );
         assert!(classes.allows(Head::Forall, Head::Exists, 1));
     }
 
@@ -174,9 +183,15 @@ mod tests {
     #[test]
     fn errors_say_where_they_are() {
         let wrong = |text: &str| Classes::read(text, "rules").expect_err("no rules").to_string();
-        assert_eq!(wrong("\nand,nand"), "rules:2:5: \"nand\" is not an operator of a loaded theory");
+        assert_eq!(
+            wrong("\nand,nand"),
+            "rules:2:5: \"nand\" is not an operator of a loaded theory"
+        );
         assert_eq!(wrong("and"), "rules:1:1: a class has two operators or more: a,b");
         assert_eq!(wrong("and ->"), "rules:1:7: expected an operator");
-        assert_eq!(wrong("and,or :arty 2"), "rules:1:8: expected :arity N or :arity N+, found \":arty 2\"");
+        assert_eq!(
+            wrong("and,or :arty 2"),
+            "rules:1:8: expected :arity N or :arity N+, found \":arty 2\""
+        );
     }
 }

@@ -9,11 +9,13 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{TermId, Terms};
 use crate::support::random::{FuzzRng, below};
 
-/// The unique expressions of a seed's assertions (`GetTypedExpressions` and `GetUniqueExpressions` of Algorithms 1 and
-/// 2). Terms stay valid in the arena that they were collected from, however it grows.
+/// The unique expressions of a seed's assertions (`GetTypedExpressions` and `GetUniqueExpressions`
+/// of Algorithms 1 and 2). Terms stay valid in the arena that they were collected from, however it
+/// grows.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Expressions {
-    /// In the order in which the sorts first occur, so that nothing depends on how sorts are numbered.
+    /// In the order in which the sorts first occur, so that nothing depends on how sorts are
+    /// numbered.
     sorts: Vec<Sort>,
     of_sort: FxHashMap<Sort, Typed>,
 }
@@ -66,8 +68,15 @@ impl Expressions {
         self.of_sort.contains_key(&sort)
     }
 
-    /// The expressions of `sort` that are locally compatible with a place (Definition 2) and are not `expr`.
-    pub(super) fn choices(&self, sort: Sort, terms: &Terms, scope: &Scope, expr: Option<TermId>) -> Vec<TermId> {
+    /// The expressions of `sort` that are locally compatible with a place (Definition 2) and are
+    /// not `expr`.
+    pub(super) fn choices(
+        &self,
+        sort: Sort,
+        terms: &Terms,
+        scope: &Scope,
+        expr: Option<TermId>,
+    ) -> Vec<TermId> {
         let Some(typed) = self.of_sort.get(&sort) else { return Vec::new() };
         let open = typed.open.iter().filter(|&&each| scope.admits(terms, each));
         typed.closed.iter().chain(open).copied().filter(|&each| Some(each) != expr).collect()
@@ -83,10 +92,19 @@ impl Expressions {
         rng: &mut FuzzRng,
     ) -> Option<TermId> {
         let typed = self.of_sort.get(&sort)?;
-        let open = if scope.is_empty() { 0 } else { typed.open.iter().filter(|&&it| scope.admits(terms, it)).count() };
+        let open = if scope.is_empty() {
+            0
+        } else {
+            typed.open.iter().filter(|&&it| scope.admits(terms, it)).count()
+        };
         let nth = |place: usize| match typed.closed.get(place) {
             Some(&closed) => Some(closed),
-            None => typed.open.iter().copied().filter(|&it| scope.admits(terms, it)).nth(place - typed.closed.len()),
+            None => typed
+                .open
+                .iter()
+                .copied()
+                .filter(|&it| scope.admits(terms, it))
+                .nth(place - typed.closed.len()),
         };
         match typed.closed.len() + open {
             0 => None,

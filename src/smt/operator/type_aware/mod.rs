@@ -32,12 +32,13 @@ use crate::support::random::{FuzzRng, chance, pick};
 /// How one step changes a script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Way {
-    /// An expression gives way to an operator over expressions of the seed: TypeFuzz, the productions `P_gen` of
-    /// Definition 1.
+    /// An expression gives way to an operator over expressions of the seed: TypeFuzz, the
+    /// productions `P_gen` of Definition 1.
     Typefuzz,
     /// An operator gives way to another one over the same arguments: OpFuzz.
     Opfuzz,
-    /// An expression gives way to another one of the seed: FuzzChick's mutator, the productions `P_expr`.
+    /// An expression gives way to another one of the seed: FuzzChick's mutator, the productions
+    /// `P_expr`.
     Fuzzchick,
     /// One of the three, drawn for each step.
     Mixed,
@@ -48,7 +49,8 @@ pub enum Way {
 pub struct Settings {
     /// How a step changes the script.
     pub way: Way,
-    /// Operators that take any number of arguments get more than their signature is written with, too.
+    /// Operators that take any number of arguments get more than their signature is written with,
+    /// too.
     pub more_arguments: bool,
     /// Literals near those of the seed are among its expressions. Beyond the paper.
     pub neighbours: bool,
@@ -63,15 +65,22 @@ pub struct Settings {
 impl Settings {
     /// As in the papers.
     pub const fn new(way: Way) -> Self {
-        Settings { way, more_arguments: false, neighbours: false, new_assertions: 0.0, operators: None, classes: None }
+        Settings {
+            way,
+            more_arguments: false,
+            neighbours: false,
+            new_assertions: 0.0,
+            operators: None,
+            classes: None,
+        }
     }
 }
 
 /// The most tries of a step, whatever the seed's size is.
 const MOST_TRIES: u64 = 1000;
 
-/// A chain of mutations (Algorithm 1): each step changes what the step before made. Arguments are the expressions of the
-/// *seed* all along, as Algorithm 1 collects them once for each seed.
+/// A chain of mutations (Algorithm 1): each step changes what the step before made. Arguments are
+/// the expressions of the *seed* all along, as Algorithm 1 collects them once for each seed.
 #[derive(Debug)]
 pub struct Chain<'a> {
     /// What the solvers accept of what is new.
@@ -89,7 +98,8 @@ pub struct Chain<'a> {
 }
 
 impl<'a> Chain<'a> {
-    /// A chain that begins with `seed`, whose bound variables must have names of their own ([`Seed::of`]).
+    /// A chain that begins with `seed`, whose bound variables must have names of their own
+    /// ([`Seed::of`]).
     pub fn new(seed: Script, fragment: &'a Fragment, settings: &'a Settings) -> Self {
         let mut script = seed;
         let mut expressions = Expressions::of(&script);
@@ -98,7 +108,8 @@ impl<'a> Chain<'a> {
         }
         let applications = Applications::of(&script, settings.operators.as_ref());
         let terms = &script.terms;
-        let has_binders = (0..terms.len() as u32).any(|index| !terms.parts(TermId(index)).binders.is_empty());
+        let has_binders =
+            (0..terms.len() as u32).any(|index| !terms.parts(TermId(index)).binders.is_empty());
         Chain {
             fragment,
             settings,
@@ -112,8 +123,8 @@ impl<'a> Chain<'a> {
         }
     }
 
-    /// The chain of a script that sets a logic: a mutant that leaves what `logic` admits sets `ALL`, and so do those
-    /// after it.
+    /// The chain of a script that sets a logic: a mutant that leaves what `logic` admits sets
+    /// `ALL`, and so do those after it.
     #[must_use]
     pub fn in_logic(mut self, logic: &'a Fragment) -> Self {
         self.logic = Some(logic);
@@ -125,19 +136,28 @@ impl<'a> Chain<'a> {
         &self.script
     }
 
-    /// One mutation (Algorithm 2): as many tries as the script has expressions. The script is neither what it was nor the
-    /// seed afterwards; `false`, and the script as it was, if no try succeeds.
+    /// One mutation (Algorithm 2): as many tries as the script has expressions. The script is
+    /// neither what it was nor the seed afterwards; `false`, and the script as it was, if no try
+    /// succeeds.
     pub fn step(&mut self, rng: &mut FuzzRng) -> bool {
         let way = match self.settings.way {
-            Way::Mixed => *pick(rng, &[Way::Typefuzz, Way::Opfuzz, Way::Fuzzchick]).unwrap_or(&Way::Typefuzz),
+            Way::Mixed => {
+                *pick(rng, &[Way::Typefuzz, Way::Opfuzz, Way::Fuzzchick]).unwrap_or(&Way::Typefuzz)
+            }
             way => way,
         };
-        if self.settings.new_assertions > 0.0 && chance(rng, self.settings.new_assertions) && self.assert_more(rng) {
+        if self.settings.new_assertions > 0.0
+            && chance(rng, self.settings.new_assertions)
+            && self.assert_more(rng)
+        {
             return true;
         }
-        let occurrences = Occurrences::new(&self.script, |terms, term| is_mutable(terms, term, way), may_enter);
+        let occurrences =
+            Occurrences::new(&self.script, |terms, term| is_mutable(terms, term, way), may_enter);
         for _ in 0..occurrences.total().min(MOST_TRIES) {
-            let Some((position, expr)) = occurrences.draw(&self.script, may_enter, rng) else { break };
+            let Some((position, expr)) = occurrences.draw(&self.script, may_enter, rng) else {
+                break;
+            };
             if let Some(replacement) = self.replacement(way, &position, expr, rng)
                 && self.put(&position, expr, replacement)
             {
@@ -147,7 +167,13 @@ impl<'a> Chain<'a> {
         false
     }
 
-    fn replacement(&mut self, way: Way, position: &Position, expr: TermId, rng: &mut FuzzRng) -> Option<TermId> {
+    fn replacement(
+        &mut self,
+        way: Way,
+        position: &Position,
+        expr: TermId,
+        rng: &mut FuzzRng,
+    ) -> Option<TermId> {
         let sort = self.script.terms.sort(expr);
         match way {
             Way::Typefuzz | Way::Mixed => {
@@ -174,13 +200,21 @@ impl<'a> Chain<'a> {
     fn exchanged(&mut self, term: TermId, head: Head, indices: &[u32]) -> Option<TermId> {
         let parts = self.script.terms.parts(term);
         let (arguments, binders) = (parts.arguments.to_vec(), parts.binders.to_vec());
-        self.accepted(Parts { head, sort: parts.sort, arguments: &arguments, words: indices, binders: &binders })
+        self.accepted(Parts {
+            head,
+            sort: parts.sort,
+            arguments: &arguments,
+            words: indices,
+            binders: &binders,
+        })
     }
 
     /// The term with these parts, if the solvers accept it.
     fn accepted(&mut self, parts: Parts<'_>) -> Option<TermId> {
         let is_accepted = match parts.head {
-            Head::Operator(op) => self.fragment.admits_application(&self.script.terms, op, &parts).is_ok(),
+            Head::Operator(op) => {
+                self.fragment.admits_application(&self.script.terms, op, &parts).is_ok()
+            }
             _ => true,
         };
         is_accepted.then(|| self.script.terms.intern(parts))
@@ -204,7 +238,8 @@ impl<'a> Chain<'a> {
     /// Adds an assertion that is made as TypeFuzz makes expressions, before the first question.
     fn assert_more(&mut self, rng: &mut FuzzRng) -> bool {
         let Some(term) = self.generated(Sort::BOOL, &Scope::default(), rng) else { return false };
-        let after = self.script.commands.iter().rposition(|command| matches!(command, Command::Assert(_)));
+        let after =
+            self.script.commands.iter().rposition(|command| matches!(command, Command::Assert(_)));
         self.script.commands.insert(after.map_or(0, |last| last + 1), Command::Assert(term));
         self.settle_logic();
         true
@@ -258,7 +293,12 @@ impl Mutator for TypeAware {
         self.name
     }
 
-    fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, context: &Context<'_>) -> MutationResult {
+    fn mutate(
+        &self,
+        script: &mut Script,
+        rng: &mut FuzzRng,
+        context: &Context<'_>,
+    ) -> MutationResult {
         let mut chain = Chain::new(std::mem::take(script), context.fragment, &self.settings);
         let has_mutated = chain.step(rng);
         *script = chain.script;

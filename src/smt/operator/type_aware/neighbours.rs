@@ -1,4 +1,5 @@
-//! Unseen constants: the neighbours of a seed's literals, which the paper's mutations never make (its limitations).
+//! Unseen constants: the neighbours of a seed's literals, which the paper's mutations never make
+//! (its limitations).
 
 use std::collections::BTreeSet;
 
@@ -11,9 +12,9 @@ use crate::smt::smtlib::term::{Head, LiteralKind, TermId};
 const MOST: usize = 64;
 
 impl Expressions {
-    /// Adds what is near the literals among the expressions: of a numeral its neighbours, of a decimal those of its whole
-    /// part, of a string its length, its prefix and suffix without one character, and the empty one, of a bit-vector 0,
-    /// all ones, and its neighbours.
+    /// Adds what is near the literals among the expressions: of a numeral its neighbours, of a
+    /// decimal those of its whole part, of a string its length, its prefix and suffix without one
+    /// character, and the empty one, of a bit-vector 0, all ones, and its neighbours.
     pub(super) fn add_neighbours(&mut self, script: &mut Script) {
         let mut known: BTreeSet<TermId> = BTreeSet::new();
         let mut literals = Vec::new();
@@ -47,24 +48,32 @@ impl Expressions {
 
 /// A literal of decimal digits, with what follows them.
 fn digits(script: &mut Script, kind: LiteralKind, sort: Sort, value: u64, tail: &[u32]) -> TermId {
-    let text: Vec<u32> = value.to_string().bytes().map(u32::from).chain(tail.iter().copied()).collect();
+    let text: Vec<u32> =
+        value.to_string().bytes().map(u32::from).chain(tail.iter().copied()).collect();
     script.terms.literal(kind, sort, &text)
 }
 
 fn near_numeral(script: &mut Script, term: TermId, sort: Sort) -> Vec<TermId> {
     let Some(value) = script.terms.numeral_value(term) else { return Vec::new() };
     let near = [value.checked_sub(1), value.checked_add(1)];
-    near.into_iter().flatten().map(|value| digits(script, LiteralKind::Numeral, sort, value, &[])).collect()
+    near.into_iter()
+        .flatten()
+        .map(|value| digits(script, LiteralKind::Numeral, sort, value, &[]))
+        .collect()
 }
 
 fn near_decimal(script: &mut Script, term: TermId, sort: Sort) -> Vec<TermId> {
     let text = script.terms.text(term).to_vec();
     let point = text.iter().position(|&it| it == u32::from('.')).unwrap_or(text.len());
-    let ten =
-        |value: u64, digit: &u32| value.checked_mul(10)?.checked_add(u64::from(digit.checked_sub(u32::from(b'0'))?));
+    let ten = |value: u64, digit: &u32| {
+        value.checked_mul(10)?.checked_add(u64::from(digit.checked_sub(u32::from(b'0'))?))
+    };
     let Some(whole) = text[..point].iter().try_fold(0, ten) else { return Vec::new() };
     let near = [whole.checked_sub(1), whole.checked_add(1)];
-    near.into_iter().flatten().map(|it| digits(script, LiteralKind::Decimal, sort, it, &text[point..])).collect()
+    near.into_iter()
+        .flatten()
+        .map(|it| digits(script, LiteralKind::Decimal, sort, it, &text[point..]))
+        .collect()
 }
 
 fn near_string(script: &mut Script, term: TermId) -> Vec<TermId> {
@@ -78,7 +87,13 @@ fn near_string(script: &mut Script, term: TermId) -> Vec<TermId> {
 }
 
 /// Literals of as many digits in a base that is 2 or 16.
-fn near_bits(script: &mut Script, term: TermId, sort: Sort, kind: LiteralKind, base: u32) -> Vec<TermId> {
+fn near_bits(
+    script: &mut Script,
+    term: TermId,
+    sort: Sort,
+    kind: LiteralKind,
+    base: u32,
+) -> Vec<TermId> {
     let text = script.terms.text(term).to_vec();
     let last = char::from_digit(base - 1, base).map_or(0, u32::from);
     let zeros = vec![u32::from('0'); text.len()];

@@ -19,8 +19,8 @@ const MOST_POSITIONS: u64 = 100_000;
 /// How many times larger than the seed's an arena may grow before its mutants are forgotten.
 const MOST_GROWTH: usize = 8;
 
-/// The one-step mutants of a seed. Not every number below [`OneStep::count`] is one: some change nothing, or are outside
-/// what solvers accept.
+/// The one-step mutants of a seed. Not every number below [`OneStep::count`] is one: some change
+/// nothing, or are outside what solvers accept.
 #[derive(Debug)]
 pub struct OneStep<'a> {
     chain: Chain<'a>,
@@ -56,7 +56,9 @@ impl Change {
         match self {
             Change::Application { ways, way, instance, arguments } => {
                 let indices = ways[*way][*instance].indices.len() as u64;
-                arguments.iter().fold(indices, |product, choices| product.saturating_mul(choices.len() as u64))
+                arguments
+                    .iter()
+                    .fold(indices, |product, choices| product.saturating_mul(choices.len() as u64))
             }
             Change::Exchange(_) | Change::Expression(_) => 1,
         }
@@ -77,14 +79,19 @@ impl<'a> OneStep<'a> {
         };
         for &way in ways {
             let script = &all.chain.script;
-            let occurrences = Occurrences::new(script, |terms, term| is_mutable(terms, term, way), may_enter);
+            let occurrences =
+                Occurrences::new(script, |terms, term| is_mutable(terms, term, way), may_enter);
             let found: Vec<(Position, TermId)> = (0..occurrences.total().min(MOST_POSITIONS))
                 .filter_map(|number| occurrences.nth(script, may_enter, number))
                 .collect();
             let mut groups: Vec<Group> = Vec::new();
             for (position, expr) in found {
                 let changes = all.changes(way, &position, expr);
-                groups.extend(changes.into_iter().map(|change| Group { position: position.clone(), expr, change }));
+                groups.extend(changes.into_iter().map(|change| Group {
+                    position: position.clone(),
+                    expr,
+                    change,
+                }));
             }
             // Everywhere the nearest operators first: most are what OpFuzz's classes have.
             groups.sort_by_key(|group| match &group.change {
@@ -107,10 +114,20 @@ impl<'a> OneStep<'a> {
         match way {
             Way::Opfuzz => {
                 let Chain { alternatives, script, fragment, .. } = &mut self.chain;
-                alternatives.of(&script.terms, expr, fragment).iter().cloned().map(Change::Exchange).collect()
+                alternatives
+                    .of(&script.terms, expr, fragment)
+                    .iter()
+                    .cloned()
+                    .map(Change::Exchange)
+                    .collect()
             }
             Way::Fuzzchick => {
-                let choices = self.chain.expressions.choices(sort, &self.chain.script.terms, &scope, Some(expr));
+                let choices = self.chain.expressions.choices(
+                    sort,
+                    &self.chain.script.terms,
+                    &scope,
+                    Some(expr),
+                );
                 choices.into_iter().map(Change::Expression).collect()
             }
             Way::Typefuzz | Way::Mixed => self.applications(sort, &scope),
@@ -128,9 +145,15 @@ impl<'a> OneStep<'a> {
                     let all = || expressions.choices(sort, &script.terms, scope, None).into();
                     choices.entry(sort).or_insert_with(all).clone()
                 };
-                let arguments: Vec<Rc<[TermId]>> = application.parameters.iter().map(&mut of).collect();
+                let arguments: Vec<Rc<[TermId]>> =
+                    application.parameters.iter().map(&mut of).collect();
                 if arguments.iter().all(|choices| !choices.is_empty()) {
-                    changes.push(Change::Application { ways: ways.clone(), way, instance, arguments });
+                    changes.push(Change::Application {
+                        ways: ways.clone(),
+                        way,
+                        instance,
+                        arguments,
+                    });
                 }
             }
         }
@@ -163,7 +186,8 @@ impl<'a> OneStep<'a> {
             }
         }?;
         let before = (self.chain.seed.clone(), self.chain.logic);
-        let mutant = self.chain.put(&position, expr, replacement).then(|| self.chain.script.compacted());
+        let mutant =
+            self.chain.put(&position, expr, replacement).then(|| self.chain.script.compacted());
         (self.chain.seed, self.chain.logic) = before;
         if self.chain.script.terms.len() > MOST_GROWTH * self.seed.terms.len() {
             // The terms of the seed come first, and keep their numbers.
@@ -175,7 +199,11 @@ impl<'a> OneStep<'a> {
 }
 
 /// The indices and arguments of a number: a digit for each, the last argument changes first.
-fn chosen(application: &Application, choices: &[Rc<[TermId]>], number: u64) -> (Vec<u32>, Vec<TermId>) {
+fn chosen(
+    application: &Application,
+    choices: &[Rc<[TermId]>],
+    number: u64,
+) -> (Vec<u32>, Vec<TermId>) {
     let mut rest = number;
     let mut arguments: Vec<TermId> = Vec::with_capacity(choices.len());
     for each in choices.iter().rev() {

@@ -1,4 +1,5 @@
-//! OpFuzz: an operator gives way to another one over the same arguments (type-aware operator mutation, section 3.2).
+//! OpFuzz: an operator gives way to another one over the same arguments (type-aware operator
+//! mutation, section 3.2).
 
 use std::rc::Rc;
 
@@ -33,14 +34,18 @@ pub(super) enum Nearness {
     Arguments,
 }
 
-/// What decides what may stand in an operator's place: itself, its indices, its arguments' sorts and its own.
+/// What decides what may stand in an operator's place: itself, its indices, its arguments' sorts
+/// and its own.
 type Key = (Head, Vec<u32>, Vec<Sort>, Sort);
 
 /// How often one of the near alternatives is drawn where there are others.
 const NEAR: f64 = 0.5;
 
 /// One of the alternatives: half of the time one of those that OpFuzz's classes have, else any.
-pub(super) fn drawn<'a>(alternatives: &'a [Alternative], rng: &mut FuzzRng) -> Option<&'a Alternative> {
+pub(super) fn drawn<'a>(
+    alternatives: &'a [Alternative],
+    rng: &mut FuzzRng,
+) -> Option<&'a Alternative> {
     let near = alternatives.partition_point(|each| each.nearness <= Nearness::Signature);
     let among = if near > 0 && chance(rng, NEAR) { &alternatives[..near] } else { alternatives };
     pick(rng, among)
@@ -61,12 +66,18 @@ impl<'a> Alternatives<'a> {
     }
 
     /// What takes the arguments of `term` to the same sort, and is in the fragment.
-    pub(super) fn of(&mut self, terms: &Terms, term: TermId, fragment: &Fragment) -> Rc<[Alternative]> {
+    pub(super) fn of(
+        &mut self,
+        terms: &Terms,
+        term: TermId,
+        fragment: &Fragment,
+    ) -> Rc<[Alternative]> {
         let parts = terms.parts(term);
         if !has_alternatives(&parts) {
             return Rc::new([]);
         }
-        let sorts: Vec<Sort> = parts.arguments.iter().map(|&argument| terms.sort(argument)).collect();
+        let sorts: Vec<Sort> =
+            parts.arguments.iter().map(|&argument| terms.sort(argument)).collect();
         let key = (parts.head, parts.words.to_vec(), sorts, parts.sort);
         if let Some(known) = self.known.get(&key) {
             return known.clone();
@@ -90,16 +101,20 @@ impl<'a> Alternatives<'a> {
     }
 }
 
-/// Whether an operator that stands here may be exchanged at all: operators without arguments are values.
+/// Whether an operator that stands here may be exchanged at all: operators without arguments are
+/// values.
 fn has_alternatives(parts: &Parts<'_>) -> bool {
     match parts.head {
-        Head::Operator(op) => !parts.arguments.is_empty() && op.signature().literal_arguments.is_empty(),
+        Head::Operator(op) => {
+            !parts.arguments.is_empty() && op.signature().literal_arguments.is_empty()
+        }
         Head::Forall | Head::Exists => true,
         _ => false,
     }
 }
 
-/// Whether a pattern may stand for a sort, as far as a glance tells: most operators are ruled out by one.
+/// Whether a pattern may stand for a sort, as far as a glance tells: most operators are ruled out
+/// by one.
 fn may_be(pattern: &SortPattern, sort: Sort) -> bool {
     pattern.ground().is_none_or(|ground| ground == sort)
 }
@@ -121,16 +136,29 @@ fn nearness(own: &Signature, other: &Signature) -> Nearness {
     }
 }
 
-/// The other operators that take arguments of these sorts to a `result`. One that has as many indices takes these; one
-/// that has others is tried with all that fit.
-fn by_signature(own: Op, indices: &[u32], sorts: &[Sort], result: Sort, fragment: &Fragment) -> Vec<Alternative> {
+/// The other operators that take arguments of these sorts to a `result`. One that has as many
+/// indices takes these; one that has others is tried with all that fit.
+fn by_signature(
+    own: Op,
+    indices: &[u32],
+    sorts: &[Sort],
+    result: Sort,
+    fragment: &Fragment,
+) -> Vec<Alternative> {
     let mut found = Vec::new();
     let mut instances = None;
     for op in fragment.operators.iter().filter(|&op| op != own) {
         let signature = op.signature();
         let cannot_fit = !may_be(&signature.result, result)
-            || !signature.parameters.iter().zip(sorts).all(|(pattern, &sort)| may_be(pattern, sort));
-        if cannot_fit || !signature.literal_arguments.is_empty() || sorts.len() < signature.minimum_arguments {
+            || !signature
+                .parameters
+                .iter()
+                .zip(sorts)
+                .all(|(pattern, &sort)| may_be(pattern, sort));
+        if cannot_fit
+            || !signature.literal_arguments.is_empty()
+            || sorts.len() < signature.minimum_arguments
+        {
             continue;
         }
         let (head, nearness) = (Head::Operator(op), nearness(own.signature(), signature));

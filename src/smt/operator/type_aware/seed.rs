@@ -5,15 +5,17 @@ use crate::smt::operator::seed::{SeedError, normalise_seed};
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::Script;
 
-/// What the solvers of a fragment accept in a logic. One without arithmetic has the lengths of strings and nothing to
-/// calculate with, as cvc5 reads it.
+/// What the solvers of a fragment accept in a logic. One without arithmetic has the lengths of
+/// strings and nothing to calculate with, as cvc5 reads it.
 fn within(logic: &str, fragment: &Fragment) -> Fragment {
     let own = fragment.in_logic(logic);
-    let calculates = logic == "ALL" || ["IA", "RA", "DL"].iter().any(|letters| logic.contains(letters));
+    let calculates =
+        logic == "ALL" || ["IA", "RA", "DL"].iter().any(|letters| logic.contains(letters));
     if calculates {
         return own;
     }
-    let others = own.operators.iter().filter(|op| op.signature().theory.as_str() != "Ints").collect();
+    let others =
+        own.operators.iter().filter(|op| op.signature().theory.as_str() != "Ints").collect();
     own.restricted_to(&others)
 }
 
@@ -28,8 +30,8 @@ pub struct Seed {
 }
 
 impl Seed {
-    /// The first question of `script`, whose mutants hold what `solvers` admits whatever the logic, and what the script
-    /// itself holds.
+    /// The first question of `script`, whose mutants hold what `solvers` admits whatever the logic,
+    /// and what the script itself holds.
     ///
     /// # Errors
     /// As for [`normalise_seed`].
@@ -38,7 +40,8 @@ impl Seed {
         // What a seed holds beyond the common rules is no reason to make more of it.
         let mut fragment = solvers.admitting(&script);
         fragment.strict = true;
-        let logic = script.logic().map(|logic| within(logic.as_str(), &fragment).admitting(&script));
+        let logic =
+            script.logic().map(|logic| within(logic.as_str(), &fragment).admitting(&script));
         Ok(Seed { script, fragment, logic })
     }
 

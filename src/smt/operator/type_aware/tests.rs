@@ -10,13 +10,14 @@ use crate::support::random::rng_for;
 
 /// Figure 3a.
 const REPLACE: &str = "(declare-fun x () String)(declare-fun y () String)\
-    (assert (= (str.replace x \"B\" (str.++ \"B\" \"B\")) (str.++ y \"B\")))(check-sat)";
+                       (assert (= (str.replace x \"B\" (str.++ \"B\" \"B\")) (str.++ y \"B\")))\
+                       (check-sat)";
 /// Figure 3b.
-const REPLACED: &str = "(assert (= (str.replace (str.replace x \"B\" (str.++ \"B\" \"B\")) \"B\" (str.++ y \"B\")) \
-    (str.++ y \"B\")))";
+const REPLACED: &str = "(assert (= (str.replace (str.replace x \"B\" (str.++ \"B\" \"B\")) \"B\" \
+                        (str.++ y \"B\")) (str.++ y \"B\")))";
 /// The example of Definition 2.
 const QUANTIFIED: &str = "(declare-fun x () Int)(declare-fun y () Int)\
-    (assert (and (> x 10) (forall ((z Int)) (< z y))))(check-sat)";
+                          (assert (and (> x 10) (forall ((z Int)) (< z y))))(check-sat)";
 
 fn parsed(text: &str) -> Script {
     parse(text, "seed", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
@@ -28,7 +29,8 @@ fn seed(text: &str) -> Seed {
 }
 
 fn printed(script: &Script) -> String {
-    print(script, Dialect::SmtLib26, &PrintOptions::default()).expect("the dialect spells everything")
+    print(script, Dialect::SmtLib26, &PrintOptions::default())
+        .expect("the dialect spells everything")
 }
 
 /// The first assertion of a script, as it is printed.
@@ -40,7 +42,10 @@ fn assertion(script: &Script) -> String {
 fn one_step(text: &str, way: Way) -> BTreeSet<String> {
     let (seed, settings) = (seed(text), Settings::new(way));
     let mut all = seed.one_step(&settings);
-    (0..all.count()).filter_map(|number| all.mutant(number)).map(|script| assertion(&script)).collect()
+    (0..all.count())
+        .filter_map(|number| all.mutant(number))
+        .map(|script| assertion(&script))
+        .collect()
 }
 
 /// How many steps from the seed alone are made until one gives `wanted`.
@@ -66,8 +71,8 @@ fn the_paper_s_figures_are_one_step_from_their_seeds() {
 #[test]
 fn operators_of_the_paper_s_samples_are_exchanged() {
     let sample = |seed: &str, mutant: &str| {
-        let declared = "(declare-fun a () Bool)(declare-fun b () Int)(declare-fun c () String)(declare-fun d () String)\
-            (declare-fun e () Int)(declare-fun f () Int)";
+        let declared = "(declare-fun a () Bool)(declare-fun b () Int)(declare-fun c () String)\
+                        (declare-fun d () String)(declare-fun e () Int)(declare-fun f () Int)";
         assert!(
             one_step(&format!("{declared}(assert {seed})(check-sat)"), Way::Opfuzz)
                 .contains(&format!("(assert {mutant})"))
@@ -91,7 +96,10 @@ fn operators_of_the_paper_s_samples_are_exchanged() {
 fn figure_3b_is_drawn_within_its_share() {
     let numbers: Vec<Option<u32>> =
         (0..3).map(|random| steps_until(REPLACED, REPLACE, Way::Typefuzz, random)).collect();
-    assert!(numbers.iter().all(|number| number.is_some_and(|number| number < 60_000)), "{numbers:?}");
+    assert!(
+        numbers.iter().all(|number| number.is_some_and(|number| number < 60_000)),
+        "{numbers:?}"
+    );
 }
 
 #[test]
@@ -106,10 +114,12 @@ fn no_variable_leaves_its_scope() {
 
 #[test]
 fn every_one_step_mutant_is_another_well_sorted_script() {
-    let shadowed = "(declare-fun x () Int)(declare-datatypes ((L 0)) (((nil) (cons (head Int) (tail L)))))\
-        (declare-fun l () L)(declare-fun f (Int Int) Int)\
-        (assert (let ((y (f x 1)) (b true)) (exists ((y Bool)) (and y b (forall ((b Int)) (= b x))))))\
-        (assert (= x (match l ((nil 0) ((cons h t) (+ h 1))))))(check-sat)";
+    let shadowed = "(declare-fun x () Int)\
+                    (declare-datatypes ((L 0)) (((nil) (cons (head Int) (tail L)))))\
+                    (declare-fun l () L)(declare-fun f (Int Int) Int)\
+                    (assert (let ((y (f x 1)) (b true)) (exists ((y Bool)) (and y b (forall ((b \
+                    Int)) (= b x))))))(assert (= x (match l ((nil 0) ((cons h t) (+ h 1))))))\
+                    (check-sat)";
     for text in [REPLACE, QUANTIFIED, shadowed] {
         let seed = seed(text);
         let own = printed(seed.script());
@@ -129,8 +139,8 @@ fn every_one_step_mutant_is_another_well_sorted_script() {
 
 #[test]
 fn a_mutant_outside_the_logic_of_its_seed_says_so() {
-    let linear =
-        "(set-logic QF_LIA)(declare-fun x () Int)(declare-fun y () Int)(assert (< (* 2 x) (+ y 1)))(check-sat)";
+    let linear = "(set-logic QF_LIA)(declare-fun x () Int)(declare-fun y () Int)\
+                  (assert (< (* 2 x) (+ y 1)))(check-sat)";
     let (seed, settings) = (seed(linear), Settings::new(Way::Typefuzz));
     let mut all = seed.one_step(&settings);
     let mutants: Vec<String> =
@@ -143,8 +153,8 @@ fn a_mutant_outside_the_logic_of_its_seed_says_so() {
 
 #[test]
 fn a_mutant_outside_a_higher_order_logic_stays_higher_order() {
-    let text = "(set-logic HO_UF)(declare-fun plus (Int Int) Int)(declare-fun f () (-> Int Int))(declare-fun x () Int)\
-                (assert (< x (+ x x)))(assert (= f (plus 1)))(check-sat)";
+    let text = "(set-logic HO_UF)(declare-fun plus (Int Int) Int)(declare-fun f () (-> Int Int))\
+                (declare-fun x () Int)(assert (< x (+ x x)))(assert (= f (plus 1)))(check-sat)";
     let (seed, settings) = (seed(text), Settings::new(Way::Opfuzz));
     let mut all = seed.one_step(&settings);
     let mutants: Vec<Script> = (0..all.count()).filter_map(|number| all.mutant(number)).collect();
@@ -154,27 +164,36 @@ fn a_mutant_outside_a_higher_order_logic_stays_higher_order() {
 
 #[test]
 fn a_mutant_outside_difference_logic_says_so() {
-    let text = "(set-logic QF_IDL)(declare-fun x () Int)(declare-fun y () Int)(assert (< (- x y) 3))(check-sat)";
+    let text = "(set-logic QF_IDL)(declare-fun x () Int)(declare-fun y () Int)\
+                (assert (< (- x y) 3))(check-sat)";
     let (seed, settings) = (seed(text), Settings::new(Way::Typefuzz));
     let mut all = seed.one_step(&settings);
     let mutants: Vec<String> =
         (0..all.count()).filter_map(|number| all.mutant(number)).map(|it| printed(&it)).collect();
     let of_sums: Vec<&String> = mutants.iter().filter(|text| text.contains("(+ ")).collect();
-    assert!(!of_sums.is_empty() && of_sums.iter().all(|text| text.starts_with("(set-logic ALL)")), "{of_sums:?}");
+    assert!(
+        !of_sums.is_empty() && of_sums.iter().all(|text| text.starts_with("(set-logic ALL)")),
+        "{of_sums:?}"
+    );
     assert!(mutants.iter().any(|text| text.starts_with("(set-logic QF_IDL)")));
 }
 
 #[test]
 fn neighbours_of_literals_are_used_where_they_are_asked_for() {
-    let text = "(declare-fun s () String)(declare-fun v () (_ BitVec 4))(assert (= s \"abc\"))(assert (= v #b0111))\
-        (assert (< (str.len s) 7))(assert (< 1.5 2.0))(check-sat)";
+    let text = "(declare-fun s () String)(declare-fun v () (_ BitVec 4))(assert (= s \"abc\"))\
+                (assert (= v #b0111))(assert (< (str.len s) 7))(assert (< 1.5 2.0))(check-sat)";
     let seed = seed(text);
     let mut settings = Settings::new(Way::Fuzzchick);
-    let literals =
-        ["\"ab\"", "\"bc\"", "\"\"", "#b1000", "#b0110", "#b1111", "#b0000", " 6)", " 8)", " 3)", "0.5", "3.0"];
+    let literals = [
+        "\"ab\"", "\"bc\"", "\"\"", "#b1000", "#b0110", "#b1111", "#b0000", " 6)", " 8)", " 3)",
+        "0.5", "3.0",
+    ];
     let all = |settings: &Settings| {
         let mut all = seed.one_step(settings);
-        (0..all.count()).filter_map(|number| all.mutant(number)).map(|it| printed(&it)).collect::<String>()
+        (0..all.count())
+            .filter_map(|number| all.mutant(number))
+            .map(|it| printed(&it))
+            .collect::<String>()
     };
     let plain = all(&settings);
     assert!(literals.iter().all(|literal| !plain.contains(literal)));
@@ -200,9 +219,13 @@ fn assertions_are_added_where_they_are_asked_for() {
 
 #[test]
 fn indexed_operators_are_instantiated() {
-    let text = "(declare-fun v () (_ BitVec 4))(declare-fun w () (_ BitVec 8))(assert (= (bvnot v) ((_ extract 7 4) w)))(check-sat)";
+    let text = "(declare-fun v () (_ BitVec 4))(declare-fun w () (_ BitVec 8))\
+                (assert (= (bvnot v) ((_ extract 7 4) w)))(check-sat)";
     let exchanged = one_step(text, Way::Opfuzz);
-    assert!(exchanged.contains("(assert (= ((_ rotate_left 3) v) ((_ extract 7 4) w)))"), "{exchanged:#?}");
+    assert!(
+        exchanged.contains("(assert (= ((_ rotate_left 3) v) ((_ extract 7 4) w)))"),
+        "{exchanged:#?}"
+    );
     let made = one_step(text, Way::Typefuzz);
     for each in [
         "(assert (= (bvnot ((_ extract 3 0) w)) ((_ extract 7 4) w)))",
@@ -216,7 +239,8 @@ fn indexed_operators_are_instantiated() {
 #[test]
 fn further_arguments_leave_the_sort_as_it_is() {
     let text = "(declare-fun v () (_ BitVec 4))(declare-fun w () (_ BitVec 8))\
-        (assert (= w (concat v (bvadd v #b0101))))(assert (bvult w (bvadd w w #x0f)))(check-sat)";
+                (assert (= w (concat v (bvadd v #b0101))))(assert (bvult w (bvadd w w #x0f)))\
+                (check-sat)";
     let seed = seed(text);
     let mut settings = Settings::new(Way::Typefuzz);
     settings.more_arguments = true;

@@ -1,4 +1,5 @@
-//! TypeFuzz: an expression gives way to a new one, an operator over expressions of the seed (Algorithm 2).
+//! TypeFuzz: an expression gives way to a new one, an operator over expressions of the seed
+//! (Algorithm 2).
 
 use super::Chain;
 use super::applications::Application;
@@ -7,19 +8,26 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{Parts, TermId};
 use crate::support::random::{FuzzRng, pick, repeats};
 
-/// The chance of each further argument where an operator takes any number of them, and the user allows it.
+/// The chance of each further argument where an operator takes any number of them, and the user
+/// allows it.
 const FURTHER: f64 = 0.3;
 /// Most of them: one term in 10¹⁶ would have more.
 const MOST_FURTHER: usize = 30;
 
 impl Chain<'_> {
-    /// `GetReplacee`: an operator drawn uniformly from those that make `sort`, with arguments drawn uniformly from the
-    /// expressions of the seed that are locally compatible. `None` where there are none, or where the solvers would not
-    /// accept it.
+    /// `GetReplacee`: an operator drawn uniformly from those that make `sort`, with arguments drawn
+    /// uniformly from the expressions of the seed that are locally compatible. `None` where there
+    /// are none, or where the solvers would not accept it.
     ///
-    /// Line 14 of Algorithm 2 keeps the replaced expression out of its own replacement, yet Example 3.4 of the same paper
-    /// wraps it into one: Figure 3b could not be made otherwise. The example is followed.
-    pub(super) fn generated(&mut self, sort: Sort, scope: &Scope, rng: &mut FuzzRng) -> Option<TermId> {
+    /// Line 14 of Algorithm 2 keeps the replaced expression out of its own replacement, yet Example
+    /// 3.4 of the same paper wraps it into one: Figure 3b could not be made otherwise. The example
+    /// is followed.
+    pub(super) fn generated(
+        &mut self,
+        sort: Sort,
+        scope: &Scope,
+        rng: &mut FuzzRng,
+    ) -> Option<TermId> {
         let ways = self.applications.making(sort, &self.expressions, self.fragment);
         let instances = pick(rng, &ways)?;
         let application = pick(rng, instances)?;
@@ -49,6 +57,12 @@ impl Chain<'_> {
         arguments: &[TermId],
         sort: Sort,
     ) -> Option<TermId> {
-        self.accepted(Parts { head: application.head, sort, arguments, words: indices, binders: &[] })
+        self.accepted(Parts {
+            head: application.head,
+            sort,
+            arguments,
+            words: indices,
+            binders: &[],
+        })
     }
 }

@@ -20,14 +20,19 @@ pub(super) fn rule(name: &str) -> Option<Rule> {
     })
 }
 
-/// The array, if values tell whether two of its indices are the same: languages that are written differently do not.
+/// The array, if values tell whether two of its indices are the same: languages that are written
+/// differently do not.
 fn indexed<'a>(call: &Call<'a>) -> Result<&'a Array, Open> {
     let array = call.array(0)?;
     if mentions_languages(array.index_sort()) { Err(call.unsupported()) } else { Ok(array) }
 }
 
 /// Whether two arrays that are different values are equal functions nevertheless.
-pub(super) fn equal(left: &Array, right: &Array, languages: &RefCell<Languages>) -> Result<bool, Open> {
+pub(super) fn equal(
+    left: &Array,
+    right: &Array,
+    languages: &RefCell<Languages>,
+) -> Result<bool, Open> {
     let indices: BTreeSet<&Value> = left.entries().keys().chain(right.entries().keys()).collect();
     let mut open = None;
     for index in indices {
@@ -40,7 +45,8 @@ pub(super) fn equal(left: &Array, right: &Array, languages: &RefCell<Languages>)
     if let Some(why) = open {
         return Err(why);
     }
-    // They agree at all entries, so that they differ where neither has one: if there is such an index.
+    // They agree at all entries, so that they differ where neither has one: if there is such an
+    // index.
     match (count(left.index_sort()), super::equal(left.default(), right.default(), languages)) {
         (_, Ok(true)) => Ok(true),
         (Count::Unknown, _) => Err(Open::GaveUp("arrays over a sort of unknown size")),

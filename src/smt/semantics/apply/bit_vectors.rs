@@ -1,5 +1,5 @@
-//! The theory of fixed-size bit-vectors and the operators of the logic `QF_BV`, by their definitions in SMT-LIB 2.6, in
-//! which division by zero has a value.
+//! The theory of fixed-size bit-vectors and the operators of the logic `QF_BV`, by their
+//! definitions in SMT-LIB 2.6, in which division by zero has a value.
 
 use num_bigint::{BigInt, BigUint};
 use num_traits::{One, ToPrimitive, Zero};
@@ -75,20 +75,32 @@ fn bitwise(name: &str) -> Option<Apply> {
         "bvand" => |call| same_width(call, |left, right| left.unsigned() & right.unsigned()),
         "bvor" => |call| same_width(call, |left, right| left.unsigned() | right.unsigned()),
         "bvxor" => |call| same_width(call, |left, right| left.unsigned() ^ right.unsigned()),
-        "bvxnor" => |call| same_width(call, |left, right| left.unsigned() ^ right.inverted().unsigned()),
-        "bvnand" => |call| same_width(call, |left, right| inverse(left, left.unsigned() & right.unsigned())),
-        "bvnor" => |call| same_width(call, |left, right| inverse(left, left.unsigned() | right.unsigned())),
+        "bvxnor" => {
+            |call| same_width(call, |left, right| left.unsigned() ^ right.inverted().unsigned())
+        }
+        "bvnand" => {
+            |call| same_width(call, |left, right| inverse(left, left.unsigned() & right.unsigned()))
+        }
+        "bvnor" => {
+            |call| same_width(call, |left, right| inverse(left, left.unsigned() | right.unsigned()))
+        }
         "bvcomp" => |call| {
             let equal = call.bits(0)? == call.bits(1)?;
             Ok(Value::bits(1, u64::from(equal)))
         },
         "bvredor" => |call| Ok(Value::bits(1, u64::from(!call.bits(0)?.unsigned().is_zero()))),
-        "bvredand" => |call| Ok(Value::bits(1, u64::from(call.bits(0)?.inverted().unsigned().is_zero()))),
+        "bvredand" => {
+            |call| Ok(Value::bits(1, u64::from(call.bits(0)?.inverted().unsigned().is_zero())))
+        }
         "bvshl" => |call| {
-            same_width(call, |left, right| places(left, right).map_or_else(BigUint::zero, |by| left.unsigned() << by))
+            same_width(call, |left, right| {
+                places(left, right).map_or_else(BigUint::zero, |by| left.unsigned() << by)
+            })
         },
         "bvlshr" => |call| {
-            same_width(call, |left, right| places(left, right).map_or_else(BigUint::zero, |by| left.unsigned() >> by))
+            same_width(call, |left, right| {
+                places(left, right).map_or_else(BigUint::zero, |by| left.unsigned() >> by)
+            })
         },
         "bvashr" => |call| {
             let (left, right) = (call.bits(0)?, call.bits(1)?);
@@ -113,19 +125,27 @@ fn arithmetic(name: &str) -> Option<Apply> {
     Some(match name {
         "bvneg" => |call| Ok(Value::BitVector(call.bits(0)?.negated())),
         "bvadd" => |call| same_width(call, |left, right| left.unsigned() + right.unsigned()),
-        "bvsub" => |call| same_width(call, |left, right| left.unsigned() + right.negated().unsigned()),
+        "bvsub" => {
+            |call| same_width(call, |left, right| left.unsigned() + right.negated().unsigned())
+        }
         "bvmul" => |call| same_width(call, |left, right| left.unsigned() * right.unsigned()),
         "bvudiv" => |call| same_width(call, unsigned_quotient),
         "bvurem" => |call| same_width(call, unsigned_remainder),
         "bvsdiv" => |call| {
             same_width(call, |left, right| {
-                let quotient = BitVector::new(left.width(), unsigned_quotient(&absolute(left), &absolute(right)));
+                let quotient = BitVector::new(
+                    left.width(),
+                    unsigned_quotient(&absolute(left), &absolute(right)),
+                );
                 signed(left.is_negative() != right.is_negative(), &quotient)
             })
         },
         "bvsrem" => |call| {
             same_width(call, |left, right| {
-                let remainder = BitVector::new(left.width(), unsigned_remainder(&absolute(left), &absolute(right)));
+                let remainder = BitVector::new(
+                    left.width(),
+                    unsigned_remainder(&absolute(left), &absolute(right)),
+                );
                 signed(left.is_negative(), &remainder)
             })
         },
@@ -142,7 +162,11 @@ fn unsigned_quotient(left: &BitVector, right: &BitVector) -> BigUint {
 }
 
 fn unsigned_remainder(left: &BitVector, right: &BitVector) -> BigUint {
-    if right.unsigned().is_zero() { left.unsigned().clone() } else { left.unsigned() % right.unsigned() }
+    if right.unsigned().is_zero() {
+        left.unsigned().clone()
+    } else {
+        left.unsigned() % right.unsigned()
+    }
 }
 
 fn absolute(bits: &BitVector) -> BitVector {
@@ -155,7 +179,8 @@ fn signed(negative: bool, bits: &BitVector) -> BigUint {
 
 /// The remainder of the divisor's sign.
 fn signed_modulus(left: &BitVector, right: &BitVector) -> BigUint {
-    let remainder = BitVector::new(left.width(), unsigned_remainder(&absolute(left), &absolute(right)));
+    let remainder =
+        BitVector::new(left.width(), unsigned_remainder(&absolute(left), &absolute(right)));
     if remainder.unsigned().is_zero() {
         return BigUint::zero();
     }
@@ -196,7 +221,9 @@ fn conversion(name: &str) -> Option<Apply> {
 /// Left-associative over the arguments.
 fn fold(call: &Call<'_>, join: fn(BitVector, &BitVector) -> Result<BitVector, Open>) -> Outcome {
     let first = call.bits(0)?.clone();
-    (1..call.arguments.len()).try_fold(first, |left, at| join(left, call.bits(at)?)).map(Value::BitVector)
+    (1..call.arguments.len())
+        .try_fold(first, |left, at| join(left, call.bits(at)?))
+        .map(Value::BitVector)
 }
 
 /// Left-associative over arguments of one width, which the result has too.

@@ -1,4 +1,5 @@
-//! The theory of integers: `div` and `mod` are those of the standard, whose remainder is never negative.
+//! The theory of integers: `div` and `mod` are those of the standard, whose remainder is never
+//! negative.
 
 use num_bigint::BigInt;
 use num_integer::Integer;
@@ -33,5 +34,9 @@ pub(super) fn divided(dividend: &BigInt, divisor: &BigInt) -> Option<(BigInt, Bi
     }
     // Rounding down leaves a remainder of the divisor's sign.
     let (quotient, remainder) = dividend.div_mod_floor(divisor);
-    if remainder.is_negative() { Some((quotient + 1, remainder - divisor)) } else { Some((quotient, remainder)) }
+    if remainder.is_negative() {
+        Some((quotient + 1, remainder - divisor))
+    } else {
+        Some((quotient, remainder))
+    }
 }

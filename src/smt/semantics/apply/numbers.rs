@@ -52,7 +52,9 @@ pub(super) fn rule<N: Number>(name: &str) -> Option<Rule> {
         "+" => |call| fold::<N>(call, |left, right| left + right),
         "*" => |call| fold::<N>(call, |left, right| left * right),
         "-" => |call| match call.arguments {
-            [one] => Ok((N::zero() - N::of(one).cloned().ok_or_else(|| call.unsupported())?).value()),
+            [one] => {
+                Ok((N::zero() - N::of(one).cloned().ok_or_else(|| call.unsupported())?).value())
+            }
             _ => fold::<N>(call, |left, right| left - right),
         },
         "<" => |call| chain::<N>(call, |left, right| left < right),
@@ -66,11 +68,16 @@ pub(super) fn rule<N: Number>(name: &str) -> Option<Rule> {
 
 /// Refuses numbers whose result would be too large.
 pub(super) fn bounded<N: Number>(left: &N, right: &N) -> Result<(), Open> {
-    if left.size() + right.size() > MOST_BITS { Err(Open::GaveUp("a number of a million bits")) } else { Ok(()) }
+    if left.size() + right.size() > MOST_BITS {
+        Err(Open::GaveUp("a number of a million bits"))
+    } else {
+        Ok(())
+    }
 }
 
 fn fold<N: Number>(call: &Call<'_>, operation: fn(N, N) -> N) -> Outcome {
-    let mut numbers = call.arguments.iter().map(|value| N::of(value).ok_or_else(|| call.unsupported()));
+    let mut numbers =
+        call.arguments.iter().map(|value| N::of(value).ok_or_else(|| call.unsupported()));
     let first = numbers.next().unwrap_or_else(|| Err(call.unsupported()))?.clone();
     let result = numbers.try_fold(first, |left, right| {
         let right = right?;

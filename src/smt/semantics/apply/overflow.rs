@@ -22,7 +22,9 @@ pub(super) fn apply(name: &str) -> Option<Apply> {
         // The quotient of the least number and -1 alone is too large.
         "bvsdivo" => |call| {
             let (left, right) = (call.bits(0)?, call.bits(1)?);
-            Ok(Value::Bool(left.signed() == signed_range(left.width()).0 && right.signed() == BigInt::from(-1)))
+            Ok(Value::Bool(
+                left.signed() == signed_range(left.width()).0 && right.signed() == BigInt::from(-1),
+            ))
         },
         _ => return None,
     })
@@ -30,7 +32,8 @@ pub(super) fn apply(name: &str) -> Option<Apply> {
 
 fn unsigned(call: &Call<'_>, operation: fn(BigInt, BigInt) -> BigInt) -> Outcome {
     let (left, right) = (call.bits(0)?, call.bits(1)?);
-    let result = operation(BigInt::from(left.unsigned().clone()), BigInt::from(right.unsigned().clone()));
+    let result =
+        operation(BigInt::from(left.unsigned().clone()), BigInt::from(right.unsigned().clone()));
     Ok(Value::Bool(result.bits() > u64::from(left.width())))
 }
 

@@ -16,7 +16,9 @@ pub(super) fn rule(name: &str) -> Option<Rule> {
             bounded(dividend, divisor)?;
             if divisor.is_zero() { Err(Open::Free) } else { Ok(Value::Real(dividend / divisor)) }
         }),
-        "to_real" => Rule::Strict(|call| Ok(Value::Real(BigRational::from_integer(call.integer(0)?.clone())))),
+        "to_real" => Rule::Strict(|call| {
+            Ok(Value::Real(BigRational::from_integer(call.integer(0)?.clone())))
+        }),
         "to_int" => Rule::Strict(|call| Ok(Value::Int(call.real(0)?.floor().to_integer()))),
         "is_int" => Rule::Strict(|call| Ok(Value::Bool(call.real(0)?.is_integer()))),
         _ => return numbers::rule::<BigRational>(name),

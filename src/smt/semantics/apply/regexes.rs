@@ -23,7 +23,8 @@ pub(super) fn rule(name: &str) -> Option<Rule> {
         },
         "str.indexof_re" => |call| {
             let (text, language, start) = (call.text(0)?, call.language(1)?, call.integer(2)?);
-            decided(call.asked().index_of(text, language, start, &mut Budget::default())).map(Value::Int)
+            decided(call.asked().index_of(text, language, start, &mut Budget::default()))
+                .map(Value::Int)
         },
         "str.to_re" => |call| Ok(constant(Form::Word(call.text(0)?.into()))),
         "re.range" => |call| {
@@ -44,7 +45,9 @@ pub(super) fn rule(name: &str) -> Option<Rule> {
         "re.opt" => |call| of_first(call, Form::Optional),
         "re.comp" => |call| of_first(call, Form::Complement),
         "re.^" => |call| of_first(call, Form::Power(call.index(0)?)),
-        "re.loop" => |call| of_first(call, Form::Loop(call.index(0)?, call.indices.get(1).copied())),
+        "re.loop" => {
+            |call| of_first(call, Form::Loop(call.index(0)?, call.indices.get(1).copied()))
+        }
         _ => return None,
     }))
 }
@@ -59,11 +62,19 @@ fn of_first(call: &Call<'_>, form: Form) -> Outcome {
 
 fn of_all(call: &Call<'_>, form: Form) -> Outcome {
     let operands: Vec<Language> = call.all(Call::language)?.into_iter().cloned().collect();
-    if operands.is_empty() { Err(call.unsupported()) } else { Ok(Value::Regex(Language::new(form, operands))) }
+    if operands.is_empty() {
+        Err(call.unsupported())
+    } else {
+        Ok(Value::Regex(Language::new(form, operands)))
+    }
 }
 
 /// Whether two regular languages are the same.
-pub(super) fn equal(left: &Language, right: &Language, languages: &mut Languages) -> Result<bool, Open> {
+pub(super) fn equal(
+    left: &Language,
+    right: &Language,
+    languages: &mut Languages,
+) -> Result<bool, Open> {
     decided(languages.equivalent(left, right, &mut Budget::default()))
 }
 

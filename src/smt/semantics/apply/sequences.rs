@@ -25,24 +25,45 @@ pub(super) fn rule(name: &str) -> Option<Rule> {
             like(call, sequence::concat(&items))
         },
         "seq.len" => |call| Ok(Value::Int(sequence::length(&call.sequence(0)?.items))),
-        "seq.at" => |call| like(call, Ok(sequence::at(&call.sequence(0)?.items, call.integer(1)?).to_vec())),
+        "seq.at" => {
+            |call| like(call, Ok(sequence::at(&call.sequence(0)?.items, call.integer(1)?).to_vec()))
+        }
         "seq.extract" => |call| {
-            let part = sequence::substring(&call.sequence(0)?.items, call.integer(1)?, call.integer(2)?);
+            let part =
+                sequence::substring(&call.sequence(0)?.items, call.integer(1)?, call.integer(2)?);
             like(call, Ok(part.to_vec()))
         },
-        "seq.prefixof" => |call| Ok(Value::Bool(sequence::is_prefix(compared(call, 0)?, compared(call, 1)?))),
-        "seq.suffixof" => |call| Ok(Value::Bool(sequence::is_suffix(compared(call, 0)?, compared(call, 1)?))),
-        "seq.contains" => |call| Ok(Value::Bool(sequence::contains(compared(call, 0)?, compared(call, 1)?))),
-        "seq.indexof" => {
-            |call| Ok(Value::Int(sequence::index_of(compared(call, 0)?, compared(call, 1)?, call.integer(2)?)))
+        "seq.prefixof" => {
+            |call| Ok(Value::Bool(sequence::is_prefix(compared(call, 0)?, compared(call, 1)?)))
         }
-        "seq.last_indexof" => |call| Ok(Value::Int(sequence::last_index_of(compared(call, 0)?, compared(call, 1)?))),
-        "seq.replace" => {
-            |call| like(call, sequence::replace(compared(call, 0)?, compared(call, 1)?, compared(call, 2)?))
+        "seq.suffixof" => {
+            |call| Ok(Value::Bool(sequence::is_suffix(compared(call, 0)?, compared(call, 1)?)))
         }
-        "seq.replace_all" => {
-            |call| like(call, sequence::replace_all(compared(call, 0)?, compared(call, 1)?, compared(call, 2)?))
+        "seq.contains" => {
+            |call| Ok(Value::Bool(sequence::contains(compared(call, 0)?, compared(call, 1)?)))
         }
+        "seq.indexof" => |call| {
+            Ok(Value::Int(sequence::index_of(
+                compared(call, 0)?,
+                compared(call, 1)?,
+                call.integer(2)?,
+            )))
+        },
+        "seq.last_indexof" => {
+            |call| Ok(Value::Int(sequence::last_index_of(compared(call, 0)?, compared(call, 1)?)))
+        }
+        "seq.replace" => |call| {
+            like(
+                call,
+                sequence::replace(compared(call, 0)?, compared(call, 1)?, compared(call, 2)?),
+            )
+        },
+        "seq.replace_all" => |call| {
+            like(
+                call,
+                sequence::replace_all(compared(call, 0)?, compared(call, 1)?, compared(call, 2)?),
+            )
+        },
         "seq.rev" => |call| like(call, Ok(sequence::reverse(&call.sequence(0)?.items))),
         "seq.update" => |call| {
             let by = &call.sequence(2)?.items;
@@ -52,8 +73,8 @@ pub(super) fn rule(name: &str) -> Option<Rule> {
     }))
 }
 
-/// The items of a sequence of which an operator must know which are equal. Arrays and languages may be so although they
-/// are different values.
+/// The items of a sequence of which an operator must know which are equal. Arrays and languages may
+/// be so although they are different values.
 fn compared<'a>(call: &Call<'a>, position: usize) -> Result<&'a [Value], Open> {
     let Sequence { element, items } = &**call.sequence(position)?;
     let structural = !matches!(element.expression().name.as_str(), "Array" | "RegLan" | "Seq");

@@ -16,18 +16,30 @@ pub(super) fn rule(name: &str) -> Option<Rule> {
         },
         "str.len" => |call| Ok(Value::Int(string::length(call.text(0)?))),
         "str.<" => |call| call.chained(Call::text, |left, right| string::less(left, right)),
-        "str.<=" => |call| call.chained(Call::text, |left, right| string::less_or_equal(left, right)),
+        "str.<=" => {
+            |call| call.chained(Call::text, |left, right| string::less_or_equal(left, right))
+        }
         "str.at" => |call| Ok(value(string::at(call.text(0)?, call.integer(1)?))),
-        "str.substr" => |call| Ok(value(string::substring(call.text(0)?, call.integer(1)?, call.integer(2)?))),
+        "str.substr" => {
+            |call| Ok(value(string::substring(call.text(0)?, call.integer(1)?, call.integer(2)?)))
+        }
         "str.prefixof" => |call| Ok(Value::Bool(string::is_prefix(call.text(0)?, call.text(1)?))),
         "str.suffixof" => |call| Ok(Value::Bool(string::is_suffix(call.text(0)?, call.text(1)?))),
         "str.contains" => |call| Ok(Value::Bool(string::contains(call.text(0)?, call.text(1)?))),
-        "str.indexof" => |call| Ok(Value::Int(string::index_of(call.text(0)?, call.text(1)?, call.integer(2)?))),
-        "seq.last_indexof" => |call| Ok(Value::Int(string::last_index_of(call.text(0)?, call.text(1)?))),
+        "str.indexof" => {
+            |call| Ok(Value::Int(string::index_of(call.text(0)?, call.text(1)?, call.integer(2)?)))
+        }
+        "seq.last_indexof" => {
+            |call| Ok(Value::Int(string::last_index_of(call.text(0)?, call.text(1)?)))
+        }
         "str.replace" => |call| text(string::replace(call.text(0)?, call.text(1)?, call.text(2)?)),
-        "str.replace_all" => |call| text(string::replace_all(call.text(0)?, call.text(1)?, call.text(2)?)),
+        "str.replace_all" => {
+            |call| text(string::replace_all(call.text(0)?, call.text(1)?, call.text(2)?))
+        }
         "str.rev" => |call| Ok(value(&string::reverse(call.text(0)?))),
-        "str.update" => |call| Ok(value(&string::update(call.text(0)?, call.integer(1)?, call.text(2)?))),
+        "str.update" => {
+            |call| Ok(value(&string::update(call.text(0)?, call.integer(1)?, call.text(2)?)))
+        }
         "str.is_digit" => |call| Ok(Value::Bool(string::is_digit(call.text(0)?))),
         "str.to_code" => |call| Ok(Value::Int(string::to_code(call.text(0)?))),
         "str.from_code" => |call| Ok(value(&string::from_code(call.integer(0)?))),

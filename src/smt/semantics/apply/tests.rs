@@ -7,7 +7,9 @@ fn apply(name: &str, indices: &[u32], arguments: &[Value]) -> Value {
     let sorts: Vec<_> = arguments.iter().map(Value::sort).collect();
     let (op, sort) = table().resolve(name, indices, &sorts).unwrap();
     let Rule::Strict(function) = rule(op) else { panic!("{name} has semantics") };
-    let value = function(&Call { op, indices, arguments, languages: &RefCell::new(Languages::new()) }).unwrap();
+    let value =
+        function(&Call { op, indices, arguments, languages: &RefCell::new(Languages::new()) })
+            .unwrap();
     assert_eq!(value.sort(), sort, "{name}");
     value
 }
@@ -45,7 +47,8 @@ fn binary_operators_agree_with_the_machine() {
         }),
         ("bvsmod", |width, a, b| {
             let (a, b) = (signed(width, a), signed(width, b));
-            a.checked_rem(b).map_or(a, |r| if r != 0 && (r < 0) != (b < 0) { r + b } else { r }) as u64
+            a.checked_rem(b).map_or(a, |r| if r != 0 && (r < 0) != (b < 0) { r + b } else { r })
+                as u64
         }),
         ("bvcomp", |_, a, b| u64::from(a == b)),
     ];
@@ -87,7 +90,8 @@ fn predicates_agree_with_the_machine() {
         let mask = (1_u64 << width) - 1;
         for (name, reference) in predicates {
             for (a, b) in (0..=mask).flat_map(|a| (0..=mask).map(move |b| (a, b))) {
-                let expected = reference(a, b, signed(width, a), signed(width, b), 1 << (width - 1));
+                let expected =
+                    reference(a, b, signed(width, a), signed(width, b), 1 << (width - 1));
                 let found = apply(name, &[], &[Value::bits(width, a), Value::bits(width, b)]);
                 assert_eq!(found, Value::Bool(expected), "({name} {a} {b}) of width {width}");
             }
@@ -97,11 +101,17 @@ fn predicates_agree_with_the_machine() {
 
 #[test]
 fn unary_and_indexed_operators_agree_with_the_machine() {
-    for (width, bits) in (1..=5_u32).flat_map(|width| (0..1_u64 << width).map(move |bits| (width, bits))) {
+    for (width, bits) in
+        (1..=5_u32).flat_map(|width| (0..1_u64 << width).map(move |bits| (width, bits)))
+    {
         let mask = (1_u64 << width) - 1;
         let value = [Value::bits(width, bits)];
         let same = |name: &str, indices: &[u32], expected: u64| {
-            assert_eq!(apply(name, indices, &value), Value::bits(width, expected & mask), "({name} {bits}) {width}");
+            assert_eq!(
+                apply(name, indices, &value),
+                Value::bits(width, expected & mask),
+                "({name} {bits}) {width}"
+            );
         };
         same("bvnot", &[], !bits);
         same("bvneg", &[], bits.wrapping_neg());
@@ -114,7 +124,10 @@ fn unary_and_indexed_operators_agree_with_the_machine() {
         assert_eq!(apply("bvredand", &[], &value), Value::bits(1, u64::from(bits == mask)));
         assert_eq!(apply("bvnego", &[], &value), Value::Bool(bits == 1 << (width - 1)));
         assert_eq!(apply("zero_extend", &[3], &value), Value::bits(width + 3, bits));
-        assert_eq!(apply("sign_extend", &[3], &value), Value::bits(width + 3, signed(width, bits) as u64));
+        assert_eq!(
+            apply("sign_extend", &[3], &value),
+            Value::bits(width + 3, signed(width, bits) as u64)
+        );
         assert_eq!(apply("repeat", &[2], &value), Value::bits(2 * width, (bits << width) | bits));
         assert_eq!(apply("bv2nat", &[], &value), Value::int(bits));
         assert_eq!(apply("sbv_to_int", &[], &value), Value::int(signed(width, bits)));
@@ -124,7 +137,10 @@ fn unary_and_indexed_operators_agree_with_the_machine() {
             Value::bits(width + 3, (bits << 3) | 5)
         );
         for low in 0..width {
-            assert_eq!(apply("extract", &[width - 1, low], &value), Value::bits(width - low, bits >> low));
+            assert_eq!(
+                apply("extract", &[width - 1, low], &value),
+                Value::bits(width - low, bits >> low)
+            );
         }
     }
 }
@@ -135,7 +151,12 @@ fn sizes_are_bounded() {
     let op = table().resolve("repeat", &[1 << 20], &[wide[0].sort()]).unwrap().0;
     let Rule::Strict(repeat) = rule(op) else { panic!("repeat has semantics") };
     assert!(matches!(
-        repeat(&Call { op, indices: &[1 << 20], arguments: &wide, languages: &RefCell::new(Languages::new()) }),
+        repeat(&Call {
+            op,
+            indices: &[1 << 20],
+            arguments: &wide,
+            languages: &RefCell::new(Languages::new())
+        }),
         Err(Open::GaveUp(_))
     ));
 }
@@ -146,7 +167,12 @@ fn bits_are_extracted_and_repeated_within_bounds_only() {
     let op = table().resolve("extract", &[7, 0], &[byte[0].sort()]).unwrap().0;
     let Rule::Strict(extract) = rule(op) else { panic!("extract has semantics") };
     for indices in [[8, 0], [2, 3]] {
-        let call = Call { op, indices: &indices, arguments: &byte, languages: &RefCell::new(Languages::new()) };
+        let call = Call {
+            op,
+            indices: &indices,
+            arguments: &byte,
+            languages: &RefCell::new(Languages::new()),
+        };
         assert_eq!(extract(&call), Err(call.unsupported()), "{indices:?}");
     }
     let widest = [Value::bits(BitVector::WIDEST, 1)];
@@ -169,11 +195,14 @@ fn assert_hold(lines: &str) {
     use super::super::evaluate::Evaluator;
     use super::super::interpretation::Interpretation;
     use crate::smt::smtlib::parser::{ParseOptions, parse};
-    let sequence = "(define-fun one () (Seq Int) (seq.unit 1))(define-fun two () (Seq Int) (seq.unit 2))\
+    let sequence = "(define-fun one () (Seq Int) (seq.unit 1))\
+                    (define-fun two () (Seq Int) (seq.unit 2))\
                     (define-fun both () (Seq Int) (seq.++ one two))";
     for line in lines.lines() {
-        let script = parse(&format!("{sequence}(assert {line})"), "test", &ParseOptions::default()).unwrap();
-        let outcome = Evaluator::new(&script, &Interpretation::new()).value(script.assertions().next().unwrap());
+        let script =
+            parse(&format!("{sequence}(assert {line})"), "test", &ParseOptions::default()).unwrap();
+        let outcome = Evaluator::new(&script, &Interpretation::new())
+            .value(script.assertions().next().unwrap());
         assert_eq!(outcome, Ok(Value::Bool(true)), "{line}");
     }
 }

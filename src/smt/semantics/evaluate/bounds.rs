@@ -18,8 +18,8 @@ pub(super) struct Comparison {
     pub(super) right: TermId,
 }
 
-/// Comparisons without which `body` does not have the value `wanted`: the guards of `(=> (and (<= 0 x) (< x 9)) p)`,
-/// if it is to be false.
+/// Comparisons without which `body` does not have the value `wanted`: the guards of
+/// `(=> (and (<= 0 x) (< x 9)) p)`, if it is to be false.
 pub(super) fn necessary(terms: &Terms, body: TermId, wanted: bool) -> Vec<Comparison> {
     let mut found = Vec::new();
     let mut stack = vec![(body, wanted)];
@@ -33,7 +33,9 @@ pub(super) fn necessary(terms: &Terms, body: TermId, wanted: bool) -> Vec<Compar
         match (op, wanted) {
             ("!", _) => stack.extend(arguments.iter().map(|&inner| (inner, wanted))),
             ("not", _) => stack.extend(arguments.iter().map(|&inner| (inner, !wanted))),
-            ("and", true) | ("or", false) => stack.extend(arguments.iter().map(|&part| (part, wanted))),
+            ("and", true) | ("or", false) => {
+                stack.extend(arguments.iter().map(|&part| (part, wanted)))
+            }
             ("=>", false) => {
                 let Some((&last, antecedents)) = arguments.split_last() else { continue };
                 stack.push((last, false));
@@ -88,11 +90,18 @@ mod tests {
             ("(< 1 2 3)", true, "1 Less 2, 2 Less 3"),
             ("(< 1 2 3)", false, ""),
         ] {
-            let script = parse(&format!("(assert {body})"), "test", &ParseOptions::default()).unwrap();
+            let script =
+                parse(&format!("(assert {body})"), "test", &ParseOptions::default()).unwrap();
             let print = |term: TermId| print_term(&script.terms, term, Dialect::SmtLib26).unwrap();
-            let show = |each: &Comparison| format!("{} {:?} {}", print(each.left), each.relation, print(each.right));
+            let show = |each: &Comparison| {
+                format!("{} {:?} {}", print(each.left), each.relation, print(each.right))
+            };
             let found = necessary(&script.terms, script.assertions().next().unwrap(), wanted);
-            assert_eq!(found.iter().map(show).collect::<Vec<_>>().join(", "), expected, "{body} is {wanted}");
+            assert_eq!(
+                found.iter().map(show).collect::<Vec<_>>().join(", "),
+                expected,
+                "{body} is {wanted}"
+            );
         }
     }
 }

@@ -1,5 +1,5 @@
-//! Connectives of three values: a decisive argument decides, although another is open, and those after it are not
-//! visited.
+//! Connectives of three values: a decisive argument decides, although another is open, and those
+//! after it are not visited.
 
 use super::super::apply::Connective;
 use super::super::value::Value;
@@ -42,9 +42,13 @@ impl Evaluator<'_> {
         };
         let mut open = progress.open;
         match outcome {
-            Ok(Value::Bool(value)) if value == decisive => return self.found(term, place, Ok(Value::Bool(decided))),
+            Ok(Value::Bool(value)) if value == decisive => {
+                return self.found(term, place, Ok(Value::Bool(decided)));
+            }
             Ok(Value::Bool(_)) => {}
-            Ok(_) => open = open.or(Some(Open::Unsupported(Symbol::new("a connective of no Booleans")))),
+            Ok(_) => {
+                open = open.or(Some(Open::Unsupported(Symbol::new("a connective of no Booleans"))))
+            }
             Err(why) => open = open.or(Some(why)),
         }
         if last {
@@ -65,7 +69,11 @@ impl Evaluator<'_> {
             Ok(_) => return self.found(term, place, Err(Open::Unsupported(Symbol::new("ite")))),
             Err(_) if then == otherwise => then,
             &Err(why) => {
-                let both = [Task::Branches { term, place, why }, Task::Visit(otherwise), Task::Visit(then)];
+                let both = [
+                    Task::Branches { term, place, why },
+                    Task::Visit(otherwise),
+                    Task::Visit(then),
+                ];
                 return self.tasks.extend(both);
             }
         };

@@ -8,8 +8,13 @@ use super::super::value::Value;
 use super::Outcome;
 use crate::smt::smtlib::term::TermId;
 
-/// `=` over all outcomes of these arguments: false if two known ones differ, though others are open.
-pub(super) fn all_equal(arguments: &[TermId], outcomes: &[Outcome], languages: &RefCell<Languages>) -> Outcome {
+/// `=` over all outcomes of these arguments: false if two known ones differ, though others are
+/// open.
+pub(super) fn all_equal(
+    arguments: &[TermId],
+    outcomes: &[Outcome],
+    languages: &RefCell<Languages>,
+) -> Outcome {
     let mut open = None;
     for (position, outcome) in outcomes.iter().enumerate().skip(1) {
         let before = &outcomes[position - 1];

@@ -1,4 +1,5 @@
-//! Quantifiers: expanded where the domain is small, decided by a witness or a counterexample where one is found.
+//! Quantifiers: expanded where the domain is small, decided by a witness or a counterexample where
+//! one is found.
 
 use std::collections::BTreeSet;
 
@@ -96,7 +97,12 @@ impl Evaluator<'_> {
     }
 
     /// Values for a variable, and whether no other value can decide.
-    fn domain(&mut self, question: &mut Question<'_>, name: Symbol, sort: Sort) -> (Vec<Value>, bool) {
+    fn domain(
+        &mut self,
+        question: &mut Question<'_>,
+        name: Symbol,
+        sort: Sort,
+    ) -> (Vec<Value>, bool) {
         if let Some(all) = all_values(sort, self.limits.assignments) {
             return (all, true);
         }
@@ -137,7 +143,8 @@ impl Evaluator<'_> {
                 return ((0..count).map(|offset| Value::Int(least + offset)).collect(), true);
             }
         }
-        let ends = [least, greatest].into_iter().flatten().map(Value::Int).filter(|_| sort == Sort::INT);
+        let ends =
+            [least, greatest].into_iter().flatten().map(Value::Int).filter(|_| sort == Sort::INT);
         let tried = ends.chain(self.candidates(question, sort)).collect();
         (tried, false)
     }
@@ -156,7 +163,9 @@ impl Evaluator<'_> {
             if !seen.insert(term) {
                 continue;
             }
-            let bound_here = |(name, _): (Symbol, Sort)| question.binders.iter().any(|&(binder, _)| binder == name);
+            let bound_here = |(name, _): (Symbol, Sort)| {
+                question.binders.iter().any(|&(binder, _)| binder == name)
+            };
             if terms.sort(term) == sort
                 && !terms.free(term).any(bound_here)
                 && let Ok(value) = self.run(term)
@@ -166,7 +175,13 @@ impl Evaluator<'_> {
             stack.extend_from_slice(terms.arguments(term));
         }
         let values = self.interpretation.values();
-        found.extend(values.into_iter().map(|(_, value)| value).filter(|value| value.sort() == sort).cloned());
+        found.extend(
+            values
+                .into_iter()
+                .map(|(_, value)| value)
+                .filter(|value| value.sort() == sort)
+                .cloned(),
+        );
         // An element of an uninterpreted sort is none of its own accord.
         found.extend(Value::default_of(sort).filter(|value| !matches!(value, Value::Abstract(..))));
         let mut candidates: Vec<Value> = found.into_iter().take(MOST_CANDIDATES).collect();
@@ -204,18 +219,29 @@ mod tests {
         let holds = Ok(Value::Bool(true));
         for (term, expected) in [
             ("(forall ((b Bool) (c Bool)) (or (xor b c) (= b c)))", &holds),
-            ("(forall ((v (_ BitVec 2)) (b Bool)) (= (xor b b) (bvult v v)))", &Err(Open::Quantifier)),
+            (
+                "(forall ((v (_ BitVec 2)) (b Bool)) (= (xor b b) (bvult v v)))",
+                &Err(Open::Quantifier),
+            ),
             ("(forall ((i Int)) (=> (< 10 i 15) (< 100 (* i i) 225)))", &holds),
             ("(exists ((i Int)) (and (< 10 i 15) (= (* i i) 196)))", &holds),
         ] {
-            assert_eq!(&limited(term, Limits { assignments: 4, ..Limits::SMALL }), expected, "{term}");
+            assert_eq!(
+                &limited(term, Limits { assignments: 4, ..Limits::SMALL }),
+                expected,
+                "{term}"
+            );
         }
     }
 
     #[test]
     fn many_variables_of_a_small_sort_end_with_the_steps() {
-        let variables: String = ["a", "b", "c", "d", "e", "f"].map(|it| format!("({it} (_ BitVec 8))")).concat();
-        assert!(limited(&format!("(forall ({variables}) (= (bvadd a f) (bvadd f a)))"), Limits::SMALL).is_err());
+        let variables: String =
+            ["a", "b", "c", "d", "e", "f"].map(|it| format!("({it} (_ BitVec 8))")).concat();
+        assert!(
+            limited(&format!("(forall ({variables}) (= (bvadd a f) (bvadd f a)))"), Limits::SMALL)
+                .is_err()
+        );
     }
 
     #[test]
@@ -237,7 +263,8 @@ mod tests {
 
     #[test]
     fn a_value_of_another_sort_is_not_the_only_one_that_a_variable_can_have() {
-        let script = "(declare-fun f (Int) Int)(assert (exists ((i Int)) (and (= i (f 0)) (distinct i (f 0)))))";
+        let script = "(declare-fun f (Int) Int)\
+                      (assert (exists ((i Int)) (and (= i (f 0)) (distinct i (f 0)))))";
         assert_eq!(under(script, "(define-fun f ((i Int)) Real 0.5)"), Err(Open::Quantifier));
     }
 }

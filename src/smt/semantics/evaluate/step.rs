@@ -1,4 +1,5 @@
-//! The steps of evaluation: visiting a term, and finishing it when its arguments' outcomes are there.
+//! The steps of evaluation: visiting a term, and finishing it when its arguments' outcomes are
+//! there.
 
 use super::super::apply::{Call, Connective, Rule, equal, rule};
 use super::super::interpretation::{Function, Partial};
@@ -42,7 +43,10 @@ impl Evaluator<'_> {
             Task::Connect { term, place, progress } => self.connect(term, place, progress),
             Task::Branches { term, place, why } => {
                 let (second, first) = (self.popped(), self.popped());
-                let agree = matches!((&first, &second), (Ok(a), Ok(b)) if equal(a, b, &self.languages) == Ok(true));
+                let agree = matches!(
+                    (&first, &second),
+                    (Ok(a), Ok(b)) if equal(a, b, &self.languages) == Ok(true)
+                );
                 self.found(term, place, if agree { first } else { Err(why) });
             }
             Task::Bind { term, place } => {
@@ -73,7 +77,8 @@ impl Evaluator<'_> {
         let terms = self.terms();
         let head = terms.head(term);
         if let Head::Bound(name) = head {
-            let outcome = self.context().scopes.get(name).cloned().unwrap_or(Err(Open::Silent(name)));
+            let outcome =
+                self.context().scopes.get(name).cloned().unwrap_or(Err(Open::Silent(name)));
             return self.outcomes.push(outcome);
         }
         let place = self.place(term);
@@ -96,13 +101,17 @@ impl Evaluator<'_> {
                 Rule::Equal if arguments.iter().all(|&each| each == arguments[0]) => {
                     self.found(term, place, Ok(Value::Bool(true)));
                 }
-                Rule::Distinct if has_twins(arguments) => self.found(term, place, Ok(Value::Bool(false))),
+                Rule::Distinct if has_twins(arguments) => {
+                    self.found(term, place, Ok(Value::Bool(false)))
+                }
                 Rule::Unsupported => {
                     self.found(term, place, Err(Open::Unsupported(Symbol::new(op.name()))));
                 }
                 _ => self.arguments_first(term, Task::Finish { term, place }),
             },
-            Head::Function(_) | Head::Verbatim(_) => self.arguments_first(term, Task::Finish { term, place }),
+            Head::Function(_) | Head::Verbatim(_) => {
+                self.arguments_first(term, Task::Finish { term, place })
+            }
             Head::Let => {
                 self.tasks.push(Task::Bind { term, place });
                 self.tasks.extend(arguments.iter().rev().skip(1).map(|&value| Task::Visit(value)));
@@ -117,14 +126,20 @@ impl Evaluator<'_> {
             }
             Head::Match => self.found(term, place, Err(Open::Unsupported(Symbol::new("match")))),
             Head::Binder(name) => self.found(term, place, Err(Open::Unsupported(name))),
-            Head::Application => self.found(term, place, Err(Open::Unsupported(Symbol::new("a term that is applied")))),
+            Head::Application => self.found(
+                term,
+                place,
+                Err(Open::Unsupported(Symbol::new("a term that is applied"))),
+            ),
             Head::Bound(_) => {}
         }
     }
 
     fn arguments_first(&mut self, term: TermId, task: Task) {
         self.tasks.push(task);
-        self.tasks.extend(self.terms().arguments(term).iter().rev().map(|&argument| Task::Visit(argument)));
+        self.tasks.extend(
+            self.terms().arguments(term).iter().rev().map(|&argument| Task::Visit(argument)),
+        );
     }
 
     fn begin_connective(&mut self, connective: Connective, term: TermId, place: Option<u32>) {
@@ -148,7 +163,9 @@ impl Evaluator<'_> {
                 let outcome = match rule(op) {
                     Rule::Equal => all_equal(arguments, &outcomes, &self.languages),
                     Rule::Distinct => all_distinct(&outcomes, &self.languages),
-                    _ if op.name() == "select" && matches!(outcomes[..], [Err(Open::Unsupported(_)), Ok(_)]) => {
+                    _ if op.name() == "select"
+                        && matches!(outcomes[..], [Err(Open::Unsupported(_)), Ok(_)]) =>
+                    {
                         self.selected(arguments[0], outcomes)
                     }
                     rule => outcomes
@@ -160,7 +177,8 @@ impl Evaluator<'_> {
                 self.found(term, place, outcome);
             }
             Head::Function(name) => {
-                let sorts: Vec<Sort> = arguments.iter().map(|&argument| terms.sort(argument)).collect();
+                let sorts: Vec<Sort> =
+                    arguments.iter().map(|&argument| terms.sort(argument)).collect();
                 self.call(name, &sorts, outcomes, term, place);
             }
             Head::Verbatim(text) => {
@@ -184,7 +202,8 @@ impl Evaluator<'_> {
         let mut left = first.clone();
         for right in &arguments[1..] {
             let pair = [left, right.clone()];
-            left = match apply(&Call { op, indices, arguments: &pair, languages: &self.languages }) {
+            left = match apply(&Call { op, indices, arguments: &pair, languages: &self.languages })
+            {
                 Err(Open::Free) => self.at_free_point(partial, &pair)?,
                 outcome => outcome?,
             };
@@ -201,20 +220,28 @@ impl Evaluator<'_> {
             }
             // It is said of one sort of sequences alone.
             Some(Function::Body { parameters, .. })
-                if parameters.iter().zip(pair).any(|(parameter, value)| parameter.1 != value.sort()) =>
+                if parameters
+                    .iter()
+                    .zip(pair)
+                    .any(|(parameter, value)| parameter.1 != value.sort()) =>
             {
                 Err(Open::Free)
             }
             Some(Function::Body { parameters, body }) => {
                 // Old models give it as a function of the dividend alone.
-                let values = parameters.iter().map(|&(name, _)| name).zip(pair.iter().cloned().map(Ok));
+                let values =
+                    parameters.iter().map(|&(name, _)| name).zip(pair.iter().cloned().map(Ok));
                 self.instance(*body, values)
             }
         }
     }
 
     /// The outcome of a term of the interpretation's arena with these variables bound.
-    pub(super) fn instance(&mut self, body: TermId, bindings: impl Iterator<Item = (Symbol, Outcome)>) -> Outcome {
+    pub(super) fn instance(
+        &mut self,
+        body: TermId,
+        bindings: impl Iterator<Item = (Symbol, Outcome)>,
+    ) -> Outcome {
         let mut scopes = Scopes::default();
         scopes.open(bindings);
         self.contexts.push(Context { arena: Arena::Model, scopes });
@@ -225,7 +252,8 @@ impl Evaluator<'_> {
 
     /// A symbol without arguments.
     fn symbol(&mut self, name: Symbol, term: TermId, place: Option<u32>) {
-        // A name that the script gives to a term means that term, whatever an interpretation says of it.
+        // A name that the script gives to a term means that term, whatever an interpretation says
+        // of it.
         if !self.symbols.is_declared(name)
             && let Some(named) = self.symbols.named(name)
         {
@@ -245,11 +273,26 @@ impl Evaluator<'_> {
         self.call(name, &[], Vec::new(), term, place);
     }
 
-    /// A symbol applied to arguments: by the script's definition, by the interpretation, or by a term's name.
-    fn call(&mut self, name: Symbol, sorts: &[Sort], outcomes: Vec<Outcome>, term: TermId, place: Option<u32>) {
+    /// A symbol applied to arguments: by the script's definition, by the interpretation, or by a
+    /// term's name.
+    fn call(
+        &mut self,
+        name: Symbol,
+        sorts: &[Sort],
+        outcomes: Vec<Outcome>,
+        term: TermId,
+        place: Option<u32>,
+    ) {
         match self.symbols.defined(name, sorts) {
             Defined::Once(definition) => {
-                return self.enter(Arena::Script, &definition.parameters, definition.body, outcomes, term, place);
+                return self.enter(
+                    Arena::Script,
+                    &definition.parameters,
+                    definition.body,
+                    outcomes,
+                    term,
+                    place,
+                );
             }
             Defined::Ambiguously => return self.found(term, place, Err(Open::Unsupported(name))),
             Defined::Not => {}
@@ -263,12 +306,17 @@ impl Evaluator<'_> {
                 self.enter(Arena::Model, parameters, *body, outcomes, term, place);
             }
             Some(Function::Table { entries, default }) => {
-                let outcome = outcomes.into_iter().collect::<Result<Vec<Value>, Open>>().and_then(|arguments| {
-                    let told_apart = !arguments.iter().any(|argument| mentions_languages(argument.sort()));
-                    let value = entries.get(&arguments).or(default.as_ref().filter(|_| told_apart));
-                    let fits = |value: &&Value| expected == Sort::UNKNOWN || value.sort() == expected;
-                    value.filter(fits).cloned().ok_or(Open::Silent(name))
-                });
+                let outcome = outcomes.into_iter().collect::<Result<Vec<Value>, Open>>().and_then(
+                    |arguments| {
+                        let told_apart =
+                            !arguments.iter().any(|argument| mentions_languages(argument.sort()));
+                        let value =
+                            entries.get(&arguments).or(default.as_ref().filter(|_| told_apart));
+                        let fits =
+                            |value: &&Value| expected == Sort::UNKNOWN || value.sort() == expected;
+                        value.filter(fits).cloned().ok_or(Open::Silent(name))
+                    },
+                );
                 self.found(term, place, outcome);
             }
             _ => match self.symbols.named(name).filter(|_| outcomes.is_empty()) {
@@ -278,7 +326,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Goes on with the body of a function. Its arguments may be open: perhaps the body does not need them.
+    /// Goes on with the body of a function. Its arguments may be open: perhaps the body does not
+    /// need them.
     fn enter(
         &mut self,
         arena: Arena,
@@ -312,7 +361,9 @@ mod tests {
     fn an_operator_that_lacks_an_argument_has_no_value() {
         let mut script = parse("(assert true)", "test", &ParseOptions::default()).unwrap();
         let one = script.terms.numeral(1);
-        for (name, sorts) in [("ite", vec![Sort::BOOL, Sort::INT, Sort::INT]), ("div", vec![Sort::INT, Sort::INT])] {
+        for (name, sorts) in
+            [("ite", vec![Sort::BOOL, Sort::INT, Sort::INT]), ("div", vec![Sort::INT, Sort::INT])]
+        {
             let (op, sort) = table().resolve(name, &[], &sorts).unwrap();
             let term = script.terms.apply(op, &[one, one][..sorts.len() - 1], sort);
             let outcome = Evaluator::new(&script, &Interpretation::new()).value(term);
@@ -323,13 +374,15 @@ mod tests {
     #[test]
     fn what_does_not_fit_a_declaration_says_nothing_of_the_symbol() {
         let (x, f) = (Symbol::new("x"), Symbol::new("f"));
-        let text = "(declare-fun x () Int)(declare-fun f (Int) Int)(assert (= (f 1) 1))(assert (= x 1))";
+        let text =
+            "(declare-fun x () Int)(declare-fun f (Int) Int)(assert (= (f 1) 1))(assert (= x 1))";
         let script = parse(text, "test", &ParseOptions::default()).unwrap();
         let mut interpretation = Interpretation::new();
         interpretation.set(x, Value::string("a"));
         interpretation.set_at(f, vec![Value::int(1)], Value::string("a"));
         let mut evaluator = Evaluator::new(&script, &interpretation);
-        let outcomes: Vec<Outcome> = script.assertions().map(|term| evaluator.value(term)).collect();
+        let outcomes: Vec<Outcome> =
+            script.assertions().map(|term| evaluator.value(term)).collect();
         assert_eq!(outcomes, [Err(Open::Silent(f)), Err(Open::Silent(x))]);
         assert_eq!(under(text, "(define-fun f ((i Int) (j Int)) Int 1)"), Err(Open::Silent(f)));
     }

@@ -8,8 +8,8 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, TermId};
 
-/// The definitions and named terms of a script. Which `push` level they belong to is not told apart: a name that has
-/// two meanings has none.
+/// The definitions and named terms of a script. Which `push` level they belong to is not told
+/// apart: a name that has two meanings has none.
 #[derive(Debug, Default)]
 pub(super) struct Symbols<'a> {
     definitions: FxHashMap<Symbol, Vec<&'a Definition>>,
@@ -33,20 +33,32 @@ impl<'a> Symbols<'a> {
         for command in &script.commands {
             match command {
                 Command::Declare(declaration) => {
-                    let same = |one: &&Command| matches!(one, Command::Declare(it) if it.name == declaration.name && it != declaration);
+                    let same = |one: &&Command| {
+                        matches!(
+                            one,
+                            Command::Declare(it) if it.name == declaration.name && it != declaration
+                        )
+                    };
                     let once = !symbols.declared.contains_key(&declaration.name)
                         || !script.commands.iter().any(|one| same(&one));
                     symbols.declared.insert(declaration.name, once);
                 }
                 Command::Define(definition) => symbols.define(definition),
-                Command::DefineRecursive(list) => list.iter().for_each(|definition| symbols.define(definition)),
+                Command::DefineRecursive(list) => {
+                    list.iter().for_each(|definition| symbols.define(definition))
+                }
                 _ => {}
             }
         }
         for term in (0..script.terms.len()).map(|number| TermId(number as u32)) {
             let Head::Annotation(attributes) = script.terms.head(term) else { continue };
             let Some(name) = name_in(attributes.as_str()) else { continue };
-            let value = script.terms.arguments(term).first().copied().filter(|&value| script.terms.is_closed(value));
+            let value = script
+                .terms
+                .arguments(term)
+                .first()
+                .copied()
+                .filter(|&value| script.terms.is_closed(value));
             let known = symbols.named.entry(name).or_insert(value);
             if *known != value {
                 *known = None;
@@ -67,7 +79,9 @@ impl<'a> Symbols<'a> {
         let Some(known) = self.definitions.get(&name) else { return Defined::Not };
         let fits = |definition: &&&Definition| {
             let parameters = &definition.parameters;
-            let same = |(&(_, parameter), &sort): (&(Symbol, Sort), &Sort)| parameter == sort || sort == Sort::UNKNOWN;
+            let same = |(&(_, parameter), &sort): (&(Symbol, Sort), &Sort)| {
+                parameter == sort || sort == Sort::UNKNOWN
+            };
             parameters.len() == sorts.len() && parameters.iter().zip(sorts).all(same)
         };
         let mut fitting = known.iter().filter(fits);
@@ -83,8 +97,8 @@ impl<'a> Symbols<'a> {
         self.declared.contains_key(&name)
     }
 
-    /// Whether the script declares this name with several signatures: an interpretation, which knows names alone, cannot
-    /// speak of one of them.
+    /// Whether the script declares this name with several signatures: an interpretation, which
+    /// knows names alone, cannot speak of one of them.
     pub(super) fn is_overloaded(&self, name: Symbol) -> bool {
         self.declared.get(&name) == Some(&false)
     }
@@ -102,8 +116,8 @@ mod tests {
 
     #[test]
     fn a_name_is_overloaded_only_if_its_declarations_differ() {
-        let text = "(declare-fun f (Int) Int)(declare-fun f (Bool) Int)\
-                    (push 1)(declare-fun x () Int)(pop 1)(declare-fun x () Int)";
+        let text = "(declare-fun f (Int) Int)(declare-fun f (Bool) Int)(push 1)\
+                    (declare-fun x () Int)(pop 1)(declare-fun x () Int)";
         let script = parse(text, "test", &ParseOptions::default()).unwrap();
         let (symbols, names) = (Symbols::of(&script), ["f", "x", "y"].map(Symbol::new));
         assert_eq!(names.map(|name| symbols.is_declared(name)), [true, true, false]);
@@ -112,9 +126,12 @@ mod tests {
 
     #[test]
     fn a_definition_is_found_by_the_sorts_of_its_parameters() {
-        let script = parse("(define-fun-rec g ((n Int)) Int (g n))", "test", &ParseOptions::default()).unwrap();
+        let script =
+            parse("(define-fun-rec g ((n Int)) Int (g n))", "test", &ParseOptions::default())
+                .unwrap();
         let symbols = Symbols::of(&script);
-        let found = |sorts: &[Sort]| matches!(symbols.defined(Symbol::new("g"), sorts), Defined::Once(_));
+        let found =
+            |sorts: &[Sort]| matches!(symbols.defined(Symbol::new("g"), sorts), Defined::Once(_));
         assert!(found(&[Sort::INT]) && found(&[Sort::UNKNOWN]));
         assert!(!found(&[Sort::BOOL]) && !found(&[]));
     }

@@ -4,8 +4,9 @@ use super::*;
 use crate::smt::semantics::interpretation::{Function, Partial};
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 
-const DECLARATIONS: &str = "(declare-fun x () Int)(declare-fun y () Int)(declare-fun z () Int)(declare-fun p () Bool)\
-     (declare-fun f (Int) Int)(declare-fun a () (Array Int Int))";
+const DECLARATIONS: &str = "(declare-fun x () Int)(declare-fun y () Int)(declare-fun z () Int)\
+                            (declare-fun p () Bool)(declare-fun f (Int) Int)\
+                            (declare-fun a () (Array Int Int))";
 
 /// The values of the assertions of a script in which x is 7, y is -2 and `(f 7)` is 8.
 fn outcomes(text: &str) -> Vec<Outcome> {
@@ -30,21 +31,50 @@ pub(super) fn assert_all(expected: bool, terms: &[&str]) {
 
 #[test]
 fn core_and_symbols() {
-    assert_all(true, &["true", "(not false)", "(xor true false false)", "(= x 7)", "(distinct x y 3)", "(= (f x) 8)"]);
-    assert_all(false, &["(= x y)", "(distinct x y 7)", "(=> true true false)", "(ite (< x y) true false)"]);
+    assert_all(
+        true,
+        &[
+            "true",
+            "(not false)",
+            "(xor true false false)",
+            "(= x 7)",
+            "(distinct x y 3)",
+            "(= (f x) 8)",
+        ],
+    );
+    assert_all(
+        false,
+        &["(= x y)", "(distinct x y 7)", "(=> true true false)", "(ite (< x y) true false)"],
+    );
     assert_eq!(outcome("(= z 1)"), Err(Open::Silent(Symbol::new("z"))));
     assert_eq!(outcome("(= (f y) 1)"), Err(Open::Silent(Symbol::new("f"))));
 }
 
 #[test]
 fn what_decides_decides_although_another_is_open() {
-    assert_all(false, &["(and p (< x y))", "(and (< x y) p)", "(distinct p p)", "(distinct x z 7)", "(= x z y)"]);
+    assert_all(
+        false,
+        &["(and p (< x y))", "(and (< x y) p)", "(distinct p p)", "(distinct x z 7)", "(= x z y)"],
+    );
     assert_all(
         true,
-        &["(or p true)", "(=> p true)", "(=> false p)", "(= (div z 0) (div z 0))", "(ite p true (= x 7))"],
+        &[
+            "(or p true)",
+            "(=> p true)",
+            "(=> false p)",
+            "(= (div z 0) (div z 0))",
+            "(ite p true (= x 7))",
+        ],
     );
     assert_all(true, &["(= (ite p x 7) 7)", "(let ((q (= z 1))) (or q (= x 7)))"]);
-    for open in ["(and p true)", "(or p false)", "(=> p false)", "(=> true p)", "(not p)", "(ite p true false)"] {
+    for open in [
+        "(and p true)",
+        "(or p false)",
+        "(=> p false)",
+        "(=> true p)",
+        "(not p)",
+        "(ite p true false)",
+    ] {
         assert_eq!(outcome(open), Err(Open::Silent(Symbol::new("p"))), "{open}");
     }
 }
@@ -70,7 +100,8 @@ fn integer_division_is_that_of_the_standard() {
     assert_all(false, &["(< 1 3 2)", "(>= 1 2)", "((_ divisible 3) 8)"]);
     for dividend in -9_i64..=9 {
         for divisor in (-4_i64..=4).filter(|&divisor| divisor != 0) {
-            let number = |value: i64| if value < 0 { format!("(- {})", -value) } else { value.to_string() };
+            let number =
+                |value: i64| if value < 0 { format!("(- {})", -value) } else { value.to_string() };
             let (m, n) = (number(dividend), number(divisor));
             assert_all(
                 true,
@@ -87,7 +118,12 @@ fn integer_division_is_that_of_the_standard() {
 fn reals_are_exact() {
     assert_all(
         true,
-        &["(= (* 3.0 (/ 1.0 3.0)) 1.0)", "(= (to_int (- 0.5)) (- 1))", "(is_int (/ 4.0 2.0))", "(= (to_real x) 7.0)"],
+        &[
+            "(= (* 3.0 (/ 1.0 3.0)) 1.0)",
+            "(= (to_int (- 0.5)) (- 1))",
+            "(is_int (/ 4.0 2.0))",
+            "(= (to_real x) 7.0)",
+        ],
     );
     assert_all(true, &["(< 0.1 (/ 1 9) 0.12)", "(= 0.50 0.5)"]);
     assert_all(false, &["(is_int 0.5)"]);
@@ -98,7 +134,9 @@ fn division_by_zero_is_free_unless_the_interpretation_says_what_it_is() {
     for free in ["(= (div x 0) 1)", "(= (mod x 0) 1)", "(= (/ 1.0 0.0) 1.0)"] {
         assert_eq!(outcome(free), Err(Open::Free), "{free}");
     }
-    let script = parse("(assert (= (div 5 0) 3))(assert (= (div 6 0) 3))", "test", &ParseOptions::default()).unwrap();
+    let script =
+        parse("(assert (= (div 5 0) 3))(assert (= (div 6 0) 3))", "test", &ParseOptions::default())
+            .unwrap();
     let mut interpretation = Interpretation::new();
     let entries = [(vec![Value::int(5), Value::int(0)], Value::int(3))].into();
     interpretation.set_free(Partial::Div, Function::Table { entries, default: None });
@@ -115,26 +153,36 @@ fn arrays_are_functions() {
             "(= (select (store ((as const (Array Int Int)) 1) x 5) 7) 5)",
             "(= (select (store ((as const (Array Int Int)) 1) x 5) 8) 1)",
             "(= (store ((as const (Array Int Int)) 1) x 1) ((as const (Array Int Int)) 1))",
-            "(= (store (store ((as const (Array Bool Int)) 1) true 2) false 2) ((as const (Array Bool Int)) 2))",
+            "(= (store (store ((as const (Array Bool Int)) 1) true 2) false 2) ((as const (Array \
+             Bool Int)) 2))",
             "(= (select ((as const (Array Int Real)) 1) 3) 1.0)",
             "(= a a)",
         ],
     );
     assert_all(false, &["(= ((as const (Array Int Int)) 1) ((as const (Array Int Int)) 2))"]);
-    let unknown = "(declare-sort A 0)(assert (= ((as const (Array A Int)) 1) ((as const (Array A Int)) 1)))\
-                   (declare-fun e () A)(assert (= ((as const (Array A Int)) 1) (store ((as const (Array A Int)) 2) e 1)))";
+    let unknown = "(declare-sort A 0)\
+                   (assert (= ((as const (Array A Int)) 1) ((as const (Array A Int)) 1)))\
+                   (declare-fun e () A)\
+                   (assert (= ((as const (Array A Int)) 1) (store ((as const (Array A Int)) 2) e \
+                   1)))";
     assert_eq!(outcomes(unknown)[0], Ok(Value::Bool(true)));
     assert!(outcomes(unknown)[1].is_err(), "nobody knows whether A has another element");
 }
 
 #[test]
 fn definitions_lets_and_named_terms() {
-    assert_all(true, &["(let ((x 1) (q x)) (= (+ x q) 8))", "(let ((q 1)) (let ((q (+ q q))) (= q 2)))"]);
-    let text = "(define-fun twice ((q Int)) Int (+ q q))(define-fun four () Int (twice 2))(assert (= (twice four) 8))\
-        (define-fun-rec sum ((n Int)) Int (ite (<= n 0) 0 (+ n (sum (- n 1)))))(assert (= (sum 1000) 500500))\
-        (define-fun-rec endless ((n Int)) Bool (endless (+ n 1)))(assert (endless 0))\
-        (define-fun-rec stops ((n Int)) Bool (or (= n 5) (stops (+ n 1))))(assert (stops 0))\
-        (assert (! (= x 7) :named seven))(assert (and seven (= y (- 2))))";
+    assert_all(
+        true,
+        &["(let ((x 1) (q x)) (= (+ x q) 8))", "(let ((q 1)) (let ((q (+ q q))) (= q 2)))"],
+    );
+    let text = "(define-fun twice ((q Int)) Int (+ q q))(define-fun four () Int (twice 2))\
+                (assert (= (twice four) 8))\
+                (define-fun-rec sum ((n Int)) Int (ite (<= n 0) 0 (+ n (sum (- n 1)))))\
+                (assert (= (sum 1000) 500500))\
+                (define-fun-rec endless ((n Int)) Bool (endless (+ n 1)))(assert (endless 0))\
+                (define-fun-rec stops ((n Int)) Bool (or (= n 5) (stops (+ n 1))))\
+                (assert (stops 0))(assert (! (= x 7) :named seven))\
+                (assert (and seven (= y (- 2))))";
     let found = outcomes(text);
     let yes = Ok(Value::Bool(true));
     assert_eq!(found[..2], [yes.clone(), yes.clone()]);
@@ -197,7 +245,10 @@ fn small_domains_are_expanded() {
     );
     assert_all(
         false,
-        &["(forall ((i Int)) (=> (and (<= 0 i) (<= i x)) (< i 7)))", "(exists ((i Int)) (and (< x i) (< i 8)))"],
+        &[
+            "(forall ((i Int)) (=> (and (<= 0 i) (<= i x)) (< i 7)))",
+            "(exists ((i Int)) (and (< x i) (< i 8)))",
+        ],
     );
 }
 
@@ -205,14 +256,19 @@ fn small_domains_are_expanded() {
 fn large_domains_are_decided_by_what_is_found() {
     assert_all(
         true,
-        &["(exists ((i Int)) (> i x))", "(forall ((i Int)) (= x 7))", "(exists ((s String)) (= s \"ab\"))"],
+        &[
+            "(exists ((i Int)) (> i x))",
+            "(forall ((i Int)) (= x 7))",
+            "(exists ((s String)) (= s \"ab\"))",
+        ],
     );
     assert_all(false, &["(forall ((i Int)) (<= i x))", "(forall ((r Real)) (not (= r 2.5)))"]);
     for open in ["(forall ((i Int)) (= (+ i 0) i))", "(exists ((i Int)) (= (* i i) 1000000))"] {
         assert_eq!(outcome(open), Err(Open::Quantifier), "{open}");
     }
     // The bound j is that of the quantifier, not the one outside, so that a large j refutes.
-    let captured = "(let ((j 3)) (forall ((i Int) (j Int)) (=> (and (<= 0 i) (<= i j)) (< i 900))))";
+    let captured =
+        "(let ((j 3)) (forall ((i Int) (j Int)) (=> (and (<= 0 i) (<= i j)) (< i 900))))";
     assert_ne!(outcome(captured), Ok(Value::Bool(true)));
 }
 
@@ -224,7 +280,8 @@ fn what_has_no_semantics_is_said_by_name() {
 
 #[test]
 fn all_closed_terms_get_their_values() {
-    let script = parse("(assert (let ((q 2)) (< 1 q 3)))", "test", &ParseOptions::default()).unwrap();
+    let script =
+        parse("(assert (let ((q 2)) (< 1 q 3)))", "test", &ParseOptions::default()).unwrap();
     let interpretation = Interpretation::new();
     let values = Evaluator::new(&script, &interpretation).values();
     assert_eq!(values.len(), script.terms.len());
@@ -236,14 +293,16 @@ fn all_closed_terms_get_their_values() {
 #[test]
 fn an_overloaded_name_has_no_value_and_a_named_term_keeps_its_own() {
     let text = "(declare-fun f (Int) Bool)(declare-fun f (String) Int)(declare-fun x () Int)\
-                (assert (= (f 3) true))(assert (or (! (> x 0) :named n) true))(assert n)(check-sat)";
+                (assert (= (f 3) true))(assert (or (! (> x 0) :named n) true))(assert n)\
+                (check-sat)";
     let script = parse(text, "test", &ParseOptions::default()).unwrap();
     let mut interpretation = Interpretation::new();
     interpretation.set(Symbol::new("x"), Value::int(-1));
     interpretation.set(Symbol::new("n"), Value::Bool(true));
     interpretation.set_at(Symbol::new("f"), vec![Value::int(3)], Value::int(7));
     let mut evaluator = Evaluator::new(&script, &interpretation);
-    let outcomes: Vec<Outcome> = script.assertions().map(|assertion| evaluator.value(assertion)).collect();
+    let outcomes: Vec<Outcome> =
+        script.assertions().map(|assertion| evaluator.value(assertion)).collect();
     let silent = Err(Open::Silent(Symbol::new("f")));
     assert_eq!(outcomes, [silent, Ok(Value::Bool(true)), Ok(Value::Bool(false))]);
 }
@@ -260,7 +319,8 @@ pub(super) fn under(script: &str, definitions: &str) -> Outcome {
     let script = parse(script, "test", &ParseOptions::default()).unwrap();
     let dialect = crate::smt::smtlib::dialect::Dialect::SmtLib26;
     let interpretation =
-        crate::smt::semantics::model::read(&format!("({definitions})"), "model", &script, dialect).unwrap();
+        crate::smt::semantics::model::read(&format!("({definitions})"), "model", &script, dialect)
+            .unwrap();
     let root = script.assertions().next().unwrap();
     Evaluator::new(&script, &interpretation).value(root)
 }
@@ -275,7 +335,8 @@ fn a_reason_is_told_in_words() {
 fn a_part_that_is_shared_takes_its_steps_once() {
     for leaf in ["1", "q"] {
         let sum = (0..8).fold(leaf.to_owned(), |half, _| format!("(+ {half} {half})"));
-        let found = limited(&format!("(let ((q 1)) (= {sum} 256))"), Limits { steps: 20, ..Limits::SMALL });
+        let found =
+            limited(&format!("(let ((q 1)) (= {sum} 256))"), Limits { steps: 20, ..Limits::SMALL });
         assert_eq!(found, Ok(Value::Bool(true)), "{leaf}");
     }
 }
@@ -289,5 +350,8 @@ fn a_name_is_bound_until_its_let_ends() {
 fn a_reason_names_what_the_value_depends_on() {
     assert_eq!(outcome("(= (ite p z z) 1)"), Err(Open::Silent(Symbol::new("z"))));
     assert_eq!(outcome("(= (f y) z z)"), Err(Open::Silent(Symbol::new("f"))));
-    assert_eq!(outcome("(fp.isNaN ((_ to_fp 8 24) RNE 1.0))"), Err(Open::Unsupported(Symbol::new("fp.isNaN"))));
+    assert_eq!(
+        outcome("(fp.isNaN ((_ to_fp 8 24) RNE 1.0))"),
+        Err(Open::Unsupported(Symbol::new("fp.isNaN")))
+    );
 }

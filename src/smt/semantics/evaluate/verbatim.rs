@@ -1,4 +1,5 @@
-//! Identifiers that the parser keeps as they are written: `(as const (Array Int Int))`, `(_ as-array f)`, `(as @A_0 A)`.
+//! Identifiers that the parser keeps as they are written: `(as const (Array Int Int))`,
+//! `(_ as-array f)`, `(as @A_0 A)`.
 
 use std::sync::Arc;
 
@@ -19,7 +20,12 @@ pub(in crate::smt::semantics) fn array_function(text: Symbol) -> Option<Symbol> 
 
 impl Evaluator<'_> {
     /// The value of such an identifier, applied to these outcomes if there are any.
-    pub(super) fn verbatim(&mut self, text: Symbol, sort: Sort, mut outcomes: Vec<Outcome>) -> Outcome {
+    pub(super) fn verbatim(
+        &mut self,
+        text: Symbol,
+        sort: Sort,
+        mut outcomes: Vec<Outcome>,
+    ) -> Outcome {
         let unsupported = Err(Open::Unsupported(text));
         let Some(inside) = text.as_str().strip_prefix('(') else {
             // A name that nothing declares.
@@ -37,19 +43,22 @@ impl Evaluator<'_> {
                 Ok(Value::Array(Arc::new(Array::constant(index, element, default))))
             }
             ("as", "seq.empty", &[element], 0) => Ok(Value::sequence(element, Vec::new())),
-            ("as", _, _, 0) if name.starts_with('@') => Ok(Value::Abstract(sort, Symbol::new(name))),
+            ("as", _, _, 0) if name.starts_with('@') => {
+                Ok(Value::Abstract(sort, Symbol::new(name)))
+            }
             ("as", _, _, 0) => {
                 let value = self.interpretation.value(Symbol::new(name.trim_matches('|')));
                 value.filter(|value| value.sort() == sort).cloned().ok_or(Open::Unsupported(text))
             }
-            ("_", "as-array", _, 0) => {
-                array_function(text).map_or(unsupported, |function| self.function_as_array(function))
-            }
+            ("_", "as-array", _, 0) => array_function(text)
+                .map_or(unsupported, |function| self.function_as_array(function)),
             ("_", _, _, 0) => {
                 let digits = name.strip_prefix("bv").filter(|digits| digits.len() <= MOST_DIGITS);
                 let digits = digits.and_then(|digits| BigUint::parse_bytes(digits.as_bytes(), 10));
                 match (digits, words.next().and_then(|width| width.parse().ok())) {
-                    (Some(_), Some(width)) if width > BitVector::WIDEST => Err(Open::GaveUp(TOO_WIDE)),
+                    (Some(_), Some(width)) if width > BitVector::WIDEST => {
+                        Err(Open::GaveUp(TOO_WIDE))
+                    }
                     (Some(bits), Some(width)) => Ok(Value::BitVector(BitVector::new(width, bits))),
                     _ => unsupported,
                 }
@@ -58,7 +67,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The array of the values of a function of the interpretation, as Boolector's models give arrays.
+    /// The array of the values of a function of the interpretation, as Boolector's models give
+    /// arrays.
     pub(in crate::smt::semantics) fn model_array(&mut self, name: Symbol) -> Outcome {
         self.steps = self.limits.steps;
         self.function_as_array(name)

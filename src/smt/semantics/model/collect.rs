@@ -31,7 +31,9 @@ pub(super) fn interpretation(
                 found.add_element(declared.sort, declared.name);
             }
             Command::Define(definition) => define(&mut found, definition),
-            Command::DefineRecursive(list) => list.into_iter().for_each(|each| define(&mut found, each)),
+            Command::DefineRecursive(list) => {
+                list.into_iter().for_each(|each| define(&mut found, each))
+            }
             Command::GetValue(pair) => values.extend(<[TermId; 2]>::try_from(pair)),
             _ => {}
         }
@@ -41,11 +43,14 @@ pub(super) fn interpretation(
     found
 }
 
-/// Boolector's predicates are functions to vectors of one bit: what the script declares as `Bool` is whether that bit is 1.
+/// Boolector's predicates are functions to vectors of one bit: what the script declares as `Bool`
+/// is whether that bit is 1.
 fn predicates_of_bits(commands: &mut [Command], terms: &mut Terms, script: &Script) {
     let bit = Sort::bit_vec(1);
     let is_predicate = |name: Symbol| {
-        script.declarations().any(|each| each.name == name && each.sort == Sort::BOOL && !each.parameters.is_empty())
+        script
+            .declarations()
+            .any(|each| each.name == name && each.sort == Sort::BOOL && !each.parameters.is_empty())
     };
     for command in commands {
         if let Command::Define(definition) = command
@@ -68,8 +73,8 @@ fn define(found: &mut Interpretation, definition: Definition) {
     }
 }
 
-/// Turns constants that are given as terms into values, where these terms have values. A value of another sort than the
-/// script declares says nothing.
+/// Turns constants that are given as terms into values, where these terms have values. A value of
+/// another sort than the script declares says nothing.
 fn evaluate_constants(found: &mut Interpretation, script: &Script) {
     let constants: Vec<(Symbol, TermId)> = found
         .functions()
@@ -79,8 +84,11 @@ fn evaluate_constants(found: &mut Interpretation, script: &Script) {
             _ => None,
         })
         .collect();
-    let declared: FxHashMap<Symbol, Sort> =
-        script.declarations().filter(|each| each.parameters.is_empty()).map(|each| (each.name, each.sort)).collect();
+    let declared: FxHashMap<Symbol, Sort> = script
+        .declarations()
+        .filter(|each| each.parameters.is_empty())
+        .map(|each| (each.name, each.sort))
+        .collect();
     // Boolector's arrays: functions of the index.
     let arrays: Vec<Symbol> = found
         .functions()
@@ -92,7 +100,8 @@ fn evaluate_constants(found: &mut Interpretation, script: &Script) {
         .map(|(name, _)| name)
         .collect();
     let mut evaluator = Evaluator::new(script, found);
-    let mut values: Vec<_> = constants.into_iter().map(|(name, body)| (name, evaluator.model_value(body))).collect();
+    let mut values: Vec<_> =
+        constants.into_iter().map(|(name, body)| (name, evaluator.model_value(body))).collect();
     values.extend(arrays.into_iter().map(|name| (name, evaluator.model_array(name))));
     for (name, value) in values {
         let Ok(value) = value else { continue };
@@ -106,7 +115,8 @@ fn evaluate_constants(found: &mut Interpretation, script: &Script) {
     }
 }
 
-/// Takes over what `get-value` says of constants, and of functions at some arguments. A value of another sort says nothing.
+/// Takes over what `get-value` says of constants, and of functions at some arguments. A value of
+/// another sort says nothing.
 fn set_values(found: &mut Interpretation, pairs: &[[TermId; 2]], script: &Script) {
     let mut said = Vec::new();
     let mut evaluator = Evaluator::new(script, found);
@@ -120,15 +130,24 @@ fn set_values(found: &mut Interpretation, pairs: &[[TermId; 2]], script: &Script
         match terms.head(term) {
             Head::Constant(name) => said.push((name, Vec::new(), value)),
             Head::Function(name) => {
-                let arguments: Result<Vec<Value>, _> =
-                    terms.arguments(term).iter().map(|&argument| evaluator.model_value(argument)).collect();
-                said.extend(arguments.into_iter().map(|arguments| (name, arguments, value.clone())));
+                let arguments: Result<Vec<Value>, _> = terms
+                    .arguments(term)
+                    .iter()
+                    .map(|&argument| evaluator.model_value(argument))
+                    .collect();
+                said.extend(
+                    arguments.into_iter().map(|arguments| (name, arguments, value.clone())),
+                );
             }
             _ => {}
         }
     }
     for (name, arguments, value) in said {
-        if arguments.is_empty() { found.set(name, value) } else { found.set_at(name, arguments, value) }
+        if arguments.is_empty() {
+            found.set(name, value)
+        } else {
+            found.set_at(name, arguments, value)
+        }
     }
 }
 
@@ -149,8 +168,18 @@ mod tests {
 
     #[test]
     fn a_value_of_another_sort_is_passed_over() {
-        let script = parse("(declare-fun f (Int) Int)(declare-const x Int)", "test", &ParseOptions::default()).unwrap();
-        assert!(read("((f 5) (x true))", "model", &script, Dialect::SmtLib26).unwrap().values().is_empty());
+        let script = parse(
+            "(declare-fun f (Int) Int)(declare-const x Int)",
+            "test",
+            &ParseOptions::default(),
+        )
+        .unwrap();
+        assert!(
+            read("((f 5) (x true))", "model", &script, Dialect::SmtLib26)
+                .unwrap()
+                .values()
+                .is_empty()
+        );
     }
 
     #[test]

@@ -1,4 +1,5 @@
-//! What stands before a model's definitions, so that our parser can read them: sorts and declarations.
+//! What stands before a model's definitions, so that our parser can read them: sorts and
+//! declarations.
 
 use std::fmt::Write as _;
 
@@ -9,7 +10,8 @@ use crate::smt::smtlib::script::{Command, Definition, Script};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
 
-/// The sorts of the elements that have names such as `@uc_A_0` or `@A_0`: they have the sort's name in them.
+/// The sorts of the elements that have names such as `@uc_A_0` or `@A_0`: they have the sort's name
+/// in them.
 pub(super) fn elements(names: &FxHashSet<&str>, script: &Script) -> Vec<(Symbol, Sort)> {
     let mut names: Vec<&str> = names.iter().copied().collect();
     names.sort_unstable();
@@ -27,9 +29,13 @@ pub(super) fn elements(names: &FxHashSet<&str>, script: &Script) -> Vec<(Symbol,
     names.into_iter().filter_map(sort_of).collect()
 }
 
-/// The commands before those of the model, and how many they are: sorts and declarations of the script, elements,
-/// prototypes.
-pub(super) fn preamble(script: &Script, elements: &[(Symbol, Sort)], prototypes: &[String]) -> (String, usize) {
+/// The commands before those of the model, and how many they are: sorts and declarations of the
+/// script, elements, prototypes.
+pub(super) fn preamble(
+    script: &Script,
+    elements: &[(Symbol, Sort)],
+    prototypes: &[String],
+) -> (String, usize) {
     let mut commands: Vec<String> = Vec::new();
     for command in &script.commands {
         match command {
@@ -73,7 +79,8 @@ mod tests {
 
     #[test]
     fn the_sorts_of_the_script_and_all_that_it_defines_are_declared() {
-        let text = "(declare-sort A 0)(define-fun f ((e A)) Int 1)(define-fun-rec g ((n Int)) Bool (g n))(check-sat)";
+        let text = "(declare-sort A 0)(define-fun f ((e A)) Int 1)\
+                    (define-fun-rec g ((n Int)) Bool (g n))(check-sat)";
         let script = parse(text, "test", &ParseOptions::default()).unwrap();
         let expected = "(declare-sort A 0)\n(declare-fun f (A) Int)\n(declare-fun g (Int) Bool)\n";
         assert_eq!(preamble(&script, &[], &[]), (expected.to_owned(), 3));

@@ -31,26 +31,40 @@ struct Fault {
     expected: &'static str,
 }
 
-pub(super) fn read(text: &str, source: &str, script: &Script, dialect: Dialect) -> Result<Interpretation, ParseError> {
+pub(super) fn read(
+    text: &str,
+    source: &str,
+    script: &Script,
+    dialect: Dialect,
+) -> Result<Interpretation, ParseError> {
     let located = |offset: usize, found: String, expected: String| {
         let (line, column) = line_and_column(text, offset);
         ParseError { file: source.to_owned(), line, column, found, expected, help: None }
     };
     let lexer = Lexer::new(text, dialect == Dialect::SmtLib20);
-    let mut reader =
-        Reader { text, lexer, out: Rewritten::of(text), prototypes: Vec::new(), elements: FxHashSet::default() };
+    let mut reader = Reader {
+        text,
+        lexer,
+        out: Rewritten::of(text),
+        prototypes: Vec::new(),
+        elements: FxHashSet::default(),
+    };
     reader.all().map_err(|fault| located(fault.offset, fault.found, fault.expected.to_owned()))?;
     let elements = elements(&reader.elements, script);
     let (preamble, commands) = preamble(script, &elements, &reader.prototypes);
     let whole = format!("{preamble}{}", reader.out.text());
-    let parsed = parse_lenient(&whole, source, &ParseOptions { dialect: Some(dialect) }).map_err(|error| {
-        // Back from line and column to the place in the model.
-        let lines = whole.split_inclusive('\n').take(error.line - 1).map(str::len).sum::<usize>();
-        let line = whole.get(lines..).unwrap_or_default();
-        let within: usize = line.chars().take(error.column - 1).map(char::len_utf8).sum();
-        let offset = reader.out.original_offset((lines + within).saturating_sub(preamble.len()));
-        located(offset, error.found, error.expected)
-    })?;
+    let parsed = parse_lenient(&whole, source, &ParseOptions { dialect: Some(dialect) }).map_err(
+        |error| {
+            // Back from line and column to the place in the model.
+            let lines =
+                whole.split_inclusive('\n').take(error.line - 1).map(str::len).sum::<usize>();
+            let line = whole.get(lines..).unwrap_or_default();
+            let within: usize = line.chars().take(error.column - 1).map(char::len_utf8).sum();
+            let offset =
+                reader.out.original_offset((lines + within).saturating_sub(preamble.len()));
+            located(offset, error.found, error.expected)
+        },
+    )?;
     Ok(interpretation(parsed, commands, &elements, script))
 }
 
@@ -88,7 +102,9 @@ impl<'a> Reader<'a> {
 
     fn fault(&self, token: Token, expected: &'static str) -> Fault {
         let found = match token.kind {
-            TokenKind::Symbol | TokenKind::Keyword => format!("the {} {}", token.kind.description(), self.text(token)),
+            TokenKind::Symbol | TokenKind::Keyword => {
+                format!("the {} {}", token.kind.description(), self.text(token))
+            }
             kind => kind.description().to_owned(),
         };
         Fault { offset: token.start as usize, found, expected }
@@ -105,14 +121,19 @@ impl<'a> Reader<'a> {
                     open = false;
                     self.out.blank_to(token.end as usize);
                 }
-                TokenKind::Symbol if !open && matches!(self.text(token), "sat" | "unknown" | "success") => {
+                TokenKind::Symbol
+                    if !open && matches!(self.text(token), "sat" | "unknown" | "success") =>
+                {
                     self.out.blank_to(token.end as usize);
                 }
                 TokenKind::LeftParenthesis => {
                     let next = self.peek()?;
                     match next.kind {
-                        TokenKind::Symbol if COMMANDS.contains(&self.text(next)) => self.command(token)?,
-                        // How many elements a sort has: the declarations of its elements say it too.
+                        TokenKind::Symbol if COMMANDS.contains(&self.text(next)) => {
+                            self.command(token)?
+                        }
+                        // How many elements a sort has: the declarations of its elements say it
+                        // too.
                         TokenKind::Symbol if open && self.text(next) == "forall" => {
                             self.skip_list()?;
                             self.out.blank_to(self.lexer.position());
@@ -130,7 +151,12 @@ impl<'a> Reader<'a> {
                                 self.values(token)?;
                             }
                         }
-                        _ => return Err(self.fault(next, "a model: a list of define-fun, or of terms and values")),
+                        _ => {
+                            return Err(self.fault(
+                                next,
+                                "a model: a list of define-fun, or of terms and values",
+                            ));
+                        }
                     }
                 }
                 _ => return Err(self.fault(token, "a model in parentheses")),
@@ -145,7 +171,8 @@ impl<'a> Reader<'a> {
         let second = if first.kind == TokenKind::LeftParenthesis { self.token()? } else { first };
         self.lexer.seek(position);
         let word = self.text(second);
-        let command = second.kind == TokenKind::Symbol && (COMMANDS.contains(&word) || word == "forall");
+        let command =
+            second.kind == TokenKind::Symbol && (COMMANDS.contains(&word) || word == "forall");
         Ok(first.kind == TokenKind::RightParenthesis || command)
     }
 
@@ -159,7 +186,9 @@ impl<'a> Reader<'a> {
                 TokenKind::LeftParenthesis => depth += 1,
                 TokenKind::RightParenthesis => depth -= 1,
                 TokenKind::End => return Err(self.fault(token, "')'")),
-                TokenKind::Symbol if previous == TokenKind::LeftParenthesis && self.text(token) == "lambda" => {
+                TokenKind::Symbol
+                    if previous == TokenKind::LeftParenthesis && self.text(token) == "lambda" =>
+                {
                     let open = self.token()?;
                     if open.kind != TokenKind::LeftParenthesis {
                         return Err(self.fault(open, "the variables of the lambda"));
@@ -284,9 +313,10 @@ mod tests {
 
     #[test]
     fn a_backslash_escapes_a_quote_in_the_oldest_dialect_only() {
-        for (model, dialect, expected) in
-            [(r#"((s "a\"b"))"#, Dialect::SmtLib20, "a\"b"), (r#"((s "a\"))"#, Dialect::SmtLib26, "a\\")]
-        {
+        for (model, dialect, expected) in [
+            (r#"((s "a\"b"))"#, Dialect::SmtLib20, "a\"b"),
+            (r#"((s "a\"))"#, Dialect::SmtLib26, "a\\"),
+        ] {
             let found = read(model, "m", &script(), dialect).unwrap();
             assert_eq!(found.value(Symbol::new("s")), Some(&Value::string(expected)), "{model}");
         }

@@ -37,7 +37,8 @@ const SCRIPT: &str = r#"
 
 fn values(script: &str, model: &str, dialect: Dialect) -> Vec<Outcome> {
     let script = parse(script, "script", &ParseOptions::default()).unwrap();
-    let interpretation = read(model, "model", &script, dialect).unwrap_or_else(|error| panic!("{error}"));
+    let interpretation =
+        read(model, "model", &script, dialect).unwrap_or_else(|error| panic!("{error}"));
     let mut evaluator = Evaluator::new(&script, &interpretation);
     script.assertions().map(|term| evaluator.value(term)).collect()
 }
@@ -48,7 +49,11 @@ fn assert_holds(script: &str, model: &str, dialect: Dialect) {
     let declarations: Vec<_> = parsed.declarations().cloned().collect();
     let written = write(&read(model, "model", &parsed, dialect).unwrap(), &declarations);
     for (number, value) in values(script, &written, Dialect::SmtLib26).into_iter().enumerate() {
-        assert_eq!(value, Ok(Value::Bool(true)), "assertion {number} of what is written: {written}");
+        assert_eq!(
+            value,
+            Ok(Value::Bool(true)),
+            "assertion {number} of what is written: {written}"
+        );
     }
     for (number, value) in values(script, model, dialect).into_iter().enumerate() {
         assert_eq!(value, Ok(Value::Bool(true)), "assertion {number}");
@@ -138,15 +143,17 @@ fn cvc5_names_elements_with_their_sorts() {
 (define-fun b () A (as @A_1 A))
 (define-fun g ((_arg_1 A) (_arg_2 Int)) Bool (and (= (as @A_0 A) _arg_1) (= 3 _arg_2)))
 )";
-    let script = "(declare-sort A 0)(declare-fun a () A)(declare-fun b () A)(declare-fun g (A Int) Bool)\
-                  (assert (distinct a b))(assert (g a 3))(assert (not (g b 3)))";
+    let script = "(declare-sort A 0)(declare-fun a () A)(declare-fun b () A)\
+                  (declare-fun g (A Int) Bool)(assert (distinct a b))(assert (g a 3))\
+                  (assert (not (g b 3)))";
     assert_holds(script, model, Dialect::SmtLib26);
 }
 
 #[test]
 fn values_of_terms() {
-    let script = "(declare-fun x () Int)(declare-fun r () Real)(declare-fun s () String)(declare-fun f (Int) Int)\
-                  (assert (= x (- 5)))(assert (= r 2.0))(assert (= s \"A\"))(assert (= (f 1) 5))(assert (= (f 2) 5))";
+    let script = "(declare-fun x () Int)(declare-fun r () Real)(declare-fun s () String)\
+                  (declare-fun f (Int) Int)(assert (= x (- 5)))(assert (= r 2.0))\
+                  (assert (= s \"A\"))(assert (= (f 1) 5))(assert (= (f 2) 5))";
     let model = "sat\n((x (- 5))\n (r 2)\n (s \"\\x41\")\n ((f 1) 5)\n ((+ x 1) 7))\n";
     let found = values(script, model, Dialect::SmtLib25);
     assert!(found[..4].iter().all(|value| *value == Ok(Value::Bool(true))), "{found:?}");
@@ -155,28 +162,32 @@ fn values_of_terms() {
 
 #[test]
 fn arrays_that_are_functions() {
-    let script = "(declare-fun a () (Array Int Int))(declare-fun c () (Array Int Bool))(declare-fun d () (Array Int Bool))\
-                  (assert (= (select a 2) 9))(assert (= a (store ((as const (Array Int Int)) 4) 2 9)))\
-                  (assert (select c 3))(assert (not (select c 12)))(assert (= d (store d 5 true)))(assert (= c d))";
+    let script = "(declare-fun a () (Array Int Int))(declare-fun c () (Array Int Bool))\
+                  (declare-fun d () (Array Int Bool))(assert (= (select a 2) 9))\
+                  (assert (= a (store ((as const (Array Int Int)) 4) 2 9)))(assert (select c 3))\
+                  (assert (not (select c 12)))(assert (= d (store d 5 true)))(assert (= c d))";
     let model = "(
   (define-fun a () (Array Int Int) (_ as-array k!0))
   (define-fun c () (Array Int Bool)
     (lambda ((x!1 Int)) (not (<= 12 x!1))))
-  (define-fun d () (Array Int Bool) (lambda ((x!1 Int)) (let ((a!1 (= x!1 5))) (ite a!1 true false))))
+  (define-fun d () (Array Int Bool) (lambda ((x!1 Int)) (let ((a!1 (= x!1 5))) (ite a!1 true \
+                 false))))
   (define-fun k!1 ((x!0 Int)) Int (ite (= x!0 2) 2 0))
   (define-fun k!0 ((x!0 Int)) Int (ite (= (k!1 x!0) 2) 9 4))
 )";
     let found = values(script, model, Dialect::SmtLib26);
     let yes = vec![Ok(Value::Bool(true)); 5];
     assert_eq!(found[..5], yes);
-    // One of them is no constant but for finitely many indices, so that it has elements, but is no value.
+    // One of them is no constant but for finitely many indices, so that it has elements, but is no
+    // value.
     assert_eq!(found[5], Err(Open::Unsupported(Symbol::new("lambda"))));
 }
 
 #[test]
 fn arrays_that_are_defined_as_functions() {
-    let script = "(declare-fun a () (Array (_ BitVec 2) (_ BitVec 4)))(declare-fun f ((_ BitVec 2)) (_ BitVec 4))\
-                  (assert (= (select a #b01) (f #b10)))(assert (= a (store a #b00 #x0)))";
+    let script = "(declare-fun a () (Array (_ BitVec 2) (_ BitVec 4)))\
+                  (declare-fun f ((_ BitVec 2)) (_ BitVec 4))(assert (= (select a #b01) (f #b10)))\
+                  (assert (= a (store a #b00 #x0)))";
     let model = "(
   (define-fun a (
    (a_x0 (_ BitVec 2))) (_ BitVec 4)
@@ -209,7 +220,10 @@ fn what_is_no_model_is_told_with_its_place() {
         ("unsat\n", "1:1"),
         ("sat\n(model\n  (define-fun x () Int\n    (+ 1)", "4:10"),
         ("(\n  (define-fun x () Int [))\n", "2:24"),
-        ("(\n  (define-fun x () (Array Int Int) (lambda ((i Int)) i)) (define-fun y () ) 1))", "2:75"),
+        (
+            "(\n  (define-fun x () (Array Int Int) (lambda ((i Int)) i)) (define-fun y () ) 1))",
+            "2:75",
+        ),
         ("(error \"line 3 column 10: model is not available\")", "1:2"),
         ("((x 1) y)", "1:8"),
         ("((x \"a", "1:5"),
@@ -233,7 +247,9 @@ fn the_dialect_of_literals_is_that_of_the_escapes_or_of_the_script() {
 fn no_beginning_of_a_model_is_too_short_to_be_refused_or_read() {
     let script = parse(SCRIPT, "script", &ParseOptions::default()).unwrap();
     for end in (0..Z3.len()).filter(|&end| Z3.is_char_boundary(end)).step_by(7) {
-        for text in [format!("({}", &Z3[..end]), format!("({})", &Z3[end..]), format!("(({}", &Z3[..end])] {
+        for text in
+            [format!("({}", &Z3[..end]), format!("({})", &Z3[end..]), format!("(({}", &Z3[..end])]
+        {
             drop(read(&text, "m", &script, Dialect::SmtLib26));
         }
     }
@@ -242,10 +258,12 @@ fn no_beginning_of_a_model_is_too_short_to_be_refused_or_read() {
 #[test]
 fn an_item_outside_of_a_sequence_is_what_the_model_says_of_that_sort() {
     let script = "(declare-fun p () (Seq Int))(declare-fun q () (Seq Bool))\
-                  (assert (= (seq.nth p 7) 404))(assert (seq.nth q 7))(assert (= (seq.nth (seq.unit 5) 0) 5))";
+                  (assert (= (seq.nth p 7) 404))(assert (seq.nth q 7))\
+                  (assert (= (seq.nth (seq.unit 5) 0) 5))";
     // Z3 5.4.1.
-    let model = "(\n  (define-fun p () (Seq Int)\n    (as seq.empty (Seq Int)))\n  (define-fun q () (Seq Bool)\n    \
-                 (as seq.empty (Seq Bool)))\n  (define-fun seq.nth_u ((x!0 (Seq Int)) (x!1 Int)) Int\n    404)\n)\n";
+    let model = "(\n  (define-fun p () (Seq Int)\n    (as seq.empty (Seq Int)))\n  (define-fun q \
+                 () (Seq Bool)\n    (as seq.empty (Seq Bool)))\n  (define-fun seq.nth_u ((x!0 (Seq \
+                 Int)) (x!1 Int)) Int\n    404)\n)\n";
     let holds = Ok(Value::Bool(true));
     assert_eq!(values(script, model, Dialect::SmtLib26), [holds.clone(), Err(Open::Free), holds]);
 }
@@ -253,26 +271,28 @@ fn an_item_outside_of_a_sequence_is_what_the_model_says_of_that_sort() {
 #[test]
 fn a_value_of_another_sort_than_the_declared_one_says_nothing() {
     let script = "(declare-fun r () Real)(declare-fun x () Int)(declare-fun m () (Array Int Int))\
-                  (declare-fun n () (Array Int Int))\
-                  (assert (= r 2.0))(assert (= x 1))(assert (= (select m 2) 9))(assert (= (select n 2) 9))";
-    let model = "(\n  (define-fun r () t 2)\n  (define-fun x () Int \"a\")\n  \
-                 (define-fun m () (Array Int Int) (_ as-array k!0))\n  \
-                 (define-fun n () (Array Int Int) (_ as-array k!1))\n  \
-                 (define-fun k!0 ((x!0 Irt)) Int (ite (= x!0 2) 9 4))\n  \
-                 (define-fun k!1 ((x!0 Int)) Int (ite (= x!0 \"a\") 9 4))\n)\n";
+                  (declare-fun n () (Array Int Int))(assert (= r 2.0))(assert (= x 1))\
+                  (assert (= (select m 2) 9))(assert (= (select n 2) 9))";
+    let model = "(\n  (define-fun r () t 2)\n  (define-fun x () Int \"a\")\n  (define-fun m () \
+                 (Array Int Int) (_ as-array k!0))\n  (define-fun n () (Array Int Int) (_ as-array \
+                 k!1))\n  (define-fun k!0 ((x!0 Irt)) Int (ite (= x!0 2) 9 4))\n  (define-fun k!1 \
+                 ((x!0 Int)) Int (ite (= x!0 \"a\") 9 4))\n)\n";
     let found = values(script, model, Dialect::SmtLib26);
     assert_eq!(found[0], Ok(Value::Bool(true)), "an integer is a real");
     assert!(found[1..].iter().all(|value| *value != Ok(Value::Bool(true))), "{found:?}");
     let parsed = parse(script, "script", &ParseOptions::default()).unwrap();
     let declarations: Vec<_> = parsed.declarations().cloned().collect();
     let written = write(&read(model, "model", &parsed, Dialect::SmtLib26).unwrap(), &declarations);
-    assert!(written.contains("(define-fun r () Real 2.0)") && !written.contains("define-fun x "), "{written}");
+    assert!(
+        written.contains("(define-fun r () Real 2.0)") && !written.contains("define-fun x "),
+        "{written}"
+    );
 }
 
 #[test]
 fn what_is_written_has_all_that_functions_need_and_no_more() {
     let script = "(declare-sort U 0)(declare-fun p (U) Bool)(declare-fun q (U) Bool)\
-        (assert (exists ((x U)) (p x)))(assert (exists ((x U)) (q x)))";
+                  (assert (exists ((x U)) (p x)))(assert (exists ((x U)) (q x)))";
     let model = "(
   (declare-fun U!val!0 () U)
   (declare-fun U!val!1 () U)
@@ -283,9 +303,13 @@ fn what_is_written_has_all_that_functions_need_and_no_more() {
 )";
     assert_holds(script, model, Dialect::SmtLib26);
     let parsed = parse(script, "script", &ParseOptions::default()).unwrap();
-    let only_q: Vec<_> = parsed.declarations().filter(|each| each.name == Symbol::new("q")).cloned().collect();
+    let only_q: Vec<_> =
+        parsed.declarations().filter(|each| each.name == Symbol::new("q")).cloned().collect();
     let written = write(&read(model, "model", &parsed, Dialect::SmtLib26).unwrap(), &only_q);
-    assert!(written.contains("U!val!1") && !written.contains("k!3") && !written.contains("fun p "), "{written}");
+    assert!(
+        written.contains("U!val!1") && !written.contains("k!3") && !written.contains("fun p "),
+        "{written}"
+    );
 }
 
 /// The values of a script's assertions under a model of it.
@@ -305,10 +329,10 @@ const SHAPES: &str = r#"
 
 #[test]
 fn a_regular_language_of_a_model_is_that_language_in_the_script_too() {
-    let one =
-        r#"(define-fun shape () RegLan (re.++ (re.* (re.union (str.to_re "a") (re.range "b" "c"))) (str.to_re "z")))"#;
+    let one = r#"(define-fun shape () RegLan (re.++ (re.* (re.union (str.to_re "a") (re.range "b" "c"))) (str.to_re "z")))"#;
     let other = r#"(define-fun other () RegLan (re.++ (re.* (re.range "a" "c")) (str.to_re "z")))"#;
-    // Whichever comes first: the evaluators that read the models have met their parts in other orders.
+    // Whichever comes first: the evaluators that read the models have met their parts in other
+    // orders.
     for model in [format!("({one}{other})"), format!("({other}{one})")] {
         assert_eq!(held(SHAPES, &model), vec![Ok(Value::Bool(true)); 5], "{model}");
     }
@@ -319,7 +343,8 @@ fn a_regular_language_of_a_model_is_that_language_in_the_script_too() {
 
 #[test]
 fn a_regular_language_that_get_value_gives_is_that_language() {
-    let script = r#"(declare-const r RegLan)(assert (str.in_re "no" r))(assert (str.in_re "yes" r))"#;
+    let script =
+        r#"(declare-const r RegLan)(assert (str.in_re "no" r))(assert (str.in_re "yes" r))"#;
     let given = r#"((r (re.union (str.to_re "maybe") (str.to_re "yes"))))"#;
     assert_eq!(held(script, given), [Ok(Value::Bool(false)), Ok(Value::Bool(true))]);
 }
@@ -328,15 +353,20 @@ fn a_regular_language_that_get_value_gives_is_that_language() {
 fn evaluators_of_two_scripts_share_the_languages_of_one_interpretation() {
     let parsed = |text: &str| parse(text, "script", &ParseOptions::default()).unwrap();
     let declaration = "(declare-const r RegLan)";
-    let script = parsed(&format!(r#"{declaration}(assert (str.in_re "x" r))(assert (str.in_re "y" r))"#));
+    let script =
+        parsed(&format!(r#"{declaration}(assert (str.in_re "x" r))(assert (str.in_re "y" r))"#));
     let model = r#"((define-fun r () RegLan (re.+ (re.range "x" "x"))))"#;
     let interpretation = read(model, "model", &script, Dialect::SmtLib26).unwrap();
     // This one meets sixteen other languages before it is asked about the model's.
-    let crowd: Vec<String> =
-        ('a'..'q').map(|letter| format!("(assert (str.in_re \"b\" (str.to_re \"{letter}\")))")).collect();
+    let crowd: Vec<String> = ('a'..'q')
+        .map(|letter| format!("(assert (str.in_re \"b\" (str.to_re \"{letter}\")))"))
+        .collect();
     let crowd = crowd.concat();
-    let crowded = parsed(&format!(r#"{declaration}{crowd}(assert (str.in_re "xx" r))(assert (str.in_re "b" r))"#));
-    let (mut one, mut other) = (Evaluator::new(&script, &interpretation), Evaluator::new(&crowded, &interpretation));
+    let crowded = parsed(&format!(
+        r#"{declaration}{crowd}(assert (str.in_re "xx" r))(assert (str.in_re "b" r))"#
+    ));
+    let (mut one, mut other) =
+        (Evaluator::new(&script, &interpretation), Evaluator::new(&crowded, &interpretation));
     let answers = |evaluator: &mut Evaluator<'_>, script: &Script| -> Vec<bool> {
         script.assertions().map(|term| evaluator.value(term).unwrap().is_bool(true)).collect()
     };
@@ -352,8 +382,7 @@ fn evaluators_of_two_scripts_share_the_languages_of_one_interpretation() {
 
 #[test]
 fn functions_of_languages_are_known_only_where_the_expression_is_the_same() {
-    let script =
-        r#"(declare-fun f (RegLan) Int)(assert (= (f (str.to_re "a")) 1))(assert (= (f (re.range "a" "a")) 1))"#;
+    let script = r#"(declare-fun f (RegLan) Int)(assert (= (f (str.to_re "a")) 1))(assert (= (f (re.range "a" "a")) 1))"#;
     let given = r#"(((f (str.to_re "a")) 1))"#;
     assert_eq!(held(script, given), [Ok(Value::Bool(true)), Err(Open::Silent(Symbol::new("f")))]);
 }

@@ -13,7 +13,12 @@ pub(super) struct Rewritten<'a> {
 
 impl<'a> Rewritten<'a> {
     pub(super) fn of(original: &'a str) -> Self {
-        Rewritten { original, done: 0, out: String::with_capacity(original.len() + 64), insertions: Vec::new() }
+        Rewritten {
+            original,
+            done: 0,
+            out: String::with_capacity(original.len() + 64),
+            insertions: Vec::new(),
+        }
     }
 
     /// Takes the original over up to an offset, as it is.

@@ -13,11 +13,12 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, TermId};
 
-/// What `interpretation` says of these declarations, of partial operations where the standard leaves them free, and of the
-/// functions that its terms use.
+/// What `interpretation` says of these declarations, of partial operations where the standard
+/// leaves them free, and of the functions that its terms use.
 pub fn write(interpretation: &Interpretation, declarations: &[Declaration]) -> String {
     let mut model = Writer { interpretation, text: String::from("(\n") };
-    let declared: BTreeSet<Symbol> = declarations.iter().map(|declaration| declaration.name).collect();
+    let declared: BTreeSet<Symbol> =
+        declarations.iter().map(|declaration| declaration.name).collect();
     let used = model.used(&declared);
     model.elements(declarations, &used);
     for &name in used.difference(&declared) {
@@ -30,12 +31,19 @@ pub fn write(interpretation: &Interpretation, declarations: &[Declaration]) -> S
     }
     for operation in Partial::ALL {
         match interpretation.free(operation) {
-            Some(Function::Body { parameters, body }) => model.defined(operation.name(), parameters, *body),
+            Some(Function::Body { parameters, body }) => {
+                model.defined(operation.name(), parameters, *body)
+            }
             Some(Function::Table { entries, default }) => {
                 // It is said at these points; elsewhere nothing depends on it.
                 if let Some((arguments, value)) = entries.iter().next() {
                     let sorts: Vec<Sort> = arguments.iter().map(Value::sort).collect();
-                    model.table(operation.name(), &sorts, entries, default.as_ref().unwrap_or(value));
+                    model.table(
+                        operation.name(),
+                        &sorts,
+                        entries,
+                        default.as_ref().unwrap_or(value),
+                    );
                 }
             }
             None => {}
@@ -51,13 +59,18 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    /// The names of declarations, and all names that the terms of functions and of partial operations use.
+    /// The names of declarations, and all names that the terms of functions and of partial
+    /// operations use.
     fn used(&self, declared: &BTreeSet<Symbol>) -> BTreeSet<Symbol> {
         let terms = self.interpretation.terms();
         let mut used = declared.clone();
-        let free = Partial::ALL.into_iter().filter_map(|operation| self.interpretation.free(operation));
-        let functions = declared.iter().filter_map(|&name| self.interpretation.function(name)).chain(free);
-        let body_of = |function: &Function| if let Function::Body { body, .. } = function { Some(*body) } else { None };
+        let free =
+            Partial::ALL.into_iter().filter_map(|operation| self.interpretation.free(operation));
+        let functions =
+            declared.iter().filter_map(|&name| self.interpretation.function(name)).chain(free);
+        let body_of = |function: &Function| {
+            if let Function::Body { body, .. } = function { Some(*body) } else { None }
+        };
         let mut stack: Vec<TermId> = functions.filter_map(body_of).collect();
         let mut seen = BTreeSet::new();
         while let Some(term) = stack.pop() {
@@ -77,8 +90,8 @@ impl Writer<'_> {
         used
     }
 
-    /// Elements of uninterpreted sorts are declared, as Z3 does it: all that are listed of the declarations' sorts, and all
-    /// that values and terms have.
+    /// Elements of uninterpreted sorts are declared, as Z3 does it: all that are listed of the
+    /// declarations' sorts, and all that values and terms have.
     fn elements(&mut self, declarations: &[Declaration], used: &BTreeSet<Symbol>) {
         let mut elements = BTreeSet::new();
         let sorts = declarations.iter().flat_map(|each| each.parameters.iter().chain([&each.sort]));
@@ -86,9 +99,12 @@ impl Writer<'_> {
         let values = used.iter().filter_map(|&name| self.interpretation.value(name));
         listed.chain(values).for_each(|value| elements_of(value, &mut elements));
         for Declaration { name, .. } in declarations {
-            if let Some(Function::Table { entries, default }) = self.interpretation.function(*name) {
-                let values =
-                    entries.iter().flat_map(|(arguments, value)| arguments.iter().chain([value])).chain(default);
+            if let Some(Function::Table { entries, default }) = self.interpretation.function(*name)
+            {
+                let values = entries
+                    .iter()
+                    .flat_map(|(arguments, value)| arguments.iter().chain([value]))
+                    .chain(default);
                 values.for_each(|value| elements_of(value, &mut elements));
             }
         }
@@ -103,9 +119,15 @@ impl Writer<'_> {
             // An element of a sort stands for itself.
             (Some(Value::Abstract(_, element)), _) if element == name => {}
             (Some(value), _) => {
-                let _ = writeln!(self.text, "  (define-fun {} () {sort} {value})", written(name.as_str()));
+                let _ = writeln!(
+                    self.text,
+                    "  (define-fun {} () {sort} {value})",
+                    written(name.as_str())
+                );
             }
-            (None, Some(Function::Body { parameters, body })) => self.defined(name.as_str(), parameters, *body),
+            (None, Some(Function::Body { parameters, body })) => {
+                self.defined(name.as_str(), parameters, *body)
+            }
             (None, Some(Function::Table { entries, default })) => {
                 if let Some(default) = default.as_ref().or(entries.values().next()) {
                     self.table(name.as_str(), parameters, entries, default);
@@ -120,19 +142,32 @@ impl Writer<'_> {
         // This dialect spells everything.
         let printed = print_term(terms, body, Dialect::SmtLib26).unwrap_or_default();
         let printed = printed.replace(&format!("(exists (({LAMBDA} Bool) ("), "(lambda ((");
-        let list: Vec<String> =
-            parameters.iter().map(|(name, sort)| format!("({} {sort})", written(name.as_str()))).collect();
+        let list: Vec<String> = parameters
+            .iter()
+            .map(|(name, sort)| format!("({} {sort})", written(name.as_str())))
+            .collect();
         let (name, sort) = (written(name), terms.sort(body));
         let _ = writeln!(self.text, "  (define-fun {name} ({}) {sort} {printed})", list.join(" "));
     }
 
-    fn table(&mut self, name: &str, parameters: &[Sort], entries: &BTreeMap<Vec<Value>, Value>, default: &Value) {
+    fn table(
+        &mut self,
+        name: &str,
+        parameters: &[Sort],
+        entries: &BTreeMap<Vec<Value>, Value>,
+        default: &Value,
+    ) {
         let names: Vec<String> = (0..parameters.len()).map(|number| format!("x{number}")).collect();
-        let list: Vec<String> = names.iter().zip(parameters).map(|(name, sort)| format!("({name} {sort})")).collect();
+        let list: Vec<String> =
+            names.iter().zip(parameters).map(|(name, sort)| format!("({name} {sort})")).collect();
         let body = entries.iter().rev().fold(default.to_string(), |rest, (arguments, value)| {
-            let same: Vec<String> =
-                names.iter().zip(arguments).map(|(name, value)| format!("(= {name} {value})")).collect();
-            let same = if same.len() == 1 { same.concat() } else { format!("(and {})", same.join(" ")) };
+            let same: Vec<String> = names
+                .iter()
+                .zip(arguments)
+                .map(|(name, value)| format!("(= {name} {value})"))
+                .collect();
+            let same =
+                if same.len() == 1 { same.concat() } else { format!("(and {})", same.join(" ")) };
             format!("(ite {same} {value} {rest})")
         });
         let (name, sort) = (written(name), default.sort());
@@ -149,7 +184,9 @@ fn elements_of(value: &Value, elements: &mut BTreeSet<(Symbol, Sort)>) {
             let entries = array.entries().iter().flat_map(|(index, value)| [index, value]);
             entries.chain([array.default()]).for_each(|value| elements_of(value, elements));
         }
-        Value::Sequence(sequence) => sequence.items.iter().for_each(|value| elements_of(value, elements)),
+        Value::Sequence(sequence) => {
+            sequence.items.iter().for_each(|value| elements_of(value, elements))
+        }
         _ => {}
     }
 }
@@ -180,22 +217,32 @@ mod tests {
 
     #[test]
     fn a_table_is_written_as_a_chain_of_conditions() {
-        let text = rewritten("(declare-fun f (Int) Int)(declare-fun g (Int Int) Int)", "()", |tables| {
-            tables.set_at(Symbol::new("f"), vec![Value::int(1)], Value::int(5));
-            tables.set_at(Symbol::new("g"), vec![Value::int(1), Value::int(2)], Value::int(6));
-        });
+        let text =
+            rewritten("(declare-fun f (Int) Int)(declare-fun g (Int Int) Int)", "()", |tables| {
+                tables.set_at(Symbol::new("f"), vec![Value::int(1)], Value::int(5));
+                tables.set_at(Symbol::new("g"), vec![Value::int(1), Value::int(2)], Value::int(6));
+            });
         assert!(text.contains("(define-fun f ((x0 Int)) Int (ite (= x0 1) 5 5))"), "{text}");
-        assert!(text.contains("(define-fun g ((x0 Int) (x1 Int)) Int (ite (and (= x0 1) (= x1 2)) 6 6))"), "{text}");
+        assert!(
+            text.contains(
+                "(define-fun g ((x0 Int) (x1 Int)) Int (ite (and (= x0 1) (= x1 2)) 6 6))"
+            ),
+            "{text}"
+        );
     }
 
     #[test]
     fn elements_are_declared_wherever_they_stand_and_never_defined() {
-        let script = "(declare-sort A 0)(declare-fun e () A)(declare-fun m () (Array Int A))(declare-fun s () (Seq A))";
+        let script = "(declare-sort A 0)(declare-fun e () A)(declare-fun m () (Array Int A))\
+                      (declare-fun s () (Seq A))";
         let sort = Sort::named(Symbol::new("A"));
         let element = |name: &str| Value::Abstract(sort, Symbol::new(name));
         let text = rewritten(script, "()", |values| {
             values.set(Symbol::new("e"), element("e"));
-            values.set(Symbol::new("m"), Value::Array(Arc::new(Array::constant(Sort::INT, sort, element("held")))));
+            values.set(
+                Symbol::new("m"),
+                Value::Array(Arc::new(Array::constant(Sort::INT, sort, element("held")))),
+            );
             values.set(Symbol::new("s"), Value::sequence(sort, vec![element("item")]));
         });
         for name in ["e", "held", "item"] {
@@ -206,7 +253,8 @@ mod tests {
 
     #[test]
     fn the_function_that_an_array_stands_for_is_written_with_it() {
-        let model = "((define-fun c () (Array Int Bool) (_ as-array k))(define-fun k ((i Int)) Bool (< i 12)))";
+        let model = "((define-fun c () (Array Int Bool) (_ as-array k))\
+                     (define-fun k ((i Int)) Bool (< i 12)))";
         let text = rewritten("(declare-fun c () (Array Int Bool))", model, |_| {});
         assert!(text.contains("(define-fun k ((i Int)) Bool (< i 12))"), "{text}");
     }

@@ -2,8 +2,9 @@
 
 use thiserror::Error;
 
-/// The most derivatives that a question may compute unless the caller says otherwise. Languages whose automata have
-/// 2⁴⁰ and more states used them up in 0.04 to 0.2 seconds, on a busy machine and in a build with little optimisation.
+/// The most derivatives that a question may compute unless the caller says otherwise. Languages
+/// whose automata have 2⁴⁰ and more states used them up in 0.04 to 0.2 seconds, on a busy machine
+/// and in a build with little optimisation.
 pub const DEFAULT_STEPS: u32 = 100_000;
 
 /// How many remembered derivatives may be looked up for the price of computing one.
@@ -15,8 +16,8 @@ pub struct Budget {
     reads: u64,
 }
 
-/// The budget was used up before the question was answered: languages with complements, intersections and nested
-/// loops may have as many derivatives as a tower of powers of two is high.
+/// The budget was used up before the question was answered: languages with complements,
+/// intersections and nested loops may have as many derivatives as a tower of powers of two is high.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 #[error("the question about a regular language takes too many steps")]
 pub struct GaveUp;

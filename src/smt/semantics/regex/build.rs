@@ -1,13 +1,15 @@
-//! The constructors of regular languages, and the laws by which they bring expressions into normal form.
+//! The constructors of regular languages, and the laws by which they bring expressions into normal
+//! form.
 //!
-//! Union and intersection are associative, commutative and idempotent: that alone keeps the number of derivatives
-//! finite (Brzozowski 1964). The other laws keep it small.
+//! Union and intersection are associative, commutative and idempotent: that alone keeps the number
+//! of derivatives finite (Brzozowski 1964). The other laws keep it small.
 
 use super::class::Class;
 use super::{Node, Regex, Regexes};
 
-/// Longer concatenations on the left of another, and unions and intersections of more operands within another, are
-/// left as they are. Without such a bound, an expression that nests a million of them would take its square.
+/// Longer concatenations on the left of another, and unions and intersections of more operands
+/// within another, are left as they are. Without such a bound, an expression that nests a million
+/// of them would take its square.
 const LONGEST_CONCATENATION: usize = 16;
 const MOST_OPERANDS: usize = 128;
 
@@ -43,7 +45,8 @@ impl Regexes {
         })
     }
 
-    /// `re.range`: the words of one character from `low` to `high`; none unless both are single characters.
+    /// `re.range`: the words of one character from `low` to `high`; none unless both are single
+    /// characters.
     pub fn range(&mut self, low: &[u32], high: &[u32]) -> Regex {
         match (low, high) {
             (&[low], &[high]) => self.class(Class::range(low, high)),
@@ -96,7 +99,9 @@ impl Regexes {
     /// `re.union`: the words of any of these languages.
     pub fn union(&mut self, operands: &[Regex]) -> Regex {
         let mut list = std::mem::take(&mut self.scratch);
-        self.flatten(operands, &mut list, |node| if let Node::Union(list) = node { Some(list) } else { None });
+        self.flatten(operands, &mut list, |node| {
+            if let Node::Union(list) = node { Some(list) } else { None }
+        });
         let result = self.union_of(&mut list);
         list.clear();
         self.scratch = list;
@@ -127,7 +132,9 @@ impl Regexes {
     /// `re.inter`: the words of all these languages.
     pub fn intersection(&mut self, operands: &[Regex]) -> Regex {
         let mut list = std::mem::take(&mut self.scratch);
-        self.flatten(operands, &mut list, |node| if let Node::Intersection(list) = node { Some(list) } else { None });
+        self.flatten(operands, &mut list, |node| {
+            if let Node::Intersection(list) = node { Some(list) } else { None }
+        });
         let result = self.intersection_of(&mut list);
         list.clear();
         self.scratch = list;
@@ -136,7 +143,9 @@ impl Regexes {
 
     fn intersection_of(&mut self, list: &mut Vec<Regex>) -> Regex {
         list.retain(|&operand| operand != Regex::ALL);
-        self.merge_classes(list, |sets| sets[1..].iter().fold(sets[0].clone(), |both, set| both.intersection(set)));
+        self.merge_classes(list, |sets| {
+            sets[1..].iter().fold(sets[0].clone(), |both, set| both.intersection(set))
+        });
         sort(list);
         if list.contains(&Regex::NONE) || self.has_complement_of_another(list) {
             return Regex::NONE;
@@ -161,7 +170,12 @@ impl Regexes {
     }
 
     /// Appends the operands, and in place of those that `nested` knows, theirs.
-    fn flatten(&self, operands: &[Regex], list: &mut Vec<Regex>, nested: fn(Node) -> Option<super::List>) {
+    fn flatten(
+        &self,
+        operands: &[Regex],
+        list: &mut Vec<Regex>,
+        nested: fn(Node) -> Option<super::List>,
+    ) {
         for &operand in operands {
             match nested(self.node(operand)).map(|inner| self.list(inner)) {
                 Some(inner) if inner.len() <= MOST_OPERANDS => list.extend_from_slice(inner),
@@ -172,10 +186,13 @@ impl Regexes {
 
     /// Puts one class in the place of all.
     fn merge_classes(&mut self, list: &mut Vec<Regex>, merge: fn(&[&Class]) -> Class) {
-        let class = |pool: &Self, regex| if let Node::Class(number) = pool.node(regex) { Some(number) } else { None };
+        let class = |pool: &Self, regex| {
+            if let Node::Class(number) = pool.node(regex) { Some(number) } else { None }
+        };
         let classes: Vec<u32> = list.iter().filter_map(|&operand| class(self, operand)).collect();
         if classes.len() > 1 {
-            let sets: Vec<&Class> = classes.iter().map(|&number| &self.classes[number as usize]).collect();
+            let sets: Vec<&Class> =
+                classes.iter().map(|&number| &self.classes[number as usize]).collect();
             let merged = merge(&sets);
             list.retain(|&operand| class(self, operand).is_none());
             list.push(self.class(merged));

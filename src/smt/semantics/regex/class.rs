@@ -2,8 +2,8 @@
 
 use crate::smt::smtlib::literal::LARGEST_CODE_POINT;
 
-/// A set of code points as intervals with inclusive bounds: sorted, disjoint, not adjacent, so that equal sets are
-/// equal values.
+/// A set of code points as intervals with inclusive bounds: sorted, disjoint, not adjacent, so that
+/// equal sets are equal values.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Class {
     intervals: Vec<(u32, u32)>,
@@ -37,7 +37,8 @@ impl Class {
 
     /// What is in one of the sets.
     pub(super) fn union(sets: &[&Class]) -> Self {
-        let mut all: Vec<(u32, u32)> = sets.iter().flat_map(|set| set.intervals.iter().copied()).collect();
+        let mut all: Vec<(u32, u32)> =
+            sets.iter().flat_map(|set| set.intervals.iter().copied()).collect();
         all.sort_unstable();
         let mut intervals: Vec<(u32, u32)> = Vec::with_capacity(all.len());
         for (low, high) in all {
@@ -53,8 +54,11 @@ impl Class {
     /// What is in both sets.
     pub(super) fn intersection(&self, other: &Class) -> Self {
         let mut intervals = Vec::new();
-        let (mut own, mut others) = (self.intervals.iter().peekable(), other.intervals.iter().peekable());
-        while let (Some(&&(low, high)), Some(&&(other_low, other_high))) = (own.peek(), others.peek()) {
+        let (mut own, mut others) =
+            (self.intervals.iter().peekable(), other.intervals.iter().peekable());
+        while let (Some(&&(low, high)), Some(&&(other_low, other_high))) =
+            (own.peek(), others.peek())
+        {
             if low.max(other_low) <= high.min(other_high) {
                 intervals.push((low.max(other_low), high.min(other_high)));
             }
@@ -69,7 +73,10 @@ impl Class {
 
     /// The code points at which membership changes, but for the first one of all.
     pub(super) fn boundaries(&self) -> impl Iterator<Item = u32> {
-        self.intervals.iter().flat_map(|&(low, high)| [low, high + 1]).filter(|&at| at > 0 && at <= LARGEST_CODE_POINT)
+        self.intervals
+            .iter()
+            .flat_map(|&(low, high)| [low, high + 1])
+            .filter(|&at| at > 0 && at <= LARGEST_CODE_POINT)
     }
 
     /// A member, one that people can read if there is one.
@@ -79,7 +86,8 @@ impl Class {
     }
 }
 
-/// A code point from `low` to `high`: a letter or a digit, or else a visible one, or else the first.
+/// A code point from `low` to `high`: a letter or a digit, or else a visible one, or else the
+/// first.
 pub(super) fn legible(low: u32, high: u32) -> u32 {
     let wanted = ['a', 'A', '0', '!'].map(u32::from);
     let found = wanted.into_iter().find(|character| (low..=high).contains(character));
@@ -99,31 +107,49 @@ mod tests {
         let letters = Class::union(&[&Class::range(0x6E, 0x7A), &Class::range(0x61, 0x6D)]);
         assert_eq!(letters, Class::range(0x61, 0x7A));
         assert!(Class::range(5, 4).is_empty());
-        assert_eq!(Class::union(&[&Class::range(0, 9), &Class::range(3, LARGEST_CODE_POINT)]), Class::full());
+        assert_eq!(
+            Class::union(&[&Class::range(0, 9), &Class::range(3, LARGEST_CODE_POINT)]),
+            Class::full()
+        );
     }
 
     #[test]
     fn an_intersection_has_what_both_sets_have() {
-        let left = Class::union(&[&Class::range(0, 3), &Class::range(10, 20), &Class::range(30, 30)]);
+        let left =
+            Class::union(&[&Class::range(0, 3), &Class::range(10, 20), &Class::range(30, 30)]);
         let right = Class::union(&[&Class::range(2, 12), &Class::range(18, 40)]);
         let both = left.intersection(&right);
         for character in 0..50 {
-            assert_eq!(both.contains(character), left.contains(character) && right.contains(character), "{character}");
+            assert_eq!(
+                both.contains(character),
+                left.contains(character) && right.contains(character),
+                "{character}"
+            );
         }
     }
 
     #[test]
     fn a_sample_is_legible_where_one_can_be() {
         assert_eq!(Class::full().sample(), Some(u32::from('a')));
-        assert_eq!(Class::union(&[&Class::range(0, 1), &Class::range(0x7A, 0x7A)]).sample(), Some(0x7A));
+        assert_eq!(
+            Class::union(&[&Class::range(0, 1), &Class::range(0x7A, 0x7A)]).sample(),
+            Some(0x7A)
+        );
         assert_eq!(Class::range(0, 1).sample(), Some(0));
         assert_eq!(Class::range(1, 0).sample(), None);
     }
 
     #[test]
     fn membership_changes_at_the_boundaries() {
-        let set = Class::union(&[&Class::range(0, 1), &Class::range(4, 5), &Class::range(8, LARGEST_CODE_POINT)]);
-        assert_eq!((0..10).filter(|&character| set.contains(character)).collect::<Vec<_>>(), [0, 1, 4, 5, 8, 9]);
+        let set = Class::union(&[
+            &Class::range(0, 1),
+            &Class::range(4, 5),
+            &Class::range(8, LARGEST_CODE_POINT),
+        ]);
+        assert_eq!(
+            (0..10).filter(|&character| set.contains(character)).collect::<Vec<_>>(),
+            [0, 1, 4, 5, 8, 9]
+        );
         assert_eq!(set.boundaries().collect::<Vec<_>>(), [2, 4, 6, 8]);
     }
 }

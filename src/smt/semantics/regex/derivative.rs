@@ -1,7 +1,7 @@
 //! Derivatives, and membership by them.
 //!
-//! The derivative of a language by a character is what may follow that character in a word of the language (Brzozowski
-//! 1964). Derivatives are remembered by expression and character.
+//! The derivative of a language by a character is what may follow that character in a word of the
+//! language (Brzozowski 1964). Derivatives are remembered by expression and character.
 
 use super::{Budget, GaveUp, Node, Regex, Regexes};
 
@@ -10,7 +10,12 @@ impl Regexes {
     ///
     /// # Errors
     /// [`GaveUp`] if the budget does not suffice.
-    pub fn matches(&mut self, word: &[u32], regex: Regex, budget: &mut Budget) -> Result<bool, GaveUp> {
+    pub fn matches(
+        &mut self,
+        word: &[u32],
+        regex: Regex,
+        budget: &mut Budget,
+    ) -> Result<bool, GaveUp> {
         let mut state = regex;
         for (place, &character) in word.iter().enumerate() {
             if state == Regex::ALL {
@@ -30,7 +35,12 @@ impl Regexes {
     ///
     /// # Errors
     /// [`GaveUp`] if the budget does not suffice.
-    pub fn derivative(&mut self, regex: Regex, character: u32, budget: &mut Budget) -> Result<Regex, GaveUp> {
+    pub fn derivative(
+        &mut self,
+        regex: Regex,
+        character: u32,
+        budget: &mut Budget,
+    ) -> Result<Regex, GaveUp> {
         budget.read()?;
         if let Some(known) = self.known_derivative(regex, character) {
             return Ok(known);
@@ -67,19 +77,23 @@ impl Regexes {
         match self.node(regex) {
             Node::None | Node::Epsilon => Some(Regex::NONE),
             Node::Class(number) => Some(after(number, Regex::EPSILON)),
-            Node::Concat(head, rest) if let Node::Class(number) = self.node(head) => Some(after(number, rest)),
+            Node::Concat(head, rest) if let Node::Class(number) = self.node(head) => {
+                Some(after(number, rest))
+            }
             _ => self.derivatives.get(&(regex, character)).copied(),
         }
     }
 
-    /// [`known_derivative`](Self::known_derivative), where [`push_missing`](Self::push_missing) has seen to it.
+    /// [`known_derivative`](Self::known_derivative), where [`push_missing`](Self::push_missing) has
+    /// seen to it.
     fn known(&self, regex: Regex, character: u32) -> Regex {
         let known = self.known_derivative(regex, character);
         debug_assert!(known.is_some(), "operands come before what they are operands of");
         known.unwrap_or(Regex::NONE)
     }
 
-    /// Pushes the operands whose derivatives the derivative of `regex` is made from and that are not known.
+    /// Pushes the operands whose derivatives the derivative of `regex` is made from and that are
+    /// not known.
     fn push_missing(&self, regex: Regex, character: u32, pending: &mut Vec<Regex>) {
         let mut need = |operand| {
             if self.known_derivative(operand, character).is_none() {
@@ -94,8 +108,12 @@ impl Regexes {
                     need(rest);
                 }
             }
-            Node::Union(list) | Node::Intersection(list) => self.list(list).iter().copied().for_each(need),
-            Node::Complement(inner) | Node::Star(inner) | Node::Loop { body: inner, .. } => need(inner),
+            Node::Union(list) | Node::Intersection(list) => {
+                self.list(list).iter().copied().for_each(need)
+            }
+            Node::Complement(inner) | Node::Star(inner) | Node::Loop { body: inner, .. } => {
+                need(inner)
+            }
         }
     }
 
@@ -113,11 +131,13 @@ impl Regexes {
                 self.union(&[first, second])
             }
             Node::Union(list) => {
-                let operands: Vec<Regex> = list.range().map(|at| self.known(self.operands[at], character)).collect();
+                let operands: Vec<Regex> =
+                    list.range().map(|at| self.known(self.operands[at], character)).collect();
                 self.union(&operands)
             }
             Node::Intersection(list) => {
-                let operands: Vec<Regex> = list.range().map(|at| self.known(self.operands[at], character)).collect();
+                let operands: Vec<Regex> =
+                    list.range().map(|at| self.known(self.operands[at], character)).collect();
                 self.intersection(&operands)
             }
             Node::Complement(inner) => {
@@ -128,7 +148,8 @@ impl Regexes {
                 let first = self.known(body, character);
                 self.concat_pair(first, regex)
             }
-            // With the empty word in the body, `low` is 0, and fewer repetitions are among the others: no union.
+            // With the empty word in the body, `low` is 0, and fewer repetitions are among the
+            // others: no union.
             Node::Loop { body, low, high } => {
                 let first = self.known(body, character);
                 let rest = self.repeat(body, low.saturating_sub(1), high.map(|high| high - 1));

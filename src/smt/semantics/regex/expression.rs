@@ -1,7 +1,8 @@
 //! Regular languages as expressions that own all their parts: what values hold.
 //!
-//! A [`Language`] means the same to everybody, however it came to them: it refers to no pool. Making one costs a digest
-//! of its parts' digests, whatever their size; parts are shared, and nothing here recurses.
+//! A [`Language`] means the same to everybody, however it came to them: it refers to no pool.
+//! Making one costs a digest of its parts' digests, whatever their size; parts are shared, and
+//! nothing here recurses.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -44,8 +45,9 @@ pub enum Form {
     Loop(u32, Option<u32>),
 }
 
-/// A regular language, as an expression that describes it. Equal expressions are equal; different ones may still be one
-/// language, which [`Languages::equivalent`](super::Languages::equivalent) decides.
+/// A regular language, as an expression that describes it. Equal expressions are equal; different
+/// ones may still be one language, which [`Languages::equivalent`](super::Languages::equivalent)
+/// decides.
 #[derive(Clone)]
 pub struct Language(Arc<Node>);
 
@@ -82,7 +84,8 @@ impl Language {
         self.0.digest
     }
 
-    /// Makes something of every expression in this one, operands first and equal ones once; what was made of the whole.
+    /// Makes something of every expression in this one, operands first and equal ones once; what
+    /// was made of the whole.
     pub fn fold<T: Clone>(
         &self,
         known: &mut rustc_hash::FxHashMap<u128, T>,
@@ -92,13 +95,22 @@ impl Language {
         while let Some(&top) = pending.last() {
             let before = pending.len();
             if !known.contains_key(&top.digest()) {
-                pending.extend(top.operands().iter().rev().filter(|operand| !known.contains_key(&operand.digest())));
+                pending.extend(
+                    top.operands()
+                        .iter()
+                        .rev()
+                        .filter(|operand| !known.contains_key(&operand.digest())),
+                );
             }
             if pending.len() == before {
                 pending.pop();
                 if !known.contains_key(&top.digest()) {
-                    let operands: Vec<T> =
-                        top.operands().iter().filter_map(|operand| known.get(&operand.digest())).cloned().collect();
+                    let operands: Vec<T> = top
+                        .operands()
+                        .iter()
+                        .filter_map(|operand| known.get(&operand.digest()))
+                        .cloned()
+                        .collect();
                     known.insert(top.digest(), make(top.form(), &operands));
                 }
             }
@@ -126,7 +138,8 @@ fn digest(form: &Form, operands: &[Language]) -> u128 {
         Form::Loop(low, None) => (14, &[*low]),
         Form::Loop(low, Some(high)) => (15, &[*low, *high]),
     };
-    let mut hasher = Sha256::new().chain_update([tag]).chain_update((numbers.len() as u64).to_le_bytes());
+    let mut hasher =
+        Sha256::new().chain_update([tag]).chain_update((numbers.len() as u64).to_le_bytes());
     for number in numbers {
         hasher.update(number.to_le_bytes());
     }
@@ -178,7 +191,13 @@ impl Ord for Language {
 
 impl fmt::Debug for Language {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Language({:?} of {} operands, {:032x})", self.form(), self.operands().len(), self.digest())
+        write!(
+            f,
+            "Language({:?} of {} operands, {:032x})",
+            self.form(),
+            self.operands().len(),
+            self.digest()
+        )
     }
 }
 
@@ -201,11 +220,16 @@ mod tests {
     #[test]
     fn equal_expressions_are_equal_and_others_are_not() {
         let (a, b) = (Language::word("a"), Language::word("b"));
-        let union = |operands: [&Language; 2]| Language::new(Form::Union, operands.map(Clone::clone).to_vec());
+        let union = |operands: [&Language; 2]| {
+            Language::new(Form::Union, operands.map(Clone::clone).to_vec())
+        };
         assert_eq!(union([&a, &b]), union([&Language::word("a"), &b]));
         assert_ne!(union([&a, &b]), union([&b, &a]));
         assert_ne!(Language::word("ab"), Language::new(Form::Range(97, 98), Vec::new()));
-        assert_ne!(Language::new(Form::Loop(1, None), vec![a.clone()]), Language::new(Form::Loop(1, Some(1)), vec![a]));
+        assert_ne!(
+            Language::new(Form::Loop(1, None), vec![a.clone()]),
+            Language::new(Form::Loop(1, Some(1)), vec![a])
+        );
     }
 
     #[test]
@@ -213,7 +237,9 @@ mod tests {
         let (one, other) = (nested(), nested());
         assert_eq!(one, other);
         let mut known = rustc_hash::FxHashMap::default();
-        let depth = one.fold(&mut known, |_, operands: &[usize]| 1 + operands.iter().copied().max().unwrap_or(0));
+        let depth = one.fold(&mut known, |_, operands: &[usize]| {
+            1 + operands.iter().copied().max().unwrap_or(0)
+        });
         assert_eq!(depth, DEPTH + 1);
         assert!(format!("{one:?}").len() < 100);
         drop(one);

@@ -1,9 +1,11 @@
-//! Questions about all words of a language: whether there is one, which, and whether two languages have the same.
+//! Questions about all words of a language: whether there is one, which, and whether two languages
+//! have the same.
 //!
-//! An expression without complement and intersection answers by its form alone. The others are explored: a language is
-//! empty if no derivative by any word has the empty word (Brzozowski 1964), and two languages are equal if no pair of
-//! derivatives by the same word disagrees about it (Hopcroft and Karp 1971). One character stands for all those that
-//! no class in the expression tells from it.
+//! An expression without complement and intersection answers by its form alone. The others are
+//! explored: a language is empty if no derivative by any word has the empty word (Brzozowski 1964),
+//! and two languages are equal if no pair of derivatives by the same word disagrees about it
+//! (Hopcroft and Karp 1971). One character stands for all those that no class in the expression
+//! tells from it.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
@@ -67,9 +69,13 @@ impl Regexes {
         })
     }
 
-    /// The shortest word after which the derivative is seen not to be empty, and that derivative; `None` if the language
-    /// is empty. `root` itself is not such a derivative.
-    fn explore(&mut self, root: Regex, budget: &mut Budget) -> Result<Option<(Vec<u32>, Regex)>, GaveUp> {
+    /// The shortest word after which the derivative is seen not to be empty, and that derivative;
+    /// `None` if the language is empty. `root` itself is not such a derivative.
+    fn explore(
+        &mut self,
+        root: Regex,
+        budget: &mut Budget,
+    ) -> Result<Option<(Vec<u32>, Regex)>, GaveUp> {
         // How each state was reached first.
         let mut reached = FxHashMap::from_iter([(root, (root, 0))]);
         let mut states = vec![root];
@@ -78,7 +84,9 @@ impl Regexes {
             next += 1;
             for character in self.representatives(&[state], budget)? {
                 let derivative = self.derivative(state, character, budget)?;
-                if reached.contains_key(&derivative) || self.known_emptiness(derivative) == Some(true) {
+                if reached.contains_key(&derivative)
+                    || self.known_emptiness(derivative) == Some(true)
+                {
                     continue;
                 }
                 reached.insert(derivative, (state, character));
@@ -92,12 +100,17 @@ impl Regexes {
         Ok(None)
     }
 
-    /// A word of the language, one of the shortest if the expression has neither complement nor intersection and a
-    /// short one otherwise; `None` if there is no word.
+    /// A word of the language, one of the shortest if the expression has neither complement nor
+    /// intersection and a short one otherwise; `None` if there is no word.
     ///
     /// # Errors
-    /// [`GaveUp`] if the budget does not suffice, or the word would have more than [`MAX_LENGTH`] characters.
-    pub fn witness(&mut self, regex: Regex, budget: &mut Budget) -> Result<Option<Vec<u32>>, GaveUp> {
+    /// [`GaveUp`] if the budget does not suffice, or the word would have more than [`MAX_LENGTH`]
+    /// characters.
+    pub fn witness(
+        &mut self,
+        regex: Regex,
+        budget: &mut Budget,
+    ) -> Result<Option<Vec<u32>>, GaveUp> {
         if self.is_empty(regex, budget)? {
             return Ok(None);
         }
@@ -144,8 +157,14 @@ impl Regexes {
     ///
     /// # Errors
     /// [`GaveUp`] if the budget does not suffice.
-    pub fn equivalent(&mut self, left: Regex, right: Regex, budget: &mut Budget) -> Result<bool, GaveUp> {
-        // Languages that must be equal if `left` and `right` are, as a forest: each points towards its root.
+    pub fn equivalent(
+        &mut self,
+        left: Regex,
+        right: Regex,
+        budget: &mut Budget,
+    ) -> Result<bool, GaveUp> {
+        // Languages that must be equal if `left` and `right` are, as a forest: each points towards
+        // its root.
         let mut parents: FxHashMap<Regex, Regex> = FxHashMap::default();
         let mut pending = vec![(left, right)];
         while let Some((left, right)) = pending.pop() {
@@ -168,11 +187,14 @@ impl Regexes {
     /// Whether two languages differ by what is known of them already.
     fn differ(&self, left: Regex, right: Regex) -> bool {
         let (left_facts, right_facts) = (self.facts(left), self.facts(right));
-        let bounds_differ = (left_facts.shortest, left_facts.longest) != (right_facts.shortest, right_facts.longest);
-        left_facts.nullable != right_facts.nullable || left_facts.positive && right_facts.positive && bounds_differ
+        let bounds_differ = (left_facts.shortest, left_facts.longest)
+            != (right_facts.shortest, right_facts.longest);
+        left_facts.nullable != right_facts.nullable
+            || left_facts.positive && right_facts.positive && bounds_differ
     }
 
-    /// Characters such that every other one has the same derivatives as one of them, for each of these expressions.
+    /// Characters such that every other one has the same derivatives as one of them, for each of
+    /// these expressions.
     fn representatives(&self, regexes: &[Regex], budget: &mut Budget) -> Result<Vec<u32>, GaveUp> {
         let mut boundaries = vec![0];
         let mut pending = regexes.to_vec();
@@ -184,15 +206,21 @@ impl Regexes {
             budget.read()?;
             match self.node(regex) {
                 Node::None | Node::Epsilon => {}
-                Node::Class(number) => boundaries.extend(self.classes[number as usize].boundaries()),
+                Node::Class(number) => {
+                    boundaries.extend(self.classes[number as usize].boundaries())
+                }
                 Node::Concat(head, rest) => {
                     pending.push(head);
                     if self.is_nullable(head) {
                         pending.push(rest);
                     }
                 }
-                Node::Union(list) | Node::Intersection(list) => pending.extend_from_slice(self.list(list)),
-                Node::Complement(inner) | Node::Star(inner) | Node::Loop { body: inner, .. } => pending.push(inner),
+                Node::Union(list) | Node::Intersection(list) => {
+                    pending.extend_from_slice(self.list(list))
+                }
+                Node::Complement(inner) | Node::Star(inner) | Node::Loop { body: inner, .. } => {
+                    pending.push(inner)
+                }
             }
         }
         boundaries.sort_unstable();
@@ -215,7 +243,8 @@ fn path(reached: &FxHashMap<Regex, (Regex, u32)>, root: Regex, end: Regex) -> Ve
     characters
 }
 
-/// The root of a language in a forest. Every other one on the way there is made to point two steps further.
+/// The root of a language in a forest. Every other one on the way there is made to point two steps
+/// further.
 fn root(parents: &mut FxHashMap<Regex, Regex>, mut regex: Regex) -> Regex {
     while let Some(&parent) = parents.get(&regex) {
         if let Some(&grandparent) = parents.get(&parent) {

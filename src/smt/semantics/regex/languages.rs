@@ -28,7 +28,12 @@ impl Languages {
     ///
     /// # Errors
     /// [`GaveUp`] if the budget does not suffice.
-    pub fn matches(&mut self, word: &[u32], language: &Language, budget: &mut Budget) -> Result<bool, GaveUp> {
+    pub fn matches(
+        &mut self,
+        word: &[u32],
+        language: &Language,
+        budget: &mut Budget,
+    ) -> Result<bool, GaveUp> {
         let regex = self.handle(language);
         self.pool.matches(word, regex, budget)
     }
@@ -37,7 +42,12 @@ impl Languages {
     ///
     /// # Errors
     /// [`GaveUp`] if the budget does not suffice.
-    pub fn equivalent(&mut self, left: &Language, right: &Language, budget: &mut Budget) -> Result<bool, GaveUp> {
+    pub fn equivalent(
+        &mut self,
+        left: &Language,
+        right: &Language,
+        budget: &mut Budget,
+    ) -> Result<bool, GaveUp> {
         let (left, right) = (self.handle(left), self.handle(right));
         self.pool.equivalent(left, right, budget)
     }
@@ -46,7 +56,11 @@ impl Languages {
     ///
     /// # Errors
     /// [`GaveUp`] if the budget does not suffice, or the word would be too long.
-    pub fn witness(&mut self, language: &Language, budget: &mut Budget) -> Result<Option<Vec<u32>>, GaveUp> {
+    pub fn witness(
+        &mut self,
+        language: &Language,
+        budget: &mut Budget,
+    ) -> Result<Option<Vec<u32>>, GaveUp> {
         let regex = self.handle(language);
         self.pool.witness(regex, budget)
     }
@@ -66,7 +80,8 @@ impl Languages {
         self.pool.replace(text, regex, by, budget)
     }
 
-    /// `str.replace_re_all`: `text` with all matches that are not empty replaced, from left to right.
+    /// `str.replace_re_all`: `text` with all matches that are not empty replaced, from left to
+    /// right.
     ///
     /// # Errors
     /// [`ReplaceError`].
@@ -97,8 +112,8 @@ impl Languages {
     }
 }
 
-/// The handle of a form over operands that have theirs. One that lacks an operand is the empty language: nobody makes
-/// such an expression.
+/// The handle of a form over operands that have theirs. One that lacks an operand is the empty
+/// language: nobody makes such an expression.
 fn made(pool: &mut Regexes, form: &Form, operands: &[Regex]) -> Regex {
     let first = operands.first().copied().unwrap_or(Regex::NONE);
     match form {
@@ -110,7 +125,9 @@ fn made(pool: &mut Regexes, form: &Form, operands: &[Regex]) -> Regex {
         Form::Concat => pool.concat(operands),
         Form::Union => pool.union(operands),
         Form::Intersection => pool.intersection(operands),
-        Form::Difference => operands.iter().skip(1).fold(first, |left, &right| pool.difference(left, right)),
+        Form::Difference => {
+            operands.iter().skip(1).fold(first, |left, &right| pool.difference(left, right))
+        }
         Form::Complement => pool.complement(first),
         Form::Star => pool.star(first),
         Form::Plus => pool.plus(first),
@@ -125,7 +142,9 @@ mod tests {
     use super::*;
 
     fn letters(count: u32) -> Vec<Language> {
-        (0..count).map(|letter| Language::new(Form::Range(97 + letter, 97 + letter), Vec::new())).collect()
+        (0..count)
+            .map(|letter| Language::new(Form::Range(97 + letter, 97 + letter), Vec::new()))
+            .collect()
     }
 
     #[test]
@@ -168,7 +187,13 @@ mod tests {
     #[test]
     fn a_witness_is_a_word_of_the_language() {
         let mut languages = Languages::new();
-        assert_eq!(languages.witness(&Language::word("ab"), &mut Budget::default()), Ok(Some(vec![97, 98])));
-        assert_eq!(languages.witness(&Language::new(Form::None, Vec::new()), &mut Budget::default()), Ok(None));
+        assert_eq!(
+            languages.witness(&Language::word("ab"), &mut Budget::default()),
+            Ok(Some(vec![97, 98]))
+        );
+        assert_eq!(
+            languages.witness(&Language::new(Form::None, Vec::new()), &mut Budget::default()),
+            Ok(None)
+        );
     }
 }

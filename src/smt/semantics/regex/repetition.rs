@@ -36,8 +36,9 @@ impl Regexes {
         self.repeat(regex, count, Some(count))
     }
 
-    /// `(_ re.loop low high)`: from `low` to `high` words of the language, one after the other; the empty language if
-    /// `low` is above `high`. Without `high`, any number from `low` on. The count is kept as a number, however large.
+    /// `(_ re.loop low high)`: from `low` to `high` words of the language, one after the other; the
+    /// empty language if `low` is above `high`. Without `high`, any number from `low` on. The count
+    /// is kept as a number, however large.
     pub fn repeat(&mut self, regex: Regex, low: u32, high: Option<u32>) -> Regex {
         match (low, high) {
             (low, Some(high)) if low > high => Regex::NONE,
@@ -65,11 +66,13 @@ impl Regexes {
         self.intern(Node::Loop { body, low, high })
     }
 
-    /// The language as a body of repetitions from 0 on: whether it has the empty word makes no difference there.
+    /// The language as a body of repetitions from 0 on: whether it has the empty word makes no
+    /// difference there.
     fn without_epsilon(&mut self, regex: Regex) -> Regex {
         let Node::Union(list) = self.node(regex) else { return regex };
         match self.list(list) {
-            // Of a union, the empty word is the first operand: its handle is the smallest of all that may be there.
+            // Of a union, the empty word is the first operand: its handle is the smallest of all
+            // that may be there.
             [Regex::EPSILON, other] => *other,
             [Regex::EPSILON, ..] => {
                 let rest = self.list(list)[1..].to_vec();
@@ -80,19 +83,23 @@ impl Regexes {
         }
     }
 
-    /// Joins loops of the same body before the same rest whose counts meet: Lᵃ⁻ᵇ R ∪ Lᶜ⁻ᵈ R. The derivatives of a loop
-    /// whose body has words of several lengths would be unions of that many loops otherwise.
+    /// Joins loops of the same body before the same rest whose counts meet: Lᵃ⁻ᵇ R ∪ Lᶜ⁻ᵈ R. The
+    /// derivatives of a loop whose body has words of several lengths would be unions of that many
+    /// loops otherwise.
     pub(super) fn merge_loops(&mut self, list: &mut Vec<Regex>) {
         if list.iter().filter(|&&operand| self.leading_loop(operand).is_some()).nth(1).is_none() {
             return;
         }
-        let mut loops: Vec<_> = list.iter().filter_map(|&operand| self.leading_loop(operand)).collect();
+        let mut loops: Vec<_> =
+            list.iter().filter_map(|&operand| self.leading_loop(operand)).collect();
         loops.sort_unstable();
         list.retain(|&operand| self.leading_loop(operand).is_none());
         let mut joined: Vec<(Regex, Regex, u32, u32)> = Vec::with_capacity(loops.len());
         for (body, rest, low, high) in loops {
             match joined.last_mut() {
-                Some(last) if (last.0, last.1) == (body, rest) && low <= last.3.saturating_add(1) => {
+                Some(last)
+                    if (last.0, last.1) == (body, rest) && low <= last.3.saturating_add(1) =>
+                {
                     last.3 = last.3.max(high);
                 }
                 _ => joined.push((body, rest, low, high)),

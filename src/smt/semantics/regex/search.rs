@@ -27,8 +27,8 @@ enum Empty {
 }
 
 impl Regexes {
-    /// `str.replace_re`: `text` with the first match of the language replaced. If the language has the empty word, that
-    /// is a match before everything, so that its replacement is prepended.
+    /// `str.replace_re`: `text` with the first match of the language replaced. If the language has
+    /// the empty word, that is a match before everything, so that its replacement is prepended.
     ///
     /// # Errors
     /// [`ReplaceError`].
@@ -45,7 +45,8 @@ impl Regexes {
         }
     }
 
-    /// `str.replace_re_all`: `text` with all matches that are not empty replaced, from left to right.
+    /// `str.replace_re_all`: `text` with all matches that are not empty replaced, from left to
+    /// right.
     ///
     /// # Errors
     /// [`ReplaceError`].
@@ -69,8 +70,9 @@ impl Regexes {
         Ok(result)
     }
 
-    /// `str.indexof_re` (cvc5): the first position from `start` on at which a word of the language begins, or -1. A
-    /// `start` outside of `text` has no position after it; the length is not outside.
+    /// `str.indexof_re` (cvc5): the first position from `start` on at which a word of the language
+    /// begins, or -1. A `start` outside of `text` has no position after it; the length is not
+    /// outside.
     ///
     /// # Errors
     /// [`GaveUp`] if the budget does not suffice.

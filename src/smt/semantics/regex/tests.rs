@@ -31,15 +31,27 @@ impl Bench {
     }
 
     fn replace(&mut self, text: &str, regex: Regex, by: &str) -> String {
-        shown(&self.pool.replace(&word(text), regex, &word(by), &mut Budget::default()).expect("a small question"))
+        shown(
+            &self
+                .pool
+                .replace(&word(text), regex, &word(by), &mut Budget::default())
+                .expect("a small question"),
+        )
     }
 
     fn replace_all(&mut self, text: &str, regex: Regex, by: &str) -> String {
-        shown(&self.pool.replace_all(&word(text), regex, &word(by), &mut Budget::default()).expect("a small question"))
+        shown(
+            &self
+                .pool
+                .replace_all(&word(text), regex, &word(by), &mut Budget::default())
+                .expect("a small question"),
+        )
     }
 
     fn index_of(&mut self, text: &str, regex: Regex, start: i64) -> BigInt {
-        self.pool.index_of(&word(text), regex, &BigInt::from(start), &mut Budget::default()).expect("a small question")
+        self.pool
+            .index_of(&word(text), regex, &BigInt::from(start), &mut Budget::default())
+            .expect("a small question")
     }
 
     fn is_empty(&mut self, regex: Regex) -> bool {
@@ -64,7 +76,9 @@ fn shown(word: &[u32]) -> String {
 fn a_range_is_of_single_characters_in_order() {
     let mut bench = Bench::default();
     let range = bench.range("a", "c");
-    for (text, expected) in [("a", true), ("b", true), ("c", true), ("d", false), ("", false), ("ab", false)] {
+    for (text, expected) in
+        [("a", true), ("b", true), ("c", true), ("d", false), ("", false), ("ab", false)]
+    {
         assert_eq!(bench.matches(text, range), expected, "{text}");
     }
     assert_eq!(bench.range("c", "a"), Regex::NONE);
@@ -78,7 +92,9 @@ fn a_loop_counts_and_an_upside_down_one_is_empty() {
     let mut bench = Bench::default();
     let ab = bench.literal("ab");
     let looped = bench.pool.repeat(ab, 1, Some(3));
-    for (text, expected) in [("", false), ("ab", true), ("ababab", true), ("abababab", false), ("aba", false)] {
+    for (text, expected) in
+        [("", false), ("ab", true), ("ababab", true), ("abababab", false), ("aba", false)]
+    {
         assert_eq!(bench.matches(text, looped), expected, "{text}");
     }
     assert_eq!(bench.pool.repeat(ab, 3, Some(1)), Regex::NONE);
@@ -212,7 +228,8 @@ fn a_budget_that_is_used_up_is_no_answer() {
     assert!(bench.matches(&"ab".repeat(41), letters));
 }
 
-/// The words that are both some `a`s and some characters from `low` to `high`: its form does not show if there is one.
+/// The words that are both some `a`s and some characters from `low` to `high`: its form does not
+/// show if there is one.
 fn opaque(bench: &mut Bench, low: &str, high: &str) -> Regex {
     let operands = [bench.literal("a"), bench.range(low, high)].map(|body| bench.pool.plus(body));
     bench.pool.intersection(&operands)
@@ -248,7 +265,11 @@ fn a_word_of_an_impossible_length_is_refused_at_no_cost() {
     let mut bench = Bench::default();
     let three = bench.pool.power(Regex::ALLCHAR, 3);
     for text in ["aa", "aaaa"] {
-        assert_eq!(bench.pool.matches(&word(text), three, &mut Budget::new(0)), Ok(false), "{text}");
+        assert_eq!(
+            bench.pool.matches(&word(text), three, &mut Budget::new(0)),
+            Ok(false),
+            "{text}"
+        );
     }
 }
 

@@ -1,13 +1,14 @@
 //! The search for a sequence in another, in linear time: the algorithm of Knuth, Morris and Pratt.
 
-/// From this length on a needle is worth its failure table; a shorter one is compared at every position.
+/// From this length on a needle is worth its failure table; a shorter one is compared at every
+/// position.
 const LONG_NEEDLE: usize = 8;
 
 /// A needle that is made ready for searches.
 pub(super) struct Finder<'a, T> {
     needle: &'a [T],
-    /// For each proper prefix but the first, the length of its longest border (both a proper prefix and a suffix of
-    /// it); empty for a short needle.
+    /// For each proper prefix but the first, the length of its longest border (both a proper prefix
+    /// and a suffix of it); empty for a short needle.
     borders: Vec<usize>,
 }
 
@@ -46,8 +47,8 @@ impl<'a, T: PartialEq> Finder<'a, T> {
     }
 }
 
-/// The length of the longest prefix of the needle that ends with `element`, where the first `matched` elements of the
-/// needle stand before it.
+/// The length of the longest prefix of the needle that ends with `element`, where the first
+/// `matched` elements of the needle stand before it.
 fn extend<T: PartialEq>(needle: &[T], borders: &[usize], mut matched: usize, element: &T) -> usize {
     loop {
         if needle[matched] == *element {

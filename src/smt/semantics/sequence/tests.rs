@@ -104,8 +104,14 @@ fn a_long_needle_is_found_in_linear_time() {
 
 #[test]
 fn a_long_needle_is_found_where_it_overlaps_a_false_start() {
-    for (haystack, expected) in [("aabaabaac", 0), ("aabaabaabaac", 3), ("xaaabaabaacx", 2), ("aabaabaabaab", -1)] {
-        assert_eq!(index_of(haystack.as_bytes(), b"aabaabaac", &int(0)), int(expected), "{haystack}");
+    for (haystack, expected) in
+        [("aabaabaac", 0), ("aabaabaabaac", 3), ("xaaabaabaacx", 2), ("aabaabaabaab", -1)]
+    {
+        assert_eq!(
+            index_of(haystack.as_bytes(), b"aabaabaac", &int(0)),
+            int(expected),
+            "{haystack}"
+        );
     }
 }
 
@@ -128,20 +134,31 @@ fn word(length: usize) -> impl Strategy<Value = Vec<u8>> {
 
 proptest! {
     #[test]
-    fn searches_agree_with_the_definition(haystack in word(60), needle in word(12), start in -2_i64..62) {
+    fn searches_agree_with_the_definition(
+        haystack in word(60),
+        needle in word(12),
+        start in -2_i64..62,
+    ) {
         let all = occurrences(&haystack, &needle);
         prop_assert_eq!(contains(&haystack, &needle), !all.is_empty());
         let place = |found: Option<&usize>| found.map_or(int(-1), |&place| BigInt::from(place));
-        let first = all.iter().find(|&&place| usize::try_from(start).is_ok_and(|start| place >= start));
+        let first =
+            all.iter().find(|&&place| usize::try_from(start).is_ok_and(|start| place >= start));
         prop_assert_eq!(index_of(&haystack, &needle, &int(start)), place(first));
         prop_assert_eq!(last_index_of(&haystack, &needle), place(all.last()));
     }
 
     #[test]
-    fn replacing_all_is_replacing_the_first_again_and_again(text in word(40), pattern in word(3), by in word(3)) {
+    fn replacing_all_is_replacing_the_first_again_and_again(
+        text in word(40),
+        pattern in word(3),
+        by in word(3),
+    ) {
         let mut expected = Vec::new();
         let mut rest = text.as_slice();
-        while let Some(&place) = occurrences(rest, &pattern).first() && !pattern.is_empty() {
+        while let Some(&place) = occurrences(rest, &pattern).first()
+            && !pattern.is_empty()
+        {
             expected.extend_from_slice(&rest[..place]);
             expected.extend_from_slice(&by);
             rest = &rest[place + pattern.len()..];

@@ -5,11 +5,13 @@ use num_bigint::{BigInt, BigUint};
 /// How many digits fit in a machine word.
 const WORD_DIGITS: usize = 19;
 
-/// The number that a string of digits stands for. Halves are put together by one multiplication each, so that a
-/// million digits cost what multiplying long numbers costs, and not the square of their count.
+/// The number that a string of digits stands for. Halves are put together by one multiplication
+/// each, so that a million digits cost what multiplying long numbers costs, and not the square of
+/// their count.
 pub(super) fn value(digits: &[u32]) -> BigInt {
     // Words of 19 digits, the least significant first.
-    let mut parts: Vec<BigInt> = digits.rchunks(WORD_DIGITS).map(|chunk| BigInt::from(word(chunk))).collect();
+    let mut parts: Vec<BigInt> =
+        digits.rchunks(WORD_DIGITS).map(|chunk| BigInt::from(word(chunk))).collect();
     let mut base = BigInt::from(10_u64.pow(WORD_DIGITS as u32));
     while parts.len() > 1 {
         let pairs = parts.chunks(2).map(|pair| match pair {

@@ -12,7 +12,9 @@ fn int(value: i64) -> BigInt {
 
 #[test]
 fn only_strings_of_digits_are_numbers() {
-    for (text, value) in [("", -1), ("007", 7), ("0", 0), ("42", 42), ("-1", -1), ("1 ", -1), ("1a", -1), ("+1", -1)] {
+    for (text, value) in
+        [("", -1), ("007", 7), ("0", 0), ("42", 42), ("-1", -1), ("1 ", -1), ("1a", -1), ("+1", -1)]
+    {
         assert_eq!(to_int(&string(text)), int(value), "{text}");
     }
     // ARABIC-INDIC DIGIT ONE is a digit for Unicode, not for the theory.
@@ -39,7 +41,10 @@ fn a_number_may_have_as_many_digits_as_a_string_may_have_characters() {
 #[test]
 fn a_number_of_a_quarter_of_a_million_bits_is_written() {
     // 262144 log₁₀ 2 = 78913.2
-    assert_eq!(from_int(&(BigInt::from(1) << 262_144_usize)).map(|digits| digits.len()), Ok(78_914));
+    assert_eq!(
+        from_int(&(BigInt::from(1) << 262_144_usize)).map(|digits| digits.len()),
+        Ok(78_914)
+    );
 }
 
 #[test]
@@ -68,7 +73,10 @@ fn the_order_is_lexicographic() {
     for (left, right) in [("", "a"), ("a", "aa"), ("aa", "b"), ("Z", "a"), ("10", "9")] {
         assert!(less(&string(left), &string(right)), "{left} {right}");
         assert!(!less(&string(right), &string(left)), "{right} {left}");
-        assert!(less_or_equal(&string(left), &string(right)) && !less_or_equal(&string(right), &string(left)));
+        assert!(
+            less_or_equal(&string(left), &string(right))
+                && !less_or_equal(&string(right), &string(left))
+        );
     }
     assert!(!less(&string("a"), &string("a")) && less_or_equal(&string("a"), &string("a")));
     assert!(!less(&[], &[]) && less_or_equal(&[], &[]));
@@ -82,7 +90,9 @@ fn only_ascii_letters_have_a_case() {
 
 proptest! {
     #[test]
-    fn numbers_are_read_as_they_are_written(bytes in proptest::collection::vec(any::<u8>(), 0..80)) {
+    fn numbers_are_read_as_they_are_written(
+        bytes in proptest::collection::vec(any::<u8>(), 0..80),
+    ) {
         let number = BigInt::from_bytes_be(Sign::Plus, &bytes);
         let written = from_int(&number).expect("a short number");
         prop_assert_eq!(&written, &string(&number.to_string()));

@@ -1,12 +1,14 @@
-//! Arrays that are constant but for finitely many indices, in a form in which equal functions are equal values.
+//! Arrays that are constant but for finitely many indices, in a form in which equal functions are
+//! equal values.
 
 use std::collections::BTreeMap;
 
 use super::domain::{Count, all_values, count};
 use super::{Sort, Value};
 
-/// An array. No entry has the default as its value; and where the index sort is so small that either of two values
-/// could be the default, it is the more frequent one, of equally frequent ones the least.
+/// An array. No entry has the default as its value; and where the index sort is so small that
+/// either of two values could be the default, it is the more frequent one, of equally frequent ones
+/// the least.
 #[derive(Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Debug)]
 pub struct Array {
     index: Sort,
@@ -22,7 +24,12 @@ impl Array {
     }
 
     /// The array with these values, and the default at all other indices.
-    pub fn new(index: Sort, element: Sort, default: Value, mut entries: BTreeMap<Value, Value>) -> Array {
+    pub fn new(
+        index: Sort,
+        element: Sort,
+        default: Value,
+        mut entries: BTreeMap<Value, Value>,
+    ) -> Array {
         entries.retain(|_, value| *value != default);
         Array { index, element, default, entries }.normalised()
     }
@@ -64,7 +71,8 @@ impl Array {
         changed.normalised()
     }
 
-    /// Chooses the default where there is a choice: only if the entries are at least half of all indices.
+    /// Chooses the default where there is a choice: only if the entries are at least half of all
+    /// indices.
     fn normalised(self) -> Array {
         let Count::Finite(indices) = count(self.index) else { return self };
         if indices / 2 > self.entries.len() as u64 {
@@ -76,7 +84,10 @@ impl Array {
             *frequencies.entry(self.select(index)).or_default() += 1;
         }
         let most = frequencies.values().copied().max().unwrap_or_default();
-        let chosen = frequencies.into_iter().find(|&(_, frequency)| frequency == most).map(|(value, _)| value.clone());
+        let chosen = frequencies
+            .into_iter()
+            .find(|&(_, frequency)| frequency == most)
+            .map(|(value, _)| value.clone());
         let Some(default) = chosen.filter(|chosen| *chosen != self.default) else { return self };
         let changed = domain.into_iter().map(|index| (index.clone(), self.select(&index).clone()));
         let entries = changed.filter(|(_, value)| *value != default).collect();

@@ -23,13 +23,17 @@ pub fn count(sort: Sort) -> Count {
         return Count::Finite(2);
     }
     let expression = sort.expression();
-    match (expression.name.as_str(), expression.indices.as_slice(), expression.arguments.as_slice()) {
-        ("BitVec", &[width], []) => 1_u64.checked_shl(width).filter(|_| width < 64).map_or(Count::Large, Count::Finite),
+    match (expression.name.as_str(), expression.indices.as_slice(), expression.arguments.as_slice())
+    {
+        ("BitVec", &[width], []) => {
+            1_u64.checked_shl(width).filter(|_| width < 64).map_or(Count::Large, Count::Finite)
+        }
         ("Array", [], &[index, element]) => match (count(index), count(element)) {
             // One function only, whatever the indices are.
             (_, Count::Finite(1)) => Count::Finite(1),
             (Count::Finite(indices), Count::Finite(elements)) => {
-                let power = u32::try_from(indices).ok().and_then(|indices| elements.checked_pow(indices));
+                let power =
+                    u32::try_from(indices).ok().and_then(|indices| elements.checked_pow(indices));
                 power.map_or(Count::Large, Count::Finite)
             }
             (Count::Unknown, _) | (_, Count::Unknown) => Count::Unknown,
@@ -40,10 +44,11 @@ pub fn count(sort: Sort) -> Count {
     }
 }
 
-/// Whether values of the sort have regular languages in them: different values may then be the same, so that they are
-/// no keys of tables.
+/// Whether values of the sort have regular languages in them: different values may then be the
+/// same, so that they are no keys of tables.
 pub fn mentions_languages(sort: Sort) -> bool {
-    sort == Sort::REGLAN || sort.expression().arguments.iter().any(|&argument| mentions_languages(argument))
+    sort == Sort::REGLAN
+        || sort.expression().arguments.iter().any(|&argument| mentions_languages(argument))
 }
 
 /// All values of a sort that has at most so many.
@@ -65,7 +70,8 @@ pub fn all_values(sort: Sort, most: u64) -> Option<Vec<Value>> {
         let mut array = Array::constant(index, element, elements[0].clone());
         let mut rest = number;
         for index in &indices {
-            array = array.store(index.clone(), elements[(rest % elements.len() as u64) as usize].clone());
+            array = array
+                .store(index.clone(), elements[(rest % elements.len() as u64) as usize].clone());
             rest /= elements.len() as u64;
         }
         Value::Array(Arc::new(array))

@@ -4,7 +4,9 @@ use super::*;
 
 fn array(index: Sort, default: i64, entries: &[(Value, i64)]) -> Value {
     let start = Array::constant(index, Sort::INT, Value::int(default));
-    let stored = entries.iter().fold(start, |array, (index, value)| array.store(index.clone(), Value::int(*value)));
+    let stored = entries
+        .iter()
+        .fold(start, |array, (index, value)| array.store(index.clone(), Value::int(*value)));
     Value::Array(Arc::new(stored))
 }
 
@@ -45,11 +47,22 @@ fn values_print_as_terms() {
 fn arrays_that_agree_everywhere_are_equal() {
     let (no, yes) = (Value::Bool(false), Value::Bool(true));
     let one = array(Sort::BOOL, 1, &[(no.clone(), 2)]);
-    assert_eq!(one, array(Sort::BOOL, 2, &[(yes.clone(), 1)]), "the default of one is the entry of the other");
-    assert_eq!(one, array(Sort::BOOL, 7, &[(no.clone(), 2), (yes.clone(), 1)]), "every index is covered");
+    assert_eq!(
+        one,
+        array(Sort::BOOL, 2, &[(yes.clone(), 1)]),
+        "the default of one is the entry of the other"
+    );
+    assert_eq!(
+        one,
+        array(Sort::BOOL, 7, &[(no.clone(), 2), (yes.clone(), 1)]),
+        "every index is covered"
+    );
     assert_ne!(one, array(Sort::BOOL, 1, &[(yes, 2)]));
     assert_ne!(array(Sort::INT, 1, &[]), array(Sort::INT, 2, &[(Value::int(0), 1)]));
-    assert_eq!(array(Sort::INT, 1, &[(Value::int(0), 2), (Value::int(0), 1)]), array(Sort::INT, 1, &[]));
+    assert_eq!(
+        array(Sort::INT, 1, &[(Value::int(0), 2), (Value::int(0), 1)]),
+        array(Sort::INT, 1, &[])
+    );
     let pairs = Sort::bit_vec(2);
     let bits = |bits| Value::bits(2, bits);
     let three = array(pairs, 0, &[(bits(0), 1), (bits(1), 1), (bits(2), 1)]);
@@ -73,7 +86,10 @@ fn a_sort_of_arrays_is_as_large_as_the_functions_are_many() {
 fn every_sort_with_values_has_a_default() {
     let shown = |sort: Sort| Value::default_of(sort).map(|value| value.to_string());
     assert_eq!(shown(Sort::bit_vec(3)).as_deref(), Some("#b000"));
-    assert_eq!(shown(Sort::array(Sort::INT, Sort::STRING)).as_deref(), Some("((as const (Array Int String)) \"\")"));
+    assert_eq!(
+        shown(Sort::array(Sort::INT, Sort::STRING)).as_deref(),
+        Some("((as const (Array Int String)) \"\")")
+    );
     assert_eq!(shown(Sort::named(Symbol::new("B"))).as_deref(), Some("B!val!0"));
     assert_eq!(shown(Sort::named(Symbol::new("RoundingMode"))), None);
     for sort in [Sort::BOOL, Sort::REAL, Sort::array(Sort::BOOL, Sort::INT)] {
@@ -111,7 +127,9 @@ fn a_deep_language_prints_without_recursion() {
 
 #[test]
 fn a_language_of_parts_that_are_shared_is_not_written_out_a_trillion_times() {
-    let twice = |inside: Language| Language::new(super::super::regex::Form::Concat, vec![inside.clone(), inside]);
+    let twice = |inside: Language| {
+        Language::new(super::super::regex::Form::Concat, vec![inside.clone(), inside])
+    };
     let value = Value::Regex((0..60).fold(Language::word("a"), |inside, _| twice(inside)));
     assert_eq!(value.to_string(), "|a large regular language|");
 }

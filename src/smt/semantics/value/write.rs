@@ -18,8 +18,9 @@ use crate::smt::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
 const LARGEST_LANGUAGE: u64 = 1_000_000;
 
 impl Value {
-    /// The value as a ground term: `(- 5)`, `(/ 1.0 3.0)`, `#b0101`, `(store ((as const (Array Int Int)) 0) 1 2)`. An
-    /// element of an uninterpreted sort is its name.
+    /// The value as a ground term: `(- 5)`, `(/ 1.0 3.0)`, `#b0101`,
+    /// `(store ((as const (Array Int Int)) 0) 1 2)`. An element of an uninterpreted sort is its
+    /// name.
     pub fn term(&self, terms: &mut Terms) -> TermId {
         match self {
             Value::Bool(value) => operator(terms, if *value { "true" } else { "false" }, &[]),
@@ -30,13 +31,13 @@ impl Value {
             Value::Regex(language) if written_size(language) > LARGEST_LANGUAGE => {
                 verbatim(terms, "|a large regular language|", Sort::REGLAN, &[])
             }
-            Value::Regex(language) => {
-                language.fold(&mut FxHashMap::default(), |form, operands| regex(terms, form, operands))
-            }
+            Value::Regex(language) => language
+                .fold(&mut FxHashMap::default(), |form, operands| regex(terms, form, operands)),
             Value::BitVector(bits) => {
                 let digits = bits.unsigned().to_str_radix(2);
                 let zeros = bits.width() as usize - digits.len().min(bits.width() as usize);
-                let digits: Vec<u32> = std::iter::repeat_n(b'0', zeros).chain(digits.bytes()).map(u32::from).collect();
+                let digits: Vec<u32> =
+                    std::iter::repeat_n(b'0', zeros).chain(digits.bytes()).map(u32::from).collect();
                 terms.literal(LiteralKind::Binary, self.sort(), &digits)
             }
             Value::Array(array) => stores(terms, array, self.sort()),
@@ -66,13 +67,19 @@ fn digits(text: &str) -> Vec<u32> {
 }
 
 fn integer(terms: &mut Terms, value: &BigInt) -> TermId {
-    let numeral = terms.literal(LiteralKind::Numeral, Sort::INT, &digits(&value.magnitude().to_string()));
+    let numeral =
+        terms.literal(LiteralKind::Numeral, Sort::INT, &digits(&value.magnitude().to_string()));
     if value.is_negative() { operator(terms, "-", &[numeral]) } else { numeral }
 }
 
 fn real(terms: &mut Terms, value: &BigRational) -> TermId {
-    let mut decimal =
-        |value: &BigInt| terms.literal(LiteralKind::Decimal, Sort::REAL, &digits(&format!("{}.0", value.magnitude())));
+    let mut decimal = |value: &BigInt| {
+        terms.literal(
+            LiteralKind::Decimal,
+            Sort::REAL,
+            &digits(&format!("{}.0", value.magnitude())),
+        )
+    };
     let numerator = decimal(value.numer());
     let quotient = if value.denom().is_one() {
         numerator
@@ -84,12 +91,20 @@ fn real(terms: &mut Terms, value: &BigRational) -> TermId {
 }
 
 fn verbatim(terms: &mut Terms, text: &str, sort: Sort, arguments: &[TermId]) -> TermId {
-    terms.intern(Parts { head: Head::Verbatim(Symbol::new(text)), sort, arguments, words: &[], binders: &[] })
+    terms.intern(Parts {
+        head: Head::Verbatim(Symbol::new(text)),
+        sort,
+        arguments,
+        words: &[],
+        binders: &[],
+    })
 }
 
 /// How many operators and words a language has when it is written out.
 fn written_size(language: &Language) -> u64 {
-    let size = |_: &Form, operands: &[u64]| operands.iter().fold(1_u64, |sum, &size| sum.saturating_add(size));
+    let size = |_: &Form, operands: &[u64]| {
+        operands.iter().fold(1_u64, |sum, &size| sum.saturating_add(size))
+    };
     language.fold(&mut FxHashMap::default(), size)
 }
 
@@ -121,7 +136,11 @@ fn regex(terms: &mut Terms, form: &Form, operands: &[TermId]) -> TermId {
     };
     // By the name alone where the arguments are of a number that only lenient parsing lets through.
     let sorts = vec![Sort::REGLAN; operands.len()];
-    let op = table().resolve(name, indices, &sorts).ok().map(|(op, _)| op).or_else(|| table().canonical(name));
+    let op = table()
+        .resolve(name, indices, &sorts)
+        .ok()
+        .map(|(op, _)| op)
+        .or_else(|| table().canonical(name));
     match op {
         Some(op) => terms.apply_indexed(op, indices, operands, Sort::REGLAN),
         None => verbatim(terms, name, Sort::REGLAN, operands),

@@ -2,7 +2,8 @@
 
 use super::*;
 
-/// A script over `Int` variables with one binary relation per pair, asserted through an uninterpreted function.
+/// A script over `Int` variables with one binary relation per pair, asserted through an
+/// uninterpreted function.
 fn relation(names: &[&str], pairs: &[(usize, usize)]) -> Script {
     let mut script = Script::new();
     let edge = Symbol::new("edge");
@@ -12,7 +13,8 @@ fn relation(names: &[&str], pairs: &[(usize, usize)]) -> Script {
         script.commands.push(declare(Symbol::new(name), vec![], Sort::INT));
     }
     for &(from, to) in pairs {
-        let arguments = [from, to].map(|end| script.terms.constant(Symbol::new(names[end]), Sort::INT));
+        let arguments =
+            [from, to].map(|end| script.terms.constant(Symbol::new(names[end]), Sort::INT));
         let parts = super::super::term::Parts {
             head: Head::Function(edge),
             sort: Sort::BOOL,
@@ -37,7 +39,9 @@ fn renaming_and_reordering_keep_the_hash() {
 #[test]
 fn structure_changes_the_hash() {
     let path = canonical_hash(&relation(&["a", "b", "c"], &[(0, 1), (1, 2)]));
-    for different in [&[(0, 1), (0, 2)][..], &[(0, 1), (2, 1)], &[(0, 1)], &[(0, 1), (1, 1)], &[(0, 1), (1, 0)]] {
+    for different in
+        [&[(0, 1), (0, 2)][..], &[(0, 1), (2, 1)], &[(0, 1)], &[(0, 1), (1, 1)], &[(0, 1), (1, 0)]]
+    {
         assert_ne!(path, canonical_hash(&relation(&["a", "b", "c"], different)));
     }
 }

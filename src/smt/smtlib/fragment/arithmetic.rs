@@ -15,19 +15,27 @@ fn is_constant(terms: &Terms, term: TermId) -> bool {
     }
 }
 
-/// A product may have one factor that is no constant; a quotient must have a divisor that is a constant but not 0.
+/// A product may have one factor that is no constant; a quotient must have a divisor that is a
+/// constant but not 0.
 pub(super) fn is_linear(terms: &Terms, op: Op, arguments: &[TermId]) -> bool {
     if op.name() == "*" {
         return arguments.iter().filter(|&&factor| !is_constant(terms, factor)).count() <= 1;
     }
-    let is_divisor = |&divisor: &TermId| is_constant(terms, divisor) && terms.numeral_value(divisor) != Some(0);
+    let is_divisor =
+        |&divisor: &TermId| is_constant(terms, divisor) && terms.numeral_value(divisor) != Some(0);
     arguments.iter().skip(1).all(is_divisor)
 }
 
-/// Whether an application is of difference logic: it compares variables with each other or with a constant, or the
-/// difference of two variables with a constant. What stands for a variable may be anything but a calculation; where there
-/// are `functions`, as in `QF_UFIDL`, it may also be the sum or the difference of a variable and a constant.
-pub(super) fn is_of_differences(terms: &Terms, op: Op, arguments: &[TermId], functions: bool) -> bool {
+/// Whether an application is of difference logic: it compares variables with each other or with a
+/// constant, or the difference of two variables with a constant. What stands for a variable may be
+/// anything but a calculation; where there are `functions`, as in `QF_UFIDL`, it may also be the
+/// sum or the difference of a variable and a constant.
+pub(super) fn is_of_differences(
+    terms: &Terms,
+    op: Op,
+    arguments: &[TermId],
+    functions: bool,
+) -> bool {
     let is_number = |&term: &TermId| matches!(terms.sort(term), Sort::INT | Sort::REAL);
     if !arguments.iter().any(is_number) {
         return true;
@@ -43,7 +51,10 @@ pub(super) fn is_of_differences(terms: &Terms, op: Op, arguments: &[TermId], fun
     let is_variable = |term: &TermId| is_plain(term) || is_shifted(term);
     match op.name() {
         "-" => match arguments {
-            [only] => matches!(terms.head(*only), Head::Literal(LiteralKind::Numeral | LiteralKind::Decimal)),
+            [only] => matches!(
+                terms.head(*only),
+                Head::Literal(LiteralKind::Numeral | LiteralKind::Decimal)
+            ),
             [one, other] => (is_plain(one) && is_plain(other)) || is_shift(arguments),
             _ => false,
         },
@@ -56,7 +67,9 @@ pub(super) fn is_of_differences(terms: &Terms, op: Op, arguments: &[TermId], fun
         }
         "ite" => arguments.iter().skip(1).all(is_variable),
         // What takes numbers to something else: a function of arrays, say.
-        _ => !is_calculation(op) && arguments.iter().filter(|term| is_number(term)).all(is_variable),
+        _ => {
+            !is_calculation(op) && arguments.iter().filter(|term| is_number(term)).all(is_variable)
+        }
     }
 }
 
@@ -66,7 +79,19 @@ fn calculates(terms: &Terms, term: TermId) -> bool {
 }
 
 fn is_calculation(op: Op) -> bool {
-    matches!(op.name(), "+" | "-" | "*" | "/" | "div" | "mod" | "abs" | "to_real" | "to_int" | "is_int" | "divisible")
+    matches!(
+        op.name(),
+        "+" | "-"
+            | "*"
+            | "/"
+            | "div"
+            | "mod"
+            | "abs"
+            | "to_real"
+            | "to_int"
+            | "is_int"
+            | "divisible"
+    )
 }
 
 #[cfg(test)]
@@ -77,10 +102,14 @@ mod tests {
     #[test]
     fn difference_logic_is_told_from_linear_arithmetic() {
         let text = |assertion: &str| {
-            format!("(declare-fun x () Int)(declare-fun y () Int)(declare-fun p () Bool)(assert {assertion})")
+            format!(
+                "(declare-fun x () Int)(declare-fun y () Int)(declare-fun p () Bool)\
+                 (assert {assertion})"
+            )
         };
         let admits = |logic: &str, assertion: &str| {
-            let script = parse(&text(assertion), "a.smt2", &ParseOptions::default()).expect("a script");
+            let script =
+                parse(&text(assertion), "a.smt2", &ParseOptions::default()).expect("a script");
             Fragment::standard().in_logic(logic).admits(&script)
         };
         let of_differences = [
@@ -105,7 +134,10 @@ mod tests {
             "(< (* 2 x) y)",
         ];
         for assertion in beyond {
-            assert!(matches!(admits("QF_IDL", assertion), Err(Violation::NoDifference(_))), "{assertion}");
+            assert!(
+                matches!(admits("QF_IDL", assertion), Err(Violation::NoDifference(_))),
+                "{assertion}"
+            );
             assert_eq!(admits("QF_LIA", assertion), Ok(()), "{assertion}");
         }
         // What solvers take in QF_UFIDL: Z3 4.8.10 was asked.

@@ -29,10 +29,23 @@ fn paper(build: impl FnOnce(&mut Terms) -> TermId) -> Result<(), Violation> {
 #[test]
 fn the_paper_pair_has_its_safe_set() {
     let operators = Fragment::paper().operators;
-    for name in ["=", "ite", "+", "*", "str.++", "str.indexof", "str.to_int", "str.from_int", "re.range", "re.loop"] {
+    for name in [
+        "=",
+        "ite",
+        "+",
+        "*",
+        "str.++",
+        "str.indexof",
+        "str.to_int",
+        "str.from_int",
+        "re.range",
+        "re.loop",
+    ] {
         assert!(table().named(name).iter().any(|&op| operators.contains(op)), "{name}");
     }
-    for name in ["str.replace_all", "re.all", "re.^", "div", "bvadd", "select", "to_real", "str.rev"] {
+    for name in
+        ["str.replace_all", "re.all", "re.^", "div", "bvadd", "select", "to_real", "str.rev"]
+    {
         assert!(table().named(name).iter().all(|&op| !operators.contains(op)), "{name}");
     }
 }
@@ -43,7 +56,14 @@ fn the_standard_has_what_the_paper_pair_lacks() {
     for name in ["str.replace_all", "re.all", "re.^", "div", "re.comp"] {
         assert!(table().named(name).iter().any(|&op| operators.contains(op)), "{name}");
     }
-    for name in ["str.rev", "str.to_lower", "str.to_upper", "str.update", "str.indexof_re", "str.last_indexof"] {
+    for name in [
+        "str.rev",
+        "str.to_lower",
+        "str.to_upper",
+        "str.update",
+        "str.indexof_re",
+        "str.last_indexof",
+    ] {
         assert!(table().named(name).iter().all(|&op| !operators.contains(op)), "{name}");
     }
 }
@@ -113,9 +133,14 @@ fn characters_are_bytes_but_in_the_standard() {
 fn variables_have_the_logic_s_sorts() {
     let mut script = Script::new();
     let name = Symbol::new("r");
-    script.commands.push(Command::Declare(Declaration { name, parameters: vec![], sort: Sort::REGLAN }));
+    script.commands.push(Command::Declare(Declaration {
+        name,
+        parameters: vec![],
+        sort: Sort::REGLAN,
+    }));
     assert_eq!(Fragment::paper().admits(&script), Err(Violation::VariableSort(name, Sort::REGLAN)));
-    script.commands[0] = Command::Declare(Declaration { name, parameters: vec![Sort::INT], sort: Sort::INT });
+    script.commands[0] =
+        Command::Declare(Declaration { name, parameters: vec![Sort::INT], sort: Sort::INT });
     assert_eq!(Fragment::paper().admits(&script), Err(Violation::Function(name)));
     assert_eq!(Fragment::paper().in_logic("QF_UFSLIA").admits(&script), Ok(()));
 }

@@ -21,7 +21,8 @@ pub enum Violation {
     /// Arithmetic beyond differences of two variables in a difference logic.
     #[error("{0} is not of difference logic here")]
     NoDifference(&'static str),
-    /// An argument that must be a literal, and a single character for `re.range`, with bounds in order.
+    /// An argument that must be a literal, and a single character for `re.range`, with bounds in
+    /// order.
     #[error("{0} takes literals of one character, in order")]
     LiteralArgument(&'static str),
     /// `re.loop` with a lower bound above its upper bound.

@@ -1,4 +1,5 @@
-//! Applications: which operator or function a name stands for on its arguments, and the sort of the result.
+//! Applications: which operator or function a name stands for on its arguments, and the sort of the
+//! result.
 
 use super::super::lexer::Token;
 use super::super::script::Command;
@@ -16,10 +17,14 @@ impl Parser<'_> {
     pub(super) fn constant(&mut self, name: NameId, token: Token) -> Parsed<TermId> {
         match self.scope.meaning(name) {
             Meaning::Bound(sort) => return Ok(self.terms.bound(self.scope.symbol(name), sort)),
-            Meaning::Constant(sort) => return Ok(self.terms.constant(self.scope.symbol(name), sort)),
+            Meaning::Constant(sort) => {
+                return Ok(self.terms.constant(self.scope.symbol(name), sort));
+            }
             Meaning::Functions(_) => {
-                let constant =
-                    self.scope.overloads(name).find(|each| each.parameters.is_empty() && each.variables == 0);
+                let constant = self
+                    .scope
+                    .overloads(name)
+                    .find(|each| each.parameters.is_empty() && each.variables == 0);
                 let constant = constant.and_then(|constant| constant.result.ground());
                 if let Some(sort) = constant.or_else(|| self.function_sort(name)) {
                     return Ok(self.terms.constant(self.scope.symbol(name), sort));
@@ -55,7 +60,10 @@ impl Parser<'_> {
             let (found, expected) = if function.parameters.is_empty() {
                 (format!("{symbol}, whose sort has parameters"), format!("(as {symbol} sort)"))
             } else {
-                (format!("the function {symbol}"), format!("its {} arguments", function.parameters.len()))
+                (
+                    format!("the function {symbol}"),
+                    format!("its {} arguments", function.parameters.len()),
+                )
             };
             return Fault::new(token.start, found, expected);
         }
@@ -73,7 +81,8 @@ impl Parser<'_> {
             return Err(Fault::new(offset, found, "arguments, or no parentheses"));
         }
         self.collect_sorts(base);
-        let declared = self.scope.overloads(name).find_map(|function| result_sort(function, &self.sorts));
+        let declared =
+            self.scope.overloads(name).find_map(|function| result_sort(function, &self.sorts));
         if let Some(sort) = declared {
             return Ok(self.function(self.scope.symbol(name), sort, base));
         }
@@ -112,7 +121,13 @@ impl Parser<'_> {
 
     pub(super) fn function(&mut self, name: Symbol, sort: Sort, base: usize) -> TermId {
         let arguments = &self.values[base..];
-        self.terms.intern(Parts { head: Head::Function(name), sort, arguments, words: &[], binders: &[] })
+        self.terms.intern(Parts {
+            head: Head::Function(name),
+            sort,
+            arguments,
+            words: &[],
+            binders: &[],
+        })
     }
 
     /// The application of one reading of an operator's name, if it fits the collected sorts.
@@ -125,13 +140,15 @@ impl Parser<'_> {
                 if let Some(sort) = signature.apply(&[], &self.sorts) {
                     return Some(self.terms.apply(reading.op, &self.values[base..], sort));
                 }
-                let omitted = signature.default_last.filter(|_| count + 1 == signature.parameters.len())?;
+                let omitted =
+                    signature.default_last.filter(|_| count + 1 == signature.parameters.len())?;
                 let number = self.terms.numeral(u64::from(omitted));
                 self.sorts.push(self.terms.sort(number));
                 let sort = signature.apply(&[], &self.sorts);
                 self.sorts.pop();
                 self.values.push(number);
-                let term = sort.map(|sort| self.terms.apply(reading.op, &self.values[base..], sort));
+                let term =
+                    sort.map(|sort| self.terms.apply(reading.op, &self.values[base..], sort));
                 self.values.pop();
                 term
             }
@@ -143,28 +160,40 @@ impl Parser<'_> {
             Form::Swapped => None,
             Form::TrailingIndices => {
                 let plain = count.checked_sub(signature.indices.len())?;
-                let numeral = |&value: &TermId| u32::try_from(self.terms.numeral_value(value)?).ok();
-                let indices: Option<Vec<u32>> = self.values[base + plain..].iter().map(numeral).collect();
+                let numeral =
+                    |&value: &TermId| u32::try_from(self.terms.numeral_value(value)?).ok();
+                let indices: Option<Vec<u32>> =
+                    self.values[base + plain..].iter().map(numeral).collect();
                 let indices = indices?;
                 let sort = signature.apply(&indices, &self.sorts[..plain])?;
-                Some(self.terms.apply_indexed(reading.op, &indices, &self.values[base..base + plain], sort))
+                Some(self.terms.apply_indexed(
+                    reading.op,
+                    &indices,
+                    &self.values[base..base + plain],
+                    sort,
+                ))
             }
         }
     }
 
-    /// The application with integers converted to reals where that makes it fit, as solvers convert them.
+    /// The application with integers converted to reals where that makes it fit, as solvers convert
+    /// them.
     pub(super) fn apply_converted(&mut self, name: NameId, base: usize) -> Option<TermId> {
         let integers: Vec<usize> =
             (0..self.sorts.len()).filter(|&position| self.sorts[position] == Sort::INT).collect();
         // All of them first; then single ones, for `(store a 1 2)` where only the element is real.
         let single = integers.iter().map(|&position| vec![position]);
-        for positions in std::iter::once(integers.clone()).chain(single.filter(|_| integers.len() > 1)) {
+        for positions in
+            std::iter::once(integers.clone()).chain(single.filter(|_| integers.len() > 1))
+        {
             for &position in &positions {
                 self.sorts[position] = Sort::REAL;
             }
-            let function = self.scope.overloads(name).find_map(|function| result_sort(function, &self.sorts));
+            let function =
+                self.scope.overloads(name).find_map(|function| result_sort(function, &self.sorts));
             let fits = |reading: &&Reading| {
-                reading.form == Form::Plain && reading.op.signature().apply(&[], &self.sorts).is_some()
+                reading.form == Form::Plain
+                    && reading.op.signature().apply(&[], &self.sorts).is_some()
             };
             let reading = self.scope.readings(name).iter().find(fits).copied();
             if positions.is_empty() || (function.is_none() && reading.is_none()) {
@@ -182,16 +211,28 @@ impl Parser<'_> {
         None
     }
 
-    /// `((_ name indices…) arguments…)`, or `(_ name indices…)` if there are no values from `base` on.
-    pub(super) fn apply_indexed(&mut self, name: NameId, indices: usize, base: usize, offset: u32) -> Parsed<TermId> {
+    /// `((_ name indices…) arguments…)`, or `(_ name indices…)` if there are no values from `base`
+    /// on.
+    pub(super) fn apply_indexed(
+        &mut self,
+        name: NameId,
+        indices: usize,
+        base: usize,
+        offset: u32,
+    ) -> Parsed<TermId> {
         self.collect_sorts(base);
         let given = &self.indices[indices..];
         for attempt in 0..2 {
             if attempt == 1 {
                 // `((_ to_fp 8 24) RNE 1)`
-                self.sorts.iter_mut().filter(|sort| **sort == Sort::INT).for_each(|sort| *sort = Sort::REAL);
+                self.sorts
+                    .iter_mut()
+                    .filter(|sort| **sort == Sort::INT)
+                    .for_each(|sort| *sort = Sort::REAL);
             }
-            for reading in self.scope.readings(name).iter().filter(|reading| reading.form == Form::Plain) {
+            for reading in
+                self.scope.readings(name).iter().filter(|reading| reading.form == Form::Plain)
+            {
                 let Some(sort) = reading.op.signature().apply(given, &self.sorts) else { continue };
                 for position in 0..self.sorts.len() {
                     let value = self.values[base + position];
@@ -230,9 +271,19 @@ impl Parser<'_> {
     }
 
     /// A head that is kept as written, applied to the values from `base` on.
-    pub(super) fn apply_verbatim(&mut self, text: Symbol, sort: Sort, base: usize, offset: u32) -> Parsed<TermId> {
+    pub(super) fn apply_verbatim(
+        &mut self,
+        text: Symbol,
+        sort: Sort,
+        base: usize,
+        offset: u32,
+    ) -> Parsed<TermId> {
         if self.values.len() == base {
-            return Err(Fault::new(offset, format!("({text}) without arguments"), "arguments, or no parentheses"));
+            return Err(Fault::new(
+                offset,
+                format!("({text}) without arguments"),
+                "arguments, or no parentheses",
+            ));
         }
         let mut sort = sort;
         if text.as_str().starts_with("(_ update") {
@@ -243,8 +294,13 @@ impl Parser<'_> {
             let found = self.terms.sort(self.values[base]);
             if element == Some(Sort::REAL) && found == Sort::INT {
                 self.values[base] = self.real(self.values[base]);
-            } else if element != Some(found) && !self.lenient && found != Sort::UNKNOWN && is_array(sort) {
-                let wanted = element.map_or("an array's sort".to_owned(), |element| format!("sort {element}"));
+            } else if element != Some(found)
+                && !self.lenient
+                && found != Sort::UNKNOWN
+                && is_array(sort)
+            {
+                let wanted = element
+                    .map_or("an array's sort".to_owned(), |element| format!("sort {element}"));
                 return Err(Fault::new(offset, format!("an array of {found}"), wanted));
             }
         }
@@ -257,18 +313,22 @@ impl Parser<'_> {
         let symbol = self.scope.symbol(name);
         if let Some(function) = self.scope.overloads(name).next() {
             let sort = function.result.ground().unwrap_or(Sort::UNKNOWN);
-            let head = if arguments.is_empty() { Head::Constant(symbol) } else { Head::Function(symbol) };
+            let head =
+                if arguments.is_empty() { Head::Constant(symbol) } else { Head::Function(symbol) };
             return self.terms.intern(Parts { head, sort, arguments, words: &[], binders: &[] });
         }
         for reading in self.scope.readings(name) {
             let signature = reading.op.signature();
             let count = signature.parameters.len();
-            let takes = count == arguments.len() || (signature.associativity.is_some() && !arguments.is_empty());
+            let takes = count == arguments.len()
+                || (signature.associativity.is_some() && !arguments.is_empty());
             let sort = signature.result.ground().unwrap_or(Sort::UNKNOWN);
             match (reading.form, arguments) {
                 _ if !signature.indices.is_empty() || !takes => {}
                 (Form::Plain, _) => return self.terms.apply(reading.op, arguments, sort),
-                (Form::Swapped, &[one, other]) => return self.terms.apply(reading.op, &[other, one], sort),
+                (Form::Swapped, &[one, other]) => {
+                    return self.terms.apply(reading.op, &[other, one], sort);
+                }
                 _ => {}
             }
         }
@@ -286,27 +346,41 @@ impl Parser<'_> {
             let standard = table().canonical(known).map_or(known, |op| op.name());
             format!("did you mean {standard}?")
         });
-        let was_declared =
-            self.commands.iter().any(|it| matches!(it, Command::Declare(it) if it.name.as_str() == symbol));
+        let was_declared = self
+            .commands
+            .iter()
+            .any(|it| matches!(it, Command::Declare(it) if it.name.as_str() == symbol));
         let suggestion = was_declared
-            .then(|| "a pop or reset has removed its declaration; see :global-declarations".to_owned())
+            .then(|| {
+                "a pop or reset has removed its declaration; see :global-declarations".to_owned()
+            })
             .or(suggestion);
-        Fault::new(offset, format!("the unknown symbol {symbol}"), "an operator or a declared symbol")
-            .with_help(suggestion)
+        Fault::new(
+            offset,
+            format!("the unknown symbol {symbol}"),
+            "an operator or a declared symbol",
+        )
+        .with_help(suggestion)
     }
 
-    /// Where the name of the application at `offset` stands; there itself if that is not the next thing in it.
+    /// Where the name of the application at `offset` stands; there itself if that is not the next
+    /// thing in it.
     fn name_at(&self, offset: u32) -> u32 {
         let application = &self.text[offset as usize..];
         let name = application.strip_prefix('(').map_or(application, str::trim_start);
-        if name.starts_with(['(', ';']) { offset } else { offset + (application.len() - name.len()) as u32 }
+        if name.starts_with(['(', ';']) {
+            offset
+        } else {
+            offset + (application.len() - name.len()) as u32
+        }
     }
 
     /// The fault for a name that does not take the collected sorts.
     fn misapplied(&self, name: NameId, indices: &[u32], offset: u32) -> Fault {
         let symbol = self.scope.symbol(name);
         let functions: Vec<&Function> = self.scope.overloads(name).collect();
-        let is_constant = matches!(self.scope.meaning(name), Meaning::Bound(_) | Meaning::Constant(_));
+        let is_constant =
+            matches!(self.scope.meaning(name), Meaning::Bound(_) | Meaning::Constant(_));
         if functions.is_empty() && self.scope.readings(name).is_empty() && !is_constant {
             return self.unknown(name, self.name_at(offset));
         }
@@ -356,6 +430,10 @@ pub(super) fn result_sort(function: &Function, sorts: &[Sort]) -> Option<Sort> {
         return None;
     }
     let mut bindings = Bindings::default();
-    let fits = function.parameters.iter().zip(sorts).all(|(parameter, &sort)| parameter.unify(sort, &mut bindings));
+    let fits = function
+        .parameters
+        .iter()
+        .zip(sorts)
+        .all(|(parameter, &sort)| parameter.unify(sort, &mut bindings));
     if fits { function.result.instantiate(&bindings) } else { None }
 }

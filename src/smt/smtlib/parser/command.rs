@@ -74,7 +74,11 @@ impl Parser<'_> {
             "get-value" | "check-sat-assuming" => {
                 self.expect(TokenKind::LeftParenthesis, "'(' and terms")?;
                 let terms = self.terms_of_list(name == "check-sat-assuming")?;
-                if name == "get-value" { Command::GetValue(terms) } else { Command::CheckSatAssuming(terms) }
+                if name == "get-value" {
+                    Command::GetValue(terms)
+                } else {
+                    Command::CheckSatAssuming(terms)
+                }
             }
             "check-sat" => {
                 let token = self.token()?;
@@ -116,7 +120,8 @@ impl Parser<'_> {
                 return Ok(command);
             }
             "set-option" => {
-                self.global_declarations = command.sets_global_declarations().unwrap_or(self.global_declarations);
+                self.global_declarations =
+                    command.sets_global_declarations().unwrap_or(self.global_declarations);
                 return Ok(command);
             }
             _ if is_declaration(name) => {
@@ -167,7 +172,11 @@ impl Parser<'_> {
         };
         if push {
             if count > MOST_LEVELS {
-                return Err(Fault::new(token.start, self.found(token), format!("at most {MOST_LEVELS} levels")));
+                return Err(Fault::new(
+                    token.start,
+                    self.found(token),
+                    format!("at most {MOST_LEVELS} levels"),
+                ));
             }
             let mark = self.scope.mark();
             self.levels.extend(std::iter::repeat_n(mark, count as usize));
@@ -205,22 +214,44 @@ impl Parser<'_> {
         }
     }
 
-    pub(super) fn declare(&mut self, name: NameId, token: Token, parameters: &[Sort], sort: Sort) -> Parsed<()> {
+    pub(super) fn declare(
+        &mut self,
+        name: NameId,
+        token: Token,
+        parameters: &[Sort],
+        sort: Sort,
+    ) -> Parsed<()> {
         let parameters = parameters.iter().map(|&sort| SortPattern::Sort(sort)).collect();
         let result = SortPattern::Sort(sort);
         self.declare_function(
             name,
             token,
-            Function { variables: 0, parameters, result, constructor: false, previous: Meaning::Free },
+            Function {
+                variables: 0,
+                parameters,
+                result,
+                constructor: false,
+                previous: Meaning::Free,
+            },
         )
     }
 
-    pub(super) fn declare_function(&mut self, name: NameId, token: Token, function: Function) -> Parsed<()> {
+    pub(super) fn declare_function(
+        &mut self,
+        name: NameId,
+        token: Token,
+        function: Function,
+    ) -> Parsed<()> {
         // Datatypes may share the name of a constructor.
-        let is_overload = function.constructor && self.scope.overloads(name).all(|it| it.result != function.result);
+        let is_overload = function.constructor
+            && self.scope.overloads(name).all(|it| it.result != function.result);
         if !self.lenient && !is_overload && self.scope.is_declared(name, &function.parameters) {
             let found = format!("a second declaration of {}", self.scope.symbol(name));
-            return Err(Fault::new(token.start, found, "a name that is not declared with these parameters"));
+            return Err(Fault::new(
+                token.start,
+                found,
+                "a name that is not declared with these parameters",
+            ));
         }
         self.scope.declare(name, function);
         Ok(())
@@ -284,7 +315,13 @@ impl Parser<'_> {
             match open.kind {
                 TokenKind::RightParenthesis => break,
                 TokenKind::LeftParenthesis => {}
-                _ => return Err(Fault::new(open.start, self.found(open), "a prototype such as (f ((x Int)) Int)")),
+                _ => {
+                    return Err(Fault::new(
+                        open.start,
+                        self.found(open),
+                        "a prototype such as (f ((x Int)) Int)",
+                    ));
+                }
             }
             let token = self.token()?;
             let name = self.scope.name(self.symbol_text(token, "the name to define")?);

@@ -1,4 +1,5 @@
-//! Datatype declarations: kept verbatim as commands, known to the scope as sorts, constructors, selectors and testers.
+//! Datatype declarations: kept verbatim as commands, known to the scope as sorts, constructors,
+//! selectors and testers.
 
 use super::super::lexer::{Token, TokenKind};
 use super::super::signature::SortPattern;
@@ -30,7 +31,8 @@ impl<'a> Parser<'a> {
         let name = Symbol::new(self.symbol("the name of the datatype")?);
         self.has_sorts = true;
         let body = self.lexer.position();
-        // A parametric datatype may mention itself, so its arity must be known before its constructors.
+        // A parametric datatype may mention itself, so its arity must be known before its
+        // constructors.
         self.expect(TokenKind::LeftParenthesis, "'(' and constructors")?;
         let variables = self.parameters_of_par()?.unwrap_or_default();
         self.scope.set_sort(name, SortMeaning::Declared(variables.len()));
@@ -50,11 +52,14 @@ impl<'a> Parser<'a> {
                 TokenKind::RightParenthesis => break,
                 TokenKind::LeftParenthesis => {}
                 _ if names.is_empty() => {
-                    let mut variables = vec![Symbol::new(self.symbol_text(token, "a sort parameter")?)];
+                    let mut variables =
+                        vec![Symbol::new(self.symbol_text(token, "a sort parameter")?)];
                     variables.extend(self.symbols_of_list()?);
                     return self.old_datatypes(&variables);
                 }
-                _ => return Err(Fault::new(token.start, self.found(token), "a sort such as (D 0)")),
+                _ => {
+                    return Err(Fault::new(token.start, self.found(token), "a sort such as (D 0)"));
+                }
             }
             let name = Symbol::new(self.symbol("the name of the datatype")?);
             let arity = self.token()?;
@@ -163,7 +168,13 @@ impl<'a> Parser<'a> {
             match token.kind {
                 TokenKind::RightParenthesis => return Ok(sorts),
                 TokenKind::LeftParenthesis => {}
-                _ => return Err(Fault::new(token.start, self.found(token), "a selector such as (head Int)")),
+                _ => {
+                    return Err(Fault::new(
+                        token.start,
+                        self.found(token),
+                        "a selector such as (head Int)",
+                    ));
+                }
             }
             let token = self.token()?;
             let name = self.scope.name(self.symbol_text(token, "a selector")?);
@@ -189,7 +200,14 @@ impl<'a> Parser<'a> {
         if self.scope.is_declared(tester, &[datatype.sort()]) {
             return Ok(());
         }
-        self.member(datatype, tester, token, vec![datatype.sort()], SortPattern::Sort(Sort::BOOL), false)
+        self.member(
+            datatype,
+            tester,
+            token,
+            vec![datatype.sort()],
+            SortPattern::Sort(Sort::BOOL),
+            false,
+        )
     }
 
     fn member(
@@ -202,7 +220,8 @@ impl<'a> Parser<'a> {
         constructor: bool,
     ) -> Parsed<()> {
         let variables = datatype.variables.len();
-        let function = Function { variables, parameters, result, constructor, previous: Meaning::Free };
+        let function =
+            Function { variables, parameters, result, constructor, previous: Meaning::Free };
         self.declare_function(name, token, function)
     }
 }

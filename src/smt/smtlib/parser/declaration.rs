@@ -1,4 +1,5 @@
-//! What commands that are kept as text declare: sorts, and what only some solvers' commands declare.
+//! What commands that are kept as text declare: sorts, and what only some solvers' commands
+//! declare.
 
 use super::super::lexer::{Token, TokenKind};
 use super::super::sort::Sort;
@@ -48,7 +49,11 @@ impl Parser<'_> {
                 return Ok(symbols);
             }
             if symbols.len() == super::super::signature::MAX_VARIABLES {
-                return Err(Fault::new(token.start, "another parameter", "at most 8 parameters of a sort"));
+                return Err(Fault::new(
+                    token.start,
+                    "another parameter",
+                    "at most 8 parameters of a sort",
+                ));
             }
             symbols.push(Symbol::new(self.symbol_text(token, "a sort parameter")?));
         }
@@ -75,8 +80,8 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// After a solver's own command that declares something: its first name, or those of the lists in its first list
-    /// (`(declare-funs ((f Int Int) (c Int)))`), mean what only the solver knows.
+    /// After a solver's own command that declares something: its first name, or those of the lists
+    /// in its first list (`(declare-funs ((f Int Int) (c Int)))`), mean what only the solver knows.
     pub(super) fn declare_unknown(&mut self) -> Parsed<()> {
         let mut token = self.token()?;
         if token.kind != TokenKind::LeftParenthesis {

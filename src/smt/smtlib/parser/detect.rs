@@ -5,8 +5,9 @@ use super::super::lexer::{Lexer, TokenKind};
 use super::super::signature::table;
 use super::super::symbol::Symbol;
 
-/// The dialect of `text`: what `(set-info :smt-lib-version V)` says; else the dialect of the first operator that only
-/// one of them has (`str.to.int` is 2.5, `Concat` 2.0, `str.to_int` 2.6); else 2.6.
+/// The dialect of `text`: what `(set-info :smt-lib-version V)` says; else the dialect of the first
+/// operator that only one of them has (`str.to.int` is 2.5, `Concat` 2.0, `str.to_int` 2.6); else
+/// 2.6.
 pub fn detect(text: &str) -> Dialect {
     let mut lexer = Lexer::new(text, false);
     let mut spelled = None;
@@ -37,7 +38,8 @@ fn dialect_of(word: &str) -> Option<Dialect> {
     }
     let reading = table().readings(Symbol::new(word)).first()?;
     let signature = reading.op.signature();
-    let spelled = |dialect| signature.spelling(dialect).is_some_and(|spelling| spelling.name == word);
+    let spelled =
+        |dialect| signature.spelling(dialect).is_some_and(|spelling| spelling.name == word);
     match Dialect::ALL.map(spelled) {
         [true, false, false] => Some(Dialect::SmtLib20),
         [_, true, false] => Some(Dialect::SmtLib25),
@@ -52,8 +54,14 @@ mod tests {
 
     #[test]
     fn the_version_decides_before_the_spelling() {
-        assert_eq!(detect("(set-info :smt-lib-version 2.5)(assert (= (str.to_int x) 1))"), Dialect::SmtLib25);
-        assert_eq!(detect("(set-info :status sat)(assert (= (str.to.int x) 1))"), Dialect::SmtLib25);
+        assert_eq!(
+            detect("(set-info :smt-lib-version 2.5)(assert (= (str.to_int x) 1))"),
+            Dialect::SmtLib25
+        );
+        assert_eq!(
+            detect("(set-info :status sat)(assert (= (str.to.int x) 1))"),
+            Dialect::SmtLib25
+        );
         assert_eq!(detect("(assert (= (str.to_int x) 1))"), Dialect::SmtLib26);
         assert_eq!(detect("(assert (Contains x \"a\\\"b\"))"), Dialect::SmtLib20);
         assert_eq!(detect("(assert (= (str.len x) 1))"), Dialect::SmtLib26);

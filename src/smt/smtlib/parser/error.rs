@@ -31,8 +31,8 @@ impl fmt::Display for ParseError {
 
 impl std::error::Error for ParseError {}
 
-/// A parse error that knows only its offset: lines are counted once, when it leaves the parser. One pointer, so that
-/// results stay small.
+/// A parse error that knows only its offset: lines are counted once, when it leaves the parser. One
+/// pointer, so that results stay small.
 #[derive(Debug)]
 pub(super) struct Fault(Box<Details>);
 
@@ -48,7 +48,12 @@ pub(super) type Parsed<T> = Result<T, Fault>;
 
 impl Fault {
     pub(super) fn new(offset: u32, found: impl Into<String>, expected: impl Into<String>) -> Fault {
-        Fault(Box::new(Details { offset: offset as usize, found: found.into(), expected: expected.into(), help: None }))
+        Fault(Box::new(Details {
+            offset: offset as usize,
+            found: found.into(),
+            expected: expected.into(),
+            help: None,
+        }))
     }
 
     pub(super) fn with_help(mut self, help: Option<String>) -> Fault {
@@ -73,7 +78,10 @@ impl From<Box<LexicalError>> for Fault {
 const SHORTEST: usize = 2;
 
 /// The candidate that `name` is most likely a misspelling of.
-pub(super) fn nearest<'a>(name: &str, candidates: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+pub(super) fn nearest<'a>(
+    name: &str,
+    candidates: impl Iterator<Item = &'a str>,
+) -> Option<&'a str> {
     if name.len() <= SHORTEST {
         let mut candidates = candidates;
         return candidates.find(|candidate| candidate.eq_ignore_ascii_case(name));
@@ -82,14 +90,17 @@ pub(super) fn nearest<'a>(name: &str, candidates: impl Iterator<Item = &'a str>)
     let mut best: Option<(usize, &str)> = None;
     for candidate in candidates {
         let distance = distance(name.as_bytes(), candidate.as_bytes(), bound);
-        if distance <= bound && best.is_none_or(|(least, other)| (distance, candidate) < (least, other)) {
+        if distance <= bound
+            && best.is_none_or(|(least, other)| (distance, candidate) < (least, other))
+        {
             best = Some((distance, candidate));
         }
     }
     best.map(|(_, candidate)| candidate)
 }
 
-/// Edit distance (Levenshtein) of two short names; more than `bound` if their lengths differ by more.
+/// Edit distance (Levenshtein) of two short names; more than `bound` if their lengths differ by
+/// more.
 fn distance(a: &[u8], b: &[u8], bound: usize) -> usize {
     if a.len().abs_diff(b.len()) > bound {
         return bound + 1;
@@ -99,9 +110,10 @@ fn distance(a: &[u8], b: &[u8], bound: usize) -> usize {
         let mut diagonal = row[0];
         row[0] = i + 1;
         for (j, y) in b.iter().enumerate() {
-            // Changing case, or one separator for another, is the commonest mistake: half price would need fractions,
-            // so it is free when it is the separator.
-            let same = x == y || (matches!(x, b'.' | b'_' | b'-') && matches!(y, b'.' | b'_' | b'-'));
+            // Changing case, or one separator for another, is the commonest mistake: half price
+            // would need fractions, so it is free when it is the separator.
+            let same =
+                x == y || (matches!(x, b'.' | b'_' | b'-') && matches!(y, b'.' | b'_' | b'-'));
             let substituted = diagonal + usize::from(!same);
             diagonal = row[j + 1];
             row[j + 1] = substituted.min(row[j] + 1).min(diagonal + 1);

@@ -40,18 +40,22 @@ impl Parser<'_> {
 
     /// Whether it is Z3's `to_fp` of a rounding mode, a significand and an exponent.
     pub(super) fn is_float_with_exponent(&self, name: NameId) -> bool {
-        self.scope.symbol(name).as_str() == "to_fp" && matches!(self.sorts[..], [_, Sort::REAL, Sort::REAL])
+        self.scope.symbol(name).as_str() == "to_fp"
+            && matches!(self.sorts[..], [_, Sort::REAL, Sort::REAL])
     }
 
-    /// Whether a name that no declaration and no signature explains is a solver's own: the table has it as an extension,
-    /// or it has a dot, as solvers' names do, and is no misspelling of a name that is known.
+    /// Whether a name that no declaration and no signature explains is a solver's own: the table
+    /// has it as an extension, or it has a dot, as solvers' names do, and is no misspelling of a
+    /// name that is known.
     pub(super) fn is_extension(&mut self, name: NameId) -> bool {
         if self.scope.is_free(name) && !self.extensions.contains(&name) {
             let readings = self.scope.readings(name);
             let text = self.scope.symbol(name).as_str();
             let extends = if readings.is_empty() {
                 // The standard reserves names with `@` for solvers.
-                PLAIN_NAMES.contains(&text) || text.starts_with('@') || self.is_in_another_namespace(text)
+                PLAIN_NAMES.contains(&text)
+                    || text.starts_with('@')
+                    || self.is_in_another_namespace(text)
             } else {
                 readings.iter().any(|reading| reading.op.signature().extension)
             };
@@ -62,8 +66,8 @@ impl Parser<'_> {
         self.scope.is_free(name) && self.extensions.contains(&name)
     }
 
-    /// Whether an unknown name has the form `namespace.name`, which solvers give to their operators, and is no
-    /// misspelling of a name that is known.
+    /// Whether an unknown name has the form `namespace.name`, which solvers give to their
+    /// operators, and is no misspelling of a name that is known.
     fn is_in_another_namespace(&self, text: &str) -> bool {
         let Some((space, rest)) = namespace(text) else { return false };
         let known = || self.scope.declared().chain(table().spellings()).filter_map(namespace);
@@ -76,11 +80,12 @@ impl Parser<'_> {
         misspelled.is_none()
     }
 
-    /// Whether `(as name S)` is kept where nothing declares the name: it is a solver's own, or the sort is, as in
-    /// `(as ff3 (_ FiniteField 7))`.
+    /// Whether `(as name S)` is kept where nothing declares the name: it is a solver's own, or the
+    /// sort is, as in `(as ff3 (_ FiniteField 7))`.
     pub(super) fn is_qualified_extension(&mut self, name: NameId, sort: Sort) -> bool {
         let SortExpression { name: family, indices, arguments } = sort.expression();
-        self.is_extension(name) || (!indices.is_empty() && table().sort(*family, indices, arguments).is_err())
+        self.is_extension(name)
+            || (!indices.is_empty() && table().sort(*family, indices, arguments).is_err())
     }
 
     /// Whether an indexed name is a solver's own: scripts declare none.
@@ -88,7 +93,8 @@ impl Parser<'_> {
         let text = self.scope.symbol(name).as_str();
         let readings = self.scope.readings(name);
         if readings.is_empty() {
-            let indexed = table().operators().filter(|op| !op.signature().indices.is_empty()).map(Op::name);
+            let indexed =
+                table().operators().filter(|op| !op.signature().indices.is_empty()).map(Op::name);
             return nearest(text, indexed).is_none();
         }
         readings.iter().any(|reading| reading.op.signature().extension)
@@ -101,14 +107,16 @@ impl Parser<'_> {
 
     /// The sort of `(_ as-array f)`; unknown of anything else with an index that is no numeral.
     pub(super) fn sort_of_function_index(&mut self, text: &str, index: Token) -> Sort {
-        let (true, Ok(function)) = (text == "as-array", self.symbol_text(index, "a function")) else {
+        let (true, Ok(function)) = (text == "as-array", self.symbol_text(index, "a function"))
+        else {
             return Sort::UNKNOWN;
         };
         let function = self.scope.name(function);
         self.function_sort(function).and_then(Sort::function_as_array).unwrap_or(Sort::UNKNOWN)
     }
 
-    /// `bvxnor` of more than two arguments, as nested ones. The standard withdrew that form in 2020, and only Z3 reads it.
+    /// `bvxnor` of more than two arguments, as nested ones. The standard withdrew that form in
+    /// 2020, and only Z3 reads it.
     pub(super) fn nested_xnor(&mut self, name: NameId, base: usize) -> Option<TermId> {
         let op = self
             .scope
@@ -116,9 +124,11 @@ impl Parser<'_> {
             .first()
             .map(|it| it.op)
             .filter(|op| op.name() == "bvxnor" && !self.is_pedantic)?;
-        let (&first, rest) = self.values[base..].split_first().filter(|(_, rest)| rest.len() > 1)?;
+        let (&first, rest) =
+            self.values[base..].split_first().filter(|(_, rest)| rest.len() > 1)?;
         rest.iter().try_fold(first, |left, &right| {
-            let sort = op.signature().apply(&[], &[left, right].map(|term| self.terms.sort(term)))?;
+            let sort =
+                op.signature().apply(&[], &[left, right].map(|term| self.terms.sort(term)))?;
             Some(self.terms.apply(op, &[left, right], sort))
         })
     }
@@ -130,22 +140,28 @@ impl Parser<'_> {
         self.verbatim(Symbol::new(&text), sort, arguments)
     }
 
-    /// The name applied to the values from `base` on, of which some are of unknown sort; none if all sorts are known or
-    /// nothing of this name is.
+    /// The name applied to the values from `base` on, of which some are of unknown sort; none if
+    /// all sorts are known or nothing of this name is.
     pub(super) fn apply_partly(&mut self, name: NameId, base: usize) -> Option<TermId> {
         self.collect_sorts(base);
         if !self.sorts.contains(&Sort::UNKNOWN) {
             return None;
         }
-        let integers: Vec<usize> = (0..self.sorts.len()).filter(|&each| self.sorts[each] == Sort::INT).collect();
-        let function = self.scope.overloads(name).find_map(|function| self.partial_result(function));
+        let integers: Vec<usize> =
+            (0..self.sorts.len()).filter(|&each| self.sorts[each] == Sort::INT).collect();
+        let function =
+            self.scope.overloads(name).find_map(|function| self.partial_result(function));
         let as_integers = self.partial_operator(name);
         for &each in &integers {
             self.sorts[each] = Sort::REAL;
         }
-        let real_function = self.scope.overloads(name).find_map(|function| self.partial_result(function));
+        let real_function =
+            self.scope.overloads(name).find_map(|function| self.partial_result(function));
         let as_reals = self.partial_operator(name);
-        if function.is_none() && as_integers.is_none() && (real_function.is_some() || as_reals.is_some()) {
+        if function.is_none()
+            && as_integers.is_none()
+            && (real_function.is_some() || as_reals.is_some())
+        {
             for &each in &integers {
                 self.values[base + each] = self.real(self.values[base + each]);
             }
@@ -161,11 +177,18 @@ impl Parser<'_> {
                 arguments.reverse();
             }
             let head = Head::Operator(reading.op);
-            return Some(self.terms.intern(Parts { head, sort, arguments: &arguments, words: &[], binders: &[] }));
+            return Some(self.terms.intern(Parts {
+                head,
+                sort,
+                arguments: &arguments,
+                words: &[],
+                binders: &[],
+            }));
         }
         // Another form, or an omitted argument: nothing that is known contradicts it.
-        let has_forms =
-            |reading: &Reading| reading.form != Form::Plain || reading.op.signature().default_last.is_some();
+        let has_forms = |reading: &Reading| {
+            reading.form != Form::Plain || reading.op.signature().default_last.is_some()
+        };
         let known = self.scope.readings(name).iter().any(has_forms);
         self.collect_sorts(base);
         let arguments = self.values[base..].to_vec();
@@ -176,16 +199,14 @@ impl Parser<'_> {
     fn partial_result(&self, function: &Function) -> Option<Sort> {
         let mut bindings = Bindings::default();
         let fits = function.parameters.len() == self.sorts.len()
-            && function
-                .parameters
-                .iter()
-                .zip(&self.sorts)
-                .all(|(parameter, &sort)| sort == Sort::UNKNOWN || parameter.unify(sort, &mut bindings));
+            && function.parameters.iter().zip(&self.sorts).all(|(parameter, &sort)| {
+                sort == Sort::UNKNOWN || parameter.unify(sort, &mut bindings)
+            });
         fits.then(|| function.result.instantiate(&bindings).unwrap_or(Sort::UNKNOWN))
     }
 
-    /// The first reading of the name that the collected sorts do not contradict, and the sort of its result: unknown if
-    /// other readings give another.
+    /// The first reading of the name that the collected sorts do not contradict, and the sort of
+    /// its result: unknown if other readings give another.
     fn partial_operator(&self, name: NameId) -> Option<(Reading, Sort)> {
         let fitting = self.scope.readings(name).iter().filter_map(|reading| {
             let signature = reading.op.signature();

@@ -15,12 +15,13 @@ impl Parser<'_> {
     /// The sort of the latest function of this name, if it has no sort variables: `(-> Int Bool)`.
     pub(super) fn function_sort(&self, name: NameId) -> Option<Sort> {
         let function = self.scope.overloads(name).find(|function| function.variables == 0)?;
-        let parameters: Vec<Sort> = function.parameters.iter().map(SortPattern::ground).collect::<Option<_>>()?;
+        let parameters: Vec<Sort> =
+            function.parameters.iter().map(SortPattern::ground).collect::<Option<_>>()?;
         Some(Sort::function(&parameters, function.result.ground()?))
     }
 
-    /// Whether the name of a binder that only some solvers have is one here: nothing of that name is declared, and a list
-    /// of variables follows.
+    /// Whether the name of a binder that only some solvers have is one here: nothing of that name
+    /// is declared, and a list of variables follows.
     pub(super) fn binds(&mut self, name: NameId) -> Parsed<bool> {
         if self.scope.meaning(name) != Meaning::Free {
             return Ok(false);
@@ -44,7 +45,13 @@ impl Parser<'_> {
     }
 
     /// The binder with the values from `base` on as its bodies.
-    pub(super) fn finish_bodies(&mut self, name: Symbol, base: usize, binders: u32, mark: Mark) -> TermId {
+    pub(super) fn finish_bodies(
+        &mut self,
+        name: Symbol,
+        base: usize,
+        binders: u32,
+        mark: Mark,
+    ) -> TermId {
         self.scope.undo(mark);
         self.collect_sorts(base);
         let variables = &self.binders[binders as usize..];
@@ -55,20 +62,32 @@ impl Parser<'_> {
                 Sort::function(&parameters, body)
             }
             ("choice" | "witness", &[Sort::BOOL]) if variables.len() == 1 => variables[0].1,
-            ("set.comprehension", &[Sort::BOOL, element]) => Sort::new(Symbol::new("Set"), &[], &[element]),
+            ("set.comprehension", &[Sort::BOOL, element]) => {
+                Sort::new(Symbol::new("Set"), &[], &[element])
+            }
             _ => Sort::UNKNOWN,
         };
         let head = Head::Binder(name);
-        let term =
-            self.terms.intern(Parts { head, sort, arguments: &self.values[base..], words: &[], binders: variables });
+        let term = self.terms.intern(Parts {
+            head,
+            sort,
+            arguments: &self.values[base..],
+            words: &[],
+            binders: variables,
+        });
         self.binders.truncate(binders as usize);
         term
     }
 
-    /// A term that stands at the head of a list, the first value from `base` on, applied to the others.
+    /// A term that stands at the head of a list, the first value from `base` on, applied to the
+    /// others.
     pub(super) fn apply_term(&mut self, base: usize, offset: u32) -> Parsed<TermId> {
         if self.values.len() <= base + 1 {
-            return Err(Fault::new(offset, "a term in parentheses", "arguments, or no parentheses"));
+            return Err(Fault::new(
+                offset,
+                "a term in parentheses",
+                "arguments, or no parentheses",
+            ));
         }
         if let Some(term) = self.applied(base) {
             return Ok(term);
@@ -85,7 +104,8 @@ impl Parser<'_> {
     /// The application of a function, or Z3's of an array, which is `select`.
     fn applied(&mut self, base: usize) -> Option<TermId> {
         self.collect_sorts(base);
-        let integers: Vec<usize> = (1..self.sorts.len()).filter(|&each| self.sorts[each] == Sort::INT).collect();
+        let integers: Vec<usize> =
+            (1..self.sorts.len()).filter(|&each| self.sorts[each] == Sort::INT).collect();
         for with_reals in [false, true] {
             if with_reals {
                 for &each in &integers {
@@ -95,7 +115,8 @@ impl Parser<'_> {
             let function = self.sorts[0].applied_to(&self.sorts[1..]);
             let array = table().resolve("select", &[], &self.sorts).ok();
             let takes_arguments = self.sorts[0].is_function() || is_array(self.sorts[0]);
-            let unknown = self.sorts[0] == Sort::UNKNOWN || (takes_arguments && self.sorts.contains(&Sort::UNKNOWN));
+            let unknown = self.sorts[0] == Sort::UNKNOWN
+                || (takes_arguments && self.sorts.contains(&Sort::UNKNOWN));
             if function.is_none() && array.is_none() && !unknown {
                 continue;
             }
@@ -115,11 +136,17 @@ impl Parser<'_> {
 
     fn application(&mut self, base: usize, sort: Sort) -> TermId {
         let arguments = &self.values[base..];
-        self.terms.intern(Parts { head: Head::Application, sort, arguments, words: &[], binders: &[] })
+        self.terms.intern(Parts {
+            head: Head::Application,
+            sort,
+            arguments,
+            words: &[],
+            binders: &[],
+        })
     }
 
-    /// A name applied to functions or arrays, or itself one that is applied: what is left where no signature fits the
-    /// values from `base` on.
+    /// A name applied to functions or arrays, or itself one that is applied: what is left where no
+    /// signature fits the values from `base` on.
     pub(super) fn apply_to_functions(&mut self, name: NameId, base: usize) -> Option<TermId> {
         let symbol = self.scope.symbol(name);
         let head = match self.scope.meaning(name) {
@@ -150,21 +177,30 @@ impl Parser<'_> {
             self.values[base + position] = self.as_array_where(self.values[base + position], array);
         }
         self.collect_sorts(base);
-        let declared = self.scope.overloads(name).find_map(|function| result_sort(function, &self.sorts));
+        let declared =
+            self.scope.overloads(name).find_map(|function| result_sort(function, &self.sorts));
         if let Some(sort) = declared {
             return Some(self.function(self.scope.symbol(name), sort, base));
         }
         self.scope.readings(name).iter().find_map(|&reading| self.operator(reading, base))
     }
 
-    /// A function's name, a variable or a `lambda` as an array, where this array's sort is wanted; else the term itself.
+    /// A function's name, a variable or a `lambda` as an array, where this array's sort is wanted;
+    /// else the term itself.
     pub(super) fn as_array_where(&mut self, term: TermId, sort: Sort) -> TermId {
         let parts = self.terms.parts(term);
         let is_named = matches!(parts.head, Head::Binder(_) | Head::Constant(_) | Head::Bound(_));
         if !is_named || parts.sort.function_as_array() != Some(sort) {
             return term;
         }
-        let (head, arguments, binders) = (parts.head, parts.arguments.to_vec(), parts.binders.to_vec());
-        self.terms.intern(Parts { head, sort, arguments: &arguments, words: &[], binders: &binders })
+        let (head, arguments, binders) =
+            (parts.head, parts.arguments.to_vec(), parts.binders.to_vec());
+        self.terms.intern(Parts {
+            head,
+            sort,
+            arguments: &arguments,
+            words: &[],
+            binders: &binders,
+        })
     }
 }

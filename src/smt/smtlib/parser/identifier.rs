@@ -1,4 +1,5 @@
-//! Reads indexed and qualified identifiers: `(_ extract 7 0)`, `(_ char #x41)`, `(as nil (List Int))`.
+//! Reads indexed and qualified identifiers: `(_ extract 7 0)`, `(_ char #x41)`,
+//! `(as nil (List Int))`.
 
 use super::super::bit_vector;
 use super::super::lexer::{Token, TokenKind};
@@ -28,13 +29,21 @@ impl Parser<'_> {
                 loop {
                     let token = self.token()?;
                     match token.kind {
-                        TokenKind::RightParenthesis => return Ok(FrameKind::Indexed { name, indices }),
+                        TokenKind::RightParenthesis => {
+                            return Ok(FrameKind::Indexed { name, indices });
+                        }
                         TokenKind::Numeral => self.indices.push(self.index(token)?),
                         _ if self.keeps_indices(name, token) => {
                             self.indices.truncate(indices as usize);
                             return self.verbatim_head(offset, token, Sort::UNKNOWN);
                         }
-                        _ => return Err(Fault::new(token.start, self.found(token), "a numeral index or ')'")),
+                        _ => {
+                            return Err(Fault::new(
+                                token.start,
+                                self.found(token),
+                                "a numeral index or ')'",
+                            ));
+                        }
                     }
                 }
             }
@@ -45,12 +54,20 @@ impl Parser<'_> {
                 self.expect(TokenKind::RightParenthesis, "')' after the sort")?;
                 let name = self.scope.name(text);
                 let declared = self.scope.overloads(name).next().is_some();
-                if text != "const" && !declared && !self.is_qualified_extension(name, sort) && !self.lenient {
+                if text != "const"
+                    && !declared
+                    && !self.is_qualified_extension(name, sort)
+                    && !self.lenient
+                {
                     return Err(self.unknown(name, symbol.start));
                 }
                 Ok(FrameKind::Verbatim { text: self.qualified_text(name, sort), sort })
             }
-            _ => Err(Fault::new(token.start, self.found(token), "_ or as: an operator stands alone, as in (f x)")),
+            _ => Err(Fault::new(
+                token.start,
+                self.found(token),
+                "_ or as: an operator stands alone, as in (f x)",
+            )),
         }
     }
 
@@ -59,20 +76,27 @@ impl Parser<'_> {
         let token = self.token()?;
         if token.kind != TokenKind::LeftParenthesis {
             let name = self.scope.name(self.symbol_text(token, "a constructor or selector")?);
-            if self.scope.overloads(name).next().is_none() && !self.lenient && !self.is_extension(name) {
+            if self.scope.overloads(name).next().is_none()
+                && !self.lenient
+                && !self.is_extension(name)
+            {
                 return Err(self.unknown(name, token.start));
             }
         }
         self.verbatim_head(offset, token, if tester { Sort::BOOL } else { Sort::UNKNOWN })
     }
 
-    /// The text from `offset` to the ')' that closes it, `token` being the last token that was read.
+    /// The text from `offset` to the ')' that closes it, `token` being the last token that was
+    /// read.
     fn verbatim_head(&mut self, offset: u32, token: Token, sort: Sort) -> Parsed<FrameKind> {
         if token.kind == TokenKind::LeftParenthesis {
             self.skip_list()?;
         }
         let end = self.skip_list()?.end;
-        Ok(FrameKind::Verbatim { text: Symbol::new(&self.text[offset as usize..end as usize]), sort })
+        Ok(FrameKind::Verbatim {
+            text: Symbol::new(&self.text[offset as usize..end as usize]),
+            sort,
+        })
     }
 
     /// After `(_` in the place of a term.
@@ -92,16 +116,28 @@ impl Parser<'_> {
                 _ if self.keeps_indices(name, token) => {
                     self.indices.truncate(first);
                     let sort = self.sort_of_function_index(text, token);
-                    let FrameKind::Verbatim { text, sort } = self.verbatim_head(offset, token, sort)? else {
+                    let FrameKind::Verbatim { text, sort } =
+                        self.verbatim_head(offset, token, sort)?
+                    else {
                         return Err(Fault::new(offset, "an indexed identifier", "numeral indices"));
                     };
                     return Ok(self.verbatim(text, sort, &[]));
                 }
-                _ => return Err(Fault::new(token.start, self.found(token), "a numeral index or ')'")),
+                _ => {
+                    return Err(Fault::new(
+                        token.start,
+                        self.found(token),
+                        "a numeral index or ')'",
+                    ));
+                }
             }
         }
-        let digits = text.strip_prefix("bv").filter(|digits| digits.bytes().all(|digit| digit.is_ascii_digit()));
-        if let (Some(digits), &[width]) = (digits.filter(|digits| !digits.is_empty()), &self.indices[first..]) {
+        let digits = text
+            .strip_prefix("bv")
+            .filter(|digits| digits.bytes().all(|digit| digit.is_ascii_digit()));
+        if let (Some(digits), &[width]) =
+            (digits.filter(|digits| !digits.is_empty()), &self.indices[first..])
+        {
             self.indices.truncate(first);
             return self.bit_vector(symbol, digits, width);
         }
@@ -128,7 +164,11 @@ impl Parser<'_> {
     /// `(_ bv5 8)` is a binary literal; a very wide one stays as it is written.
     fn bit_vector(&mut self, symbol: Token, digits: &str, width: u32) -> Parsed<TermId> {
         if width == 0 {
-            return Err(Fault::new(symbol.start, "a bit vector of width 0", "a width of at least 1"));
+            return Err(Fault::new(
+                symbol.start,
+                "a bit vector of width 0",
+                "a width of at least 1",
+            ));
         }
         let sort = self.bit_vec(width);
         if width.max(digits.len() as u32) > bit_vector::WIDEST {
@@ -136,7 +176,8 @@ impl Parser<'_> {
             return Ok(self.verbatim(text, sort, &[]));
         }
         self.words.clear();
-        self.words.extend(bit_vector::bits_of(digits, width).map(|bit| u32::from(b'0') + u32::from(bit)));
+        self.words
+            .extend(bit_vector::bits_of(digits, width).map(|bit| u32::from(b'0') + u32::from(bit)));
         Ok(self.terms.literal(LiteralKind::Binary, sort, &self.words))
     }
 
@@ -159,10 +200,9 @@ impl Parser<'_> {
             let expected = "an argument: ((as const (Array S T)) t)";
             return Err(Fault::new(offset, "(as const …) as a constant", expected));
         }
-        let declared = self
-            .scope
-            .overloads(name)
-            .any(|function| function.parameters.is_empty() && function.result.unify(sort, &mut Bindings::default()));
+        let declared = self.scope.overloads(name).any(|function| {
+            function.parameters.is_empty() && function.result.unify(sort, &mut Bindings::default())
+        });
         let constant = self.scope.meaning(name) == Meaning::Constant(sort);
         let kept = text == "seq.empty" || self.is_qualified_extension(name, sort);
         if !declared && !constant && !kept && !self.lenient {
@@ -182,6 +222,12 @@ impl Parser<'_> {
     }
 
     pub(super) fn verbatim(&mut self, text: Symbol, sort: Sort, arguments: &[TermId]) -> TermId {
-        self.terms.intern(Parts { head: Head::Verbatim(text), sort, arguments, words: &[], binders: &[] })
+        self.terms.intern(Parts {
+            head: Head::Verbatim(text),
+            sort,
+            arguments,
+            words: &[],
+            binders: &[],
+        })
     }
 }

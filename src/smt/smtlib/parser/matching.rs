@@ -12,7 +12,12 @@ use super::term::{Frame, FrameKind, push_symbol};
 
 impl<'a> Parser<'a> {
     /// After a case's body: the next case, or the finished match.
-    pub(super) fn after_match_body(&mut self, frame: Frame, binders: u32, mark: Mark) -> Parsed<Option<TermId>> {
+    pub(super) fn after_match_body(
+        &mut self,
+        frame: Frame,
+        binders: u32,
+        mark: Mark,
+    ) -> Parsed<Option<TermId>> {
         self.expect(TokenKind::RightParenthesis, "')' after the case")?;
         self.scope.undo(mark);
         let base = frame.base as usize;
@@ -81,7 +86,8 @@ impl<'a> Parser<'a> {
         self.scope.overloads(name).any(|function| function.constructor)
     }
 
-    /// Binds the variables of `(constructor variable…)` that is matched with a term of sort `subject`.
+    /// Binds the variables of `(constructor variable…)` that is matched with a term of sort
+    /// `subject`.
     pub(super) fn bind_pattern(
         &mut self,
         head: Token,
@@ -95,7 +101,10 @@ impl<'a> Parser<'a> {
             let fits = function.constructor
                 && function.parameters.len() == variables.len()
                 && function.result.unify(subject, &mut bindings);
-            let sorts = function.parameters.iter().map(|parameter: &SortPattern| parameter.instantiate(&bindings));
+            let sorts = function
+                .parameters
+                .iter()
+                .map(|parameter: &SortPattern| parameter.instantiate(&bindings));
             if fits { sorts.collect::<Option<Vec<Sort>>>() } else { None }
         });
         let unknown = || vec![Sort::UNKNOWN; variables.len()];

@@ -9,21 +9,25 @@ use super::Parser;
 
 /// The operators of the logics of reals.
 const OF_REALS: [&str; 20] = [
-    "true", "false", "not", "and", "or", "=>", "xor", "=", "distinct", "ite", "+", "-", "*", "/", "<", "<=", ">", ">=",
-    "select", "store",
+    "true", "false", "not", "and", "or", "=>", "xor", "=", "distinct", "ite", "+", "-", "*", "/",
+    "<", "<=", ">", ">=", "select", "store",
 ];
 
 /// Whether a logic has real arithmetic, and no theory with integers.
 pub(super) fn is_of_reals(logic: &str) -> bool {
-    let theories = ["QF_", "A", "UF"].iter().fold(logic, |rest, part| rest.strip_prefix(part).unwrap_or(rest));
+    let theories =
+        ["QF_", "A", "UF"].iter().fold(logic, |rest, part| rest.strip_prefix(part).unwrap_or(rest));
     ["LRA", "NRA", "RDL"].contains(&theories)
 }
 
-/// Whether a script has nothing that may need an integer. Z3 takes such terms in any logic, and `reset` ends the logic.
+/// Whether a script has nothing that may need an integer. Z3 takes such terms in any logic, and
+/// `reset` ends the logic.
 pub(super) fn keeps_to_reals(text: &str) -> bool {
     let mut lexer = Lexer::new(text, false);
-    let tokens = std::iter::from_fn(|| lexer.next_token().ok().filter(|it| it.kind != TokenKind::End));
-    let symbols = tokens.filter(|it| matches!(it.kind, TokenKind::Symbol | TokenKind::QuotedSymbol));
+    let tokens =
+        std::iter::from_fn(|| lexer.next_token().ok().filter(|it| it.kind != TokenKind::End));
+    let symbols =
+        tokens.filter(|it| matches!(it.kind, TokenKind::Symbol | TokenKind::QuotedSymbol));
     symbols.map(|it| text[it.start as usize..it.end as usize].trim_matches('|')).all(|word| {
         !["Int", "_", "reset"].contains(&word)
             && (OF_REALS.contains(&word) || table().readings(Symbol::new(word)).is_empty())
@@ -31,17 +35,23 @@ pub(super) fn keeps_to_reals(text: &str) -> bool {
 }
 
 impl Parser<'_> {
-    /// A numeral as a term. A logic of reals has no `to_real`, so there it is a real from the start.
+    /// A numeral as a term. A logic of reals has no `to_real`, so there it is a real from the
+    /// start.
     pub(super) fn numeral(&mut self, digits: &str) -> TermId {
         let number = self.number(digits, LiteralKind::Numeral);
         if self.has_only_reals { self.real(number) } else { number }
     }
 
-    /// A numeral or decimal from its digits. Leading zeros are dropped, so that equal numbers are equal terms.
+    /// A numeral or decimal from its digits. Leading zeros are dropped, so that equal numbers are
+    /// equal terms.
     pub(super) fn number(&mut self, text: &str, kind: LiteralKind) -> TermId {
         let whole = text.find('.').unwrap_or(text.len());
         let digits = text.as_bytes();
-        let leading = digits[..whole].iter().take_while(|&&digit| digit == b'0').count().min(whole.saturating_sub(1));
+        let leading = digits[..whole]
+            .iter()
+            .take_while(|&&digit| digit == b'0')
+            .count()
+            .min(whole.saturating_sub(1));
         self.words.clear();
         self.words.extend(digits[leading..].iter().map(|&digit| u32::from(digit)));
         let sort = if kind == LiteralKind::Decimal { Sort::REAL } else { Sort::INT };
@@ -61,7 +71,8 @@ impl Parser<'_> {
     /// `-5`, `-2.5` and `-3/8`, which Z3 or cvc5 read as numbers, are applications of `-`.
     pub(super) fn negative_number(&mut self, text: &str) -> Option<TermId> {
         let digits = text.strip_prefix('-')?;
-        let is_natural = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+        let is_natural =
+            |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
         if let Some((numerator, denominator)) = digits.split_once('/')
             && is_natural(numerator)
             && is_natural(denominator)
@@ -73,13 +84,16 @@ impl Parser<'_> {
         if !is_natural(whole) || !is_natural(fraction) {
             return None;
         }
-        let number =
-            if digits.contains('.') { self.number(digits, LiteralKind::Decimal) } else { self.numeral(digits) };
+        let number = if digits.contains('.') {
+            self.number(digits, LiteralKind::Decimal)
+        } else {
+            self.numeral(digits)
+        };
         self.terms.applied("-", &[number])
     }
 
-    /// An integer term as a real one: a numeral becomes a decimal, and so do the numerals of a constant expression
-    /// such as `(- 5)`; anything else goes through `to_real`.
+    /// An integer term as a real one: a numeral becomes a decimal, and so do the numerals of a
+    /// constant expression such as `(- 5)`; anything else goes through `to_real`.
     pub(super) fn real(&mut self, term: TermId) -> TermId {
         match self.terms.head(term) {
             Head::Literal(LiteralKind::Numeral) => {
@@ -120,7 +134,8 @@ mod tests {
         ] {
             let text = format!("(set-logic QF_LRA)(declare-const r Real)(assert {written})");
             let script = parse(&text, "", &ParseOptions::default()).expect("a script");
-            let text = print(&script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+            let text =
+                print(&script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
             assert!(text.contains(printed), "{text}");
         }
     }

@@ -81,7 +81,11 @@ fn hash_of(text: &str) -> u64 {
 impl<'a> Scope<'a> {
     /// An empty scope with room for this many names.
     pub(super) fn with_capacity(names: usize) -> Self {
-        Self { table: HashTable::with_capacity(names), names: Vec::with_capacity(names), ..Self::default() }
+        Self {
+            table: HashTable::with_capacity(names),
+            names: Vec::with_capacity(names),
+            ..Self::default()
+        }
     }
 
     /// The name with this text, without bars.
@@ -98,7 +102,12 @@ impl<'a> Scope<'a> {
     fn add(&mut self, text: &'a str, hash: u64) -> NameId {
         let id = self.names.len() as u32;
         let symbol = Symbol::new(text);
-        self.names.push(Name { text, symbol, meaning: Meaning::Free, readings: table().readings(symbol) });
+        self.names.push(Name {
+            text,
+            symbol,
+            meaning: Meaning::Free,
+            readings: table().readings(symbol),
+        });
         let names = &self.names;
         self.table.insert_unique(hash, id, |&other| hash_of(names[other as usize].text));
         NameId(id)
@@ -142,8 +151,13 @@ impl<'a> Scope<'a> {
     /// Declares a function (or a constant, if it has neither parameters nor sort variables).
     pub(super) fn declare(&mut self, name: NameId, mut function: Function) {
         let previous = self.meaning(name);
-        let constant = function.result.ground().filter(|_| function.parameters.is_empty() && !function.constructor);
-        if let (Some(sort), false) = (constant, matches!(previous, Meaning::Functions(_) | Meaning::Constant(_))) {
+        let constant = function
+            .result
+            .ground()
+            .filter(|_| function.parameters.is_empty() && !function.constructor);
+        if let (Some(sort), false) =
+            (constant, matches!(previous, Meaning::Functions(_) | Meaning::Constant(_)))
+        {
             return self.set(name, Meaning::Constant(sort));
         }
         function.previous = match previous {
@@ -171,7 +185,9 @@ impl<'a> Scope<'a> {
         match self.meaning(name) {
             Meaning::Free | Meaning::Bound(_) => false,
             Meaning::Constant(_) => parameters.is_empty(),
-            Meaning::Functions(_) => self.overloads(name).any(|function| function.parameters == parameters),
+            Meaning::Functions(_) => {
+                self.overloads(name).any(|function| function.parameters == parameters)
+            }
         }
     }
 

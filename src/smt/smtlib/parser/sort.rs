@@ -8,10 +8,12 @@ use super::Parser;
 use super::error::{Fault, Parsed, nearest};
 use super::scope::SortMeaning;
 
-/// How deeply sorts may nest. Real ones nest a handful of levels; the bound keeps recursion off the stack's end.
+/// How deeply sorts may nest. Real ones nest a handful of levels; the bound keeps recursion off the
+/// stack's end.
 const DEEPEST_SORT: usize = 200;
 
-/// How many names a sort may have when it is written out; `define-sort` could double it line by line.
+/// How many names a sort may have when it is written out; `define-sort` could double it line by
+/// line.
 const LARGEST_SORT: u32 = 1000;
 
 impl Parser<'_> {
@@ -29,9 +31,18 @@ impl Parser<'_> {
     }
 
     /// Reads a sort that may mention these sort variables.
-    pub(super) fn sort_pattern(&mut self, token: Token, variables: &[Symbol], depth: usize) -> Parsed<SortPattern> {
+    pub(super) fn sort_pattern(
+        &mut self,
+        token: Token,
+        variables: &[Symbol],
+        depth: usize,
+    ) -> Parsed<SortPattern> {
         if depth > DEEPEST_SORT {
-            return Err(Fault::new(token.start, "a deeply nested sort", format!("at most {DEEPEST_SORT} levels")));
+            return Err(Fault::new(
+                token.start,
+                "a deeply nested sort",
+                format!("at most {DEEPEST_SORT} levels"),
+            ));
         }
         if token.kind != TokenKind::LeftParenthesis {
             let text = self.symbol_text(token, "a sort")?;
@@ -55,7 +66,9 @@ impl Parser<'_> {
             loop {
                 let token = self.token()?;
                 match token.kind {
-                    TokenKind::RightParenthesis => return self.named_sort(name, name_text, &indices, Vec::new()),
+                    TokenKind::RightParenthesis => {
+                        return self.named_sort(name, name_text, &indices, Vec::new());
+                    }
                     _ => indices.push(self.index(token)?),
                 }
             }
@@ -93,7 +106,11 @@ impl Parser<'_> {
         let pattern = self.resolved_sort(token, name, indices, arguments)?;
         if pattern.ground().is_some_and(|sort| sort.size() > LARGEST_SORT) {
             let found = format!("{name} of too many parts");
-            return Err(Fault::new(token.start, found, format!("a sort of at most {LARGEST_SORT} names")));
+            return Err(Fault::new(
+                token.start,
+                found,
+                format!("a sort of at most {LARGEST_SORT} names"),
+            ));
         }
         Ok(pattern)
     }
@@ -111,16 +128,23 @@ impl Parser<'_> {
                 Some(SortMeaning::Declared(arity) | SortMeaning::Defined(arity, _)) => Some(*arity),
             };
             if arguments.is_empty() && self.bare_parametric.contains(&name) {
-                let variables = (0..arity.unwrap_or_default() as u8).map(SortPattern::Variable).collect();
+                let variables =
+                    (0..arity.unwrap_or_default() as u8).map(SortPattern::Variable).collect();
                 return Ok(applied(name, variables));
             }
             if arity.is_some_and(|arity| arity != arguments.len()) {
                 let expected = format!("{} argument sorts for {name}", arity.unwrap_or_default());
-                return Err(Fault::new(token.start, format!("{} of them", arguments.len()), expected));
+                return Err(Fault::new(
+                    token.start,
+                    format!("{} of them", arguments.len()),
+                    expected,
+                ));
             }
             match self.scope.sort(name) {
                 Some(SortMeaning::Declared(_)) => return Ok(applied(name, arguments)),
-                Some(SortMeaning::Defined(_, pattern)) => return Ok(substituted(pattern, &arguments)),
+                Some(SortMeaning::Defined(_, pattern)) => {
+                    return Ok(substituted(pattern, &arguments));
+                }
                 None => {}
             }
         }
@@ -129,11 +153,14 @@ impl Parser<'_> {
             // `(Array Int T)` in a parametric datatype.
             let probe = vec![Sort::INT; arguments.len()];
             let known = table().sort(name, indices, &probe);
-            return known.map(|_| applied(name, arguments)).map_err(|error| self.sort_fault(token, &error));
+            return known
+                .map(|_| applied(name, arguments))
+                .map_err(|error| self.sort_fault(token, &error));
         };
         match table().sort(name, indices, &ground) {
             Ok(sort) => Ok(SortPattern::Sort(sort)),
-            // A script declares no sort with indices: it is a solver's own, such as `(_ FiniteField 7)`.
+            // A script declares no sort with indices: it is a solver's own, such as
+            // `(_ FiniteField 7)`.
             Err(SortError::UnknownSort { .. }) if !indices.is_empty() => {
                 Ok(SortPattern::Sort(Sort::new(name, indices, &ground)))
             }
@@ -152,9 +179,14 @@ impl Parser<'_> {
             return Fault::new(token.start, self.found(token), error.to_string());
         };
         let known = table().sort_names().into_iter().chain(self.scope.declared_sorts());
-        let suggestion = nearest(name, known.map(Symbol::as_str)).map(|known| format!("did you mean {known}?"));
-        Fault::new(token.start, format!("the unknown sort {name}"), "a sort of a theory or a declared sort")
-            .with_help(suggestion)
+        let suggestion =
+            nearest(name, known.map(Symbol::as_str)).map(|known| format!("did you mean {known}?"));
+        Fault::new(
+            token.start,
+            format!("the unknown sort {name}"),
+            "a sort of a theory or a declared sort",
+        )
+        .with_help(suggestion)
     }
 }
 
@@ -172,9 +204,15 @@ fn substituted(pattern: &SortPattern, arguments: &[SortPattern]) -> SortPattern 
         SortPattern::Sort(sort) => SortPattern::Sort(*sort),
         SortPattern::Variable(variable) => arguments[usize::from(*variable)].clone(),
         SortPattern::Application { name, indices, arguments: inner } => {
-            let inner: Vec<SortPattern> = inner.iter().map(|each| substituted(each, arguments)).collect();
-            let replaced = SortPattern::Application { name: *name, indices: indices.clone(), arguments: inner };
-            let ground = is_ground(&replaced).then(|| replaced.instantiate(&Bindings::default())).flatten();
+            let inner: Vec<SortPattern> =
+                inner.iter().map(|each| substituted(each, arguments)).collect();
+            let replaced = SortPattern::Application {
+                name: *name,
+                indices: indices.clone(),
+                arguments: inner,
+            };
+            let ground =
+                is_ground(&replaced).then(|| replaced.instantiate(&Bindings::default())).flatten();
             ground.map_or(replaced, SortPattern::Sort)
         }
     }
@@ -185,7 +223,8 @@ fn is_ground(pattern: &SortPattern) -> bool {
         SortPattern::Sort(_) => true,
         SortPattern::Variable(_) => false,
         SortPattern::Application { indices, arguments, .. } => {
-            indices.iter().all(|index| matches!(index, IndexPattern::Numeral(_))) && arguments.iter().all(is_ground)
+            indices.iter().all(|index| matches!(index, IndexPattern::Numeral(_)))
+                && arguments.iter().all(is_ground)
         }
     }
 }

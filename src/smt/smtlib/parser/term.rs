@@ -57,7 +57,9 @@ impl Parser<'_> {
         loop {
             let value = match token.kind {
                 TokenKind::LeftParenthesis => self.open(token.start)?,
-                TokenKind::RightParenthesis if self.frames.len() > floor => Some(self.close(token)?),
+                TokenKind::RightParenthesis if self.frames.len() > floor => {
+                    Some(self.close(token)?)
+                }
                 _ => Some(self.atom(token)?),
             };
             if let Some(value) = value
@@ -69,8 +71,8 @@ impl Parser<'_> {
         }
     }
 
-    /// Hands a finished term to the innermost open one, and on to the next where that finishes too. The term that
-    /// finishes the outermost is the result.
+    /// Hands a finished term to the innermost open one, and on to the next where that finishes too.
+    /// The term that finishes the outermost is the result.
     fn deliver(&mut self, mut value: TermId, floor: usize) -> Parsed<Option<TermId>> {
         while self.frames.len() > floor {
             let frame = self.frames[self.frames.len() - 1];
@@ -123,7 +125,8 @@ impl Parser<'_> {
         self.frames.push(Frame { kind, base: self.values.len() as u32, offset });
     }
 
-    /// After a '(' in the place of a term: opens a term, or reads the whole of `(_ …)` and `(as …)`.
+    /// After a '(' in the place of a term: opens a term, or reads the whole of `(_ …)` and
+    /// `(as …)`.
     fn open(&mut self, offset: u32) -> Parsed<Option<TermId>> {
         let token = self.lexer.next_token()?;
         match token.kind {
@@ -166,7 +169,13 @@ impl Parser<'_> {
                     self.push_frame(FrameKind::Applied, offset);
                 }
             }
-            _ => return Err(Fault::new(token.start, self.found(token), "an operator, a function or a binder")),
+            _ => {
+                return Err(Fault::new(
+                    token.start,
+                    self.found(token),
+                    "an operator, a function or a binder",
+                ));
+            }
         }
         Ok(None)
     }
@@ -182,7 +191,9 @@ impl Parser<'_> {
                 self.indices.truncate(indices as usize);
                 term
             }
-            FrameKind::Verbatim { text, sort } => self.apply_verbatim(text, sort, base, frame.offset)?,
+            FrameKind::Verbatim { text, sort } => {
+                self.apply_verbatim(text, sort, base, frame.offset)?
+            }
             FrameKind::Applied => self.apply_term(base, frame.offset)?,
             FrameKind::Binder { name, binders, mark } if self.values.len() > base => {
                 self.finish_bodies(name, base, binders, mark)
@@ -224,7 +235,11 @@ impl Parser<'_> {
         let source = &self.text[token.start as usize + 1..token.end as usize - 1];
         self.words.clear();
         literal::read(source, self.dialect, &mut self.words).map_err(|character| {
-            Fault::new(token.start, format!("the character {character:?} in a string"), "code points up to 2FFFF")
+            Fault::new(
+                token.start,
+                format!("the character {character:?} in a string"),
+                "code points up to 2FFFF",
+            )
         })?;
         Ok(self.terms.string(&self.words))
     }
@@ -288,7 +303,11 @@ impl Parser<'_> {
         self.expect(TokenKind::LeftParenthesis, "'(' and sorted variables such as (x Int)")?;
         self.sorted_variables()?;
         if self.binders.len() == binders as usize {
-            return Err(Fault::new(offset, "a quantifier without variables", "sorted variables such as (x Int)"));
+            return Err(Fault::new(
+                offset,
+                "a quantifier without variables",
+                "sorted variables such as (x Int)",
+            ));
         }
         self.push_frame(FrameKind::Quantified { head, binders, mark }, offset);
         Ok(())
@@ -303,7 +322,13 @@ impl Parser<'_> {
             match token.kind {
                 TokenKind::RightParenthesis => break,
                 TokenKind::LeftParenthesis => {}
-                _ => return Err(Fault::new(token.start, self.found(token), "a sorted variable such as (x Int)")),
+                _ => {
+                    return Err(Fault::new(
+                        token.start,
+                        self.found(token),
+                        "a sorted variable such as (x Int)",
+                    ));
+                }
             }
             let text = self.symbol("the name of a variable")?;
             let name = self.scope.name(text);
@@ -319,15 +344,28 @@ impl Parser<'_> {
         Ok(())
     }
 
-    fn finish_binder(&mut self, frame: Frame, head: Head, binders: u32, mark: Mark) -> Parsed<TermId> {
+    fn finish_binder(
+        &mut self,
+        frame: Frame,
+        head: Head,
+        binders: u32,
+        mark: Mark,
+    ) -> Parsed<TermId> {
         self.expect(TokenKind::RightParenthesis, "')' after the body")?;
         self.scope.undo(mark);
         let body = self.values[self.values.len() - 1];
         Ok(self.close_binder(head, body, frame.base as usize, binders))
     }
 
-    /// Pops the values from `base` and the variables from `binders` on, and makes a term of them with the sort of `body`.
-    pub(super) fn close_binder(&mut self, head: Head, body: TermId, base: usize, binders: u32) -> TermId {
+    /// Pops the values from `base` and the variables from `binders` on, and makes a term of them
+    /// with the sort of `body`.
+    pub(super) fn close_binder(
+        &mut self,
+        head: Head,
+        body: TermId,
+        base: usize,
+        binders: u32,
+    ) -> TermId {
         let parts = Parts {
             head,
             sort: self.terms.sort(body),
@@ -351,7 +389,13 @@ impl Parser<'_> {
                 TokenKind::RightParenthesis if depth == 0 => break,
                 TokenKind::RightParenthesis => depth -= 1,
                 TokenKind::LeftParenthesis => depth += 1,
-                TokenKind::End => return Err(Fault::new(token.start, self.found(token), "')' after the attributes")),
+                TokenKind::End => {
+                    return Err(Fault::new(
+                        token.start,
+                        self.found(token),
+                        "')' after the attributes",
+                    ));
+                }
                 TokenKind::Symbol | TokenKind::QuotedSymbol if named && depth == 0 => {
                     let name = self.scope.name(self.symbol_text(token, "a name")?);
                     // From here on the name stands for the term, even in the same command.
@@ -365,14 +409,24 @@ impl Parser<'_> {
             end = token.end;
         }
         let Some(start) = start else {
-            return Err(Fault::new(self.lexer.position() as u32 - 1, "')'", "an attribute such as :named"));
+            return Err(Fault::new(
+                self.lexer.position() as u32 - 1,
+                "')'",
+                "an attribute such as :named",
+            ));
         };
         let head = Head::Annotation(self.verbatim_text(start, end));
         Ok(self.terms.intern(Parts { head, sort, arguments: &[value], words: &[], binders: &[] }))
     }
 
     /// That a term has a sort.
-    pub(super) fn check_sort(&self, term: TermId, sort: Sort, offset: u32, what: &str) -> Parsed<()> {
+    pub(super) fn check_sort(
+        &self,
+        term: TermId,
+        sort: Sort,
+        offset: u32,
+        what: &str,
+    ) -> Parsed<()> {
         let found = self.terms.sort(term);
         if found == sort || self.lenient || (found == Sort::UNKNOWN || sort == Sort::UNKNOWN) {
             return Ok(());

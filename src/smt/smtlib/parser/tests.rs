@@ -8,7 +8,10 @@ fn error(text: &str) -> String {
 /// The assertions of a script, printed in 2.6.
 fn assertions(text: &str) -> Vec<String> {
     let script = parse(text, "t.smt2", &ParseOptions::default()).unwrap();
-    script.assertions().map(|term| print_term(&script.terms, term, Dialect::SmtLib26).unwrap()).collect()
+    script
+        .assertions()
+        .map(|term| print_term(&script.terms, term, Dialect::SmtLib26).unwrap())
+        .collect()
 }
 
 #[test]
@@ -39,22 +42,45 @@ fn sort_errors_name_what_was_found_and_what_fits() {
 
 #[test]
 fn syntax_errors_have_a_place() {
-    insta::assert_snapshot!(error("(assert\n  (= 1 1)"), @"t.smt2:2:10: found the end of the file, expected ')' after the command");
-    insta::assert_snapshot!(error("(assert ())"), @"t.smt2:1:10: found ')', expected an operator, a function or a binder");
-    insta::assert_snapshot!(error("(assert true))"), @"t.smt2:1:14: found ')', expected '(' and a command");
-    insta::assert_snapshot!(error("(assert (= \"a 1))"), @r#"t.smt2:1:12: found the end of the file, expected a '"' that ends the string literal"#);
-    insta::assert_snapshot!(error("(assert (let ((x)) true))"), @"t.smt2:1:17: found ')', expected a term");
-    insta::assert_snapshot!(error("(declare-const é Int)"), @"t.smt2:1:16: found 'é', expected a token of SMT-LIB (other characters need |bars|)");
-    insta::assert_snapshot!(error("(pop 1)"), @"t.smt2:1:6: found (pop 1) with 0 levels open, expected no more than the open levels");
+    insta::assert_snapshot!(
+        error("(assert\n  (= 1 1)"),
+        @"t.smt2:2:10: found the end of the file, expected ')' after the command"
+    );
+    insta::assert_snapshot!(
+        error("(assert ())"),
+        @"t.smt2:1:10: found ')', expected an operator, a function or a binder"
+    );
+    insta::assert_snapshot!(
+        error("(assert true))"),
+        @"t.smt2:1:14: found ')', expected '(' and a command"
+    );
+    insta::assert_snapshot!(
+        error("(assert (= \"a 1))"),
+        @r#"t.smt2:1:12: found the end of the file, expected a '"' that ends the string literal"#
+    );
+    insta::assert_snapshot!(
+        error("(assert (let ((x)) true))"),
+        @"t.smt2:1:17: found ')', expected a term"
+    );
+    insta::assert_snapshot!(
+        error("(declare-const é Int)"),
+        @"t.smt2:1:16: found 'é', expected a token of SMT-LIB (other characters need |bars|)"
+    );
+    insta::assert_snapshot!(
+        error("(pop 1)"),
+        @"t.smt2:1:6: found (pop 1) with 0 levels open, expected no more than the open levels"
+    );
     insta::assert_snapshot!(error("(declare-const x Int)\n(declare-const x Int)"),
         @"t.smt2:2:16: found a second declaration of x, expected a name that is not declared with these parameters");
 }
 
 #[test]
 fn reading_goes_on_after_an_error() {
-    let text = "(assert x)\n(declare-const y Int)\n(assert (= y \"a\"))\n(assert (= y 1))\n(assert (let ((z 1)) zz))\n(assert z)";
+    let text = "(assert x)\n(declare-const y Int)\n(assert (= y \"a\"))\n(assert (= y 1))\n\
+                (assert (let ((z 1)) zz))\n(assert z)";
     let (script, errors) = parse_all(text, "t.smt2", &ParseOptions::default(), 20);
-    let places: Vec<(usize, usize)> = errors.iter().map(|error| (error.line, error.column)).collect();
+    let places: Vec<(usize, usize)> =
+        errors.iter().map(|error| (error.line, error.column)).collect();
     assert_eq!(places, [(1, 9), (3, 9), (5, 22), (6, 9)]);
     assert_eq!(script.commands.len(), 2);
     assert_eq!(parse_all(text, "t.smt2", &ParseOptions::default(), 2).1.len(), 2);
@@ -62,22 +88,29 @@ fn reading_goes_on_after_an_error() {
 
 #[test]
 fn integers_become_reals_where_reals_are_wanted() {
-    let text = "(declare-const x Real)(declare-const i Int)\n\
-        (assert (< x 1))(assert (= (+ x i) (- 5)))(assert (= x (/ 1 3)))(assert (= (ite true 1 x) x))";
+    let text = "(declare-const x Real)(declare-const i Int)\n(assert (< x 1))\
+                (assert (= (+ x i) (- 5)))(assert (= x (/ 1 3)))(assert (= (ite true 1 x) x))";
     assert_eq!(
         assertions(text),
-        ["(< x 1.0)", "(= (+ x (to_real i)) (- 5.0))", "(= x (/ 1.0 3.0))", "(= (ite true 1.0 x) x)"]
+        [
+            "(< x 1.0)",
+            "(= (+ x (to_real i)) (- 5.0))",
+            "(= x (/ 1.0 3.0))",
+            "(= (ite true 1.0 x) x)"
+        ]
     );
 }
 
 #[test]
 fn omitted_and_odd_arguments_become_the_standards() {
-    let text = "(declare-const x String)(assert (= (str.indexof x \"a\") -5))(assert (StartsWith x \"a\"))\n\
-        (assert (str.in_re x (re.loop re.allchar 1 2)))(assert (= x (_ char #x41) (as seq.empty String)))\n\
-        (assert (= 007 (_ bv5 4)))";
+    let text = "(declare-const x String)(assert (= (str.indexof x \"a\") -5))\
+                (assert (StartsWith x \"a\"))\n(assert (str.in_re x (re.loop re.allchar 1 2)))\
+                (assert (= x (_ char #x41) (as seq.empty String)))\n(assert (= 007 (_ bv5 4)))";
     let (script, errors) = parse_all(text, "t.smt2", &ParseOptions::default(), 20);
-    let printed: Vec<String> =
-        script.assertions().map(|term| print_term(&script.terms, term, Dialect::SmtLib26).unwrap()).collect();
+    let printed: Vec<String> = script
+        .assertions()
+        .map(|term| print_term(&script.terms, term, Dialect::SmtLib26).unwrap())
+        .collect();
     assert_eq!(
         printed,
         [
@@ -106,7 +139,8 @@ fn scopes_end_where_their_binders_and_levels_end() {
 
 #[test]
 fn names_of_terms_are_known_from_their_definition_on() {
-    let text = "(assert (! (exists ((x Int)) (! (= x 1) :named inner)) :named outer))(assert (and inner outer))";
+    let text = "(assert (! (exists ((x Int)) (! (= x 1) :named inner)) :named outer))\
+                (assert (and inner outer))";
     assert_eq!(assertions(text)[1], "(and inner outer)");
 }
 
@@ -122,16 +156,19 @@ fn set_info_versions_decide_how_literals_are_read() {
 fn an_operator_that_does_not_check_is_kept_with_its_arguments_in_order() {
     let text = "(declare-const x Int)(assert (StartsWith x \"a\"))(assert (str.prefixof x \"a\"))";
     let script = parse_lenient(text, "t.smt2", &ParseOptions::default()).unwrap();
-    let printed: Vec<String> =
-        script.assertions().map(|term| print_term(&script.terms, term, Dialect::SmtLib20).unwrap()).collect();
+    let printed: Vec<String> = script
+        .assertions()
+        .map(|term| print_term(&script.terms, term, Dialect::SmtLib20).unwrap())
+        .collect();
     assert_eq!(printed, ["(StartsWith x \"a\")", "(StartsWith \"a\" x)"]);
 }
 
 /// What is read of each kind of unusual syntax, and how it is printed.
 #[test]
 fn what_few_solvers_read_is_read_and_printed_again() {
-    let declared = "(declare-fun f (Int) Int)(declare-const g (-> Int Int))(declare-const a (Array Int Int))\
-        (declare-const s (Seq Int))(declare-const r Real)(declare-const x Int)";
+    let declared = "(declare-fun f (Int) Int)(declare-const g (-> Int Int))\
+                    (declare-const a (Array Int Int))(declare-const s (Seq Int))\
+                    (declare-const r Real)(declare-const x Int)";
     let kinds = [
         // Functions as arguments.
         ("(= (seq.map f s) s)", "(= (seq.map f s) s)"),
@@ -145,7 +182,10 @@ fn what_few_solvers_read_is_read_and_printed_again() {
         // Values that are applied.
         ("(= (g 1) ((lambda ((i Int)) (* 2 i)) 3))", "(= (g 1) ((lambda ((i Int)) (* 2 i)) 3))"),
         ("(= (a 1) 2)", "(= (select a 1) 2)"),
-        ("(forall ((h (Array Int Int))) (= (h x) x))", "(forall ((h (Array Int Int))) (= (select h x) x))"),
+        (
+            "(forall ((h (Array Int Int))) (= (h x) x))",
+            "(forall ((h (Array Int Int))) (= (select h x) x))",
+        ),
         ("(= ((store a 1 2) 1) 2)", "(= (select (store a 1 2) 1) 2)"),
         // A lambda is an array where one is wanted.
         ("(= a (lambda ((i Int)) i))", "(= a (lambda ((i Int)) i))"),
@@ -162,9 +202,15 @@ fn what_few_solvers_read_is_read_and_printed_again() {
         ("(< (* (unheard.of x) r) 2)", "(< (* (unheard.of x) r) 2.0)"),
         ("((_ unheard 1 two) x)", "((_ unheard 1 two) x)"),
         ("((_ partial-order 0) x x)", "((_ partial-order 0) x x)"),
-        ("(= (as set.unheard (Set Int)) (set.singleton 1))", "(= (as set.unheard (Set Int)) (set.singleton 1))"),
+        (
+            "(= (as set.unheard (Set Int)) (set.singleton 1))",
+            "(= (as set.unheard (Set Int)) (set.singleton 1))",
+        ),
         ("(unheard.of \"\\u{41}\")", "(unheard.of \"A\")"),
-        ("(= (f (unheard.of x)) (let ((y (unheard.of x))) y))", "(= (f (unheard.of x)) (let ((y (unheard.of x))) y))"),
+        (
+            "(= (f (unheard.of x)) (let ((y (unheard.of x))) y))",
+            "(= (f (unheard.of x)) (let ((y (unheard.of x))) y))",
+        ),
         ("(= (_ ff2 5) (as ff2 (_ FiniteField 5)))", "(= (_ ff2 5) (as ff2 (_ FiniteField 5)))"),
         ("(= x (choice ((y Int)) (> y x)))", "(= x (choice ((y Int)) (> y x)))"),
         ("(select ((as const (Set Int)) false) 1)", "(select ((as const (Set Int)) false) 1)"),
@@ -176,9 +222,16 @@ fn what_few_solvers_read_is_read_and_printed_again() {
             Ok(script) => {
                 let term = script.assertions().last().unwrap();
                 let found = print_term(&script.terms, term, Dialect::SmtLib26).unwrap();
-                let again = parse(&format!("{declared}(assert {found})"), "t.smt2", &ParseOptions::default());
+                let again = parse(
+                    &format!("{declared}(assert {found})"),
+                    "t.smt2",
+                    &ParseOptions::default(),
+                );
                 let lenient = parse_lenient(&text, "t.smt2", &ParseOptions::default());
-                if found != printed || again.as_ref() != Ok(&script) || lenient.as_ref() != Ok(&script) {
+                if found != printed
+                    || again.as_ref() != Ok(&script)
+                    || lenient.as_ref() != Ok(&script)
+                {
                     wrong.push(format!("{found} for {printed}"));
                 }
             }
@@ -192,10 +245,14 @@ fn what_few_solvers_read_is_read_and_printed_again() {
 fn the_sort_of_what_is_unusual_is_known_where_it_can_be() {
     let sort = |term: &str| {
         let text = format!(
-            "(set-logic HO_ALL)(declare-fun f (Int Bool) Int)(declare-const s (Seq Int))(define-fun t () Bool (= {term} {term}))"
+            "(set-logic HO_ALL)(declare-fun f (Int Bool) Int)(declare-const s (Seq Int))\
+             (define-fun t () Bool (= {term} {term}))"
         );
-        let script = parse(&text, "t.smt2", &ParseOptions::default()).unwrap_or_else(|error| panic!("{error}"));
-        let Some(Command::Define(definition)) = script.commands.last() else { panic!("no definition") };
+        let script = parse(&text, "t.smt2", &ParseOptions::default())
+            .unwrap_or_else(|error| panic!("{error}"));
+        let Some(Command::Define(definition)) = script.commands.last() else {
+            panic!("no definition")
+        };
         script.terms.sort(script.terms.arguments(definition.body)[0]).to_string()
     };
     let sorts = [
@@ -247,8 +304,8 @@ fn mistakes_in_plain_names_are_mistakes_though_solvers_have_their_own() {
 
 #[test]
 fn what_an_unknown_command_declares_is_known_to_be_declared() {
-    let text = "(declare-unheard p (Int))(declare-funs ((c Int) (f Int Int)))(declare-var x Int)(declare-rel q (Int))\n\
-        (assert (and (p 1) (= (f c) 1) (q x)))";
+    let text = "(declare-unheard p (Int))(declare-funs ((c Int) (f Int Int)))(declare-var x Int)\
+                (declare-rel q (Int))\n(assert (and (p 1) (= (f c) 1) (q x)))";
     assert_eq!(assertions(text), ["(and (p 1) (= (f c) 1) (q x))"]);
     assert!(error("(unheard p)(assert p)").contains("unknown symbol p"));
 }

@@ -7,7 +7,8 @@ use super::declaration::is_declaration;
 use super::{ParseError, ParseOptions, Parser};
 use crate::smt::smtlib::expression::expression_length;
 
-/// Reads a script and keeps each command that does not check as text. Also gives the error of the first such command.
+/// Reads a script and keeps each command that does not check as text. Also gives the error of the
+/// first such command.
 ///
 /// # Errors
 /// Text that is no sequence of commands in parentheses.
@@ -33,7 +34,8 @@ pub fn parse_keeping(
 }
 
 impl Parser<'_> {
-    /// Adds the command at `start` without checking it. An assertion stays one, so that nobody takes it for true.
+    /// Adds the command at `start` without checking it. An assertion stays one, so that nobody
+    /// takes it for true.
     fn keep_command(&mut self, start: usize) -> Option<()> {
         let end = start + expression_length(&self.text[start..])?;
         self.lexer.seek(start);
@@ -46,7 +48,8 @@ impl Parser<'_> {
                 let inside = &self.text[head.end as usize..end - 1];
                 let term = &inside[..expression_length(inside)?];
                 let text = self.verbatim_text(head.end, head.end + term.len() as u32);
-                let kept = self.verbatim(Symbol::new(text.as_str().trim_start()), Sort::UNKNOWN, &[]);
+                let kept =
+                    self.verbatim(Symbol::new(text.as_str().trim_start()), Sort::UNKNOWN, &[]);
                 // With more than one term it is no assertion.
                 expression_length(&inside[term.len()..]).is_none().then_some(Command::Assert(kept))
             }
@@ -56,7 +59,9 @@ impl Parser<'_> {
             }
             _ => None,
         };
-        self.commands.push(command.unwrap_or_else(|| Command::Other(self.verbatim_text(open.start, end as u32))));
+        self.commands.push(
+            command.unwrap_or_else(|| Command::Other(self.verbatim_text(open.start, end as u32))),
+        );
         self.lexer.seek(end);
         Some(())
     }
@@ -75,7 +80,8 @@ mod tests {
 
     #[test]
     fn what_does_not_check_is_printed_as_it_was_written() {
-        let text = "(declare-fun x () Own)\n(assert (own x 1x))\n(assert true)\n(check-sat-assuming ((own x)))\n";
+        let text = "(declare-fun x () Own)\n(assert (own x 1x))\n(assert true)\n\
+                    (check-sat-assuming ((own x)))\n";
         let (script, error) = parse_keeping(text, "a", ParseOptions::default()).expect("commands");
         assert_eq!(printed(&script), text);
         assert_eq!((script.assertions().count(), script.queries().count()), (2, 1));

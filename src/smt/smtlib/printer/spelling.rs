@@ -1,4 +1,5 @@
-//! Symbols as text: which of them need bars, and what a dialect calls the sort of regular languages.
+//! Symbols as text: which of them need bars, and what a dialect calls the sort of regular
+//! languages.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -54,18 +55,23 @@ pub fn write_symbol(out: &mut dyn fmt::Write, name: &str) -> fmt::Result {
     out.write_str("|")
 }
 
-/// A text with the dialect's name for the sort of regular languages. Z3 before 4.8.9 knows only the older one.
+/// A text with the dialect's name for the sort of regular languages. Z3 before 4.8.9 knows only the
+/// older one.
 pub(in super::super) fn with_regex_sort(text: &str, dialect: Dialect) -> Cow<'_, str> {
     let (old, new) = ("(RegEx String)", "RegLan");
     let (other, own) = if dialect == Dialect::SmtLib26 { (old, new) } else { (new, old) };
-    if !text.contains(other) || text.starts_with("(set-") || text.starts_with("(define-sort RegLan ") {
+    if !text.contains(other)
+        || text.starts_with("(set-")
+        || text.starts_with("(define-sort RegLan ")
+    {
         return Cow::Borrowed(text);
     }
     let mut spelled = text.to_owned();
     for (start, _) in text.rmatch_indices(other) {
         let (before, end) = (&text[..start], start + other.len());
         let is_quoted = ['"', '|'].iter().any(|&quote| before.matches(quote).count() % 2 == 1);
-        let mut neighbours = before.bytes().next_back().into_iter().chain(text[end..].bytes().next());
+        let mut neighbours =
+            before.bytes().next_back().into_iter().chain(text[end..].bytes().next());
         if !is_quoted && !neighbours.any(is_symbol_byte) {
             spelled.replace_range(start..end, own);
         }

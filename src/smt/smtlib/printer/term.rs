@@ -12,7 +12,8 @@ use super::{PrintError, Printer};
 /// How deep terms are printed by recursion: what people and generators write.
 const SHALLOW: u32 = 32;
 
-/// What is still to be printed, innermost last: an explicit stack, because terms nest deeper than threads' stacks.
+/// What is still to be printed, innermost last: an explicit stack, because terms nest deeper than
+/// threads' stacks.
 #[derive(Clone, Copy)]
 pub(super) enum Piece {
     Term(TermId),
@@ -36,8 +37,8 @@ impl Printer<'_> {
         self.shallow(root, SHALLOW)
     }
 
-    /// Prints a term by recursion as long as it is made of operators and leaves, and does not nest deeper than
-    /// `levels`: the explicit stack costs more than the printing.
+    /// Prints a term by recursion as long as it is made of operators and leaves, and does not nest
+    /// deeper than `levels`: the explicit stack costs more than the printing.
     fn shallow(&mut self, term: TermId, levels: u32) -> Result<(), PrintError> {
         let terms = self.terms;
         let op = match terms.head(term) {
@@ -124,7 +125,11 @@ impl Printer<'_> {
             }
             Head::Annotation(attributes) => {
                 self.out.push_str("(!");
-                self.stack.extend([Piece::Text(")"), Piece::Attributes(attributes), Piece::Text(" ")]);
+                self.stack.extend([
+                    Piece::Text(")"),
+                    Piece::Attributes(attributes),
+                    Piece::Text(" "),
+                ]);
                 self.stack.extend(arguments.iter().map(|&argument| Piece::Argument(argument)));
             }
             Head::Match => self.stack_match(term, arguments),
@@ -141,9 +146,16 @@ impl Printer<'_> {
         let Some((&body, values)) = arguments.split_last() else { return };
         self.out.push_str("(let (");
         self.stack.extend([Piece::Text(")"), Piece::Argument(body), Piece::Text(")")]);
-        for (position, (&value, &(name, _))) in values.iter().zip(self.terms.parts(term).binders).enumerate().rev() {
+        for (position, (&value, &(name, _))) in
+            values.iter().zip(self.terms.parts(term).binders).enumerate().rev()
+        {
             let open = Piece::Text(if position > 0 { " (" } else { "(" });
-            self.stack.extend([Piece::Text(")"), Piece::Argument(value), Piece::Symbol(name), open]);
+            self.stack.extend([
+                Piece::Text(")"),
+                Piece::Argument(value),
+                Piece::Symbol(name),
+                open,
+            ]);
         }
     }
 
@@ -151,9 +163,16 @@ impl Printer<'_> {
         let Some((&scrutinee, bodies)) = arguments.split_first() else { return };
         self.out.push_str("(match");
         self.stack.push(Piece::Text("))"));
-        for (position, (&body, &(pattern, _))) in bodies.iter().zip(self.terms.parts(term).binders).enumerate().rev() {
+        for (position, (&body, &(pattern, _))) in
+            bodies.iter().zip(self.terms.parts(term).binders).enumerate().rev()
+        {
             let open = Piece::Text(if position > 0 { " (" } else { " ((" });
-            self.stack.extend([Piece::Text(")"), Piece::Argument(body), Piece::Verbatim(pattern), open]);
+            self.stack.extend([
+                Piece::Text(")"),
+                Piece::Argument(body),
+                Piece::Verbatim(pattern),
+                open,
+            ]);
         }
         self.stack.push(Piece::Argument(scrutinee));
     }
@@ -178,7 +197,12 @@ impl Printer<'_> {
         }
     }
 
-    fn operator(&mut self, op: Op, indices: &[u32], arguments: &[TermId]) -> Result<(), PrintError> {
+    fn operator(
+        &mut self,
+        op: Op,
+        indices: &[u32],
+        arguments: &[TermId],
+    ) -> Result<(), PrintError> {
         let spelling = self.spelling(op)?;
         let trailing = spelling.form == Form::TrailingIndices;
         if arguments.is_empty() && indices.is_empty() {
@@ -226,12 +250,19 @@ impl Printer<'_> {
     fn literal(&mut self, kind: LiteralKind, text: &[u32]) -> Result<(), PrintError> {
         match kind {
             LiteralKind::String => {
-                return literal::write(text, self.dialect, self.out).map_err(|error| self.code_point(error));
+                return literal::write(text, self.dialect, self.out)
+                    .map_err(|error| self.code_point(error));
             }
             LiteralKind::Hexadecimal => self.out.push_str("#x"),
             LiteralKind::Binary => {
                 if let Some(value) = bit_vector::small_of_wide(text) {
-                    self.out.extend(["(_ bv", &value.to_string(), " ", &text.len().to_string(), ")"]);
+                    self.out.extend([
+                        "(_ bv",
+                        &value.to_string(),
+                        " ",
+                        &text.len().to_string(),
+                        ")",
+                    ]);
                     return Ok(());
                 }
                 self.out.push_str("#b");

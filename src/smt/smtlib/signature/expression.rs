@@ -50,7 +50,9 @@ impl<'a> Expression<'a> {
 
     /// The number that an atom is, which is expected.
     pub(super) fn numeral(&self) -> Result<u32, Fault> {
-        self.atom().and_then(|text| text.parse().ok()).map_or_else(|| self.fault("expected a numeral"), Ok)
+        self.atom()
+            .and_then(|text| text.parse().ok())
+            .map_or_else(|| self.fault("expected a numeral"), Ok)
     }
 
     /// The items of a list, which is expected.
@@ -64,9 +66,9 @@ pub(super) fn expressions(text: &str) -> Result<Vec<Expression<'_>>, Fault> {
     let mut lexer = Lexer::new(text, false);
     let mut open = vec![(0, Vec::new())];
     loop {
-        let token = lexer
-            .next_token()
-            .map_err(|error| (error.start, format!("found {}, expected {}", error.found, error.expected)))?;
+        let token = lexer.next_token().map_err(|error| {
+            (error.start, format!("found {}, expected {}", error.found, error.expected))
+        })?;
         let (start, end) = (token.start as usize, token.end as usize);
         let finished = match token.kind {
             TokenKind::LeftParenthesis if open.len() > DEEPEST => {
@@ -82,7 +84,10 @@ pub(super) fn expressions(text: &str) -> Result<Vec<Expression<'_>>, Fault> {
             }
             TokenKind::RightParenthesis => return Err((start, "no '(' is open here".to_owned())),
             TokenKind::End if open.len() > 1 => {
-                return Err((open.last().map_or(0, |(offset, _)| *offset), "this '(' is never closed".to_owned()));
+                return Err((
+                    open.last().map_or(0, |(offset, _)| *offset),
+                    "this '(' is never closed".to_owned(),
+                ));
             }
             TokenKind::End => return Ok(open.pop().unwrap_or_default().1),
             _ => Expression { offset: start, shape: Shape::Atom(&text[start..end]) },

@@ -1,4 +1,5 @@
-//! Instances: the signatures of the table with all variables replaced, as generators and mutators want them.
+//! Instances: the signatures of the table with all variables replaced, as generators and mutators
+//! want them.
 
 use super::super::sort::Sort;
 use super::pattern::{Bindings, SortPattern};
@@ -36,30 +37,36 @@ impl Instance {
         }
     }
 
-    /// The sort of the arguments that may be put before the last one, any number of them; `None` if there are none, or
-    /// if each would change the sort of the result, as with `concat`.
+    /// The sort of the arguments that may be put before the last one, any number of them; `None` if
+    /// there are none, or if each would change the sort of the result, as with `concat`.
     pub fn further(&self) -> Option<Sort> {
         let longer: [Sort; 3] = match self.maximum {
             None => std::array::from_fn(|position| self.parameter(position, 3)),
             Some(_) => return None,
         };
-        let keeps_sort = self.op.signature().apply(self.indices.first()?, &longer) == Some(self.result);
+        let keeps_sort =
+            self.op.signature().apply(self.indices.first()?, &longer) == Some(self.result);
         keeps_sort.then_some(longer[1])
     }
 }
 
 /// The largest index of an operator whose sorts do not bound it (`re.loop`).
 const LARGEST_FREE_INDEX: u32 = 5;
-/// The largest index that is tried of an operator whose sorts bound it (`extract`): a width may be any number below 2^32.
+/// The largest index that is tried of an operator whose sorts bound it (`extract`): a width may be
+/// any number below 2^32.
 const LARGEST_INDEX: u32 = 1024;
 
 impl Table {
-    /// Every operator at every choice of sorts that gives a term of sort `result`, in the order of the table. Sort
-    /// variables range over `sorts`; a compound parameter with variables in it must itself be among `sorts`, and the
-    /// widths of bit-vector parameters are those of `sorts`. Indices are up to 1024. Ground parameters are taken as they are.
+    /// Every operator at every choice of sorts that gives a term of sort `result`, in the order of
+    /// the table. Sort variables range over `sorts`; a compound parameter with variables in it must
+    /// itself be among `sorts`, and the widths of bit-vector parameters are those of `sorts`.
+    /// Indices are up to 1024. Ground parameters are taken as they are.
     pub fn instances(&self, result: Sort, sorts: &[Sort]) -> Vec<Instance> {
-        let mut widths: Vec<u32> =
-            sorts.iter().chain([&result]).flat_map(|sort| sort.expression().indices.iter().copied()).collect();
+        let mut widths: Vec<u32> = sorts
+            .iter()
+            .chain([&result])
+            .flat_map(|sort| sort.expression().indices.iter().copied())
+            .collect();
         widths.sort_unstable();
         widths.dedup();
         let mut found = Vec::new();
@@ -67,15 +74,16 @@ impl Table {
             let signature = self.signature(op);
             let mut bindings = Bindings::default();
             if signature.result.unify(result, &mut bindings) {
-                let mut search = Search { op, signature, result, sorts, widths: &widths, found: &mut found };
+                let mut search =
+                    Search { op, signature, result, sorts, widths: &widths, found: &mut found };
                 search.bind_sorts(0, &bindings);
             }
         }
         found
     }
 
-    /// The other operators of `op`'s group that take arguments of the same sorts, and the same indices, to the same
-    /// result sort.
+    /// The other operators of `op`'s group that take arguments of the same sorts, and the same
+    /// indices, to the same result sort.
     pub fn exchangeable(&self, op: Op, indices: &[u32], argument_sorts: &[Sort]) -> Vec<Op> {
         let signature = self.signature(op);
         let Some(group) = signature.group else { return Vec::new() };
@@ -123,11 +131,13 @@ impl<'a> Search<'a> {
         if bindings.numerals[variable].is_some() {
             return self.bind_numerals(variable + 1, bindings);
         }
-        let in_parameter = self.signature.parameters.iter().any(|pattern| pattern.mentions(variable));
+        let in_parameter =
+            self.signature.parameters.iter().any(|pattern| pattern.mentions(variable));
         let candidates: Vec<u32> = if in_parameter {
             self.widths.to_vec()
         } else {
-            (0..=self.widths.last().copied().unwrap_or(0).clamp(LARGEST_FREE_INDEX, LARGEST_INDEX)).collect()
+            (0..=self.widths.last().copied().unwrap_or(0).clamp(LARGEST_FREE_INDEX, LARGEST_INDEX))
+                .collect()
         };
         let free = self.widths.is_empty() || self.signature.conditions.is_empty() && !in_parameter;
         for numeral in candidates {
@@ -143,17 +153,19 @@ impl<'a> Search<'a> {
 
     fn finish(&mut self, bindings: &Bindings<'a>) {
         let signature = self.signature;
-        if !bindings.settled() || !signature.conditions.iter().all(|condition| condition.holds(bindings)) {
+        if !bindings.settled()
+            || !signature.conditions.iter().all(|condition| condition.holds(bindings))
+        {
             return;
         }
         let parameters: Option<Vec<Sort>> =
             signature.parameters.iter().map(|each| each.instantiate(bindings)).collect();
-        let indices: Option<Vec<u32>> = signature.indices.iter().map(|index| index.value(bindings)).collect();
+        let indices: Option<Vec<u32>> =
+            signature.indices.iter().map(|index| index.value(bindings)).collect();
         let (Some(parameters), Some(indices)) = (parameters, indices) else { return };
-        let allowed =
-            signature.parameters.iter().zip(&parameters).all(|(pattern, sort)| {
-                !matches!(pattern, SortPattern::Application { .. }) || self.sorts.contains(sort)
-            });
+        let allowed = signature.parameters.iter().zip(&parameters).all(|(pattern, sort)| {
+            !matches!(pattern, SortPattern::Application { .. }) || self.sorts.contains(sort)
+        });
         if !allowed {
             return;
         }

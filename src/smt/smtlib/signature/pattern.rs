@@ -1,4 +1,5 @@
-//! Sort patterns: sorts with variables, as the signatures of overloaded operators have them, and their matching.
+//! Sort patterns: sorts with variables, as the signatures of overloaded operators have them, and
+//! their matching.
 
 use std::fmt;
 
@@ -13,7 +14,8 @@ pub const MAX_VARIABLES: usize = 8;
 pub enum IndexPattern {
     /// This numeral.
     Numeral(u32),
-    /// The numeral variable with this position in [`Signature::index_variables`](super::Signature::index_variables).
+    /// The numeral variable with this position in
+    /// [`Signature::index_variables`](super::Signature::index_variables).
     Variable(u8),
     /// `(+ a b)`
     Sum(Box<IndexPattern>, Box<IndexPattern>),
@@ -28,7 +30,8 @@ pub enum IndexPattern {
 pub enum SortPattern {
     /// A sort without variables.
     Sort(Sort),
-    /// The sort variable with this position in [`Signature::variables`](super::Signature::variables).
+    /// The sort variable with this position in
+    /// [`Signature::variables`](super::Signature::variables).
     Variable(u8),
     /// A compound sort: `(Array X Y)`, `(_ BitVec m)`.
     Application {
@@ -74,9 +77,15 @@ impl IndexPattern {
 
     fn signed_value(&self, bindings: &Bindings<'_>) -> Option<i64> {
         Some(match self {
-            IndexPattern::Sum(a, b) => a.signed_value(bindings)?.checked_add(b.signed_value(bindings)?)?,
-            IndexPattern::Difference(a, b) => a.signed_value(bindings)?.checked_sub(b.signed_value(bindings)?)?,
-            IndexPattern::Product(a, b) => a.signed_value(bindings)?.checked_mul(b.signed_value(bindings)?)?,
+            IndexPattern::Sum(a, b) => {
+                a.signed_value(bindings)?.checked_add(b.signed_value(bindings)?)?
+            }
+            IndexPattern::Difference(a, b) => {
+                a.signed_value(bindings)?.checked_sub(b.signed_value(bindings)?)?
+            }
+            IndexPattern::Product(a, b) => {
+                a.signed_value(bindings)?.checked_mul(b.signed_value(bindings)?)?
+            }
             leaf => i64::from(leaf.value(bindings)?),
         })
     }
@@ -86,9 +95,9 @@ impl IndexPattern {
         match self {
             IndexPattern::Numeral(_) => false,
             IndexPattern::Variable(own) => usize::from(*own) == variable,
-            IndexPattern::Sum(a, b) | IndexPattern::Difference(a, b) | IndexPattern::Product(a, b) => {
-                a.mentions(variable) || b.mentions(variable)
-            }
+            IndexPattern::Sum(a, b)
+            | IndexPattern::Difference(a, b)
+            | IndexPattern::Product(a, b) => a.mentions(variable) || b.mentions(variable),
         }
     }
 
@@ -111,7 +120,8 @@ impl IndexPattern {
 impl Condition {
     /// Whether the condition holds; not while a variable is unbound.
     pub fn holds(&self, bindings: &Bindings<'_>) -> bool {
-        let values = |a: &IndexPattern, b: &IndexPattern| Some((a.value(bindings)?, b.value(bindings)?));
+        let values =
+            |a: &IndexPattern, b: &IndexPattern| Some((a.value(bindings)?, b.value(bindings)?));
         match self {
             Condition::Less(a, b) => values(a, b).is_some_and(|(a, b)| a < b),
             Condition::AtMost(a, b) => values(a, b).is_some_and(|(a, b)| a <= b),
@@ -162,14 +172,18 @@ impl SortPattern {
         match self {
             SortPattern::Sort(own) => *own == sort,
             SortPattern::Variable(variable) => {
-                *bindings.sorts[usize::from(*variable)].get_or_insert(sort) == sort && sort != Sort::UNKNOWN
+                *bindings.sorts[usize::from(*variable)].get_or_insert(sort) == sort
+                    && sort != Sort::UNKNOWN
             }
             SortPattern::Application { name, indices, arguments } => {
                 let expression = sort.expression();
                 expression.name == *name
                     && expression.indices.len() == indices.len()
                     && expression.arguments.len() == arguments.len()
-                    && indices.iter().zip(&expression.indices).all(|(index, &numeral)| index.unify(numeral, bindings))
+                    && indices
+                        .iter()
+                        .zip(&expression.indices)
+                        .all(|(index, &numeral)| index.unify(numeral, bindings))
                     && arguments
                         .iter()
                         .zip(&expression.arguments)
@@ -184,8 +198,10 @@ impl SortPattern {
             SortPattern::Sort(sort) => Some(*sort),
             SortPattern::Variable(variable) => bindings.sorts[usize::from(*variable)],
             SortPattern::Application { name, indices, arguments } => {
-                let indices: Option<Vec<u32>> = indices.iter().map(|index| index.value(bindings)).collect();
-                let arguments: Option<Vec<Sort>> = arguments.iter().map(|each| each.instantiate(bindings)).collect();
+                let indices: Option<Vec<u32>> =
+                    indices.iter().map(|index| index.value(bindings)).collect();
+                let arguments: Option<Vec<Sort>> =
+                    arguments.iter().map(|each| each.instantiate(bindings)).collect();
                 Some(Sort::new(*name, &indices?, &arguments?))
             }
         }

@@ -1,4 +1,5 @@
-//! Reads theory files (their syntax is described at the head of `theories/core.smt2`) into the signature table.
+//! Reads theory files (their syntax is described at the head of `theories/core.smt2`) into the
+//! signature table.
 
 use super::super::dialect::Dialect;
 use super::super::lexer::line_and_column;
@@ -8,9 +9,11 @@ use super::expression::{Expression, Fault, expressions};
 use super::pattern::{Condition, IndexPattern, SortPattern};
 use super::{Associativity, Form, Signature, SortDeclaration, Spelling, Table};
 
-/// How many variables of each kind an operator may have. Generators try every combination of their values.
+/// How many variables of each kind an operator may have. Generators try every combination of their
+/// values.
 const MAX_OPERATOR_VARIABLES: usize = 4;
-/// How many numeral variables may occur in no parameter, like the two of `extract`: each has up to a thousand values.
+/// How many numeral variables may occur in no parameter, like the two of `extract`: each has up to
+/// a thousand values.
 const MAX_FREE_NUMERALS: usize = 2;
 
 /// What is wrong with a theory file, and where.
@@ -32,7 +35,8 @@ pub struct TheoryError {
 /// # Errors
 /// The first thing in the text that is not a declaration of a theory file.
 pub(super) fn read(table: &mut Table, text: &str, file: &str) -> Result<(), TheoryError> {
-    let mut reader = Reader { table, theory: Symbol::new("User"), defaults: Vec::new(), extension: false };
+    let mut reader =
+        Reader { table, theory: Symbol::new("User"), defaults: Vec::new(), extension: false };
     let forms = expressions(text);
     let result = forms.and_then(|forms| forms.iter().try_for_each(|form| reader.form(form)));
     result.map_err(|(offset, message)| {
@@ -53,14 +57,19 @@ struct Reader<'t> {
 impl Reader<'_> {
     fn form(&mut self, form: &Expression<'_>) -> Result<(), Fault> {
         let items = form.items()?;
-        let [head, rest @ ..] = items else { return form.fault("expected an operator with its signature") };
+        let [head, rest @ ..] = items else {
+            return form.fault("expected an operator with its signature");
+        };
         match head.atom() {
             Some("theory") => self.theory(form, rest),
             Some("declare-sort") => self.declare_sort(form, rest),
             Some("define-sort") => self.define_sort(form, rest),
             Some("par") => {
-                let [variables, operator] = rest else { return form.fault("expected (par (A…) (operator …))") };
-                let variables: Result<Vec<&str>, Fault> = variables.items()?.iter().map(Expression::symbol).collect();
+                let [variables, operator] = rest else {
+                    return form.fault("expected (par (A…) (operator …))");
+                };
+                let variables: Result<Vec<&str>, Fault> =
+                    variables.items()?.iter().map(Expression::symbol).collect();
                 self.operator(operator, &variables?)
             }
             _ => self.operator(form, &[]),
@@ -75,21 +84,34 @@ impl Reader<'_> {
         for pair in defaults.chunks(2) {
             match (pair[0].atom().and_then(dialect_of), pair.get(1).and_then(Expression::atom)) {
                 (Some(dialect), Some("none")) => self.defaults.push(dialect),
-                _ => return pair[0].fault("expected :spelling-2.0 none, :spelling-2.5 none or :extension"),
+                _ => {
+                    return pair[0]
+                        .fault("expected :spelling-2.0 none, :spelling-2.5 none or :extension");
+                }
             }
         }
         Ok(())
     }
 
-    fn declare_sort(&mut self, form: &Expression<'_>, rest: &[Expression<'_>]) -> Result<(), Fault> {
+    fn declare_sort(
+        &mut self,
+        form: &Expression<'_>,
+        rest: &[Expression<'_>],
+    ) -> Result<(), Fault> {
         let (name, arity, or_more) = match rest {
             [name, arity] => (name, arity, false),
             [name, arity, more] if more.atom() == Some(":or-more") => (name, arity, true),
-            _ => return form.fault("expected (declare-sort name arity) or (declare-sort name arity :or-more)"),
+            _ => {
+                return form.fault(
+                    "expected (declare-sort name arity) or (declare-sort name arity :or-more)",
+                );
+            }
         };
         let arity = arity.numeral()? as usize;
         let (name, indices) = match name.list() {
-            Some([underscore, name, indices @ ..]) if underscore.atom() == Some("_") => (name, indices.len()),
+            Some([underscore, name, indices @ ..]) if underscore.atom() == Some("_") => {
+                (name, indices.len())
+            }
             _ => (name, 0),
         };
         let name = Symbol::new(name.symbol()?);
@@ -104,7 +126,8 @@ impl Reader<'_> {
             Some([name, arguments @ ..]) => (name, arguments),
             _ => (alias, &[][..]),
         };
-        let arguments: Result<Vec<Sort>, Fault> = arguments.iter().map(|each| self.ground_sort(each)).collect();
+        let arguments: Result<Vec<Sort>, Fault> =
+            arguments.iter().map(|each| self.ground_sort(each)).collect();
         self.table.aliases.insert((Symbol::new(name.symbol()?), arguments?), sort);
         Ok(())
     }
@@ -116,20 +139,28 @@ impl Reader<'_> {
 
     fn operator(&mut self, form: &Expression<'_>, variables: &[&str]) -> Result<(), Fault> {
         let items = form.items()?;
-        let [head, rest @ ..] = items else { return form.fault("expected (operator sort… attribute…)") };
+        let [head, rest @ ..] = items else {
+            return form.fault("expected (operator sort… attribute…)");
+        };
         let mut scope = Scope { variables, numerals: Vec::new() };
         let (name, indices) = match head.list() {
-            Some([underscore, name, indices @ ..]) if underscore.atom() == Some("_") => (name.symbol()?, indices),
+            Some([underscore, name, indices @ ..]) if underscore.atom() == Some("_") => {
+                (name.symbol()?, indices)
+            }
             Some(_) => return head.fault("expected an operator's name, or (_ name i…)"),
             None => (head.symbol()?, &[][..]),
         };
         let indices: Result<Vec<IndexPattern>, Fault> =
             indices.iter().map(|index| index_pattern(index, &mut scope)).collect();
-        let first = rest.iter().position(|each| each.atom().is_some_and(|text| text.starts_with(':')));
+        let first =
+            rest.iter().position(|each| each.atom().is_some_and(|text| text.starts_with(':')));
         let (sorts, attributes) = rest.split_at(first.unwrap_or(rest.len()));
-        let sorts: Result<Vec<SortPattern>, Fault> = sorts.iter().map(|each| self.sort(each, &mut scope)).collect();
+        let sorts: Result<Vec<SortPattern>, Fault> =
+            sorts.iter().map(|each| self.sort(each, &mut scope)).collect();
         let mut parameters = sorts?;
-        let Some(result) = parameters.pop() else { return form.fault("the operator has no result sort") };
+        let Some(result) = parameters.pop() else {
+            return form.fault("the operator has no result sort");
+        };
         let own = || Some(Spelling { name: name.to_owned(), form: Form::Plain });
         let mut signature = Signature {
             name: Symbol::new(name),
@@ -211,14 +242,20 @@ impl Reader<'_> {
                 }
             }
             _ => match dialect_of(keyword) {
-                Some(dialect) => signature.spellings[dialect as usize] = spelling(value, signature)?,
+                Some(dialect) => {
+                    signature.spellings[dialect as usize] = spelling(value, signature)?
+                }
                 None => return attribute.fault(format!("unknown attribute {keyword}")),
             },
         }
         Ok(())
     }
 
-    fn sort<'a>(&self, expression: &Expression<'a>, scope: &mut Scope<'a>) -> Result<SortPattern, Fault> {
+    fn sort<'a>(
+        &self,
+        expression: &Expression<'a>,
+        scope: &mut Scope<'a>,
+    ) -> Result<SortPattern, Fault> {
         let (name, indices, arguments) = match expression.list() {
             None => (expression.symbol()?, &[][..], &[][..]),
             Some([underscore, name, indices @ ..]) if underscore.atom() == Some("_") => {
@@ -237,7 +274,11 @@ impl Reader<'_> {
         let (indices, arguments, name) = (indices?, arguments?, Symbol::new(name));
         let numerals: Option<Vec<u32>> = indices
             .iter()
-            .map(|index| if let IndexPattern::Numeral(numeral) = index { Some(*numeral) } else { None })
+            .map(
+                |index| {
+                    if let IndexPattern::Numeral(numeral) = index { Some(*numeral) } else { None }
+                },
+            )
             .collect();
         let ground: Option<Vec<Sort>> = arguments.iter().map(SortPattern::ground).collect();
         match (numerals, ground) {
@@ -249,8 +290,11 @@ impl Reader<'_> {
                 Some(known) if known.takes(indices.len(), arguments.len()) => {
                     Ok(SortPattern::Application { name, indices, arguments })
                 }
-                Some(_) => expression.fault(format!("{name} takes another number of indices or arguments")),
-                None => expression.fault(format!("unknown sort {name}: declare it with (declare-sort {name} 0)")),
+                Some(_) => {
+                    expression.fault(format!("{name} takes another number of indices or arguments"))
+                }
+                None => expression
+                    .fault(format!("unknown sort {name}: declare it with (declare-sort {name} 0)")),
             },
         }
     }
@@ -263,7 +307,10 @@ struct Scope<'a> {
     numerals: Vec<&'a str>,
 }
 
-fn index_pattern<'a>(expression: &Expression<'a>, scope: &mut Scope<'a>) -> Result<IndexPattern, Fault> {
+fn index_pattern<'a>(
+    expression: &Expression<'a>,
+    scope: &mut Scope<'a>,
+) -> Result<IndexPattern, Fault> {
     if let Some(text) = expression.atom() {
         if let Ok(numeral) = text.parse() {
             return Ok(IndexPattern::Numeral(numeral));
@@ -274,7 +321,9 @@ fn index_pattern<'a>(expression: &Expression<'a>, scope: &mut Scope<'a>) -> Resu
         });
         return Ok(IndexPattern::Variable(position as u8));
     }
-    let [operator, a, b] = expression.items()? else { return expression.fault("expected (+ a b), (- a b) or (* a b)") };
+    let [operator, a, b] = expression.items()? else {
+        return expression.fault("expected (+ a b), (- a b) or (* a b)");
+    };
     let (a, b) = (Box::new(index_pattern(a, scope)?), Box::new(index_pattern(b, scope)?));
     match operator.atom() {
         Some("+") => Ok(IndexPattern::Sum(a, b)),
@@ -311,10 +360,15 @@ fn spelling(expression: &Expression<'_>, signature: &Signature) -> Result<Option
         [name, "1", "0"] if signature.parameters.len() == 2 && signature.indices.is_empty() => {
             Ok(Some(Spelling { name: (*name).to_owned(), form: Form::Swapped }))
         }
-        [name, "0", indices @ ..] if signature.parameters.len() == 1 && indices.len() == signature.indices.len() => {
+        [name, "0", indices @ ..]
+            if signature.parameters.len() == 1 && indices.len() == signature.indices.len() =>
+        {
             Ok(Some(Spelling { name: (*name).to_owned(), form: Form::TrailingIndices }))
         }
-        _ => expression.fault("expected a name, (name 1 0) for swapped arguments, or (name 0 i…) for trailing indices"),
+        _ => expression.fault(
+            "expected a name, (name 1 0) for swapped arguments, or (name 0 i…) for trailing \
+             indices",
+        ),
     }
 }
 
@@ -322,12 +376,20 @@ fn check(form: &Expression<'_>, signature: &Signature) -> Result<(), Fault> {
     if signature.associativity.is_some() && signature.parameters.len() != 2 {
         return form.fault("an associative, chainable or pairwise operator has two parameters");
     }
-    if signature.variables.len() > MAX_OPERATOR_VARIABLES || signature.index_variables.len() > MAX_OPERATOR_VARIABLES {
-        return form.fault(format!("a signature has at most {MAX_OPERATOR_VARIABLES} variables of each kind"));
+    if signature.variables.len() > MAX_OPERATOR_VARIABLES
+        || signature.index_variables.len() > MAX_OPERATOR_VARIABLES
+    {
+        return form.fault(format!(
+            "a signature has at most {MAX_OPERATOR_VARIABLES} variables of each kind"
+        ));
     }
-    let is_free = |&variable: &usize| !signature.parameters.iter().any(|parameter| parameter.mentions(variable));
+    let is_free = |&variable: &usize| {
+        !signature.parameters.iter().any(|parameter| parameter.mentions(variable))
+    };
     if (0..signature.index_variables.len()).filter(is_free).count() > MAX_FREE_NUMERALS {
-        return form.fault(format!("at most {MAX_FREE_NUMERALS} numeral variables may occur in no parameter's sort"));
+        return form.fault(format!(
+            "at most {MAX_FREE_NUMERALS} numeral variables may occur in no parameter's sort"
+        ));
     }
     Ok(())
 }

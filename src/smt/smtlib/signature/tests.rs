@@ -14,7 +14,11 @@ fn every_spelling_leads_to_the_canonical_operator() {
         assert_eq!(resolved(name, &[], &strings), Ok("str.++ → String".to_owned()), "{name}");
     }
     for name in ["str.to_int", "str.to.int", "str.to-int"] {
-        assert_eq!(resolved(name, &[], &[Sort::STRING]), Ok("str.to_int → Int".to_owned()), "{name}");
+        assert_eq!(
+            resolved(name, &[], &[Sort::STRING]),
+            Ok("str.to_int → Int".to_owned()),
+            "{name}"
+        );
     }
     for name in ["re.none", "re.nostr", "re.empty"] {
         assert_eq!(resolved(name, &[], &[]), Ok("re.none → RegLan".to_owned()), "{name}");
@@ -35,14 +39,20 @@ fn overloads_are_chosen_by_sort() {
 #[test]
 fn bit_vector_widths_are_computed() {
     let (eight, four) = (Sort::bit_vec(8), Sort::bit_vec(4));
-    assert_eq!(resolved("concat", &[], &[eight, four, four]), Ok("concat → (_ BitVec 16)".to_owned()));
+    assert_eq!(
+        resolved("concat", &[], &[eight, four, four]),
+        Ok("concat → (_ BitVec 16)".to_owned())
+    );
     assert_eq!(resolved("extract", &[5, 2], &[eight]), Ok("extract → (_ BitVec 4)".to_owned()));
     assert_eq!(resolved("repeat", &[3], &[four]), Ok("repeat → (_ BitVec 12)".to_owned()));
     assert!(resolved("extract", &[8, 0], &[eight]).is_err());
     assert!(resolved("bvadd", &[], &[eight, four]).is_err());
     let bits = [Sort::bit_vec(1), Sort::bit_vec(8), Sort::bit_vec(23)];
     assert_eq!(resolved("fp", &[], &bits), Ok("fp → (_ FloatingPoint 8 24)".to_owned()));
-    assert_eq!(resolved("to_fp", &[8, 24], &[Sort::bit_vec(32)]), Ok("to_fp → (_ FloatingPoint 8 24)".to_owned()));
+    assert_eq!(
+        resolved("to_fp", &[8, 24], &[Sort::bit_vec(32)]),
+        Ok("to_fp → (_ FloatingPoint 8 24)".to_owned())
+    );
     assert!(resolved("to_fp", &[8, 24], &[Sort::bit_vec(31)]).is_err());
 }
 
@@ -50,7 +60,10 @@ fn bit_vector_widths_are_computed() {
 fn errors_say_what_the_operator_takes() {
     insta::assert_snapshot!(resolved("str.len", &[], &[Sort::INT]).unwrap_err(),
         @"str.len does not take Int; it takes (String) or ((Seq A))");
-    insta::assert_snapshot!(resolved("str.foo", &[], &[]).unwrap_err(), @"unknown operator str.foo");
+    insta::assert_snapshot!(
+        resolved("str.foo", &[], &[]).unwrap_err(),
+        @"unknown operator str.foo"
+    );
     insta::assert_snapshot!(resolved("extract", &[9, 0], &[Sort::bit_vec(8)]).unwrap_err(),
         @"extract does not take indices 9 0 and (_ BitVec 8); it takes ((_ BitVec m))");
 }
@@ -69,7 +82,9 @@ fn every_operator_is_spelled_in_2_6_and_read_back() {
 
 #[test]
 fn older_dialects_have_their_own_forms() {
-    let spelled = |name: &str, dialect| table().canonical(name).unwrap().signature().spelling(dialect).cloned();
+    let spelled = |name: &str, dialect| {
+        table().canonical(name).unwrap().signature().spelling(dialect).cloned()
+    };
     let starts_with = Some(Spelling { name: "StartsWith".to_owned(), form: Form::Swapped });
     assert_eq!(spelled("str.prefixof", Dialect::SmtLib20), starts_with);
     let looped = Some(Spelling { name: "re.loop".to_owned(), form: Form::TrailingIndices });
@@ -84,9 +99,13 @@ fn instances_cover_the_operators_of_a_result_sort() {
     let names: Vec<&str> = instances.iter().map(|instance| instance.op.name()).collect();
     assert!(names.contains(&"str.++") && names.contains(&"ite") && !names.contains(&"str.len"));
     let equal = table().canonical("=").unwrap();
-    assert_eq!(table().instances(Sort::BOOL, &sorts).iter().filter(|each| each.op == equal).count(), 3);
+    assert_eq!(
+        table().instances(Sort::BOOL, &sorts).iter().filter(|each| each.op == equal).count(),
+        3
+    );
     let looped = table().instances(Sort::REGLAN, &[Sort::REGLAN]);
-    let looped = looped.iter().find(|each| each.op == table().canonical("re.loop").unwrap()).unwrap();
+    let looped =
+        looped.iter().find(|each| each.op == table().canonical("re.loop").unwrap()).unwrap();
     assert_eq!(looped.indices.len(), 36);
 }
 
@@ -101,7 +120,8 @@ fn instances_of_bit_vectors_keep_to_the_given_widths() {
         }
     }
     let extract = table().canonical("extract").unwrap();
-    let from_eight = instances.iter().find(|each| each.op == extract && each.parameters == [Sort::bit_vec(8)]);
+    let from_eight =
+        instances.iter().find(|each| each.op == extract && each.parameters == [Sort::bit_vec(8)]);
     assert_eq!(from_eight.unwrap().indices.len(), 5);
 }
 
@@ -110,7 +130,8 @@ fn instances_at_sorts_of_any_width_are_few() {
     let sorts = [Sort::bit_vec(u32::MAX), Sort::bit_vec(8)];
     let instances = table().instances(Sort::bit_vec(8), &sorts);
     let extract = table().canonical("extract").unwrap();
-    let from_wide = instances.iter().find(|each| each.op == extract && each.parameters == [sorts[0]]).unwrap();
+    let from_wide =
+        instances.iter().find(|each| each.op == extract && each.parameters == [sorts[0]]).unwrap();
     assert_eq!(from_wide.indices.len(), 1024 - 6);
 }
 
@@ -133,11 +154,23 @@ fn a_broken_theory_file_is_refused_with_its_place() {
         reader::read(&mut table, text, "mine.smt2").unwrap_err().to_string()
     };
     insta::assert_snapshot!(broken("(f Int\n  Nat)"), @"mine.smt2:2:3: unknown sort Nat");
-    insta::assert_snapshot!(broken("(f Int Int :assoc x)"), @"mine.smt2:1:12: unknown attribute :assoc");
+    insta::assert_snapshot!(
+        broken("(f Int Int :assoc x)"),
+        @"mine.smt2:1:12: unknown attribute :assoc"
+    );
     insta::assert_snapshot!(broken("(f Int"), @"mine.smt2:1:1: this '(' is never closed");
     let deep = format!("(f {}", "(Seq ".repeat(100_000));
     insta::assert_snapshot!(broken(&deep), @"mine.smt2:1:499: lists nest deeper than 100");
-    insta::assert_snapshot!(broken("(f Int :chainable)"), @"mine.smt2:1:1: an associative, chainable or pairwise operator has two parameters");
-    insta::assert_snapshot!(broken("((_ f i j k) Int Bool)"), @"mine.smt2:1:1: at most 2 numeral variables may occur in no parameter's sort");
-    insta::assert_snapshot!(broken("(par (A B C D E) (f A B C D E Bool))"), @"mine.smt2:1:18: a signature has at most 4 variables of each kind");
+    insta::assert_snapshot!(
+        broken("(f Int :chainable)"),
+        @"mine.smt2:1:1: an associative, chainable or pairwise operator has two parameters"
+    );
+    insta::assert_snapshot!(
+        broken("((_ f i j k) Int Bool)"),
+        @"mine.smt2:1:1: at most 2 numeral variables may occur in no parameter's sort"
+    );
+    insta::assert_snapshot!(
+        broken("(par (A B C D E) (f A B C D E Bool))"),
+        @"mine.smt2:1:18: a signature has at most 4 variables of each kind"
+    );
 }

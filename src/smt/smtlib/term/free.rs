@@ -6,8 +6,8 @@ use super::super::variable_set::VariableSet;
 use super::{Head, Parts, TermId, Terms};
 
 impl Terms {
-    /// The free variables of a term that is about to be made. Its arguments' sets are known, so that nested binders
-    /// cost one union each.
+    /// The free variables of a term that is about to be made. Its arguments' sets are known, so
+    /// that nested binders cost one union each.
     pub(super) fn free_of(&mut self, parts: &Parts<'_>) -> VariableSet {
         let Terms { nodes, variables, .. } = self;
         let set_of = |term: TermId| nodes[term.0 as usize].free;
@@ -15,16 +15,26 @@ impl Terms {
             Head::Bound(name) => return variables.single((name, parts.sort)),
             Head::Let => {
                 // The bound terms are outside the scope of the names; only the body is inside.
-                let Some((&body, values)) = parts.arguments.split_last() else { return VariableSet::EMPTY };
-                let inside = variables.without(set_of(body), |name| parts.binders.iter().any(|each| each.0 == name));
-                return values.iter().fold(inside, |set, &value| variables.union(set, set_of(value)));
+                let Some((&body, values)) = parts.arguments.split_last() else {
+                    return VariableSet::EMPTY;
+                };
+                let inside = variables
+                    .without(set_of(body), |name| parts.binders.iter().any(|each| each.0 == name));
+                return values
+                    .iter()
+                    .fold(inside, |set, &value| variables.union(set, set_of(value)));
             }
             Head::Match => {
-                // A pattern's variables are the words of its text; constructors among them are never `Bound`.
-                let Some((&scrutinee, bodies)) = parts.arguments.split_first() else { return VariableSet::EMPTY };
+                // A pattern's variables are the words of its text; constructors among them are
+                // never `Bound`.
+                let Some((&scrutinee, bodies)) = parts.arguments.split_first() else {
+                    return VariableSet::EMPTY;
+                };
                 let mut set = set_of(scrutinee);
                 for (&body, (pattern, _)) in bodies.iter().zip(parts.binders) {
-                    let inside = variables.without(set_of(body), |name| pattern_binds(pattern.as_str(), name.as_str()));
+                    let inside = variables.without(set_of(body), |name| {
+                        pattern_binds(pattern.as_str(), name.as_str())
+                    });
                     set = variables.union(set, inside);
                 }
                 return set;
@@ -44,7 +54,8 @@ impl Terms {
         set
     }
 
-    /// Whether no variable that is bound outside `term` occurs in it, so that the term may stand anywhere.
+    /// Whether no variable that is bound outside `term` occurs in it, so that the term may stand
+    /// anywhere.
     pub fn is_closed(&self, term: TermId) -> bool {
         self.nodes[term.0 as usize].free == VariableSet::EMPTY
     }
@@ -66,7 +77,11 @@ impl Terms {
 pub fn pattern_binds(pattern: &str, name: &str) -> bool {
     // Words outside bars alternate with the contents of bars.
     pattern.split('|').enumerate().any(|(position, piece)| {
-        if position % 2 == 1 { piece == name } else { piece.split(['(', ')', ' ']).any(|word| word == name) }
+        if position % 2 == 1 {
+            piece == name
+        } else {
+            piece.split(['(', ')', ' ']).any(|word| word == name)
+        }
     })
 }
 
@@ -76,7 +91,13 @@ mod tests {
 
     fn quantified(terms: &mut Terms, head: Head, name: &str, body: TermId) -> TermId {
         let binders = [(Symbol::new(name), Sort::INT)];
-        terms.intern(Parts { head, sort: Sort::BOOL, arguments: &[body], words: &[], binders: &binders })
+        terms.intern(Parts {
+            head,
+            sort: Sort::BOOL,
+            arguments: &[body],
+            words: &[],
+            binders: &binders,
+        })
     }
 
     #[test]
@@ -95,15 +116,21 @@ mod tests {
         let mut terms = Terms::new();
         let x = terms.bound(Symbol::new("x"), Sort::INT);
         let binders = [(Symbol::new("x"), Sort::INT)];
-        let shadowing =
-            terms.intern(Parts { head: Head::Let, sort: Sort::INT, arguments: &[x, x], words: &[], binders: &binders });
+        let shadowing = terms.intern(Parts {
+            head: Head::Let,
+            sort: Sort::INT,
+            arguments: &[x, x],
+            words: &[],
+            binders: &binders,
+        });
         assert_eq!(terms.free_variables(shadowing), vec![(Symbol::new("x"), Sort::INT)]);
     }
 
     #[test]
     fn deeply_nested_lets_cost_no_more_than_their_number() {
         let mut terms = Terms::new();
-        let symbols: Vec<Symbol> = (0..20_000).map(|index| Symbol::new(&format!("deep{index}"))).collect();
+        let symbols: Vec<Symbol> =
+            (0..20_000).map(|index| Symbol::new(&format!("deep{index}"))).collect();
         let mut body = terms.bound(symbols[19_999], Sort::INT);
         for pair in symbols.windows(2).rev() {
             // (let ((b a)) body): twice the same argument would be exponential without sets.

@@ -36,7 +36,8 @@ struct ListedBranch {
 pub(super) fn build(folder: &Path, map: &CoverageMap) -> Result<FlowMap, CoverageError> {
     let files: HashMap<&str, u32> = map.file_names().iter().map(String::as_str).zip(0..).collect();
     let compile = |unit: &Unit| functions_of(folder, map, unit, &files);
-    let units: Vec<Vec<UnitFunction>> = map.units().par_iter().map(compile).collect::<Result<_, _>>()?;
+    let units: Vec<Vec<UnitFunction>> =
+        map.units().par_iter().map(compile).collect::<Result<_, _>>()?;
     Ok(assemble(units, map))
 }
 
@@ -48,8 +49,11 @@ fn functions_of(
     files: &HashMap<&str, u32>,
 ) -> Result<Vec<UnitFunction>, CoverageError> {
     let notes = notes_of(folder, unit, gcno::read)?;
-    let file_of_source: Vec<Option<u32>> =
-        notes.sources.iter().map(|name| files.get(shown(map, &notes.working_folder, name).as_str()).copied()).collect();
+    let file_of_source: Vec<Option<u32>> = notes
+        .sources
+        .iter()
+        .map(|name| files.get(shown(map, &notes.working_folder, name).as_str()).copied())
+        .collect();
     let of_map = |flow: crate::solvers::coverage::branches::FunctionFlow| {
         let function = &notes.functions[flow.function as usize];
         let listed = flow.branches.into_iter().filter_map(|branch| {
@@ -58,7 +62,8 @@ fn functions_of(
         });
         UnitFunction {
             index: map.function_of(unit, function.ident),
-            identity: file_of_source[function.source as usize].map(|file| (file, function.name.clone())),
+            identity: file_of_source[function.source as usize]
+                .map(|file| (file, function.name.clone())),
             entry: flow.entry,
             branches: listed.collect(),
         }
@@ -85,7 +90,8 @@ fn assemble(units: Vec<Vec<UnitFunction>>, map: &CoverageMap) -> FlowMap {
     of_index.resize_with(map.function_count(), || None);
     for mut function in units.into_iter().flatten() {
         let next = numbers.len() as u32;
-        let number = function.identity.take().map(|identity| *numbers.entry(identity).or_insert(next));
+        let number =
+            function.identity.take().map(|identity| *numbers.entry(identity).or_insert(next));
         // An ident that occurs twice means the last one, as for the map.
         if let Some(index) = function.index {
             number_of_function[index as usize] = number.unwrap_or(ELSEWHERE);
@@ -105,5 +111,11 @@ fn assemble(units: Vec<Vec<UnitFunction>>, map: &CoverageMap) -> FlowMap {
         }
         compiled.finish_function(map.counters_of(index) as u32);
     }
-    FlowMap { fingerprint: map.fingerprint(), branch_start, number_of_function, functions, compiled }
+    FlowMap {
+        fingerprint: map.fingerprint(),
+        branch_start,
+        number_of_function,
+        functions,
+        compiled,
+    }
 }

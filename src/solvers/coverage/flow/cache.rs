@@ -1,5 +1,5 @@
-//! The file in which a compiled table of functions and branches waits for the next start. A new version of this program
-//! writes another magic word.
+//! The file in which a compiled table of functions and branches waits for the next start. A new
+//! version of this program writes another magic word.
 
 use std::path::Path;
 
@@ -32,7 +32,8 @@ pub(super) fn save(flow: &FlowMap, path: &Path) -> Result<(), CoverageError> {
     cache_file::save(&bytes, path)
 }
 
-/// Reads the table of `map`; `None` if there is no such file. The content must be whole and belong to the map.
+/// Reads the table of `map`; `None` if there is no such file. The content must be whole and belong
+/// to the map.
 pub(super) fn load(path: &Path, map: &CoverageMap) -> Result<Option<FlowMap>, CoverageError> {
     cache_file::load(path)?.map(|plain| decode(&plain, map)).transpose()
 }
@@ -61,11 +62,19 @@ fn decode(plain: &[u8], map: &CoverageMap) -> Result<FlowMap, CoverageError> {
         && number_of_function.len() == map.function_count()
         && number_of_function.iter().all(|&number| number < functions || number == ELSEWHERE)
         && compiled.functions() == map.function_count()
-        && (0..).zip(0..compiled.functions()).all(|(index, of)| map.counters_of(index) == compiled.counters_of(of));
+        && (0..)
+            .zip(0..compiled.functions())
+            .all(|(index, of)| map.counters_of(index) == compiled.counters_of(of));
     if !sound {
         return Err(DAMAGED);
     }
-    Ok(FlowMap { fingerprint: map.fingerprint(), branch_start, number_of_function, functions, compiled })
+    Ok(FlowMap {
+        fingerprint: map.fingerprint(),
+        branch_start,
+        number_of_function,
+        functions,
+        compiled,
+    })
 }
 
 #[cfg(test)]
@@ -76,7 +85,8 @@ mod tests {
     #[test]
     fn a_saved_table_is_loaded_if_it_fits_the_map() {
         let (folder, map) = two_units();
-        let sound = FlowMap::load_or_build(folder.path(), folder.path(), &map).expect("sound notes");
+        let sound =
+            FlowMap::load_or_build(folder.path(), folder.path(), &map).expect("sound notes");
         let path = folder.path().join("a.map");
         let survives = |change: fn(&mut FlowMap)| {
             let mut flow = sound.clone();

@@ -50,7 +50,10 @@ pub(super) fn list(folder: &Path) -> Result<Vec<NotesFile>, CoverageError> {
 }
 
 /// The files under `folder` whose names end in `.extension`, ascending.
-pub(crate) fn files_with_extension(folder: &Path, extension: &str) -> Result<Vec<PathBuf>, CoverageError> {
+pub(crate) fn files_with_extension(
+    folder: &Path,
+    extension: &str,
+) -> Result<Vec<PathBuf>, CoverageError> {
     let mut found = Vec::new();
     let mut pending = vec![folder.to_path_buf()];
     while let Some(folder) = pending.pop() {
@@ -107,7 +110,11 @@ impl FullNames {
 }
 
 /// Reads and compiles all notes.
-pub(super) fn build(notes: &[NotesFile], fingerprint: u64, filter: SourceFilter) -> Result<CoverageMap, CoverageError> {
+pub(super) fn build(
+    notes: &[NotesFile],
+    fingerprint: u64,
+    filter: SourceFilter,
+) -> Result<CoverageMap, CoverageError> {
     let names = Mutex::new(FullNames::default());
     let compile = |file: &NotesFile| {
         let bytes = fs::read(&file.path).map_err(CoverageError::io("read", &file.path))?;
@@ -126,8 +133,10 @@ fn unit(
     names: &Mutex<FullNames>,
 ) -> Result<CompiledUnit, CoverageError> {
     let mut functions = Vec::new();
-    let full: Vec<String> = notes.sources.iter().map(|name| absolute(&notes.working_folder, name)).collect();
-    let admitted: Vec<bool> = full.iter().map(|name| filter == SourceFilter::All || !is_system(name)).collect();
+    let full: Vec<String> =
+        notes.sources.iter().map(|name| absolute(&notes.working_folder, name)).collect();
+    let admitted: Vec<bool> =
+        full.iter().map(|name| filter == SourceFilter::All || !is_system(name)).collect();
     for mut lines in attribute(notes).functions {
         let function = &notes.functions[lines.function as usize];
         lines.rows.retain(|row| admitted[row.source as usize]);
@@ -135,22 +144,34 @@ fn unit(
         let counters = function.counters();
         if counters >= COUNTER_LIMIT {
             let reason = "a function has more counters than a map can number";
-            return Err(CoverageError::Corrupt { path: file.path.clone(), kind: "gcno", reason, offset: 0 });
+            return Err(CoverageError::Corrupt {
+                path: file.path.clone(),
+                kind: "gcno",
+                reason,
+                offset: 0,
+            });
         }
         if !lines.rows.is_empty() {
             let (line_checksum, graph_checksum) = (function.line_checksum, function.graph_checksum);
-            let identity = FunctionIdentity { ident: function.ident, line_checksum, graph_checksum };
+            let identity =
+                FunctionIdentity { ident: function.ident, line_checksum, graph_checksum };
             functions.push((identity, counters as u32, lines));
         }
     }
     // An ident that occurs twice means the last one, as for gcov.
     functions.reverse();
     functions.sort_by_key(|(identity, ..)| identity.ident);
-    let used: BTreeSet<u32> = functions.iter().flat_map(|(.., lines)| &lines.rows).map(|row| row.source).collect();
+    let used: BTreeSet<u32> =
+        functions.iter().flat_map(|(.., lines)| &lines.rows).map(|row| row.source).collect();
     let mut names = names.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
     let number = |(source, name): (u32, String)| used.contains(&source).then(|| names.intern(name));
     let sources = (0..).zip(full).map(number).collect();
-    Ok(CompiledUnit { identity: file.identity, relative: file.relative.clone(), sources, functions })
+    Ok(CompiledUnit {
+        identity: file.identity,
+        relative: file.relative.clone(),
+        sources,
+        functions,
+    })
 }
 
 /// Numbers files and lines in the order of their names and puts everything into flat arrays.
@@ -245,7 +266,8 @@ mod tests {
     /// Recorded counts carry the fingerprint, so it changes with [`MAP_VERSION`] only.
     #[test]
     fn the_fingerprint_is_a_lasting_name_of_the_filter_and_the_notes() {
-        // The first eight bytes of the SHA-256 of the bytes 1, 0, 0, 0 (the version) and 0 or 1 (the filter).
+        // The first eight bytes of the SHA-256 of the bytes 1, 0, 0, 0 (the version) and 0 or 1
+        // (the filter).
         assert_eq!(fingerprint(&[], SourceFilter::Own), 0x957b_88b1_2730_e646);
         assert_eq!(fingerprint(&[], SourceFilter::All), 0xa1cb_2047_0d89_874f);
         let (folder, _) = two_units();

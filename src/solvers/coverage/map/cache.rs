@@ -1,5 +1,5 @@
-//! The file in which a compiled map waits for the next start: the fingerprint and the arrays of the map. A new version of
-//! this program writes another magic word.
+//! The file in which a compiled map waits for the next start: the fingerprint and the arrays of the
+//! map. A new version of this program writes another magic word.
 
 use std::path::Path;
 
@@ -16,7 +16,8 @@ pub(super) fn save(map: &CoverageMap, path: &Path) -> Result<(), CoverageError> 
     cache_file::save(&encode(map), path)
 }
 
-/// Reads a map; `None` if there is no such file. The content must be whole and have this fingerprint.
+/// Reads a map; `None` if there is no such file. The content must be whole and have this
+/// fingerprint.
 pub(super) fn load(path: &Path, fingerprint: u64) -> Result<Option<CoverageMap>, CoverageError> {
     cache_file::load(path)?.map(|plain| decode(&plain, fingerprint)).transpose()
 }
@@ -29,8 +30,11 @@ fn encode(map: &CoverageMap) -> Vec<u8> {
     push_texts(&mut bytes, map.files.iter().map(String::as_str));
     push_texts(&mut bytes, map.units.iter().map(|unit| unit.path.as_str()));
     let compiled = &map.compiled;
-    let numbers: Vec<u32> =
-        map.units.iter().flat_map(|unit| [unit.identity.stamp, unit.identity.checksum, unit.functions.end]).collect();
+    let numbers: Vec<u32> = map
+        .units
+        .iter()
+        .flat_map(|unit| [unit.identity.stamp, unit.identity.checksum, unit.functions.end])
+        .collect();
     let identities: Vec<u32> = map
         .functions
         .iter()
@@ -76,7 +80,11 @@ fn decode(plain: &[u8], fingerprint: u64) -> Result<CoverageMap, CoverageError> 
         .as_chunks::<3>()
         .0
         .iter()
-        .map(|&[ident, line_checksum, graph_checksum]| FunctionIdentity { ident, line_checksum, graph_checksum })
+        .map(|&[ident, line_checksum, graph_checksum]| FunctionIdentity {
+            ident,
+            line_checksum,
+            graph_checksum,
+        })
         .collect();
     let mut start = 0;
     let mut units = Vec::with_capacity(paths.len());
@@ -96,7 +104,17 @@ fn decode(plain: &[u8], fingerprint: u64) -> Result<CoverageMap, CoverageError> 
     }
     let file_of_slot = file_of_slot.into();
     let layouts = std::sync::Mutex::default();
-    Ok(CoverageMap { fingerprint, root, files, file_of_slot, line_of_slot, units, functions, compiled, layouts })
+    Ok(CoverageMap {
+        fingerprint,
+        root,
+        files,
+        file_of_slot,
+        line_of_slot,
+        units,
+        functions,
+        compiled,
+        layouts,
+    })
 }
 
 #[cfg(test)]
@@ -127,8 +145,14 @@ mod tests {
         assert!(is_refused(|map| map.files.truncate(1)), "a file without a name");
         assert!(is_refused(|map| map.compiled.finish_function(1)), "rows without a function");
         assert!(is_refused(|map| map.units.truncate(1)), "a function without a unit");
-        assert!(is_refused(|map| map.units[0].functions.end = 3), "a unit that ends before it starts");
+        assert!(
+            is_refused(|map| map.units[0].functions.end = 3),
+            "a unit that ends before it starts"
+        );
         assert!(decode(&[&bytes[..], &[0]].concat(), fingerprint).is_err(), "a byte too many");
-        assert!(decode(&[&[0][..], &bytes[1..]].concat(), fingerprint).is_err(), "another magic word");
+        assert!(
+            decode(&[&[0][..], &bytes[1..]].concat(), fingerprint).is_err(),
+            "another magic word"
+        );
     }
 }

@@ -1,11 +1,13 @@
 //! Where a solver crashed, as far as its message says: whether two crashes are one.
 
-/// The message of a crash without what differs from run to run: digits and addresses. A signal and Z3's line keep their numbers.
+/// The message of a crash without what differs from run to run: digits and addresses. A signal and
+/// Z3's line keep their numbers.
 pub fn place_of_crash(message: &str) -> String {
     if message.starts_with("signal ") {
         return message.to_owned();
     }
-    let words = message.split_whitespace().filter(|word| !word.trim_start_matches('(').starts_with("0x"));
+    let words =
+        message.split_whitespace().filter(|word| !word.trim_start_matches('(').starts_with("0x"));
     let mut place: Vec<String> = Vec::new();
     for word in words {
         // Z3 has the same message in many lines of one file.
@@ -15,12 +17,14 @@ pub fn place_of_crash(message: &str) -> String {
     place.join(" ")
 }
 
-/// Whether both are messages of a crash at one place: the same, digits and addresses aside, but for a signal's number.
+/// Whether both are messages of a crash at one place: the same, digits and addresses aside, but for
+/// a signal's number.
 pub fn is_same_crash(one: &str, other: &str) -> bool {
     place_of_crash(one) == place_of_crash(other)
 }
 
-/// The message that begins with the first of these lines. Z3 prints file, line and condition below it.
+/// The message that begins with the first of these lines. Z3 prints file, line and condition below
+/// it.
 pub(super) fn whole_message<'a>(lines: impl Iterator<Item = &'a str>) -> String {
     let lines: Vec<&str> = lines.take(4).collect();
     let has_place = lines.get(1).is_some_and(|line| line.starts_with("File:"));

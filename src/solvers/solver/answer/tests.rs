@@ -24,10 +24,16 @@ fn stopped(stdout: &str, reason: Stopped) -> Run {
 
 #[test]
 fn words_of_a_model_are_no_messages() {
-    for words in ["an internal error", "an invalid model was generated", "out of memory", "terminate called"] {
+    for words in
+        ["an internal error", "an invalid model was generated", "out of memory", "terminate called"]
+    {
         let model = format!("sat\n(\n  (define-fun s () String\n    \"{words}\")\n)\n");
         assert_eq!(Answer::of(&printed(0, &model, "")), Answer::Sat, "{words}");
-        assert_eq!(Answer::of(&printed(0, &format!("sat\n((s \"{words}\"))\n"), "")), Answer::Sat, "{words}");
+        assert_eq!(
+            Answer::of(&printed(0, &format!("sat\n((s \"{words}\"))\n"), "")),
+            Answer::Sat,
+            "{words}"
+        );
     }
 }
 
@@ -63,13 +69,19 @@ fn an_error_anywhere_is_a_rejection_whatever_follows() {
     // Z3 4.8.10 goes on after an error.
     let output = "(error \"line 2 column 13: unknown constant y\")\nsat\n(:reason-unknown \"\")\n";
     let answer = Answer::of(&printed(1, output, ""));
-    assert_eq!(answer, Answer::Rejected("(error \"line 2 column 13: unknown constant y\")".to_owned()));
+    assert_eq!(
+        answer,
+        Answer::Rejected("(error \"line 2 column 13: unknown constant y\")".to_owned())
+    );
     assert!(answer.is_refusal() && !answer.is_solved());
     // CVC4 1.6, over several lines.
-    let output =
-        "(error \"Parse Error: err.smt2:2.15: Symbol 'y' not declared as a variable\n\n  (assert (= x y))\n\")\n";
+    let output = "(error \"Parse Error: err.smt2:2.15: Symbol 'y' not declared as a variable\n\n  \
+                  (assert (= x y))\n\")\n";
     assert_eq!(Answer::of(&printed(1, output, "")).name(), "error");
-    assert_eq!(Answer::of(&printed(1, "", "CVC4 Error:\nError in option parsing\n")).name(), "error");
+    assert_eq!(
+        Answer::of(&printed(1, "", "CVC4 Error:\nError in option parsing\n")).name(),
+        "error"
+    );
     let wrong_option = printed(110, "", "ERROR: invalid parameter, unknown module 'nosuch'\n");
     assert_eq!(Answer::of(&wrong_option).name(), "error");
     assert_eq!(Answer::of(&stopped(output, Stopped::Cpu)).name(), "error");
@@ -93,13 +105,16 @@ fn an_output_that_was_not_kept_whole_is_no_answer() {
 
 #[test]
 fn reasons_tell_unsupported_operators_and_own_limits_from_other_unknowns() {
-    let because = |reason: &str| Answer::of(&printed(0, &format!("unknown\n(:reason-unknown \"{reason}\")\n"), ""));
+    let because = |reason: &str| {
+        Answer::of(&printed(0, &format!("unknown\n(:reason-unknown \"{reason}\")\n"), ""))
+    };
     assert_eq!(
         because("Z3str3 encountered an unsupported operator."),
         Answer::Unsupported("Z3str3 encountered an unsupported operator.".to_owned())
     );
     assert!(because("non-linear clauses not supported").is_refusal());
-    let unsimplified = "operator rotate_left is not supported, you must simplify the goal before applying bit-blasting";
+    let unsimplified = "operator rotate_left is not supported, you must simplify the goal before \
+                        applying bit-blasting";
     assert_eq!(because(unsimplified), Answer::Unknown(unsimplified.to_owned()));
     assert_eq!(because("timeout"), Answer::Timeout);
     assert_eq!(because("canceled"), Answer::Unknown("canceled".to_owned()));
@@ -119,9 +134,13 @@ fn limits_and_failures_are_told_apart() {
     assert_eq!(Answer::of(&stopped("x", Stopped::Output)).name(), "unknown");
     assert_eq!(Answer::of(&printed(101, "(error \"out of memory\")\n", "")), Answer::MemoryOut);
     // CVC4 1.6 under RLIMIT_AS.
-    let cvc4 = "CVC4 was terminated by the C++ runtime.\nPerhaps an exception was thrown.\nterminate called after \
-                throwing an instance of 'CVC4::Minisat::OutOfMemoryException'\n";
-    assert_eq!(Answer::of(&Run { exit: Exit::Signal(6), ..printed(0, "", cvc4) }), Answer::MemoryOut);
+    let cvc4 = "CVC4 was terminated by the C++ runtime.\nPerhaps an exception was thrown.\n\
+                terminate called after throwing an instance of \
+                'CVC4::Minisat::OutOfMemoryException'\n";
+    assert_eq!(
+        Answer::of(&Run { exit: Exit::Signal(6), ..printed(0, "", cvc4) }),
+        Answer::MemoryOut
+    );
     let crashed = Run { exit: Exit::Signal(11), ..printed(0, "", "") };
     assert_eq!(Answer::of(&crashed), Answer::Crash("signal 11".to_owned()));
 }
@@ -134,12 +153,23 @@ fn who_prints_nothing_refuses_and_is_not_undecided() {
     let usage = Answer::of(&printed(0, "", "usage: solver FILE\n"));
     assert_eq!(usage, Answer::Rejected("printed no answer: usage: solver FILE".to_owned()));
     let none = Answer::Unknown("no answer".to_owned());
-    assert_eq!((mute.to_no_question(), usage.to_no_question()), (none.clone(), none.clone()), "it was asked nothing");
+    assert_eq!(
+        (mute.to_no_question(), usage.to_no_question()),
+        (none.clone(), none.clone()),
+        "it was asked nothing"
+    );
     assert_eq!(Answer::of(&printed(0, "success\n", "")), none, "it printed something");
     let refused = Answer::Rejected("(error \"no\")".to_owned());
     assert_eq!(refused.clone().to_no_question(), refused);
     // What was cut says nothing about what would have been printed.
-    for reason in [Stopped::Cpu, Stopped::Wall, Stopped::Memory, Stopped::Killed, Stopped::Output, Stopped::Threads] {
+    for reason in [
+        Stopped::Cpu,
+        Stopped::Wall,
+        Stopped::Memory,
+        Stopped::Killed,
+        Stopped::Output,
+        Stopped::Threads,
+    ] {
         let cut = Run { stopped: Some(reason), ..printed(0, "", "") };
         assert!(!Answer::of(&cut).is_refusal(), "{reason:?}");
     }
@@ -161,10 +191,22 @@ fn who_was_told_to_end_by_somebody_else_did_not_crash() {
     for signal in [libc::SIGKILL, libc::SIGTERM, libc::SIGINT, libc::SIGHUP] {
         let ended = Run { exit: Exit::Signal(signal), ..printed(0, "unsat\n", "") };
         assert_eq!(Answer::of(&ended), Answer::Killed, "{signal}");
-        assert_eq!(Answer::of(&Run { stopped: Some(Stopped::Cpu), ..ended.clone() }), Answer::Timeout, "our own limit");
-        assert_eq!(Answer::of(&Run { stopped: Some(Stopped::Memory), ..ended }), Answer::MemoryOut, "our own limit");
+        assert_eq!(
+            Answer::of(&Run { stopped: Some(Stopped::Cpu), ..ended.clone() }),
+            Answer::Timeout,
+            "our own limit"
+        );
+        assert_eq!(
+            Answer::of(&Run { stopped: Some(Stopped::Memory), ..ended }),
+            Answer::MemoryOut,
+            "our own limit"
+        );
         // A wrapper that passes it on.
-        assert_eq!(Answer::of(&printed(128 + signal, "", "Terminated")), Answer::Killed, "{signal}");
+        assert_eq!(
+            Answer::of(&printed(128 + signal, "", "Terminated")),
+            Answer::Killed,
+            "{signal}"
+        );
         assert_eq!(Answer::of(&printed(128 + signal, "sat\n", "")), Answer::Sat, "it answered");
     }
 }
@@ -177,13 +219,17 @@ fn a_wrapper_that_passes_a_signal_on_and_a_panic_are_crashes() {
     let panic = "\nthread 'main' panicked at src/smt.rs:12:5:\nindex out of bounds\n";
     let crash = Answer::Crash("thread 'main' panicked at src/smt.rs:12:5:".to_owned());
     assert_eq!(Answer::of(&printed(101, "", panic)), crash);
-    assert_eq!(Answer::of(&printed(101, "", "bad option")), Answer::Rejected("bad option".to_owned()));
+    assert_eq!(
+        Answer::of(&printed(101, "", "bad option")),
+        Answer::Rejected("bad option".to_owned())
+    );
     assert_eq!(Answer::of(&printed(139, "sat\n", "")), Answer::Sat, "it answered");
 }
 
 #[test]
 fn an_answer_stands_when_only_what_follows_it_is_refused() {
-    let before = |stdout: &str, stderr: &str| Answer::before_refusal(&printed(1, stdout, stderr), &[]);
+    let before =
+        |stdout: &str, stderr: &str| Answer::before_refusal(&printed(1, stdout, stderr), &[]);
     let yices = "unsat\n(error \"the context is unsatisfiable\")\n";
     assert_eq!(before(yices, ""), Some((Answer::Unsat, "unsat\n".to_owned())));
     // Z3 goes on after an error, with the refused assertion missing.
@@ -196,7 +242,10 @@ fn an_answer_stands_when_only_what_follows_it_is_refused() {
 fn failed_internal_checks_are_crashes_and_failed_model_checks_are_not() {
     let violation = "ASSERTION VIOLATION\nFile: ../src/smt/theory_str.cpp\nLine: 100\n";
     assert_eq!(Answer::of(&printed(114, "", violation)).name(), "crash");
-    assert_eq!(Answer::of(&printed(134, "", "Fatal failure within void CVC4::f()")).name(), "crash");
+    assert_eq!(
+        Answer::of(&printed(134, "", "Fatal failure within void CVC4::f()")).name(),
+        "crash"
+    );
     let invalid = "sat\n(error \"line 3 column 10: an invalid model was generated\")\n";
     assert_eq!(Answer::of(&printed(1, invalid, "")).name(), "invalid-model");
 }
@@ -204,7 +253,10 @@ fn failed_internal_checks_are_crashes_and_failed_model_checks_are_not() {
 #[test]
 fn every_check_sat_is_listed_and_an_undecided_one_counts() {
     let run = printed(0, "sat\nunknown\n(:reason-unknown \"canceled\")\nunsat\n", "");
-    assert_eq!(check_sat_answers(&run), [Answer::Sat, Answer::Unknown("canceled".to_owned()), Answer::Unsat]);
+    assert_eq!(
+        check_sat_answers(&run),
+        [Answer::Sat, Answer::Unknown("canceled".to_owned()), Answer::Unsat]
+    );
     assert_eq!(Answer::of(&run), Answer::Unknown("query 2 of 3: canceled".to_owned()));
 }
 

@@ -1,4 +1,5 @@
-//! Whether a solver may be served: what kind of program it is, and whether a child prints what a new process prints.
+//! Whether a solver may be served: what kind of program it is, and whether a child prints what a
+//! new process prints.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -19,9 +20,12 @@ const LIMIT: f64 = 20.0;
 /// Bytes at the beginning of a program within which a dynamically linked one names its loader.
 const HEAD_BYTES: u64 = 1 << 14;
 
-/// The fastest executor under which `solver` behaves as it does in a new process. Where that is a new process, the user is told
-/// why, once for each solver.
-pub(in crate::solvers::solver) fn fastest(solver: &Solver, interrupt: &Interrupt) -> Arc<dyn Executor> {
+/// The fastest executor under which `solver` behaves as it does in a new process. Where that is a
+/// new process, the user is told why, once for each solver.
+pub(in crate::solvers::solver) fn fastest(
+    solver: &Solver,
+    interrupt: &Interrupt,
+) -> Arc<dyn Executor> {
     static TOLD: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
     if Choice::current() == Choice::Process {
         return Arc::new(NewProcess);
@@ -30,8 +34,13 @@ pub(in crate::solvers::solver) fn fastest(solver: &Solver, interrupt: &Interrupt
         Ok(forking) => Arc::new(forking),
         Err(why) => {
             let name = &solver.spec.name;
-            if !interrupt.is_set() && TOLD.lock().unwrap_or_else(PoisonError::into_inner).insert(name.clone()) {
-                tracing::info!(target: NOTE, "{name} gets no fork server, so each run is a new process: {why}");
+            if !interrupt.is_set()
+                && TOLD.lock().unwrap_or_else(PoisonError::into_inner).insert(name.clone())
+            {
+                tracing::info!(
+                    target: NOTE,
+                    "{name} gets no fork server, so each run is a new process: {why}"
+                );
             }
             Arc::new(NewProcess)
         }
@@ -43,7 +52,8 @@ fn can_be_preloaded(solver: &Solver) -> Result<(), String> {
         return Err("it is instrumented for coverage".to_owned());
     }
     let mut head = Vec::new();
-    let read = File::open(&solver.executable).and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head));
+    let read = File::open(&solver.executable)
+        .and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head));
     read.map_err(|error| format!("it cannot be read: {error}"))?;
     let is_our_launcher = matches!(solver.profile.source, Source::Pypi { launcher: Some(_), .. });
     if is_our_launcher {
@@ -60,21 +70,36 @@ fn can_be_preloaded(solver: &Solver) -> Result<(), String> {
 /// Whether the program headers of a 64-bit, little-endian ELF file hold `PT_INTERP`.
 fn names_a_loader(head: &[u8]) -> bool {
     let number = |at: usize, bytes: usize| {
-        Some(head.get(at..at.checked_add(bytes)?)?.iter().rev().fold(0, |sum, &byte| sum << 8 | usize::from(byte)))
+        Some(
+            head.get(at..at.checked_add(bytes)?)?
+                .iter()
+                .rev()
+                .fold(0, |sum, &byte| sum << 8 | usize::from(byte)),
+        )
     };
-    let (Some(first), Some(size), Some(count)) = (number(32, 8), number(54, 2), number(56, 2)) else { return false };
-    (0..count).any(|index| number(first.saturating_add(index * size), 4) == Some(libc::PT_INTERP as usize))
+    let (Some(first), Some(size), Some(count)) = (number(32, 8), number(54, 2), number(56, 2))
+    else {
+        return false;
+    };
+    (0..count).any(|index| {
+        number(first.saturating_add(index * size), 4) == Some(libc::PT_INTERP as usize)
+    })
 }
 
-/// Servers with the family's warm-up if that changes nothing, else servers that fork before they read anything.
+/// Servers with the family's warm-up if that changes nothing, else servers that fork before they
+/// read anything.
 fn checked(solver: &Solver, interrupt: &Interrupt) -> Result<Forking, String> {
     let limits = Limits::cpu(LIMIT);
-    let shown = |run: Run| (Answer::with_crashes(&run, &solver.profile.crashes), run.stdout, run.stderr);
+    let shown =
+        |run: Run| (Answer::with_crashes(&run, &solver.profile.crashes), run.stdout, run.stderr);
     let mut expected = Vec::new();
     for (text, model) in questions(solver) {
         let text = solver.as_asked(&text);
-        let run =
-            NewProcess.execute(solver.task(&text, RunOptions { model, ..RunOptions::default() }), &limits, interrupt);
+        let run = NewProcess.execute(
+            solver.task(&text, RunOptions { model, ..RunOptions::default() }),
+            &limits,
+            interrupt,
+        );
         expected.push((text, model, shown(run.map_err(|error| error.to_string())?)));
     }
     let check = |warm_up| {
@@ -103,7 +128,10 @@ fn questions(solver: &Solver) -> Vec<(String, bool)> {
         (format!("{}(assert undeclared)\n", scripts.unsatisfiable()), false),
     ];
     if model.can_be_asked() {
-        questions.push((format!("{}\n{}{}\n", model.option, scripts.satisfiable(), model.command), true));
+        questions.push((
+            format!("{}\n{}{}\n", model.option, scripts.satisfiable(), model.command),
+            true,
+        ));
     }
     questions
 }
@@ -116,6 +144,10 @@ mod tests {
     fn only_a_dynamically_linked_program_names_a_loader() {
         let shell = std::fs::read("/bin/sh").expect("a shell");
         assert!(names_a_loader(&shell));
-        assert!(!names_a_loader(&shell[..60]) && !names_a_loader(&[0xff; 200]) && !names_a_loader(b"\x7fELF"));
+        assert!(
+            !names_a_loader(&shell[..60])
+                && !names_a_loader(&[0xff; 200])
+                && !names_a_loader(b"\x7fELF")
+        );
     }
 }

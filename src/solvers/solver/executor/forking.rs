@@ -1,4 +1,5 @@
-//! The executor that forks: one server for each command line and header of scripts that is used often.
+//! The executor that forks: one server for each command line and header of scripts that is used
+//! often.
 
 use std::ffi::OsString;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -6,20 +7,24 @@ use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use super::preamble::{WarmUp, header};
 use super::{Executor, NewProcess, Task, Watching};
-use crate::solvers::solver::process::{Command, Fork, Interrupt, Limits, NotServed, ProcessError, Run, Server};
+use crate::solvers::solver::process::{
+    Command, Fork, Interrupt, Limits, NotServed, ProcessError, Run, Server,
+};
 
 /// A server costs about two runs to start, so it is started for the third run of its kind.
 const RUNS_BEFORE_SERVER: u32 = 2;
-/// Kinds of run with a server for each lane, and as many without. The least recently used one goes first, but never a server for
-/// a kind without: scripts with random options would leave no server alive. Kinds with breakpoints have as many again.
+/// Kinds of run with a server for each lane, and as many without. The least recently used one goes
+/// first, but never a server for a kind without: scripts with random options would leave no server
+/// alive. Kinds with breakpoints have as many again.
 const MOST_KINDS: usize = 8;
-/// Servers of all solvers together, for each lane, beyond which none without breakpoints is started.
-/// Each holds a copy of its solver's code, up to some 70 MB.
+/// Servers of all solvers together, for each lane, beyond which none without breakpoints is
+/// started. Each holds a copy of its solver's code, up to some 70 MB.
 const MOST_SERVERS: usize = 16;
 /// Threads that share a server. A fork takes it for about a tenth of a short run.
 const THREADS_PER_LANE: usize = 8;
 
-/// Runs scripts in children of servers. A run that no server can make is a new process, so nothing is lost.
+/// Runs scripts in children of servers. A run that no server can make is a new process, so nothing
+/// is lost.
 #[derive(Debug)]
 pub(super) struct Forking {
     warm_up: Option<WarmUp>,
@@ -32,7 +37,8 @@ pub(super) struct Forking {
 struct Kind {
     arguments: Vec<OsString>,
     environment: Vec<(OsString, OsString)>,
-    /// The beginning of the scripts, which the server has read; `None` if it forks before it reads anything.
+    /// The beginning of the scripts, which the server has read; `None` if it forks before it reads
+    /// anything.
     header: Option<String>,
     has_breakpoints: bool,
     lane: usize,
@@ -52,8 +58,14 @@ impl Forking {
         Forking { warm_up, kinds: Mutex::default() }
     }
 
-    /// Runs a task in a child, and starts its server at once if there is none: for the check at the start.
-    pub(super) fn fork_now(&self, task: &Task<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, NotServed> {
+    /// Runs a task in a child, and starts its server at once if there is none: for the check at the
+    /// start.
+    pub(super) fn fork_now(
+        &self,
+        task: &Task<'_>,
+        limits: &Limits,
+        interrupt: &Interrupt,
+    ) -> Result<Run, NotServed> {
         self.fork(task, self.header_of(task), 0, limits, interrupt)?.ok_or(NotServed::Ended)
     }
 
@@ -61,7 +73,8 @@ impl Forking {
         self.warm_up.and_then(|_| header(task.script))
     }
 
-    /// A header without a server is read by a child of the server that has read nothing. That still saves the solver's loading.
+    /// A header without a server is read by a child of the server that has read nothing. That still
+    /// saves the solver's loading.
     fn fork_if_served(
         &self,
         task: &Task<'_>,
@@ -78,7 +91,8 @@ impl Forking {
         }
     }
 
-    /// Runs a task in a child; `None` if its kind has had fewer than `patience` runs, or can have no server.
+    /// Runs a task in a child; `None` if its kind has had fewer than `patience` runs, or can have
+    /// no server.
     fn fork(
         &self,
         task: &Task<'_>,
@@ -119,8 +133,10 @@ impl Forking {
 
     fn state_of(&self, kind: &Kind) -> Arc<Mutex<State>> {
         let mut kinds = self.kinds.lock().unwrap_or_else(PoisonError::into_inner);
-        let known = kinds.iter().rposition(|(other, _)| other == kind).map(|place| kinds.remove(place));
-        let entry = known.unwrap_or_else(|| (kind.clone(), Arc::new(Mutex::new(State::Waiting(0)))));
+        let known =
+            kinds.iter().rposition(|(other, _)| other == kind).map(|place| kinds.remove(place));
+        let entry =
+            known.unwrap_or_else(|| (kind.clone(), Arc::new(Mutex::new(State::Waiting(0)))));
         make_room(&mut kinds, kind, false);
         let state = Arc::clone(&entry.1);
         kinds.push(entry);
@@ -149,14 +165,20 @@ impl Forking {
             return Ok(None);
         }
         let warm_up = kind.header.as_deref().zip(self.warm_up);
-        let preamble = warm_up.map(|(header, warm_up)| warm_up.preamble(header)).unwrap_or_default();
+        let preamble =
+            warm_up.map(|(header, warm_up)| warm_up.preamble(header)).unwrap_or_default();
         let command = Command {
             arguments: kind.arguments.clone(),
             environment: kind.environment.clone(),
             clear_environment: task.command.clear_environment,
             ..Command::new(&task.command.program)
         };
-        let started = Server::start(command, task.watching.covering.map(|it| it.breakpoints), &preamble, interrupt);
+        let started = Server::start(
+            command,
+            task.watching.covering.map(|it| it.breakpoints),
+            &preamble,
+            interrupt,
+        );
         // What a header prints, such as an error, belongs to the output of each script.
         let expected = warm_up.map_or("", |(_, warm_up)| warm_up.prints).as_bytes();
         *state = match &started {
@@ -172,7 +194,12 @@ impl Forking {
 }
 
 impl Executor for Forking {
-    fn execute(&self, task: Task<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError> {
+    fn execute(
+        &self,
+        task: Task<'_>,
+        limits: &Limits,
+        interrupt: &Interrupt,
+    ) -> Result<Run, ProcessError> {
         let Command { inherited, graceful, observer, .. } = &task.command;
         if inherited.is_empty() && graceful.is_none() && observer.is_none() {
             match self.fork_if_served(&task, limits, interrupt) {
@@ -189,7 +216,8 @@ impl Executor for Forking {
     }
 }
 
-/// Drops the oldest of the kinds with a server, or of those without, if there is no room for another.
+/// Drops the oldest of the kinds with a server, or of those without, if there is no room for
+/// another.
 fn make_room(kinds: &mut Vec<(Kind, Arc<Mutex<State>>)>, like: &Kind, has_server: bool) {
     // One that is locked is in use.
     let is_such = |(kind, state): &(Kind, Arc<Mutex<State>>)| {
@@ -202,7 +230,8 @@ fn make_room(kinds: &mut Vec<(Kind, Arc<Mutex<State>>)>, like: &Kind, has_server
     }
 }
 
-static LANES: LazyLock<usize> = LazyLock::new(|| crate::support::threads::cores().get().div_ceil(THREADS_PER_LANE));
+static LANES: LazyLock<usize> =
+    LazyLock::new(|| crate::support::threads::cores().get().div_ceil(THREADS_PER_LANE));
 
 /// Which of the servers of one kind this thread uses.
 fn lane() -> usize {

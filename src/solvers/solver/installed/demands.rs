@@ -1,4 +1,5 @@
-//! What a script demands of a solver: arguments that only some scripts need, and commands that only some solvers know.
+//! What a script demands of a solver: arguments that only some scripts need, and commands that only
+//! some solvers know.
 
 use std::collections::HashMap;
 use std::path::Path;
@@ -15,19 +16,26 @@ pub(crate) const SAFE_MODE: &str = "--safe-mode=safe";
 /// CPU seconds for a script of one command.
 const TRIAL_SECONDS: f64 = 5.0;
 /// Options and arguments by which solvers limit their own time, in milliseconds.
-const TIME_LIMITS: [&str; 6] = ["t", "timeout", "tlimit", "tlimit-per", "time-limit", "time-limit-per"];
+const TIME_LIMITS: [&str; 6] =
+    ["t", "timeout", "tlimit", "tlimit-per", "time-limit", "time-limit-per"];
 
 /// Whether a solver takes a command, by the command's text.
 pub(super) type KnownCommands = Mutex<HashMap<String, bool>>;
 
 impl Solver {
     /// The command that solves the script `text`, which is in the file `instance`.
-    pub(crate) fn command_for(&self, text: &str, instance: &Path, mut options: RunOptions) -> Command {
+    pub(crate) fn command_for(
+        &self,
+        text: &str,
+        instance: &Path,
+        mut options: RunOptions,
+    ) -> Command {
         let is_incremental = |part: &str| {
             let count = |command| part.lines().filter(|line| line.starts_with(command)).count();
             count("(push ") > 0 || count("(check-sat") > 1
         };
-        options.incremental |= !self.profile.incremental.is_empty() && text.split("\n(reset)").any(is_incremental);
+        options.incremental |=
+            !self.profile.incremental.is_empty() && text.split("\n(reset)").any(is_incremental);
         let mut command = self.command_with(instance, options);
         // This expert option changes how cvc5 solves every script.
         if self.has_safe_mode() && ["(as const ", "(eqrange "].iter().any(|it| text.contains(it)) {
@@ -37,7 +45,8 @@ impl Solver {
     }
 
     fn has_safe_mode(&self) -> bool {
-        self.profile.family() == "cvc5" && "1.3".parse().is_ok_and(|first: Version| self.version >= first)
+        self.profile.family() == "cvc5"
+            && "1.3".parse().is_ok_and(|first: Version| self.version >= first)
     }
 
     /// The same solver under the same name in its safe mode, if it has one.
@@ -47,7 +56,8 @@ impl Solver {
         Some(safe)
     }
 
-    /// Whether another random seed makes another search. CVC4 and cvc5 take a seed, but hardly draw a number.
+    /// Whether another random seed makes another search. CVC4 and cvc5 take a seed, but hardly draw
+    /// a number.
     pub(crate) fn reacts_to_seed(&self) -> bool {
         !self.profile.seed.is_empty() && !self.profile.family().starts_with("cvc")
     }
@@ -58,8 +68,14 @@ impl Solver {
         *known.entry(command.to_owned()).or_insert_with(|| {
             let mut plain = Solver { executor: Arc::new(NewProcess), ..self.clone() };
             plain.profile.arguments.retain(|argument| argument != SAFE_MODE);
-            let ran = plain.solve(&format!("{command}\n"), &Limits::cpu(TRIAL_SECONDS), &Interrupt::new());
-            !ran.is_ok_and(|(answer, run)| answer.is_refusal() || run.stdout.starts_with(b"unsupported"))
+            let ran = plain.solve(
+                &format!("{command}\n"),
+                &Limits::cpu(TRIAL_SECONDS),
+                &Interrupt::new(),
+            );
+            !ran.is_ok_and(|(answer, run)| {
+                answer.is_refusal() || run.stdout.starts_with(b"unsupported")
+            })
         })
     }
 
@@ -68,7 +84,8 @@ impl Solver {
         self.known_commands.lock().unwrap_or_else(PoisonError::into_inner).insert(command, true);
     }
 
-    /// An `unknown` or an alarm signal is a timeout if the solver has used up a time limit of its own.
+    /// An `unknown` or an alarm signal is a timeout if the solver has used up a time limit of its
+    /// own.
     pub(crate) fn within_own_limit(&self, answer: Answer, text: &str, run: &Run) -> Answer {
         // Of several, nobody can tell which one took the time.
         if !(matches!(answer, Answer::Unknown(_))
@@ -77,11 +94,17 @@ impl Solver {
         {
             return answer;
         }
-        let arguments = self.profile.arguments.iter().chain(self.spec.arguments()).map(String::as_str);
+        let arguments =
+            self.profile.arguments.iter().chain(self.spec.arguments()).map(String::as_str);
         let settings = arguments.chain(text.lines().filter(|line| line.starts_with("(set-option")));
         let words: Vec<&str> = settings.flat_map(|it| it.split([' ', '=', ':', ')'])).collect();
-        let limits = words.windows(2).filter(|pair| TIME_LIMITS.contains(&pair[0].trim_start_matches('-')));
+        let limits =
+            words.windows(2).filter(|pair| TIME_LIMITS.contains(&pair[0].trim_start_matches('-')));
         let mut milliseconds = limits.filter_map(|pair| pair[1].parse::<f64>().ok());
-        if milliseconds.any(|limit| limit > 0.0 && 1e3 * run.wall_seconds >= limit) { Answer::Timeout } else { answer }
+        if milliseconds.any(|limit| limit > 0.0 && 1e3 * run.wall_seconds >= limit) {
+            Answer::Timeout
+        } else {
+            answer
+        }
     }
 }

@@ -4,20 +4,24 @@ use std::fs::{self, File};
 use std::io::{self, BufRead, BufReader};
 use std::path::Path;
 
-/// Whether two paths are one program: the same file, or files of the same content. Of scripts the content says little: what
-/// they run may depend on where they are.
+/// Whether two paths are one program: the same file, or files of the same content. Of scripts the
+/// content says little: what they run may depend on where they are.
 pub fn is_same_file(one: &Path, other: &Path) -> bool {
     if let (Ok(one), Ok(other)) = (fs::canonicalize(one), fs::canonicalize(other))
         && one == other
     {
         return true;
     }
-    let length = |path: &Path| fs::metadata(path).ok().filter(fs::Metadata::is_file).map(|it| it.len());
-    length(one).is_some() && length(one) == length(other) && has_same_content(one, other).unwrap_or(false)
+    let length =
+        |path: &Path| fs::metadata(path).ok().filter(fs::Metadata::is_file).map(|it| it.len());
+    length(one).is_some()
+        && length(one) == length(other)
+        && has_same_content(one, other).unwrap_or(false)
 }
 
 fn has_same_content(one: &Path, other: &Path) -> io::Result<bool> {
-    let (mut one, mut other) = (BufReader::new(File::open(one)?), BufReader::new(File::open(other)?));
+    let (mut one, mut other) =
+        (BufReader::new(File::open(one)?), BufReader::new(File::open(other)?));
     if one.fill_buf()?.starts_with(b"#!") {
         return Ok(false);
     }
@@ -47,7 +51,8 @@ mod tests {
             fs::write(&path, text).expect("a file");
             path
         };
-        let (program, copy, other) = (file("a", "\x7fELF 1"), file("b", "\x7fELF 1"), file("c", "\x7fELF 2"));
+        let (program, copy, other) =
+            (file("a", "\x7fELF 1"), file("b", "\x7fELF 1"), file("c", "\x7fELF 2"));
         assert!(is_same_file(&program, &copy) && !is_same_file(&program, &other));
         let (script, copy) = (file("d", "#!/bin/sh\nexec ./z3"), file("e", "#!/bin/sh\nexec ./z3"));
         assert!(is_same_file(&script, &script) && !is_same_file(&script, &copy));

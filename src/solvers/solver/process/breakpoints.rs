@@ -10,8 +10,8 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use nix::sys::memfd::{MFdFlags, memfd_create};
 
-/// A block is rare, and has a breakpoint, until so many scripts have reached it. A simpler script can take it over
-/// until then, and afterwards it costs no more time.
+/// A block is rare, and has a breakpoint, until so many scripts have reached it. A simpler script
+/// can take it over until then, and afterwards it costs no more time.
 pub(crate) const RARE: u8 = 4;
 /// The file in a child's folder with the addresses that it has hit.
 const HITS: &str = "blocks.hit";
@@ -21,7 +21,8 @@ const HEAD_BYTES: u64 = 24;
 /// A breakpoint on each rare block of one file of code.
 #[derive(Debug)]
 pub(crate) struct Breakpoints {
-    /// What the servers map: the head, the addresses, and the positions of those that are to be removed.
+    /// What the servers map: the head, the addresses, and the positions of those that are to be
+    /// removed.
     shared: File,
     addresses: Vec<u32>,
     tally: Mutex<Tally>,
@@ -34,7 +35,8 @@ struct Tally {
     removed: u64,
 }
 
-/// Asks for a run with breakpoints, and receives the addresses that it hits. A new process hits none.
+/// Asks for a run with breakpoints, and receives the addresses that it hits. A new process hits
+/// none.
 #[derive(Clone, Copy)]
 pub(crate) struct Covering<'a> {
     pub(crate) breakpoints: &'a Breakpoints,
@@ -53,7 +55,8 @@ impl Breakpoints {
         Ok(Breakpoints { shared, addresses, tally })
     }
 
-    /// Counts a script that has reached these blocks. Later runs have no breakpoints on those that are no longer rare.
+    /// Counts a script that has reached these blocks. Later runs have no breakpoints on those that
+    /// are no longer rare.
     pub(crate) fn count(&self, blocks: &[u32]) {
         let mut tally = self.tally();
         let mut common = Vec::new();
@@ -86,7 +89,8 @@ impl Covering<'_> {
     pub(super) fn collect(self, folder: &Path) {
         // Most children hit nothing, and write no file.
         let bytes = std::fs::read(folder.join(HITS)).unwrap_or_default();
-        let mut hit: Vec<u32> = bytes.as_chunks().0.iter().map(|word| u32::from_ne_bytes(*word)).collect();
+        let mut hit: Vec<u32> =
+            bytes.as_chunks().0.iter().map(|word| u32::from_ne_bytes(*word)).collect();
         hit.sort_unstable();
         hit.dedup();
         self.hit.set(hit);

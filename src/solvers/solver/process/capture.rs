@@ -45,8 +45,8 @@ impl Capture {
         self.kept
     }
 
-    /// Reads one chunk, so that a process that prints without end cannot keep its watcher from looking at the clock.
-    /// True if more may be waiting.
+    /// Reads one chunk, so that a process that prints without end cannot keep its watcher from
+    /// looking at the clock. True if more may be waiting.
     pub(super) fn read_some(&mut self) -> bool {
         let Some(pipe) = &mut self.pipe else { return false };
         let mut chunk = [0; CHUNK];
@@ -70,8 +70,8 @@ impl Capture {
         }
     }
 
-    /// Reads what is left in the pipe. Does not wait for its end: a process that escaped may hold it open. What a pipe
-    /// holds is bounded (1 MiB unless privileged), and so is this loop.
+    /// Reads what is left in the pipe. Does not wait for its end: a process that escaped may hold
+    /// it open. What a pipe holds is bounded (1 MiB unless privileged), and so is this loop.
     pub(super) fn drain(&mut self) {
         const MOST: usize = (1 << 20) / CHUNK + 1;
         for _ in 0..MOST {

@@ -1,7 +1,9 @@
-//! The control group of a run (cgroups v2), where the kernel lets us make one: the kernel counts and kills its processes.
+//! The control group of a run (cgroups v2), where the kernel lets us make one: the kernel counts
+//! and kills its processes.
 //!
-//! It lies below our own group, whose limits go on to hold for it. It has no controllers, because a group with processes
-//! cannot hand any down (the root can, and is not used then): memory and processes are limited as they are without it.
+//! It lies below our own group, whose limits go on to hold for it. It has no controllers, because a
+//! group with processes cannot hand any down (the root can, and is not used then): memory and
+//! processes are limited as they are without it.
 
 use std::fs::{self, File};
 use std::os::fd::{AsFd, BorrowedFd};
@@ -19,7 +21,8 @@ const NO_CGROUPS: &str = "MULSTRINGFUZZ_NO_CGROUPS";
 const PREFIX: &str = "mulstringfuzz-";
 /// Where systems mount version 2: alone, or beside version 1.
 const MOUNTS: [&str; 2] = ["/sys/fs/cgroup", "/sys/fs/cgroup/unified"];
-/// How long we wait for killed processes to leave a group. After that, removing it is left to a later process of ours.
+/// How long we wait for killed processes to leave a group. After that, removing it is left to a
+/// later process of ours.
 const PATIENCE: Duration = Duration::from_secs(1);
 
 /// A control group for one run. Dropping it kills its processes and removes it.
@@ -48,10 +51,12 @@ impl Cgroup {
         name_of(&pid.to_string()).is_some_and(|name| name.starts_with(&self.name))
     }
 
-    /// The CPU time of all processes that ever were in the group, also of those that nobody waited for.
+    /// The CPU time of all processes that ever were in the group, also of those that nobody waited
+    /// for.
     pub(super) fn cpu_time(&self) -> Duration {
         let text = fs::read_to_string(self.folder.join("cpu.stat")).unwrap_or_default();
-        let microseconds = text.lines().find_map(|line| line.strip_prefix("usage_usec ")?.parse().ok());
+        let microseconds =
+            text.lines().find_map(|line| line.strip_prefix("usage_usec ")?.parse().ok());
         Duration::from_micros(microseconds.unwrap_or(0))
     }
 
@@ -76,21 +81,24 @@ struct Parent {
 }
 
 impl Parent {
-    /// Our group, if we can start processes in groups below it and kill these (Linux 5.14). Ends what dead runs left there.
+    /// Our group, if we can start processes in groups below it and kill these (Linux 5.14). Ends
+    /// what dead runs left there.
     fn usable() -> Option<Parent> {
         if std::env::var_os(NO_CGROUPS).is_some() || !can_start_in_a_cgroup() {
             return None;
         }
         let name = name_of("self")?;
         let below = name.strip_prefix("/").ok()?;
-        let mount = MOUNTS.iter().map(Path::new).find(|mount| mount.join("cgroup.controllers").exists())?;
+        let mount =
+            MOUNTS.iter().map(Path::new).find(|mount| mount.join("cgroup.controllers").exists())?;
         let parent = Parent { folder: mount.join(below), name };
         let says = |file| fs::read_to_string(parent.folder.join(file)).unwrap_or_default();
-        // A container may see its host's groups under its own names, and solvers must not leave its limits.
+        // A container may see its host's groups under its own names, and solvers must not leave its
+        // limits.
         let is_ours = says("cgroup.procs").lines().any(|pid| pid.parse() == Ok(std::process::id()));
         // Groups of threads take no processes. The root has no type.
-        let is_plain =
-            matches!(says("cgroup.type").trim(), "" | "domain") && says("cgroup.subtree_control").trim().is_empty();
+        let is_plain = matches!(says("cgroup.type").trim(), "" | "domain")
+            && says("cgroup.subtree_control").trim().is_empty();
         if !is_ours || !is_plain {
             return None;
         }
@@ -102,7 +110,8 @@ impl Parent {
 
     fn child(&self) -> Option<Cgroup> {
         static NEXT: AtomicU64 = AtomicU64::new(0);
-        let own = format!("{PREFIX}{}-{}", std::process::id(), NEXT.fetch_add(1, Ordering::Relaxed));
+        let own =
+            format!("{PREFIX}{}-{}", std::process::id(), NEXT.fetch_add(1, Ordering::Relaxed));
         let folder = self.folder.join(&own);
         fs::create_dir(&folder).ok()?;
         let Some(handle) = locked(&folder) else {
@@ -114,9 +123,12 @@ impl Parent {
 
     /// Ends the groups of processes of ours that were killed before they could do so.
     fn end_abandoned(&self) {
-        let owner = |folder: &Path| folder.file_name()?.to_str()?.strip_prefix(PREFIX)?.split('-').next()?.parse().ok();
+        let owner = |folder: &Path| {
+            folder.file_name()?.to_str()?.strip_prefix(PREFIX)?.split('-').next()?.parse().ok()
+        };
         for folder in subgroups(&self.folder) {
-            // The lock as well as the number: in another container, the number means another process.
+            // The lock as well as the number: in another container, the number means another
+            // process.
             if owner(&folder).is_some_and(Status::has_ended)
                 && let Some(_held) = locked(&folder)
             {
@@ -138,20 +150,24 @@ fn locked(folder: &Path) -> Option<File> {
 
 fn subgroups(folder: &Path) -> impl Iterator<Item = PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    entries.filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir())).map(|entry| entry.path())
+    entries
+        .filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()))
+        .map(|entry| entry.path())
 }
 
 fn kill(folder: &Path) {
     fs::write(folder.join("cgroup.kill"), "1").ok();
 }
 
-/// Kills the processes of a group, and removes it with the groups below it: a task of an experiment has runs of its own.
+/// Kills the processes of a group, and removes it with the groups below it: a task of an experiment
+/// has runs of its own.
 fn end(folder: &Path) {
     kill(folder);
     let begun = Instant::now();
     loop {
         subgroups(folder).for_each(|below| end(&below));
-        let is_busy = fs::remove_dir(folder).is_err_and(|error| error.raw_os_error() == Some(libc::EBUSY));
+        let is_busy =
+            fs::remove_dir(folder).is_err_and(|error| error.raw_os_error() == Some(libc::EBUSY));
         if !is_busy || begun.elapsed() > PATIENCE {
             return;
         }

@@ -1,6 +1,8 @@
-//! The system call that makes a child which shares our memory until `exec`, in a control group if there is one.
+//! The system call that makes a child which shares our memory until `exec`, in a control group if
+//! there is one.
 //!
-//! The child is born in its group (`clone3`). Moving it there afterwards would take up to 30 ms, longer than most runs.
+//! The child is born in its group (`clone3`). Moving it there afterwards would take up to 30 ms,
+//! longer than most runs.
 
 use std::ffi::{c_int, c_void};
 use std::io;
@@ -10,7 +12,8 @@ use nix::errno::Errno;
 use nix::sys::signal::{SigSet, SigmaskHow, pthread_sigmask};
 use nix::unistd::Pid;
 
-/// Bytes of the child's stack until `exec`: it makes a few dozen system calls and holds small arrays only.
+/// Bytes of the child's stack until `exec`: it makes a few dozen system calls and holds small
+/// arrays only.
 const STACK_BYTES: usize = 64 << 10;
 const FLAGS: c_int = libc::CLONE_VM | libc::CLONE_VFORK | libc::CLONE_PIDFD;
 
@@ -22,17 +25,21 @@ type Entry = extern "C" fn(*mut c_void) -> c_int;
 pub(super) fn can_start_in_a_cgroup() -> bool {
     // SAFETY: arguments of size 0 are refused before anything is read or made.
     cfg!(target_arch = "x86_64")
-        && Errno::result(unsafe { libc::syscall(libc::SYS_clone3, 0_usize, 0_usize) }) == Err(Errno::EINVAL)
+        && Errno::result(unsafe { libc::syscall(libc::SYS_clone3, 0_usize, 0_usize) })
+            == Err(Errno::EINVAL)
 }
 
-/// Makes a child that runs `entry(argument)`; returns its number and a descriptor that is readable once it has ended. By then
-/// the child has either begun a new program or exited. Where the kernel refuses the control group, it starts outside of it.
+/// Makes a child that runs `entry(argument)`; returns its number and a descriptor that is readable
+/// once it has ended. By then the child has either begun a new program or exited. Where the kernel
+/// refuses the control group, it starts outside of it.
 ///
 /// # Safety
-/// `entry` must make only async-signal-safe calls, and end in `exec` or `_exit`. `argument` must be valid for it.
+/// `entry` must make only async-signal-safe calls, and end in `exec` or `_exit`. `argument` must be
+/// valid for it.
 #[expect(
     unsafe_code,
-    reason = "clone has no safe interface; nothing else starts a process without copying our memory map"
+    reason = "clone has no safe interface; nothing else starts a process without copying our \
+              memory map"
 )]
 pub(super) unsafe fn clone(
     entry: Entry,
@@ -45,24 +52,33 @@ pub(super) unsafe fn clone(
     // No signal handler of ours may run in the child while it shares our memory.
     let mut before = SigSet::empty();
     pthread_sigmask(SigmaskHow::SIG_SETMASK, Some(&SigSet::all()), Some(&mut before))?;
-    // SAFETY: the stack is writable, outlives the call and grows down from its end. CLONE_VFORK suspends this thread until the
-    // child has called exec or exited, so the child is the only one to use the stack and `argument` meanwhile.
+    // SAFETY: the stack is writable, outlives the call and grows down from its end. CLONE_VFORK
+    // suspends this thread until the child has called exec or exited, so the child is the only one
+    // to use the stack and `argument` meanwhile.
     let made = unsafe {
-        cgroup.and_then(|cgroup| clone_into(cgroup, entry, argument, &mut stack, &mut pidfd)).map_or_else(
-            || {
-                let top = stack.as_mut_ptr_range().end.cast();
-                Errno::result(libc::clone(entry, top, FLAGS | libc::SIGCHLD, argument, &raw mut pidfd))
-            },
-            Ok,
-        )
+        cgroup
+            .and_then(|cgroup| clone_into(cgroup, entry, argument, &mut stack, &mut pidfd))
+            .map_or_else(
+                || {
+                    let top = stack.as_mut_ptr_range().end.cast();
+                    Errno::result(libc::clone(
+                        entry,
+                        top,
+                        FLAGS | libc::SIGCHLD,
+                        argument,
+                        &raw mut pidfd,
+                    ))
+                },
+                Ok,
+            )
     };
     pthread_sigmask(SigmaskHow::SIG_SETMASK, Some(&before), None)?;
     // SAFETY: if clone succeeded, the kernel has stored a new descriptor, which nobody else owns.
     Ok((Pid::from_raw(made?), unsafe { OwnedFd::from_raw_fd(pidfd) }))
 }
 
-/// `clone3` into a control group; `None` if it fails. The C library offers no function for it, and `syscall` cannot serve: the
-/// child would return from that function on an empty stack.
+/// `clone3` into a control group; `None` if it fails. The C library offers no function for it, and
+/// `syscall` cannot serve: the child would return from that function on an empty stack.
 #[cfg(target_arch = "x86_64")]
 #[expect(unsafe_code, reason = "clone3 has no safe interface")]
 unsafe fn clone_into(
@@ -88,8 +104,9 @@ unsafe fn clone_into(
         cgroup: cgroup.as_raw_fd() as u64,
     };
     let result: i64;
-    // SAFETY: for us this is one system call, which changes only rax, rcx and r11. The child gets 0 in rax and our other
-    // registers, and calls `entry` on its own stack, which is aligned to 16 bytes; `entry` never returns.
+    // SAFETY: for us this is one system call, which changes only rax, rcx and r11. The child gets 0
+    // in rax and our other registers, and calls `entry` on its own stack, which is aligned to 16
+    // bytes; `entry` never returns.
     unsafe {
         std::arch::asm!(
             "syscall",
@@ -113,6 +130,12 @@ unsafe fn clone_into(
 
 #[cfg(not(target_arch = "x86_64"))]
 #[expect(unsafe_code, reason = "has the signature of the real one")]
-unsafe fn clone_into(_: BorrowedFd<'_>, _: Entry, _: *mut c_void, _: &mut [u128], _: &mut c_int) -> Option<c_int> {
+unsafe fn clone_into(
+    _: BorrowedFd<'_>,
+    _: Entry,
+    _: *mut c_void,
+    _: &mut [u128],
+    _: &mut c_int,
+) -> Option<c_int> {
     None
 }

@@ -12,25 +12,27 @@ use nix::sys::signal::Signal;
 pub struct Limits {
     /// CPU seconds, user and system, of the process and its descendants together.
     pub cpu_seconds: f64,
-    /// Elapsed seconds, less those that the process waited for a core: the guard against processes that sleep.
+    /// Elapsed seconds, less those that the process waited for a core: the guard against processes
+    /// that sleep.
     pub wall_seconds: f64,
     /// Bytes of address space of each process, and of resident memory of all together.
     pub memory_bytes: u64,
-    /// Bytes of standard output, and of standard error, that are kept; the rest is counted and dropped.
+    /// Bytes of standard output, and of standard error, that are kept; the rest is counted and
+    /// dropped.
     pub output_bytes: usize,
     /// Bytes printed, on both streams together, at which the run is stopped.
     pub printed_bytes: u64,
-    /// Bytes of the largest file that the process may write, and of all that it may leave in its folder, in which it may
-    /// then make 100,000 files.
+    /// Bytes of the largest file that the process may write, and of all that it may leave in its
+    /// folder, in which it may then make 100,000 files.
     pub file_bytes: u64,
     /// Threads of all processes together, each of which has one at least.
     pub threads: u64,
 }
 
 impl Limits {
-    /// The limits of a solver run: `seconds` of CPU time, three times that of elapsed time (10 s at least, because a
-    /// loaded machine gives a short run little of its CPU), 8 GB of memory, 1 MiB of output kept of 64 MiB at most, 1 GiB of
-    /// files, 1000 threads.
+    /// The limits of a solver run: `seconds` of CPU time, three times that of elapsed time (10 s at
+    /// least, because a loaded machine gives a short run little of its CPU), 8 GB of memory, 1 MiB
+    /// of output kept of 64 MiB at most, 1 GiB of files, 1000 threads.
     pub fn cpu(seconds: f64) -> Self {
         Limits {
             cpu_seconds: seconds,
@@ -60,8 +62,9 @@ impl Limits {
 /// Receives each piece of standard output as it arrives.
 pub type Observer = Box<dyn FnMut(&[u8]) + Send>;
 
-/// What to run. Standard input is empty, standard output and error are captured, no other descriptor is inherited but
-/// [`inherited`](Command::inherited), and the child starts with default signal handling.
+/// What to run. Standard input is empty, standard output and error are captured, no other
+/// descriptor is inherited but [`inherited`](Command::inherited), and the child starts with default
+/// signal handling.
 pub struct Command {
     /// The executable's path; no search along `PATH` (see [`find_program`](super::find_program)).
     pub program: PathBuf,
@@ -73,11 +76,11 @@ pub struct Command {
     pub clear_environment: bool,
     /// The folder in which it runs; ours if `None`.
     pub folder: Option<PathBuf>,
-    /// Descriptors to pass on, each with its number in the child (3 or more). Ours are closed once the child runs, so
-    /// that a pipe ends when the child does.
+    /// Descriptors to pass on, each with its number in the child (3 or more). Ours are closed once
+    /// the child runs, so that a pipe ends when the child does.
     pub inherited: Vec<(RawFd, OwnedFd)>,
-    /// On a limit, send this signal first and leave the process so long to end by itself; `SIGKILL` follows. Without
-    /// it, and for an interrupt always, `SIGKILL` at once.
+    /// On a limit, send this signal first and leave the process so long to end by itself; `SIGKILL`
+    /// follows. Without it, and for an interrupt always, `SIGKILL` at once.
     pub graceful: Option<(Signal, Duration)>,
     /// Receives standard output as it arrives, besides what is kept.
     pub observer: Option<Observer>,

@@ -1,11 +1,13 @@
-//! What a run writes into its folder, looked at now and then: a limit of the kernel's is about each file alone.
+//! What a run writes into its folder, looked at now and then: a limit of the kernel's is about each
+//! file alone.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-/// Most files and folders that a run may make in its folder: an instrumented solver writes some thousands of data files.
+/// Most files and folders that a run may make in its folder: an instrumented solver writes some
+/// thousands of data files.
 const MOST_FILES: usize = 100_000;
 /// When a folder is looked at first: most runs have ended by then.
 const FIRST_LOOK: Duration = Duration::from_millis(100);
@@ -36,7 +38,8 @@ impl Folder {
     }
 }
 
-/// Whether more bytes on disk, or more files and folders, are below `folder`. What vanishes meanwhile does not count.
+/// Whether more bytes on disk, or more files and folders, are below `folder`. What vanishes
+/// meanwhile does not count.
 fn exceeds(folder: &Path, most_bytes: u64, most_files: usize) -> bool {
     let (mut bytes, mut files) = (0, 0);
     let mut pending = vec![folder.to_owned()];
@@ -70,7 +73,9 @@ mod tests {
         fs::create_dir_all(&inner).expect("folders");
         fs::write(inner.join("one"), vec![1; 100_000]).expect("a file");
         fs::write(folder.path().join("two"), vec![1; 100_000]).expect("a file");
-        fs::File::create(inner.join("hole")).and_then(|file| file.set_len(1 << 40)).expect("a file with a hole");
+        fs::File::create(inner.join("hole"))
+            .and_then(|file| file.set_len(1 << 40))
+            .expect("a file with a hole");
         std::os::unix::fs::symlink("/", folder.path().join("link")).expect("a link");
         assert!(exceeds(folder.path(), 199_999, 100));
         assert!(!exceeds(folder.path(), 300_000, 100));

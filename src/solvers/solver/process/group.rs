@@ -1,8 +1,8 @@
 //! The processes of one run: what they use, and their end.
 //!
-//! They are the child, which leads a process group, and its descendants. A descendant whose parent ends becomes our
-//! child (we are a *subreaper*), and is known by the run's [`Cgroup`] or its [`Brand`], so that it can be counted, killed
-//! and reaped even then.
+//! They are the child, which leads a process group, and its descendants. A descendant whose parent
+//! ends becomes our child (we are a *subreaper*), and is known by the run's [`Cgroup`] or its
+//! [`Brand`], so that it can be counted, killed and reaped even then.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -26,7 +26,8 @@ use super::{Exit, Limits, MEMORY_OUT_SHARE, Stopped};
 /// How long processes are hunted for that multiply as fast as they are killed.
 const HUNT: Duration = Duration::from_secs(5);
 
-/// How the processes of a run are found that have left their parents, their group and their session.
+/// How the processes of a run are found that have left their parents, their group and their
+/// session.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Following {
@@ -58,13 +59,15 @@ pub(super) struct Group {
     cgroup: Option<Cgroup>,
     /// What those used that were reaped while the leader ran.
     reaped: Reaped,
-    /// Descendants seen alive, in the group or not, with their start times: a number alone may be another's by now.
+    /// Descendants seen alive, in the group or not, with their start times: a number alone may be
+    /// another's by now.
     descendants: BTreeMap<i32, u64>,
     /// The largest address space seen, in bytes.
     peak_address_space: u64,
     /// The largest resident memory of all together that was seen, in bytes.
     peak_resident: u64,
-    /// Kills for lack of memory before the first look; `None` until then, or if the kernel does not say.
+    /// Kills for lack of memory before the first look; `None` until then, or if the kernel does not
+    /// say.
     oom_kills: Option<u64>,
     was_looked_at: bool,
     /// The longest that one process was seen to have waited for a core.
@@ -78,7 +81,8 @@ pub(super) struct Used {
     pub(super) cpu_seconds: f64,
     /// Resident memory of all, in bytes.
     pub(super) resident_bytes: u64,
-    /// Threads of all, one of each process at least: how many seconds of CPU time can pass in one second.
+    /// Threads of all, one of each process at least: how many seconds of CPU time can pass in one
+    /// second.
     pub(super) threads: u64,
 }
 
@@ -93,7 +97,8 @@ pub(super) struct Usage {
     kernel_killed: bool,
 }
 
-/// How a shell that starts a solver, and ends after it, tells that the solver was ended by `SIGKILL`.
+/// How a shell that starts a solver, and ends after it, tells that the solver was ended by
+/// `SIGKILL`.
 const KILLED_IN_SHELL: Exit = Exit::Code(128 + libc::SIGKILL);
 
 impl Usage {
@@ -105,11 +110,18 @@ impl Usage {
         let for_memory = peak >= MEMORY_OUT_SHARE * memory_bytes(limits) as f64;
         match self.exit {
             Exit::Code(0) => None,
-            Exit::Signal(libc::SIGXCPU | libc::SIGKILL) if self.cpu_seconds >= limits.cpu_seconds => Some(Stopped::Cpu),
+            Exit::Signal(libc::SIGXCPU | libc::SIGKILL)
+                if self.cpu_seconds >= limits.cpu_seconds =>
+            {
+                Some(Stopped::Cpu)
+            }
             Exit::Signal(libc::SIGXFSZ) => Some(Stopped::Output),
-            Exit::Signal(libc::SIGKILL) | KILLED_IN_SHELL if self.kernel_killed => Some(Stopped::Memory),
+            Exit::Signal(libc::SIGKILL) | KILLED_IN_SHELL if self.kernel_killed => {
+                Some(Stopped::Memory)
+            }
             _ if for_memory => Some(Stopped::Memory),
-            // Not ours: a person's, an early out-of-memory daemon's, a cluster's, that of a limit that we inherited.
+            // Not ours: a person's, an early out-of-memory daemon's, a cluster's, that of a limit
+            // that we inherited.
             Exit::Signal(libc::SIGXCPU | libc::SIGKILL) | KILLED_IN_SHELL => Some(Stopped::Killed),
             Exit::Code(_) | Exit::Signal(_) => None,
         }
@@ -117,11 +129,13 @@ impl Usage {
 }
 
 impl Group {
-    /// Makes us the parent of orphans, and ends what dead processes of ours have left. Call it before a leader starts.
+    /// Makes us the parent of orphans, and ends what dead processes of ours have left. Call it
+    /// before a leader starts.
     pub(super) fn prepare() {
         static FIRST: Once = Once::new();
         FIRST.call_once(|| {
-            // Without it (it needs no privilege) orphans escape to init: killed with the group, but not counted.
+            // Without it (it needs no privilege) orphans escape to init: killed with the group, but
+            // not counted.
             prctl::set_child_subreaper(true).ok();
             end_abandoned();
         });
@@ -154,7 +168,8 @@ impl Group {
     /// What the processes use now.
     pub(super) fn look(&mut self) -> Used {
         if !std::mem::replace(&mut self.was_looked_at, true) {
-            // Hardly anybody fills the memory before the first look; who does is called killed, and asked once more.
+            // Hardly anybody fills the memory before the first look; who does is called killed, and
+            // asked once more.
             self.oom_kills = oom_kills();
         }
         let mut used = Used::default();
@@ -170,18 +185,22 @@ impl Group {
                 self.descendants.remove(&pid);
                 continue;
             };
-            if pid != self.leader.as_raw() && *self.descendants.entry(pid).or_insert(status.started) != status.started {
+            if pid != self.leader.as_raw()
+                && *self.descendants.entry(pid).or_insert(status.started) != status.started
+            {
                 self.descendants.remove(&pid);
                 continue;
             }
             if status.is_dead && pid != self.leader.as_raw() {
-                // Its parent's to reap, or ours: a run that starts many of them would use up the numbers otherwise.
+                // Its parent's to reap, or ours: a run that starts many of them would use up the
+                // numbers otherwise.
                 if status.parent == std::process::id() {
                     self.reap(pid);
                 }
                 continue;
             }
-            used.cpu_seconds += cpu_clock(pid).unwrap_or_default().as_secs_f64() + status.children_seconds;
+            used.cpu_seconds +=
+                cpu_clock(pid).unwrap_or_default().as_secs_f64() + status.children_seconds;
             used.resident_bytes += status.resident_bytes;
             used.threads += status.threads;
             self.peak_address_space = self.peak_address_space.max(status.address_space);
@@ -192,18 +211,23 @@ impl Group {
         used
     }
 
-    /// The CPU seconds of the run, given the sum of its processes' clocks. That sum lacks children that nobody waited for, and
-    /// the control group's count lags by up to a clock tick.
+    /// The CPU seconds of the run, given the sum of its processes' clocks. That sum lacks children
+    /// that nobody waited for, and the control group's count lags by up to a clock tick.
     fn cpu_seconds(&self, summed: f64) -> f64 {
         self.cgroup.as_ref().map_or(summed, |cgroup| summed.max(cgroup.cpu_time().as_secs_f64()))
     }
 
-    /// Those whose parents are gone, so that they are our children, and what runs of dead processes have left to us.
+    /// Those whose parents are gone, so that they are our children, and what runs of dead processes
+    /// have left to us.
     fn orphans(&self) -> Vec<i32> {
-        let is_branded = |pid| Brand::of(pid).is_some_and(|brand| Some(brand) == self.brand || brand.is_abandoned());
+        let is_branded = |pid| {
+            Brand::of(pid).is_some_and(|brand| Some(brand) == self.brand || brand.is_abandoned())
+        };
         let is_held = |pid| self.cgroup.as_ref().is_some_and(|cgroup| cgroup.contains(pid));
         let adopted = adopted().unwrap_or_default().into_iter();
-        adopted.filter(|&pid| pid != self.leader.as_raw() && (is_branded(pid) || is_held(pid))).collect()
+        adopted
+            .filter(|&pid| pid != self.leader.as_raw() && (is_branded(pid) || is_held(pid)))
+            .collect()
     }
 
     /// Waits for the end of a child of ours, and counts what it used.
@@ -214,21 +238,30 @@ impl Group {
         }
     }
 
-    /// Kills and reaps what has left the group, until there is nothing: whose parent is killed is our child only then.
+    /// Kills and reaps what has left the group, until there is nothing: whose parent is killed is
+    /// our child only then.
     fn end_escaped(&mut self) {
         let begun = Instant::now();
         loop {
             // Those that were seen, in case they bear no brand, if they are our children by now.
             let is_ours = |pid: i32, started: u64| {
-                Status::of(pid).is_some_and(|now| now.started == started && now.parent == std::process::id())
+                Status::of(pid)
+                    .is_some_and(|now| now.started == started && now.parent == std::process::id())
             };
-            let seen = self.descendants.iter().filter(|&(&pid, &started)| is_ours(pid, started)).map(|(&pid, _)| pid);
+            let seen = self
+                .descendants
+                .iter()
+                .filter(|&(&pid, &started)| is_ours(pid, started))
+                .map(|(&pid, _)| pid);
             let escaped: BTreeSet<i32> = seen.chain(self.orphans()).collect();
             if escaped.is_empty() {
                 return;
             }
             if begun.elapsed() > HUNT {
-                tracing::warn!(processes = escaped.len(), "a run's processes multiply as fast as they are killed");
+                tracing::warn!(
+                    processes = escaped.len(),
+                    "a run's processes multiply as fast as they are killed"
+                );
                 return;
             }
             for &pid in &escaped {
@@ -240,15 +273,15 @@ impl Group {
         }
     }
 
-    /// The peak of resident memory, from what the kernel says of the reaped processes. A child that shares our memory
-    /// until it executes its program inherits our own peak, so the kernel's figure says nothing below that; what
-    /// [`look`](Self::look) saw stands in for it there.
+    /// The peak of resident memory, from what the kernel says of the reaped processes. A child that
+    /// shares our memory until it executes its program inherits our own peak, so the kernel's
+    /// figure says nothing below that; what [`look`](Self::look) saw stands in for it there.
     fn peak_memory(&self, reaped: u64) -> u64 {
         if exceeds_own_peak(reaped) { reaped } else { self.peak_resident }
     }
 
-    /// The most seconds that one process was ready to run while others had the cores; 0 if the kernel does not say. Behind a
-    /// wrapper, that process is not the leader.
+    /// The most seconds that one process was ready to run while others had the cores; 0 if the
+    /// kernel does not say. Behind a wrapper, that process is not the leader.
     pub(super) fn seconds_waiting_for_a_core(&mut self) -> f64 {
         let waited = |pid: i32| {
             let text = std::fs::read_to_string(format!("/proc/{pid}/schedstat")).ok()?;
@@ -289,8 +322,8 @@ impl Group {
 
 /// Whether so many bytes are more than this process has ever had in memory.
 fn exceeds_own_peak(bytes: u64) -> bool {
-    // A peak only grows, and asking for it costs more than the shortest runs: what is not above an earlier answer is not
-    // above a later one.
+    // A peak only grows, and asking for it costs more than the shortest runs: what is not above an
+    // earlier answer is not above a later one.
     static KNOWN: AtomicU64 = AtomicU64::new(0);
     bytes > KNOWN.load(Ordering::Relaxed) && {
         let peak = own_peak_memory();
@@ -301,7 +334,8 @@ fn exceeds_own_peak(bytes: u64) -> bool {
 
 /// The largest resident memory that this process has had, in bytes.
 fn own_peak_memory() -> u64 {
-    let kilobytes = of_ourselves("VmHWM:").and_then(|field| field.split_whitespace().next()?.parse().ok());
+    let kilobytes =
+        of_ourselves("VmHWM:").and_then(|field| field.split_whitespace().next()?.parse().ok());
     kilobytes.unwrap_or(0_u64) * 1024
 }
 
@@ -324,7 +358,10 @@ impl Reaped {
 }
 
 /// Waits for the child `pid` to end, or for any child of group `-pid`, and reaps it.
-#[expect(unsafe_code, reason = "wait4, the only call that gives one child's usage, has no safe interface")]
+#[expect(
+    unsafe_code,
+    reason = "wait4, the only call that gives one child's usage, has no safe interface"
+)]
 fn wait4(pid: i32) -> io::Result<(i32, Reaped)> {
     let mut status = 0;
     // SAFETY: an all-zero rusage is a valid one; wait4 writes only to the two structures given.
@@ -338,7 +375,8 @@ fn wait4(pid: i32) -> io::Result<(i32, Reaped)> {
         usage
     };
     let duration = |time: libc::timeval| {
-        Duration::from_secs(time.tv_sec.unsigned_abs()) + Duration::from_micros(time.tv_usec.unsigned_abs())
+        Duration::from_secs(time.tv_sec.unsigned_abs())
+            + Duration::from_micros(time.tv_usec.unsigned_abs())
     };
     let reaped = Reaped {
         cpu: duration(usage.ru_utime) + duration(usage.ru_stime),

@@ -7,9 +7,9 @@ use super::Limits;
 /// `RLIMIT_CPU` counts whole seconds and fires early: by so much must it be above a limit of ours.
 const CPU_MARGIN_SECONDS: f64 = 1.0;
 
-/// What is wrong with the limits that we inherited, if a run under `limits` could meet them first: in words for the
-/// user, with what to do. A limit of CPU time would end such a run with `SIGKILL` ([`Stopped::Killed`]), one of memory
-/// with a failure for lack of memory earlier than is recorded.
+/// What is wrong with the limits that we inherited, if a run under `limits` could meet them first:
+/// in words for the user, with what to do. A limit of CPU time would end such a run with `SIGKILL`
+/// ([`Stopped::Killed`]), one of memory with a failure for lack of memory earlier than is recorded.
 ///
 /// [`Stopped::Killed`]: super::Stopped::Killed
 pub fn inherited_limits_below(limits: &Limits) -> Option<String> {
@@ -29,17 +29,21 @@ fn hard(resource: Resource) -> u64 {
 /// The same, of these hard limits.
 fn too_low(cpu_seconds: u64, memory_bytes: u64, limits: &Limits) -> Option<String> {
     let mut wrong = Vec::new();
-    if limits.cpu_seconds.is_finite() && (cpu_seconds as f64) < limits.cpu_seconds.ceil() + CPU_MARGIN_SECONDS {
+    if limits.cpu_seconds.is_finite()
+        && (cpu_seconds as f64) < limits.cpu_seconds.ceil() + CPU_MARGIN_SECONDS
+    {
         wrong.push(format!(
-            "this session ends each process after {cpu_seconds} s of CPU time (ulimit -Ht), before the {} s that a \
-             solver may take: such a run has no result. Lift this limit, or choose shorter solver limits",
+            "this session ends each process after {cpu_seconds} s of CPU time (ulimit -Ht), \
+             before the {} s that a solver may take: such a run has no result. Lift this limit, \
+             or choose shorter solver limits",
             limits.cpu_seconds
         ));
     }
     if limits.memory_bytes != u64::MAX && memory_bytes < limits.memory_bytes {
         wrong.push(format!(
-            "this session leaves each process {:.1} GB of memory (ulimit -Hv), less than the {:.1} GB that a solver \
-             may use: it runs out of memory earlier than elsewhere. Lift this limit",
+            "this session leaves each process {:.1} GB of memory (ulimit -Hv), less than the \
+             {:.1} GB that a solver may use: it runs out of memory earlier than elsewhere. Lift \
+             this limit",
             gigabytes(memory_bytes),
             gigabytes(limits.memory_bytes)
         ));

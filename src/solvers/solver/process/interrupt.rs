@@ -14,7 +14,8 @@ use super::status::of_ourselves;
 /// How often the user's wish and the deadline are looked at.
 const LOOK_INTERVAL: Duration = Duration::from_millis(20);
 
-/// A cloneable flag: once it is set, by a signal or by [`set`](Interrupt::set), running processes are killed promptly.
+/// A cloneable flag: once it is set, by a signal or by [`set`](Interrupt::set), running processes
+/// are killed promptly.
 #[derive(Clone, Debug, Default)]
 pub struct Interrupt(Arc<AtomicBool>);
 
@@ -24,16 +25,20 @@ impl Interrupt {
         Self::default()
     }
 
-    /// A flag that `SIGINT` (Ctrl-C), `SIGTERM` and `SIGHUP` (the terminal is closed) set; the last one not where we were
-    /// started to ignore it, as by `nohup`. The second of one kind or of two ends our process at once, with exit code 130,
-    /// 143 or 129; the kernel then kills the running children. `SIGUSR1` sets it too, and never does more: a cluster's
-    /// job may pass on with it what it does not know we were sent ourselves.
+    /// A flag that `SIGINT` (Ctrl-C), `SIGTERM` and `SIGHUP` (the terminal is closed) set; the last
+    /// one not where we were started to ignore it, as by `nohup`. The second of one kind or of two
+    /// ends our process at once, with exit code 130, 143 or 129; the kernel then kills the running
+    /// children. `SIGUSR1` sets it too, and never does more: a cluster's job may pass on with it
+    /// what it does not know we were sent ourselves.
     ///
     /// # Errors
     /// When a handler cannot be installed.
     pub fn on_signals() -> io::Result<Self> {
         let interrupt = Self::new();
-        for signal in [SIGINT, SIGTERM, SIGHUP].into_iter().filter(|&signal| signal != SIGHUP || !is_ignored(signal)) {
+        for signal in [SIGINT, SIGTERM, SIGHUP]
+            .into_iter()
+            .filter(|&signal| signal != SIGHUP || !is_ignored(signal))
+        {
             // In this order: the first handler acts only if the second has run before.
             flag::register_conditional_shutdown(signal, 128 + signal, Arc::clone(&interrupt.0))?;
             flag::register(signal, Arc::clone(&interrupt.0))?;
@@ -52,16 +57,18 @@ impl Interrupt {
         self.0.store(true, Ordering::Relaxed);
     }
 
-    /// Lets the next signal end our process at once, as a second one does: for work that starts no process and never looks
-    /// at the flag. A file that it is writing may be left incomplete. The flag is set afterwards. Returns whether it was set
-    /// before: then a signal has come already, and the caller has to stop by itself.
+    /// Lets the next signal end our process at once, as a second one does: for work that starts no
+    /// process and never looks at the flag. A file that it is writing may be left incomplete. The
+    /// flag is set afterwards. Returns whether it was set before: then a signal has come already,
+    /// and the caller has to stop by itself.
     #[must_use]
     pub fn exit_on_next_signal(&self) -> bool {
         self.0.swap(true, Ordering::Relaxed)
     }
 
-    /// Does `work` with a flag of its own, which is set when the deadline has come or this flag is set. Setting that flag
-    /// does not set this one, so that [`is_set`](Interrupt::is_set) here tells the user's wish from the deadline.
+    /// Does `work` with a flag of its own, which is set when the deadline has come or this flag is
+    /// set. Setting that flag does not set this one, so that [`is_set`](Interrupt::is_set) here
+    /// tells the user's wish from the deadline.
     pub fn until<T>(&self, deadline: Option<Instant>, work: impl FnOnce(&Interrupt) -> T) -> T {
         let halt = Interrupt::new();
         // Quick work would end before the watcher's first look.
@@ -72,7 +79,8 @@ impl Interrupt {
         std::thread::scope(|scope| {
             let watcher = scope.spawn(|| {
                 while !done.load(Ordering::Acquire) {
-                    if self.is_set() || deadline.is_some_and(|deadline| Instant::now() >= deadline) {
+                    if self.is_set() || deadline.is_some_and(|deadline| Instant::now() >= deadline)
+                    {
                         halt.set();
                         break;
                     }
@@ -141,8 +149,10 @@ mod tests {
 
     #[test]
     fn work_that_panics_leaves_no_watcher_behind() {
-        let said =
-            crate::support::isolate::isolated(|| Interrupt::new().until(None, |_| panic!("at work"))).unwrap_err();
+        let said = crate::support::isolate::isolated(|| {
+            Interrupt::new().until(None, |_| panic!("at work"))
+        })
+        .unwrap_err();
         assert!(said.starts_with("at work"), "{said}");
     }
 }

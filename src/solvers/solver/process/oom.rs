@@ -3,8 +3,8 @@
 use std::fs;
 use std::sync::OnceLock;
 
-/// The kills so far by the kernel's out-of-memory killer in our control group and those below it; `None` if the kernel
-/// does not say, which is usual for a process that is in no group of its own.
+/// The kills so far by the kernel's out-of-memory killer in our control group and those below it;
+/// `None` if the kernel does not say, which is usual for a process that is in no group of its own.
 pub(super) fn oom_kills() -> Option<u64> {
     // Asked around every run of a solver; which file it is does not change.
     static FILE: OnceLock<Option<String>> = OnceLock::new();
@@ -16,8 +16,9 @@ pub(super) fn oom_kills() -> Option<u64> {
     file.as_ref().and_then(counted)
 }
 
-/// The files that may have the counter, by `/proc/self/cgroup`: of version 2 of control groups, and of version 1. In a
-/// container the path is often that outside of it, and the group is the root inside.
+/// The files that may have the counter, by `/proc/self/cgroup`: of version 2 of control groups, and
+/// of version 1. In a container the path is often that outside of it, and the group is the root
+/// inside.
 fn counter_files(groups: &str) -> Vec<String> {
     let mut files = Vec::new();
     for line in groups.lines() {
@@ -26,7 +27,9 @@ fn counter_files(groups: &str) -> Vec<String> {
         let path = path.trim_end_matches('/');
         let (folder, file) = match controllers {
             "" => ("/sys/fs/cgroup", "memory.events"),
-            _ if controllers.split(',').any(|each| each == "memory") => ("/sys/fs/cgroup/memory", "memory.oom_control"),
+            _ if controllers.split(',').any(|each| each == "memory") => {
+                ("/sys/fs/cgroup/memory", "memory.oom_control")
+            }
             _ => continue,
         };
         files.extend([format!("{folder}{path}/{file}"), format!("{folder}/{file}")]);

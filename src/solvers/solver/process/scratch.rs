@@ -1,7 +1,8 @@
-//! Scratch folders: one per run, removed with it, and swept up after a process that died without removing its own.
+//! Scratch folders: one per run, removed with it, and swept up after a process that died without
+//! removing its own.
 //!
-//! They lie in memory where there is room: to make and remove a folder on a disk takes as long as a short run of a solver,
-//! mostly waiting.
+//! They lie in memory where there is room: to make and remove a folder on a disk takes as long as a
+//! short run of a solver, mostly waiting.
 
 use std::fs::{self, File, Permissions};
 use std::io;
@@ -19,19 +20,22 @@ use super::ProcessError;
 const PREFIX: &str = "mulstringfuzz-run-";
 /// The file in a root that its owner keeps locked for as long as it lives.
 const LOCK: &str = "lock";
-/// A root without a living owner is swept up only when older than this: a younger one may be about to be locked.
+/// A root without a living owner is swept up only when older than this: a younger one may be about
+/// to be locked.
 const SWEEP_AGE: Duration = Duration::from_mins(1);
 
 /// Where the system has a file system in memory that every user may write to.
 const MEMORY: &str = "/dev/shm";
-/// Bytes that must be free there. Containers often have 64 MiB, which one solver that writes much would fill.
+/// Bytes that must be free there. Containers often have 64 MiB, which one solver that writes much
+/// would fill.
 const LEAST_MEMORY: u64 = 1 << 30;
 
 /// A folder for one run, removed when dropped.
 ///
-/// It lies in a root folder named by our process id, in memory if that is possible, and otherwise, or if `TMPDIR` is set,
-/// under the system's folder for temporary files. The root is removed with the last scratch folder in it. Roots whose owner
-/// died are removed when a process makes its first one.
+/// It lies in a root folder named by our process id, in memory if that is possible, and otherwise,
+/// or if `TMPDIR` is set, under the system's folder for temporary files. The root is removed with
+/// the last scratch folder in it. Roots whose owner died are removed when a process makes its first
+/// one.
 #[derive(Debug)]
 pub struct Scratch {
     path: PathBuf,
@@ -63,14 +67,16 @@ impl Scratch {
 
     fn at(place: Place) -> Result<Self, ProcessError> {
         static NEXT: AtomicU64 = AtomicU64::new(0);
-        let root = Root::shared(place).map_err(|(folder, source)| ProcessError::Scratch { folder, source })?;
+        let root = Root::shared(place)
+            .map_err(|(folder, source)| ProcessError::Scratch { folder, source })?;
         let path = root.path.join(NEXT.fetch_add(1, Ordering::Relaxed).to_string());
-        fs::create_dir(&path).map_err(|source| ProcessError::Scratch { folder: path.clone(), source })?;
+        fs::create_dir(&path)
+            .map_err(|source| ProcessError::Scratch { folder: path.clone(), source })?;
         Ok(Scratch { path, written: Vec::new(), root })
     }
 
-    /// Writes a file of this name, the first in the folder. Where another run has filled the memory, the folder is another
-    /// one from then on.
+    /// Writes a file of this name, the first in the folder. Where another run has filled the
+    /// memory, the folder is another one from then on.
     ///
     /// # Errors
     /// [`ProcessError::Scratch`] when it cannot be written.
@@ -101,8 +107,8 @@ impl Drop for Scratch {
         for file in &self.written {
             fs::remove_file(file).ok();
         }
-        // Most solvers leave nothing, and a folder is looked through only if one does. Nothing is to be done about a failure
-        // here; a later process sweeps up.
+        // Most solvers leave nothing, and a folder is looked through only if one does. Nothing is
+        // to be done about a failure here; a later process sweeps up.
         if fs::remove_dir(&self.path).is_err() && fs::remove_dir_all(&self.path).is_err() {
             unlock(&self.path);
             fs::remove_dir_all(&self.path).ok();
@@ -117,7 +123,9 @@ fn unlock(folder: &Path) {
         fs::set_permissions(&folder, Permissions::from_mode(0o700)).ok();
         let entries = fs::read_dir(&folder).into_iter().flatten().flatten();
         // A link is no folder, so that nothing outside is touched.
-        pending.extend(entries.filter(|it| it.file_type().is_ok_and(|kind| kind.is_dir())).map(|it| it.path()));
+        pending.extend(
+            entries.filter(|it| it.file_type().is_ok_and(|kind| kind.is_dir())).map(|it| it.path()),
+        );
     }
 }
 
@@ -135,7 +143,9 @@ impl Place {
         let is_said = || std::env::var_os("TMPDIR").is_some_and(|folder| !folder.is_empty());
         let has_room = || {
             statfs(MEMORY).is_ok_and(|it| {
-                let free = it.blocks_available().saturating_mul(u64::try_from(it.block_size()).unwrap_or(0));
+                let free = it
+                    .blocks_available()
+                    .saturating_mul(u64::try_from(it.block_size()).unwrap_or(0));
                 it.filesystem_type() == TMPFS_MAGIC && free >= LEAST_MEMORY
             })
         };
@@ -170,8 +180,14 @@ impl Root {
             return Ok(root);
         }
         let parent = place.folder();
-        SWEPT.call_once(|| [Place::Memory, Place::Disk].map(Place::folder).iter().for_each(|it| sweep(it, SWEEP_AGE)));
-        // Where process numbers are of several containers, one of ours may be alive under our number.
+        SWEPT.call_once(|| {
+            [Place::Memory, Place::Disk]
+                .map(Place::folder)
+                .iter()
+                .for_each(|it| sweep(it, SWEEP_AGE))
+        });
+        // Where process numbers are of several containers, one of ours may be alive under our
+        // number.
         let path = loop {
             let number = NEXT.fetch_add(1, Ordering::Relaxed);
             let path = parent.join(format!("{PREFIX}{}-{number}", std::process::id()));
@@ -201,12 +217,14 @@ impl Drop for Root {
     }
 }
 
-/// Removes the roots under `parent` that nobody holds locked and that are older than `age`. Failures are left to the
-/// next process: another user's roots, for example, cannot be removed.
+/// Removes the roots under `parent` that nobody holds locked and that are older than `age`.
+/// Failures are left to the next process: another user's roots, for example, cannot be removed.
 fn sweep(parent: &Path, age: Duration) {
     let Ok(entries) = fs::read_dir(parent) else { return };
     for entry in entries.flatten() {
-        if entry.file_name().to_string_lossy().starts_with(PREFIX) && is_abandoned(&entry.path(), age) {
+        if entry.file_name().to_string_lossy().starts_with(PREFIX)
+            && is_abandoned(&entry.path(), age)
+        {
             fs::remove_dir_all(entry.path()).ok();
         }
     }
@@ -214,14 +232,20 @@ fn sweep(parent: &Path, age: Duration) {
 
 /// Whether `root` is older than `age` and no living process holds its lock.
 fn is_abandoned(root: &Path, age: Duration) -> bool {
-    let old = root.metadata().and_then(|data| data.modified()).is_ok_and(|time| time.elapsed().is_ok_and(|e| e >= age));
-    // The lock, not the process id, says who lives: in another container the same number is another process.
-    // Without blocking: another user may have put a named pipe there.
+    let old = root
+        .metadata()
+        .and_then(|data| data.modified())
+        .is_ok_and(|time| time.elapsed().is_ok_and(|e| e >= age));
+    // The lock, not the process id, says who lives: in another container the same number is another
+    // process. Without blocking: another user may have put a named pipe there.
     old && File::options()
         .read(true)
         .custom_flags(libc::O_NONBLOCK)
         .open(root.join(LOCK))
-        .map_or_else(|error| error.kind() == io::ErrorKind::NotFound, |lock| lock.try_lock().is_ok())
+        .map_or_else(
+            |error| error.kind() == io::ErrorKind::NotFound,
+            |lock| lock.try_lock().is_ok(),
+        )
 }
 
 #[cfg(test)]
@@ -233,7 +257,8 @@ mod tests {
         let parent = tempfile::tempdir().expect("a folder");
         let root = Root::at(Place::Disk, &parent.path().join("root")).expect("a root");
         assert_eq!(root.path.metadata().expect("it is there").permissions().mode() & 0o777, 0o700);
-        nix::unistd::mkfifo(&parent.path().join(LOCK), nix::sys::stat::Mode::S_IRWXU).expect("a pipe");
+        nix::unistd::mkfifo(&parent.path().join(LOCK), nix::sys::stat::Mode::S_IRWXU)
+            .expect("a pipe");
         assert!(is_abandoned(parent.path(), Duration::ZERO));
     }
 
@@ -254,7 +279,8 @@ mod tests {
     }
 
     #[test]
-    fn a_scratch_folder_that_is_closed_to_us_is_opened_and_removed_and_nothing_outside_is_touched() {
+    fn a_scratch_folder_that_is_closed_to_us_is_opened_and_removed_and_nothing_outside_is_touched()
+    {
         let outside = tempfile::tempdir().expect("a folder");
         fs::set_permissions(outside.path(), Permissions::from_mode(0o500)).expect("permissions");
         let scratch = Scratch::new().expect("a scratch folder");
@@ -267,7 +293,8 @@ mod tests {
         }
         // As root too, for whom nothing is closed.
         unlock(&path);
-        let mode = |folder: &Path| folder.metadata().expect("a folder").permissions().mode() & 0o777;
+        let mode =
+            |folder: &Path| folder.metadata().expect("a folder").permissions().mode() & 0o777;
         assert_eq!(
             [path.as_path(), &path.join("a"), &path.join("a/b"), outside.path()].map(mode),
             [0o700, 0o700, 0o700, 0o500]
@@ -281,13 +308,17 @@ mod tests {
         let Ok(mut scratch) = Scratch::at(Place::Memory) else { return };
         fs::remove_dir(scratch.path()).expect("removed");
         scratch.write("instance", b"x").expect("write");
-        assert!(scratch.path().starts_with(std::env::temp_dir()) && scratch.path().join("instance").is_file());
+        assert!(
+            scratch.path().starts_with(std::env::temp_dir())
+                && scratch.path().join("instance").is_file()
+        );
     }
 
     #[test]
     fn sweeping_removes_abandoned_roots_and_spares_the_living_and_the_foreign() {
         let parent = tempfile::tempdir().expect("folder");
-        let living = Root::at(Place::Disk, &parent.path().join(format!("{PREFIX}1-0"))).expect("living");
+        let living =
+            Root::at(Place::Disk, &parent.path().join(format!("{PREFIX}1-0"))).expect("living");
         let dead = parent.path().join(format!("{PREFIX}2-0"));
         drop(Root::at(Place::Disk, &dead).expect("dead"));
         fs::create_dir(&dead).expect("dead again");

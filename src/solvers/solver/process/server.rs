@@ -1,7 +1,7 @@
 //! The client of a fork server: a solver that has set itself up once, and forks for each script.
 //!
-//! `launchers/fork_server.c` is the other side. A forked child is our own child, so it is watched, limited and cleaned up by the
-//! same code as a new process.
+//! `launchers/fork_server.c` is the other side. A forked child is our own child, so it is watched,
+//! limited and cleaned up by the same code as a new process.
 
 use std::fs::File;
 use std::io::{self, IoSlice, Write};
@@ -15,7 +15,9 @@ use std::time::{Duration, Instant};
 use nix::errno::Errno;
 use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
 use nix::sys::memfd::{MFdFlags, memfd_create};
-use nix::sys::socket::{AddressFamily, ControlMessage, MsgFlags, SockFlag, SockType, recv, sendmsg, socketpair};
+use nix::sys::socket::{
+    AddressFamily, ControlMessage, MsgFlags, SockFlag, SockType, recv, sendmsg, socketpair,
+};
 use nix::unistd::Pid;
 
 use super::brand::Brand;
@@ -28,7 +30,8 @@ use super::status::{children, cpu_clock};
 use super::watch::{self, LONGEST_SLEEP, Pause, Started};
 use super::{Command, Interrupt, Limits, Run, Scratch, patiently};
 
-/// The script's name in a run's folder: short and fixed, because some solvers print it in their messages.
+/// The script's name in a run's folder: short and fixed, because some solvers print it in their
+/// messages.
 pub(crate) const SCRIPT: &str = "instance.smt2";
 /// The library, as `build.rs` compiled it.
 const LIBRARY: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/fork_server.so"));
@@ -41,7 +44,8 @@ const TUNABLES: &str = "GLIBC_TUNABLES";
 /// How long a server may take to reply before it counts as dead.
 const PATIENCE: Duration = Duration::from_secs(10);
 
-/// CPU time of living servers, which the kernel adds to that of our children only when they have ended.
+/// CPU time of living servers, which the kernel adds to that of our children only when they have
+/// ended.
 static UNREAPED_NANOSECONDS: AtomicU64 = AtomicU64::new(0);
 static LIVING: AtomicUsize = AtomicUsize::new(0);
 
@@ -103,7 +107,10 @@ struct Line {
 
 impl std::fmt::Debug for Server {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Server").field("program", &self.program).field("pid", &self.pid).finish_non_exhaustive()
+        f.debug_struct("Server")
+            .field("program", &self.program)
+            .field("pid", &self.pid)
+            .finish_non_exhaustive()
     }
 }
 
@@ -120,9 +127,12 @@ impl Server {
         }
         let mut scratch = Scratch::new().map_err(io::Error::other)?;
         scratch.write(SCRIPT, preamble.as_bytes()).map_err(io::Error::other)?;
-        let pair = socketpair(AddressFamily::Unix, SockType::SeqPacket, None, SockFlag::SOCK_CLOEXEC);
+        let pair =
+            socketpair(AddressFamily::Unix, SockType::SeqPacket, None, SockFlag::SOCK_CLOEXEC);
         let (control, theirs) = pair.map_err(io::Error::from)?;
-        let mut library = File::from(memfd_create("fork_server.so", MFdFlags::MFD_CLOEXEC).map_err(io::Error::from)?);
+        let mut library = File::from(
+            memfd_create("fork_server.so", MFdFlags::MFD_CLOEXEC).map_err(io::Error::from)?,
+        );
         library.write_all(LIBRARY)?;
         let program = command.program.clone();
         let mut command = command
@@ -133,16 +143,27 @@ impl Server {
             .env("LD_PRELOAD", format!("/proc/self/fd/{LIBRARY_DESCRIPTOR}"))
             // Or each child would look the same symbols up again.
             .env("LD_BIND_NOW", "1");
-        command
-            .inherited
-            .extend(breakpoints.map(Breakpoints::descriptor).transpose()?.map(|it| (BLOCKS_DESCRIPTOR, it)));
-        // Without a preamble each child sets the solver up, and Z3 then fills 16 MB. Huge pages save about a third of such a run.
+        command.inherited.extend(
+            breakpoints.map(Breakpoints::descriptor).transpose()?.map(|it| (BLOCKS_DESCRIPTOR, it)),
+        );
+        // Without a preamble each child sets the solver up, and Z3 then fills 16 MB. Huge pages
+        // save about a third of such a run.
         let wants_huge_pages = preamble.is_empty() && std::env::var_os(TUNABLES).is_none();
-        let command = if wants_huge_pages { command.env(TUNABLES, "glibc.malloc.hugetlb=1") } else { command };
+        let command = if wants_huge_pages {
+            command.env(TUNABLES, "glibc.malloc.hugetlb=1")
+        } else {
+            command
+        };
         let (Child { pid, stdout, stderr, .. }, cgroup) = spawn_lasting(command)?;
-        let line = Line { control, group: Group::new(pid, None, cgroup), counted: Duration::ZERO, is_broken: false };
+        let line = Line {
+            control,
+            group: Group::new(pid, None, cgroup),
+            counted: Duration::ZERO,
+            is_broken: false,
+        };
         LIVING.fetch_add(1, Ordering::Relaxed);
-        let mut server = Server { program, pid, printed: Vec::new(), line: Mutex::new(line), _scratch: scratch };
+        let mut server =
+            Server { program, pid, printed: Vec::new(), line: Mutex::new(line), _scratch: scratch };
         let line = server.line.get_mut().unwrap_or_else(PoisonError::into_inner);
         match line.reply(interrupt)? {
             0 if children(pid.as_raw()).is_empty() => {}
@@ -173,8 +194,14 @@ impl Server {
         maps.lines().filter_map(|line| Some(line[line.find('/')?..].into())).collect()
     }
 
-    /// Forks, and watches the child as [`run`](super::run) does. The run's CPU time includes that of the fork.
-    pub(crate) fn run(&self, fork: Fork<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, NotServed> {
+    /// Forks, and watches the child as [`run`](super::run) does. The run's CPU time includes that
+    /// of the fork.
+    pub(crate) fn run(
+        &self,
+        fork: Fork<'_>,
+        limits: &Limits,
+        interrupt: &Interrupt,
+    ) -> Result<Run, NotServed> {
         let (brand, cgroup) = (Brand::next(), Cgroup::next());
         let [(stdout, their_stdout), (stderr, their_stderr)] = patiently(spawn::outputs)?;
         let mut descriptors = vec![their_stdout.as_raw_fd(), their_stderr.as_raw_fd()];
@@ -225,7 +252,11 @@ impl Line {
         // No interrupt: a child that nobody learns of would run on.
         let reply = self.reply(&Interrupt::new())?;
         self.is_broken = false;
-        if reply > 0 { Ok(Pid::from_raw(reply)) } else { Err(io::Error::from_raw_os_error(-reply).into()) }
+        if reply > 0 {
+            Ok(Pid::from_raw(reply))
+        } else {
+            Err(io::Error::from_raw_os_error(-reply).into())
+        }
     }
 
     fn reply(&self, interrupt: &Interrupt) -> Result<i32, NotServed> {
@@ -237,7 +268,11 @@ impl Line {
                 Ok(1) => {
                     let mut word = [0; 4];
                     let length = recv(self.control.as_raw_fd(), &mut word, MsgFlags::MSG_DONTWAIT);
-                    return if length == Ok(word.len()) { Ok(i32::from_ne_bytes(word)) } else { Err(NotServed::Ended) };
+                    return if length == Ok(word.len()) {
+                        Ok(i32::from_ne_bytes(word))
+                    } else {
+                        Err(NotServed::Ended)
+                    };
                 }
                 _ => return Err(NotServed::Ended),
             }
@@ -245,7 +280,8 @@ impl Line {
         Err(NotServed::Interrupted)
     }
 
-    /// The server's CPU time since the last fork. Its start is no script's cost, so the first fork gets none.
+    /// The server's CPU time since the last fork. Its start is no script's cost, so the first fork
+    /// gets none.
     fn newly_used(&mut self, server: Pid) -> Duration {
         let now = cpu_clock(server.as_raw()).unwrap_or_default().max(self.counted);
         let before = std::mem::replace(&mut self.counted, now);
@@ -267,10 +303,13 @@ impl Drop for Line {
 /// The bytes of the library's `struct request`.
 fn request(fork: Fork<'_>, limits: &Limits, brand: Option<Brand>) -> Vec<u8> {
     let limits = spawn::rlimits(limits, brand).into_iter();
-    let words = limits.flat_map(|(resource, limit)| [u64::from(resource), limit.rlim_cur, limit.rlim_max]);
+    let words =
+        limits.flat_map(|(resource, limit)| [u64::from(resource), limit.rlim_cur, limit.rlim_max]);
     let removed = fork.covering.map_or(0, |it| it.breakpoints.removed());
-    let mut bytes: Vec<u8> =
-        words.chain([fork.skipped as u64, fork.blanks as u64, removed]).flat_map(u64::to_ne_bytes).collect();
+    let mut bytes: Vec<u8> = words
+        .chain([fork.skipped as u64, fork.blanks as u64, removed])
+        .flat_map(u64::to_ne_bytes)
+        .collect();
     // The server is in another folder than we are.
     let folder = std::path::absolute(fork.folder).unwrap_or_else(|_| fork.folder.to_owned());
     bytes.extend(folder.as_os_str().as_bytes());
@@ -278,7 +317,8 @@ fn request(fork: Fork<'_>, limits: &Limits, brand: Option<Brand>) -> Vec<u8> {
     bytes
 }
 
-/// Starts a server from a thread that never ends: the kernel kills a server and its children when that thread does.
+/// Starts a server from a thread that never ends: the kernel kills a server and its children when
+/// that thread does.
 fn spawn_lasting(command: Command) -> io::Result<(Child, Option<Cgroup>)> {
     type Order = (Command, mpsc::Sender<io::Result<(Child, Option<Cgroup>)>>);
     static ORDERS: LazyLock<mpsc::Sender<Order>> = LazyLock::new(|| {
@@ -286,9 +326,11 @@ fn spawn_lasting(command: Command) -> io::Result<(Child, Option<Cgroup>)> {
         let start_all = move || {
             for (command, result) in received {
                 let cgroup = Cgroup::next();
-                // Without a limit of CPU time and without a brand: a child can only lower what it inherits.
+                // Without a limit of CPU time and without a brand: a child can only lower what it
+                // inherits.
                 let limits = Limits { cpu_seconds: f64::INFINITY, ..Limits::cpu(0.0) };
-                let child = spawn::spawn(command, &limits, None, cgroup.as_ref()).map_err(io::Error::other);
+                let child =
+                    spawn::spawn(command, &limits, None, cgroup.as_ref()).map_err(io::Error::other);
                 result.send(child.map(|child| (child, cgroup))).ok();
             }
         };
@@ -305,5 +347,9 @@ fn spawn_lasting(command: Command) -> io::Result<(Child, Option<Cgroup>)> {
 #[expect(unsafe_code, reason = "pidfd_open has no safe interface")]
 fn pidfd_open(pid: Pid) -> io::Result<OwnedFd> {
     // SAFETY: the call reads no memory, and returns a new descriptor that nobody else owns.
-    unsafe { Ok(OwnedFd::from_raw_fd(Errno::result(libc::syscall(libc::SYS_pidfd_open, pid.as_raw(), 0))? as RawFd)) }
+    unsafe {
+        Ok(OwnedFd::from_raw_fd(
+            Errno::result(libc::syscall(libc::SYS_pidfd_open, pid.as_raw(), 0))? as RawFd,
+        ))
+    }
 }

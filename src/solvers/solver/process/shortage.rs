@@ -1,4 +1,5 @@
-//! Waits out a shortage of processes, memory or descriptors, which others on the machine usually give back soon.
+//! Waits out a shortage of processes, memory or descriptors, which others on the machine usually
+//! give back soon.
 
 use std::io;
 use std::time::Duration;

@@ -1,9 +1,10 @@
-//! Starts a child process: `clone` that shares our memory until `exec`, as `posix_spawn` does, but with the process
-//! group, death signal, limits and descriptors that a run needs.
+//! Starts a child process: `clone` that shares our memory until `exec`, as `posix_spawn` does, but
+//! with the process group, death signal, limits and descriptors that a run needs.
 //!
-//! `fork` would copy our page tables for every run (milliseconds for a campaign's heap); `posix_spawn` cannot set
-//! limits or a death signal. Between `clone` and `exec` the child runs on a stack of its own and only makes system
-//! calls on data prepared beforehand: no allocation, no lock.
+//! `fork` would copy our page tables for every run (milliseconds for a campaign's heap);
+//! `posix_spawn` cannot set limits or a death signal. Between `clone` and `exec` the child runs on
+//! a stack of its own and only makes system calls on data prepared beforehand: no allocation, no
+//! lock.
 
 use std::ffi::{CString, OsStr, OsString, c_char, c_int, c_void};
 use std::io;
@@ -24,11 +25,12 @@ use super::sanitizer;
 use super::shortage::patiently;
 use super::{Command, Limits, Observer, ProcessError};
 
-/// Seconds beyond the limit at which the kernel stops a process by itself: a backstop, since `RLIMIT_CPU` counts whole
-/// seconds and fires early.
+/// Seconds beyond the limit at which the kernel stops a process by itself: a backstop, since
+/// `RLIMIT_CPU` counts whole seconds and fires early.
 const CPU_BACKSTOP_SECONDS: f64 = 2.0;
-/// The backstop also grows with the limit. The kernel counts clock ticks, which run ahead of the exact time on a busy machine,
-/// and a solver that aborts on `SIGXCPU`, as cvc5 does, would seem to crash shortly before its limit.
+/// The backstop also grows with the limit. The kernel counts clock ticks, which run ahead of the
+/// exact time on a busy machine, and a solver that aborts on `SIGXCPU`, as cvc5 does, would seem to
+/// crash shortly before its limit.
 const CPU_BACKSTOP_FACTOR: f64 = 1.5;
 
 /// How often, and at what distance, a busy executable is tried.
@@ -56,13 +58,16 @@ struct Plan {
     folder: *const c_char,
     descriptors: *mut (RawFd, RawFd),
     descriptor_count: usize,
-    /// The first number above every target, where sources are moved to so that no target overwrites one.
+    /// The first number above every target, where sources are moved to so that no target overwrites
+    /// one.
     first_free: RawFd,
     rlimits: Rlimits,
-    /// Whether the kernel should kill it first when memory runs out: true of solvers, which have a memory limit.
+    /// Whether the kernel should kill it first when memory runs out: true of solvers, which have a
+    /// memory limit.
     is_expendable: bool,
     parent: libc::pid_t,
-    /// The error number of what failed; 0 while nothing has. Shared with us, who read it when `clone` returns.
+    /// The error number of what failed; 0 while nothing has. Shared with us, who read it when
+    /// `clone` returns.
     failure: AtomicI32,
 }
 
@@ -93,14 +98,23 @@ pub(super) fn spawn(
         command.environment.insert(0, sanitizer::options());
     }
     let texts = Texts::new(&command).map_err(&invalid)?;
-    let (null, [(stdout, stdout_child), (stderr, stderr_child)]) = patiently(streams).map_err(failed)?;
-    let mut descriptors = vec![(null.as_raw_fd(), 0), (stdout_child.as_raw_fd(), 1), (stderr_child.as_raw_fd(), 2)];
-    descriptors.extend(command.inherited.iter().map(|(number, descriptor)| (descriptor.as_raw_fd(), *number)));
+    let (null, [(stdout, stdout_child), (stderr, stderr_child)]) =
+        patiently(streams).map_err(failed)?;
+    let mut descriptors =
+        vec![(null.as_raw_fd(), 0), (stdout_child.as_raw_fd(), 1), (stderr_child.as_raw_fd(), 2)];
+    descriptors.extend(
+        command.inherited.iter().map(|(number, descriptor)| (descriptor.as_raw_fd(), *number)),
+    );
     for attempt in 1.. {
         match start(&texts, descriptors.clone(), &limits, brand, cgroup) {
-            Ok((pid, pidfd)) => return Ok(Child { pid, pidfd, stdout, stderr, observer: command.observer }),
-            // The executable has just been written, and a child that another thread is starting still holds it open.
-            Err(error) if error.raw_os_error() == Some(libc::ETXTBSY) && attempt < BUSY_ATTEMPTS => {
+            Ok((pid, pidfd)) => {
+                return Ok(Child { pid, pidfd, stdout, stderr, observer: command.observer });
+            }
+            // The executable has just been written, and a child that another thread is starting
+            // still holds it open.
+            Err(error)
+                if error.raw_os_error() == Some(libc::ETXTBSY) && attempt < BUSY_ATTEMPTS =>
+            {
                 std::thread::sleep(BUSY_PAUSE);
             }
             Err(error) => return Err(failed(error)),
@@ -147,9 +161,10 @@ fn start(
         failure: AtomicI32::new(0),
     };
     let argument = ptr::from_ref(&plan).cast_mut().cast();
-    // SAFETY: `child` takes a `Plan`, which outlives the call with all that it points to. It makes only system calls, and ends
-    // in `exec` or `_exit`.
-    let (pid, pidfd) = patiently(|| unsafe { clone(child, argument, cgroup.map(Cgroup::descriptor)) })?;
+    // SAFETY: `child` takes a `Plan`, which outlives the call with all that it points to. It makes
+    // only system calls, and ends in `exec` or `_exit`.
+    let (pid, pidfd) =
+        patiently(|| unsafe { clone(child, argument, cgroup.map(Cgroup::descriptor)) })?;
     match plan.failure.load(Ordering::Acquire) {
         0 => Ok((pid, pidfd)),
         errno => {
@@ -172,8 +187,10 @@ struct Texts {
 
 impl Texts {
     fn new(command: &Command) -> Result<Self, String> {
-        let text =
-            |text: &OsStr| CString::new(text.as_bytes()).map_err(|_| format!("{} holds a NUL byte", text.display()));
+        let text = |text: &OsStr| {
+            CString::new(text.as_bytes())
+                .map_err(|_| format!("{} holds a NUL byte", text.display()))
+        };
         let program = text(command.program.as_os_str())?;
         let folder = command.folder.as_deref().map(Path::as_os_str).map(text).transpose()?;
         let mut owned = vec![program.clone()];
@@ -200,25 +217,30 @@ impl Texts {
     }
 }
 
-/// The child's variables: ours, unless cleared, with the command's over them. Each once, since most programs take the
-/// first of several of one name: a later setting replaces an earlier one.
+/// The child's variables: ours, unless cleared, with the command's over them. Each once, since most
+/// programs take the first of several of one name: a later setting replaces an earlier one.
 fn environment(command: &Command) -> Vec<(OsString, OsString)> {
     let set = &command.environment;
-    let overridden = |name: &OsStr, settings: &[(OsString, OsString)]| settings.iter().any(|(other, _)| other == name);
-    let inherited = std::env::vars_os().filter(|(name, _)| !command.clear_environment && !overridden(name, set));
-    let last = set.iter().enumerate().filter(|(index, (name, _))| !overridden(name, &set[index + 1..]));
+    let overridden = |name: &OsStr, settings: &[(OsString, OsString)]| {
+        settings.iter().any(|(other, _)| other == name)
+    };
+    let inherited = std::env::vars_os()
+        .filter(|(name, _)| !command.clear_environment && !overridden(name, set));
+    let last =
+        set.iter().enumerate().filter(|(index, (name, _))| !overridden(name, &set[index + 1..]));
     inherited.chain(last.map(|(_, pair)| pair.clone())).collect()
 }
 
-/// The kernel's limits for `limits`, each with a hard limit, so that the process cannot raise it. None is set on the number of
-/// processes: the kernel counts all those of the user.
+/// The kernel's limits for `limits`, each with a hard limit, so that the process cannot raise it.
+/// None is set on the number of processes: the kernel counts all those of the user.
 pub(super) fn rlimits(limits: &Limits, brand: Option<Brand>) -> Rlimits {
     let same = |value: u64| {
         let value = if value == u64::MAX { libc::RLIM_INFINITY } else { value };
         libc::rlimit { rlim_cur: value, rlim_max: value }
     };
     let cpu = if limits.cpu_seconds.is_finite() {
-        let soft = ((CPU_BACKSTOP_FACTOR * limits.cpu_seconds).ceil() + CPU_BACKSTOP_SECONDS) as u64;
+        let soft =
+            ((CPU_BACKSTOP_FACTOR * limits.cpu_seconds).ceil() + CPU_BACKSTOP_SECONDS) as u64;
         // The hard limit, a second later, is SIGKILL: for those that handle SIGXCPU.
         libc::rlimit { rlim_cur: soft, rlim_max: soft + 1 }
     } else {
@@ -229,14 +251,19 @@ pub(super) fn rlimits(limits: &Limits, brand: Option<Brand>) -> Rlimits {
         (libc::RLIMIT_AS, same(limits.memory_bytes)),
         (libc::RLIMIT_FSIZE, same(limits.file_bytes)),
         (libc::RLIMIT_CORE, same(0)),
-        // What Linux gives every process; ours may have been raised, and some programs loop over all of them.
+        // What Linux gives every process; ours may have been raised, and some programs loop over
+        // all of them.
         (libc::RLIMIT_NOFILE, same(1024)),
         (libc::RLIMIT_RTTIME, same(brand.map_or(u64::MAX, Brand::limit))),
     ]
 }
 
-/// The child's side: prepares the process, then becomes the program. Exits with the error number stored on failure.
-#[expect(unsafe_code, reason = "runs between clone and exec, where only raw system calls are allowed")]
+/// The child's side: prepares the process, then becomes the program. Exits with the error number
+/// stored on failure.
+#[expect(
+    unsafe_code,
+    reason = "runs between clone and exec, where only raw system calls are allowed"
+)]
 extern "C" fn child(plan: *mut c_void) -> c_int {
     // SAFETY: `start` passes a pointer to a `Plan` that outlives the child's use of it.
     let plan = unsafe { &*plan.cast::<Plan>() };
@@ -249,7 +276,10 @@ extern "C" fn child(plan: *mut c_void) -> c_int {
 }
 
 /// Stores what went wrong and ends the child.
-#[expect(unsafe_code, reason = "runs between clone and exec, where only raw system calls are allowed")]
+#[expect(
+    unsafe_code,
+    reason = "runs between clone and exec, where only raw system calls are allowed"
+)]
 unsafe fn fail(plan: &Plan) -> ! {
     // SAFETY: errno is the calling thread's; `_exit` runs none of our process's exit handlers.
     unsafe {
@@ -260,9 +290,13 @@ unsafe fn fail(plan: &Plan) -> ! {
 }
 
 /// Sets the child's group, death signal, terminal, limits, folder, descriptors and signals.
-#[expect(unsafe_code, reason = "runs between clone and exec, where only raw system calls are allowed")]
+#[expect(
+    unsafe_code,
+    reason = "runs between clone and exec, where only raw system calls are allowed"
+)]
 unsafe fn prepare(plan: &Plan) {
-    // SAFETY: only async-signal-safe system calls, on the plan's memory, which is valid and ours alone meanwhile.
+    // SAFETY: only async-signal-safe system calls, on the plan's memory, which is valid and ours
+    // alone meanwhile.
     unsafe {
         let check = |result: c_int| {
             if result < 0 {
@@ -275,8 +309,10 @@ unsafe fn prepare(plan: &Plan) {
         if libc::getppid() != plan.parent {
             libc::_exit(127);
         }
-        // A solver that reads from the terminal would wait for the user, or be stopped for being in the background.
-        let terminal = libc::open(c"/dev/tty".as_ptr(), libc::O_RDWR | libc::O_NOCTTY | libc::O_CLOEXEC);
+        // A solver that reads from the terminal would wait for the user, or be stopped for being in
+        // the background.
+        let terminal =
+            libc::open(c"/dev/tty".as_ptr(), libc::O_RDWR | libc::O_NOCTTY | libc::O_CLOEXEC);
         if terminal >= 0 {
             libc::ioctl(terminal, libc::TIOCNOTTY);
             libc::close(terminal);
@@ -295,12 +331,14 @@ unsafe fn prepare(plan: &Plan) {
             *source = libc::fcntl(*source, libc::F_DUPFD_CLOEXEC, plan.first_free);
             check(*source);
         }
-        // Descriptors of other libraries too. Kernels before 5.11 do not know the call, and need it for those only.
+        // Descriptors of other libraries too. Kernels before 5.11 do not know the call, and need it
+        // for those only.
         libc::syscall(libc::SYS_close_range, 3, c_int::MAX, libc::CLOSE_RANGE_CLOEXEC);
         for (source, target) in &*descriptors {
             check(libc::dup2(*source, *target));
         }
-        // Ours would be inherited where ignored (SIGPIPE, by Rust's runtime) or run on shared memory once unblocked.
+        // Ours would be inherited where ignored (SIGPIPE, by Rust's runtime) or run on shared
+        // memory once unblocked.
         for signal in 1..=libc::SIGRTMAX() {
             libc::signal(signal, libc::SIG_DFL);
         }
@@ -310,13 +348,19 @@ unsafe fn prepare(plan: &Plan) {
     }
 }
 
-/// When the machine runs out of memory, the kernel is to kill a solver, not us or the user's other work.
-#[expect(unsafe_code, reason = "runs between clone and exec, where only raw system calls are allowed")]
+/// When the machine runs out of memory, the kernel is to kill a solver, not us or the user's other
+/// work.
+#[expect(
+    unsafe_code,
+    reason = "runs between clone and exec, where only raw system calls are allowed"
+)]
 unsafe fn volunteer_for_the_oom_killer() {
     const FIRST_TO_GO: &[u8] = b"1000";
-    // SAFETY: system calls on constants. For a child of vfork the kernel changes the child's score alone.
+    // SAFETY: system calls on constants. For a child of vfork the kernel changes the child's score
+    // alone.
     unsafe {
-        let score = libc::open(c"/proc/self/oom_score_adj".as_ptr(), libc::O_WRONLY | libc::O_CLOEXEC);
+        let score =
+            libc::open(c"/proc/self/oom_score_adj".as_ptr(), libc::O_WRONLY | libc::O_CLOEXEC);
         if score >= 0 {
             libc::write(score, FIRST_TO_GO.as_ptr().cast(), FIRST_TO_GO.len());
             libc::close(score);
@@ -325,7 +369,10 @@ unsafe fn volunteer_for_the_oom_killer() {
 }
 
 /// Lowers a limit as far as wanted; one that is lower already, on a constrained machine, stays.
-#[expect(unsafe_code, reason = "runs between clone and exec, where only raw system calls are allowed")]
+#[expect(
+    unsafe_code,
+    reason = "runs between clone and exec, where only raw system calls are allowed"
+)]
 unsafe fn lower(resource: libc::__rlimit_resource_t, wanted: libc::rlimit) {
     // SAFETY: system calls on two local structures.
     unsafe {

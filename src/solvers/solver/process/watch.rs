@@ -18,12 +18,15 @@ use super::group::Group;
 use super::spawn::Child;
 use super::{Exit, Interrupt, Limits, ProcessError, Run, Signal, Stopped};
 
-/// How long a run sleeps at most between two looks at its CPU clocks: the overshoot of the CPU limit, per thread.
+/// How long a run sleeps at most between two looks at its CPU clocks: the overshoot of the CPU
+/// limit, per thread.
 pub(super) const LONGEST_SLEEP: Duration = Duration::from_millis(20);
-/// The same for a run that only elapsed time limits: there is nothing to overshoot, and looking costs time.
+/// The same for a run that only elapsed time limits: there is nothing to overshoot, and looking
+/// costs time.
 const LONGEST_REST: Duration = Duration::from_millis(200);
-/// Who ends a whole job (a cluster at its time limit, a closing session) sends its processes the signal one after the
-/// other: how long after a child's death we wait for our own, and how often we look.
+/// Who ends a whole job (a cluster at its time limit, a closing session) sends its processes the
+/// signal one after the other: how long after a child's death we wait for our own, and how often we
+/// look.
 const SAME_SIGNAL_PATIENCE: Duration = Duration::from_millis(500);
 const SAME_SIGNAL_LOOK: Duration = Duration::from_millis(5);
 
@@ -34,7 +37,8 @@ pub(crate) fn runs_in_flight() -> usize {
     IN_FLIGHT.load(Ordering::Relaxed)
 }
 
-/// A point at which a run is stopped until somebody has decided whether it goes on. That saves starting it again.
+/// A point at which a run is stopped until somebody has decided whether it goes on. That saves
+/// starting it again.
 #[derive(Clone, Copy)]
 pub(crate) struct Pause<'a> {
     /// The run's CPU seconds at that point.
@@ -60,8 +64,13 @@ pub(super) struct Started<'a> {
 }
 
 /// Watches a child to its end, then kills and reaps all processes of its run.
-pub(super) fn to_its_end(started: Started<'_>, limits: &Limits, interrupt: &Interrupt) -> Result<Run, ProcessError> {
-    let Started { child, program, at: started, brand, cgroup, folder, graceful, first_look, pause } = started;
+pub(super) fn to_its_end(
+    started: Started<'_>,
+    limits: &Limits,
+    interrupt: &Interrupt,
+) -> Result<Run, ProcessError> {
+    let Started { child, program, at: started, brand, cgroup, folder, graceful, first_look, pause } =
+        started;
     let Child { pid, pidfd, stdout, stderr, observer } = child;
     let folder = folder.filter(|_| limits.file_bytes < u64::MAX);
     let mut watch = Watch {
@@ -88,10 +97,13 @@ pub(super) fn to_its_end(started: Started<'_>, limits: &Limits, interrupt: &Inte
     let usage = usage.map_err(failed)?;
     watch.stdout.drain();
     watch.stderr.drain();
-    let told_to_end = matches!(usage.exit, Exit::Signal(libc::SIGTERM | libc::SIGINT | libc::SIGHUP));
+    let told_to_end =
+        matches!(usage.exit, Exit::Signal(libc::SIGTERM | libc::SIGINT | libc::SIGHUP));
     let stopped = match watch.stopping {
         Some(stopping) => Some(stopping.reason),
-        None if told_to_end && set_within(interrupt, SAME_SIGNAL_PATIENCE) => Some(Stopped::Interrupted),
+        None if told_to_end && set_within(interrupt, SAME_SIGNAL_PATIENCE) => {
+            Some(Stopped::Interrupted)
+        }
         None => usage.limit_reached(limits),
     };
     Ok(Run {
@@ -119,7 +131,11 @@ fn set_within(interrupt: &Interrupt, patience: Duration) -> bool {
 
 impl Limits {
     fn longest_sleep(&self) -> Duration {
-        if self.cpu_seconds.is_finite() || self.memory_bytes < u64::MAX { LONGEST_SLEEP } else { LONGEST_REST }
+        if self.cpu_seconds.is_finite() || self.memory_bytes < u64::MAX {
+            LONGEST_SLEEP
+        } else {
+            LONGEST_REST
+        }
     }
 }
 
@@ -150,9 +166,10 @@ struct Watch<'a> {
 impl Watch<'_> {
     /// Returns when the child has ended (it is not reaped yet), by itself or stopped by us.
     fn until_exit(&mut self, first_look: Duration) -> Result<(), Errno> {
-        let mut next_look =
-            self.started + first_look.min(Duration::try_from_secs_f64(self.next_limit()).unwrap_or(first_look));
-        // A short run's output fits into the pipes, so only its end wakes us. Each waking costs a twentieth of such a run.
+        let mut next_look = self.started
+            + first_look.min(Duration::try_from_secs_f64(self.next_limit()).unwrap_or(first_look));
+        // A short run's output fits into the pipes, so only its end wakes us. Each waking costs a
+        // twentieth of such a run.
         if self.wait(next_look.saturating_duration_since(Instant::now()), false)? {
             return Ok(());
         }
@@ -179,9 +196,11 @@ impl Watch<'_> {
             return LONGEST_SLEEP;
         }
         let used = self.group.look();
-        // Time that the process spent waiting for a core is the machine's, not the solver's: on a loaded machine the
-        // guard would otherwise stop a busy solver before its CPU limit, and call that a timeout.
-        let wall = now.duration_since(self.started).as_secs_f64() - self.group.seconds_waiting_for_a_core();
+        // Time that the process spent waiting for a core is the machine's, not the solver's: on a
+        // loaded machine the guard would otherwise stop a busy solver before its CPU limit, and
+        // call that a timeout.
+        let wall = now.duration_since(self.started).as_secs_f64()
+            - self.group.seconds_waiting_for_a_core();
         let reason = if self.interrupt.is_set() {
             Stopped::Interrupted
         } else if used.cpu_seconds >= self.limits.cpu_seconds {
@@ -192,9 +211,13 @@ impl Watch<'_> {
             Stopped::Memory
         } else if used.threads > self.limits.threads {
             Stopped::Threads
-        } else if self.prints_too_much() || self.folder.as_mut().is_some_and(|folder| folder.is_too_full(now)) {
+        } else if self.prints_too_much()
+            || self.folder.as_mut().is_some_and(|folder| folder.is_too_full(now))
+        {
             Stopped::Output
-        } else if let Some(pause) = self.pause.take_if(|pause| used.cpu_seconds >= pause.after_seconds) {
+        } else if let Some(pause) =
+            self.pause.take_if(|pause| used.cpu_seconds >= pause.after_seconds)
+        {
             if self.goes_on_after(pause) {
                 return Duration::try_from_secs_f64(self.limits.cpu_seconds - used.cpu_seconds)
                     .map_or(LONGEST_SLEEP, |left| left.min(LONGEST_SLEEP));
@@ -205,7 +228,8 @@ impl Watch<'_> {
             // Often at first, so that the memory of a quick run is seen as well.
             let next_look = wall.clamp(0.002, self.limits.longest_sleep().as_secs_f64());
             let left = cpu_left.min(self.limits.wall_seconds - wall).min(next_look);
-            // A millisecond at least, so that the last stretch before the limit is not spent spinning.
+            // A millisecond at least, so that the last stretch before the limit is not spent
+            // spinning.
             return Duration::from_secs_f64(left.max(0.001));
         };
         self.stop(reason, now);
@@ -246,13 +270,18 @@ impl Watch<'_> {
         self.stopping = Some(Stopping { reason, kill_at: now + grace, killed: gentle.is_none() });
     }
 
-    /// Sleeps until the child ends, `sleep` has passed, or, if it `reads`, the child prints. True when it has ended.
+    /// Sleeps until the child ends, `sleep` has passed, or, if it `reads`, the child prints. True
+    /// when it has ended.
     fn wait(&mut self, sleep: Duration, reads: bool) -> Result<bool, Errno> {
         let mut sources = vec![PollFd::new(self.pidfd.as_fd(), PollFlags::POLLIN)];
-        let open = [&self.stdout, &self.stderr].into_iter().filter(|_| reads).filter_map(Capture::descriptor);
+        let open = [&self.stdout, &self.stderr]
+            .into_iter()
+            .filter(|_| reads)
+            .filter_map(Capture::descriptor);
         sources.extend(open.map(|descriptor| PollFd::new(descriptor, PollFlags::POLLIN)));
         // Rounded up: poll counts milliseconds, and a sleep of none would spin.
-        let timeout = PollTimeout::try_from(sleep.as_micros().div_ceil(1000)).unwrap_or(PollTimeout::MAX);
+        let timeout =
+            PollTimeout::try_from(sleep.as_micros().div_ceil(1000)).unwrap_or(PollTimeout::MAX);
         match poll(&mut sources, timeout) {
             Ok(_) | Err(Errno::EINTR) => {}
             Err(errno) => return Err(errno),
@@ -264,7 +293,10 @@ impl Watch<'_> {
             .collect();
         let ended = ready.contains(&self.pidfd.as_raw_fd());
         for capture in [&mut self.stdout, &mut self.stderr] {
-            if capture.descriptor().is_some_and(|descriptor| ready.contains(&descriptor.as_raw_fd())) {
+            if capture
+                .descriptor()
+                .is_some_and(|descriptor| ready.contains(&descriptor.as_raw_fd()))
+            {
                 capture.read_some();
             }
         }

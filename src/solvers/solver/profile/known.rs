@@ -48,7 +48,9 @@ impl Profiles {
     /// Never: a test parses them.
     pub fn built_in() -> Self {
         let mut profiles = Profiles { by_name: BTreeMap::new(), pins: Vec::new() };
-        profiles.add(BUILT_IN, Path::new("profiles.toml")).expect("the built-in profiles are valid");
+        profiles
+            .add(BUILT_IN, Path::new("profiles.toml"))
+            .expect("the built-in profiles are valid");
         profiles
     }
 
@@ -64,7 +66,8 @@ impl Profiles {
         Ok(profiles)
     }
 
-    /// Adds the profiles of the file at `path`; one of a known name replaces it, and one may be `like` a known one.
+    /// Adds the profiles of the file at `path`; one of a known name replaces it, and one may be
+    /// `like` a known one.
     ///
     /// # Errors
     /// When the file cannot be read or is not a file of profiles.
@@ -75,29 +78,40 @@ impl Profiles {
     }
 
     fn add(&mut self, text: &str, path: &Path) -> Result<(), ProfileError> {
-        let file: ProfileFile = toml::from_str(text)
-            .map_err(|source| ProfileError::Invalid { path: path.to_owned(), source: Box::new(source) })?;
+        let file: ProfileFile = toml::from_str(text).map_err(|source| ProfileError::Invalid {
+            path: path.to_owned(),
+            source: Box::new(source),
+        })?;
         self.pins.extend(file.pin);
         for table in file.solver {
             let line = 1 + text[..table.span().start.min(text.len())].matches('\n').count();
-            let mut profile = inherit::profile(table.into_inner(), &self.by_name)
-                .map_err(|reason| ProfileError::NotAProfile { path: path.to_owned(), line, reason })?;
+            let mut profile =
+                inherit::profile(table.into_inner(), &self.by_name).map_err(|reason| {
+                    ProfileError::NotAProfile { path: path.to_owned(), line, reason }
+                })?;
             if profile.crashes.iter().any(|message| message.trim().is_empty()) {
-                let reason =
-                    format!("an empty message in `crashes` of {} would make every answer a crash", profile.name);
+                let reason = format!(
+                    "an empty message in `crashes` of {} would make every answer a crash",
+                    profile.name
+                );
                 return Err(ProfileError::NotAProfile { path: path.to_owned(), line, reason });
             }
-            // Solvers are started in a folder of their own, where a path as the user wrote it would mean nothing.
+            // Solvers are started in a folder of their own, where a path as the user wrote it would
+            // mean nothing.
             let folder = path.parent().unwrap_or(Path::new(""));
             profile.source.anchor(folder);
-            profile.since.iter_mut().filter_map(|change| change.source.as_mut()).for_each(|it| it.anchor(folder));
+            profile
+                .since
+                .iter_mut()
+                .filter_map(|change| change.source.as_mut())
+                .for_each(|it| it.anchor(folder));
             self.by_name.insert(profile.name.clone(), profile);
         }
         Ok(())
     }
 
-    /// The profile of `spec` at its version, or at the default version, and that version; of an executable that is named by its
-    /// path, those of what it is said to be like.
+    /// The profile of `spec` at its version, or at the default version, and that version; of an
+    /// executable that is named by its path, those of what it is said to be like.
     ///
     /// # Errors
     /// When no profile has this name.
@@ -134,8 +148,11 @@ impl Profiles {
 
     /// The pinned hash of a download.
     pub fn pin(&self, package: &str, release: &str, kind: &str) -> Option<&str> {
-        let found =
-            self.pins.iter().rev().find(|pin| (&*pin.package, &*pin.release, &*pin.kind) == (package, release, kind));
+        let found = self
+            .pins
+            .iter()
+            .rev()
+            .find(|pin| (&*pin.package, &*pin.release, &*pin.kind) == (package, release, kind));
         found.map(|pin| pin.sha256.as_str())
     }
 }
@@ -171,8 +188,8 @@ pub enum ProfileError {
     },
     /// No profile has this name.
     #[error(
-        "no solver named {name}; known: {known}; an executable of your own is named by its path, such as ./{name}, or \
-         described in a file that --profiles names"
+        "no solver named {name}; known: {known}; an executable of your own is named by its path, \
+         such as ./{name}, or described in a file that --profiles names"
     )]
     UnknownSolver {
         /// The name.
@@ -211,10 +228,17 @@ mod tests {
                 "z3str3-libgcov"
             ]
         );
-        let (target, at) = profiles.get(&SolverSpec::parse("z3str3").expect("spec")).expect("profile");
+        let (target, at) =
+            profiles.get(&SolverSpec::parse("z3str3").expect("spec")).expect("profile");
         assert_eq!((at.as_str(), target.dialect), ("4.8.10", Dialect::SmtLib25));
-        assert!(target.rejects_operator("str.replace_all") && !target.rejects_operator("str.replace"));
-        assert!(profiles.pin("z3-solver", "4.8.10.0", "source").is_some_and(|hash| hash.starts_with("cd022a66")));
+        assert!(
+            target.rejects_operator("str.replace_all") && !target.rejects_operator("str.replace")
+        );
+        assert!(
+            profiles
+                .pin("z3-solver", "4.8.10.0", "source")
+                .is_some_and(|hash| hash.starts_with("cd022a66"))
+        );
         assert_eq!(profiles.pin("z3-solver", "4.8.5.0", "wheel"), None);
     }
 
@@ -222,8 +246,9 @@ mod tests {
     fn a_users_file_adds_and_replaces_profiles_and_its_errors_are_located() {
         let folder = tempfile::tempdir().expect("folder");
         let file = folder.path().join("profiles.toml");
-        let text = "[[solver]]\nname = \"mine\"\nversion = \"1.0\"\nsource = { kind = \"path\", path = \"/opt/mine\" }\n\
-                    probe = [\"--version\"]\ndialect = \"smtlib-2.6\"\n";
+        let text = "[[solver]]\nname = \"mine\"\nversion = \"1.0\"\n\
+                    source = { kind = \"path\", path = \"/opt/mine\" }\nprobe = [\"--version\"]\n\
+                    dialect = \"smtlib-2.6\"\n";
         std::fs::write(&file, text).expect("write");
         let mut profiles = Profiles::built_in();
         profiles.add_file(&file).expect("profiles");
@@ -231,7 +256,8 @@ mod tests {
         std::fs::write(&file, text.replace("probe", "prob")).expect("write");
         let error = profiles.add_file(&file).expect_err("unknown field");
         assert!(error.to_string().contains("prob"), "{error}");
-        let unknown = profiles.get(&SolverSpec::parse("z4").expect("spec")).expect_err("unknown solver");
+        let unknown =
+            profiles.get(&SolverSpec::parse("z4").expect("spec")).expect_err("unknown solver");
         assert!(unknown.to_string().contains("z3str3"), "{unknown}");
     }
 }

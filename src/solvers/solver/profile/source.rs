@@ -18,14 +18,16 @@ pub enum Source {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         launcher: Option<Launcher>,
     },
-    /// Packages of the machine's Debian archive, unpacked privately; or the same command installed already.
+    /// Packages of the machine's Debian archive, unpacked privately; or the same command installed
+    /// already.
     Debian {
         /// The command's package first, then the libraries that it needs.
         packages: Vec<String>,
         /// The beginning of the first package's version.
         release: String,
     },
-    /// Built by us, instrumented for coverage, from a source distribution of the Python package index.
+    /// Built by us, instrumented for coverage, from a source distribution of the Python package
+    /// index.
     Instrumented {
         /// The package's name.
         package: String,
@@ -39,7 +41,8 @@ pub enum Source {
     },
     /// An executable of the user's.
     Path {
-        /// Where it is; a bare name is looked up along `PATH`, other relative paths start at the profile file's folder.
+        /// Where it is; a bare name is looked up along `PATH`, other relative paths start at the
+        /// profile file's folder.
         path: PathBuf,
     },
 }
@@ -55,7 +58,8 @@ impl Source {
     }
 }
 
-/// A program of ours (`launchers/`) that behaves as a solver's command, on top of a package that has only its library.
+/// A program of ours (`launchers/`) that behaves as a solver's command, on top of a package that
+/// has only its library.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Launcher {

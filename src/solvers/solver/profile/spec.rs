@@ -10,9 +10,9 @@ use serde::{Deserialize, Serialize};
 use crate::solvers::solver::{likeness, seed, tactic};
 use crate::support::shell::{quote, words};
 
-/// A solver as the user names it: `z3str3`, `cvc4@1.8`, `"z3@4.8.10 rewriter.flat=false"`, or by its path: `./build/z3`, in
-/// quotes if it has blanks, and with what it is like if it does not say so itself: `"./build/mine like=z3@5.4.1"`. Two
-/// configurations of one solver are two specs.
+/// A solver as the user names it: `z3str3`, `cvc4@1.8`, `"z3@4.8.10 rewriter.flat=false"`, or by
+/// its path: `./build/z3`, in quotes if it has blanks, and with what it is like if it does not say
+/// so itself: `"./build/mine like=z3@5.4.1"`. Two configurations of one solver are two specs.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct SolverSpec {
@@ -31,7 +31,10 @@ pub enum SpecError {
     #[error("a solver's name is missing in {0:?}: expected NAME[@VERSION] [OPTION…]")]
     NoName(String),
     /// A quote is not closed, or nothing follows a backslash.
-    #[error("{0:?} ends within quotes: words are split as in a shell, so quote a path that contains spaces")]
+    #[error(
+        "{0:?} ends within quotes: words are split as in a shell, so quote a path that contains \
+         spaces"
+    )]
     OpenQuote(String),
     /// What it is like is said of a solver that has a name.
     #[error("{0} is a known solver: `like=` is only for a solver that is named by its path")]
@@ -42,12 +45,15 @@ pub enum SpecError {
 }
 
 impl SolverSpec {
-    /// Parses `NAME[@VERSION] [OPTION…]`, words as a shell reads them: `'./my solvers/z3' rewriter.flat=false`.
+    /// Parses `NAME[@VERSION] [OPTION…]`, words as a shell reads them:
+    /// `'./my solvers/z3' rewriter.flat=false`.
     ///
     /// # Errors
-    /// When the name is missing, the version is not one, a quote is not closed, or a known solver is said to be like one.
+    /// When the name is missing, the version is not one, a quote is not closed, or a known solver
+    /// is said to be like one.
     pub fn parse(text: &str) -> Result<Self, SpecError> {
-        let mut words = words(text).ok_or_else(|| SpecError::OpenQuote(text.to_owned()))?.into_iter();
+        let mut words =
+            words(text).ok_or_else(|| SpecError::OpenQuote(text.to_owned()))?.into_iter();
         let first = &words.next().unwrap_or_default();
         let options: Vec<String> = words.collect();
         if first.split('@').next().is_some_and(|name| name.contains('/')) {
@@ -69,19 +75,24 @@ impl SolverSpec {
     /// An executable of the user's, by its path, which may have its version behind it as labels do.
     fn of_path(path: &str, options: Vec<String>) -> Self {
         let (path, version) = match path.rsplit_once('@') {
-            Some((before, version)) if !version.contains('/') && version.parse::<Version>().is_ok() => {
+            Some((before, version))
+                if !version.contains('/') && version.parse::<Version>().is_ok() =>
+            {
                 (before, version.parse().ok())
             }
             _ => (path, None),
         };
-        // `absolute` would cut `/z3@8/.` to `/z3@8`, which reads as a version. It keeps a last slash.
+        // `absolute` would cut `/z3@8/.` to `/z3@8`, which reads as a version. It keeps a last
+        // slash.
         let path = path.strip_suffix('.').filter(|folder| folder.ends_with('/')).unwrap_or(path);
         // Records are read in other folders than the one in which the path was given.
-        let absolute = std::path::absolute(path).map_or_else(|_| path.to_owned(), |path| path.display().to_string());
+        let absolute = std::path::absolute(path)
+            .map_or_else(|_| path.to_owned(), |path| path.display().to_string());
         SolverSpec { name: absolute, version, options }
     }
 
-    /// The tactic by which Z3 is asked, which is written as an option: `z3 check-sat-using=dom-simplify`.
+    /// The tactic by which Z3 is asked, which is written as an option:
+    /// `z3 check-sat-using=dom-simplify`.
     pub fn tactic(&self) -> Option<&str> {
         tactic::of(&self.options)
     }
@@ -94,8 +105,8 @@ impl SolverSpec {
         likeness::of(&self.options).map(Self::parse).transpose()
     }
 
-    /// The same, like its known solver at this version, if it does not name one itself: what `setup` finds later changes
-    /// nothing then.
+    /// The same, like its known solver at this version, if it does not name one itself: what
+    /// `setup` finds later changes nothing then.
     #[must_use]
     pub fn pinned_likeness(&self, version: &Version) -> SolverSpec {
         let mut pinned = self.clone();
@@ -109,7 +120,9 @@ impl SolverSpec {
     /// The options that are arguments of the program.
     pub fn arguments(&self) -> impl Iterator<Item = &String> {
         self.options.iter().filter(|option| {
-            seed::named_by(option).is_none() && !tactic::is_tactic(option) && !likeness::is_likeness(option)
+            seed::named_by(option).is_none()
+                && !tactic::is_tactic(option)
+                && !likeness::is_likeness(option)
         })
     }
 
@@ -144,7 +157,11 @@ impl From<SolverSpec> for String {
 /// A word of a spec, in quotes where it would be read as another word, or as several.
 fn quoted(word: &str) -> Cow<'_, str> {
     let is_special = |c: char| c.is_whitespace() || matches!(c, '\'' | '"' | '\\');
-    if word.is_empty() || word.contains(is_special) { Cow::Owned(quote(word)) } else { Cow::Borrowed(word) }
+    if word.is_empty() || word.contains(is_special) {
+        Cow::Owned(quote(word))
+    } else {
+        Cow::Borrowed(word)
+    }
 }
 
 impl fmt::Display for SolverSpec {
@@ -168,15 +185,19 @@ impl Version {
         &self.0
     }
 
-    /// The first thing in a program's output that looks like a version: `Z3 version 4.8.10 - 64 bit`.
+    /// The first thing in a program's output that looks like a version:
+    /// `Z3 version 4.8.10 - 64 bit`.
     pub fn find_in(output: &str) -> Option<Version> {
-        output.split(|c: char| c.is_whitespace() || matches!(c, ',' | ';' | '(' | ')' | '[' | ']')).find_map(|word| {
-            let word = word.trim_start_matches('v').trim_end_matches('.');
-            word.contains('.').then(|| word.parse().ok()).flatten()
-        })
+        output
+            .split(|c: char| c.is_whitespace() || matches!(c, ',' | ';' | '(' | ')' | '[' | ']'))
+            .find_map(|word| {
+                let word = word.trim_start_matches('v').trim_end_matches('.');
+                word.contains('.').then(|| word.parse().ok()).flatten()
+            })
     }
 
-    /// Whether one is the beginning of the other, part by part: `1.5` and `1.5.118`, but not `1.5` and `1.51`.
+    /// Whether one is the beginning of the other, part by part: `1.5` and `1.5.118`, but not `1.5`
+    /// and `1.51`.
     pub fn agrees_with(&self, other: &Version) -> bool {
         self.0.split('.').zip(other.0.split('.')).all(|(ours, theirs)| ours == theirs)
     }
@@ -190,7 +211,11 @@ impl Version {
 impl Ord for Version {
     fn cmp(&self, other: &Self) -> Ordering {
         let key = |part: &str| (part.parse::<u64>().ok(), part.to_owned());
-        self.0.split('.').map(key).cmp(other.0.split('.').map(key)).then_with(|| self.0.cmp(&other.0))
+        self.0
+            .split('.')
+            .map(key)
+            .cmp(other.0.split('.').map(key))
+            .then_with(|| self.0.cmp(&other.0))
     }
 }
 
@@ -212,8 +237,14 @@ impl FromStr for Version {
     fn from_str(text: &str) -> Result<Self, SpecError> {
         // It becomes part of file names, so nothing else is let in.
         let allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '+' | '_');
-        let valid = text.starts_with(|c: char| c.is_ascii_digit()) && text.chars().all(allowed) && !text.contains("..");
-        if valid { Ok(Version(text.to_owned())) } else { Err(SpecError::NotAVersion(text.to_owned())) }
+        let valid = text.starts_with(|c: char| c.is_ascii_digit())
+            && text.chars().all(allowed)
+            && !text.contains("..");
+        if valid {
+            Ok(Version(text.to_owned()))
+        } else {
+            Err(SpecError::NotAVersion(text.to_owned()))
+        }
     }
 }
 
@@ -241,7 +272,8 @@ mod tests {
 
     #[test]
     fn a_spec_is_a_name_a_version_and_options() {
-        let spec = SolverSpec::parse("z3@4.8.10 rewriter.flat=false smt.arith.solver=2").expect("spec");
+        let spec =
+            SolverSpec::parse("z3@4.8.10 rewriter.flat=false smt.arith.solver=2").expect("spec");
         assert_eq!(spec.name, "z3");
         assert_eq!(spec.version, Some(version("4.8.10")));
         assert_eq!(spec.options, ["rewriter.flat=false", "smt.arith.solver=2"]);
@@ -252,7 +284,8 @@ mod tests {
 
     #[test]
     fn a_spec_is_read_again_as_it_is_written_whatever_is_in_a_path_or_an_option() {
-        let written = SolverSpec::parse("'/my solvers/z3' \"--tactic=(then a b)\" x=1").expect("spec");
+        let written =
+            SolverSpec::parse("'/my solvers/z3' \"--tactic=(then a b)\" x=1").expect("spec");
         assert_eq!(
             (written.name.as_str(), &written.options[..]),
             ("/my solvers/z3", &["--tactic=(then a b)", "x=1"].map(str::to_owned)[..])
@@ -260,10 +293,16 @@ mod tests {
         assert_eq!(written.to_string(), "'/my solvers/z3' '--tactic=(then a b)' x=1");
         let folder = SolverSpec::parse("/z3@8/.").expect("spec");
         assert_eq!(SolverSpec::parse(&folder.to_string()), Ok(folder));
-        for name in ["/a b/z3", "/it's/z3", "/\"q\"/z3", "/back\\slash/z3", "/at@1.2/z3", "/tab\there/z3"] {
+        for name in
+            ["/a b/z3", "/it's/z3", "/\"q\"/z3", "/back\\slash/z3", "/at@1.2/z3", "/tab\there/z3"]
+        {
             for option in ["", "a b", "it's", "\\", "--x=\"y\"", "*"] {
                 for version in [None, Some(version("4.8.10"))] {
-                    let spec = SolverSpec { name: name.to_owned(), version, options: vec![option.to_owned()] };
+                    let spec = SolverSpec {
+                        name: name.to_owned(),
+                        version,
+                        options: vec![option.to_owned()],
+                    };
                     assert_eq!(SolverSpec::parse(&spec.to_string()), Ok(spec));
                 }
             }
@@ -287,7 +326,10 @@ mod tests {
         assert!(version("4.8.17") < version("5.4.1"));
         let found = |text| Version::find_in(text).map(String::from);
         assert_eq!(found("Z3 version 4.8.10 - 64 bit\n").as_deref(), Some("4.8.10"));
-        assert_eq!(found("This is CVC4 version 1.6\ncompiled with GCC version 5.4.0 20160609").as_deref(), Some("1.6"));
+        assert_eq!(
+            found("This is CVC4 version 1.6\ncompiled with GCC version 5.4.0 20160609").as_deref(),
+            Some("1.6")
+        );
         assert_eq!(found("This is cvc5 version 1.0.3\n").as_deref(), Some("1.0.3"));
         assert_eq!(found("Yices 2.6.5\nCopyright SRI International.").as_deref(), Some("2.6.5"));
         assert_eq!(found("no version"), None);

@@ -1,4 +1,5 @@
-//! Downloaded archives, from whichever registry: verified by hash, unpacked, and moved into the cache.
+//! Downloaded archives, from whichever registry: verified by hash, unpacked, and moved into the
+//! cache.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -36,19 +37,27 @@ pub(super) fn check_hash(
 ) -> Result<(), ProvisionError> {
     let store = setup.cache.folder().join("hashes.json");
     let _lock = setup.cache.lock("hashes", setup)?;
-    let damaged = |error| io::Error::other(format!("{error}; remove the file to trust unpinned downloads anew"));
+    let damaged = |error| {
+        io::Error::other(format!("{error}; remove the file to trust unpinned downloads anew"))
+    };
     let seen = match fs::read(&store) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(BTreeMap::<String, String>::new()),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => {
+            Ok(BTreeMap::<String, String>::new())
+        }
         read => read.and_then(|bytes| serde_json::from_slice(&bytes).map_err(damaged)),
     };
     let mut seen = seen.map_err(|source| ProvisionError::files(&store, source))?;
-    if let Some(expected) = pinned.or(seen.get(file).map(String::as_str)).filter(|expected| *expected != actual) {
+    if let Some(expected) =
+        pinned.or(seen.get(file).map(String::as_str)).filter(|expected| *expected != actual)
+    {
         let (expected, actual) = (expected.to_owned(), actual.to_owned());
         return Err(ProvisionError::WrongHash { file: file.to_owned(), expected, actual });
     }
     if seen.insert(file.to_owned(), actual.to_owned()).is_none() {
         if pinned.is_none() {
-            (setup.progress)(super::Step::Stage(&format!("{file} is not pinned: it is trusted on first use")));
+            (setup.progress)(super::Step::Stage(&format!(
+                "{file} is not pinned: it is trusted on first use"
+            )));
         }
         record::write_whole(&store, &serde_json::to_string_pretty(&seen).unwrap_or_default())?;
     }
@@ -84,7 +93,12 @@ fn hexadecimal(bytes: &[u8]) -> String {
 }
 
 /// Unpacks a wheel or a source distribution into `folder`, and writes nowhere else.
-pub(super) fn unpack(setup: &Setup<'_>, file: &Path, folder: &Path, kind: Kind) -> Result<(), ProvisionError> {
+pub(super) fn unpack(
+    setup: &Setup<'_>,
+    file: &Path,
+    folder: &Path,
+    kind: Kind,
+) -> Result<(), ProvisionError> {
     let unpacked = fs::File::open(file).and_then(|archive| match kind {
         Kind::Wheel => unpack::zip(archive, folder, setup.interrupt),
         Kind::Source => unpack::tar_gz(archive, folder, setup.interrupt),
@@ -92,7 +106,9 @@ pub(super) fn unpack(setup: &Setup<'_>, file: &Path, folder: &Path, kind: Kind) 
     match unpacked {
         Ok(()) => Ok(()),
         Err(_) if setup.interrupt.is_set() => Err(ProvisionError::Interrupted),
-        Err(error) if error.kind() == io::ErrorKind::StorageFull => Err(ProvisionError::files(folder, error)),
+        Err(error) if error.kind() == io::ErrorKind::StorageFull => {
+            Err(ProvisionError::files(folder, error))
+        }
         Err(error) => Err(ProvisionError::ToolFailed {
             purpose: format!("unpack {}", file.file_name().unwrap_or_default().display()),
             exit: "the archive is refused".to_owned(),
@@ -102,7 +118,10 @@ pub(super) fn unpack(setup: &Setup<'_>, file: &Path, folder: &Path, kind: Kind) 
 }
 
 /// Renames a finished temporary folder to `place`.
-pub(super) fn move_into_place(unpacked: tempfile::TempDir, place: &Path) -> Result<(), ProvisionError> {
+pub(super) fn move_into_place(
+    unpacked: tempfile::TempDir,
+    place: &Path,
+) -> Result<(), ProvisionError> {
     use std::os::unix::fs::PermissionsExt;
     // Temporary folders are private; the cache's are as readable as the user's other files.
     fs::set_permissions(unpacked.path(), fs::Permissions::from_mode(0o755))

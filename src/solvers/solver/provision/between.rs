@@ -8,16 +8,26 @@ use super::{Cache, find};
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::profile::{Profiles, SolverSpec, Version};
 
-/// Oldest first, with the options of the two. There are none unless the two differ only in their versions or builds.
-pub(crate) fn installed_between(older: &Solver, newer: &Solver, profiles: &Profiles, cache: &Cache) -> Vec<Solver> {
-    let are_alike = older.profile.family() == newer.profile.family() && older.spec.options == newer.spec.options;
+/// Oldest first, with the options of the two. There are none unless the two differ only in their
+/// versions or builds.
+pub(crate) fn installed_between(
+    older: &Solver,
+    newer: &Solver,
+    profiles: &Profiles,
+    cache: &Cache,
+) -> Vec<Solver> {
+    let are_alike = older.profile.family() == newer.profile.family()
+        && older.spec.options == newer.spec.options;
     let named = [&older.spec, &newer.spec].into_iter().find(|spec| are_alike && !spec.is_path());
     let Some(spec) = named else { return Vec::new() };
-    let versions = versions(cache).into_iter().filter(|version| older.version < *version && *version < newer.version);
+    let versions = versions(cache)
+        .into_iter()
+        .filter(|version| older.version < *version && *version < newer.version);
     versions.filter_map(|version| at(version, spec, profiles, cache)).collect()
 }
 
-/// The solver as it is named. If that is not installed and names no version, the newest one that is.
+/// The solver as it is named. If that is not installed and names no version, the newest one that
+/// is.
 pub(crate) fn find_any(spec: &SolverSpec, profiles: &Profiles, cache: &Cache) -> Option<Solver> {
     find(spec, profiles, cache).ok().or_else(|| {
         let versions = spec.version.is_none().then(|| versions(cache))?;
@@ -34,7 +44,9 @@ fn versions(cache: &Cache) -> BTreeSet<Version> {
     let mut versions = BTreeSet::new();
     for folder in fs::read_dir(cache.folder().join("packages")).into_iter().flatten().flatten() {
         let name = folder.file_name().to_string_lossy().into_owned();
-        versions.extend(name.split('-').filter_map(Version::find_in).map(|release| version_of(&release)));
+        versions.extend(
+            name.split('-').filter_map(Version::find_in).map(|release| version_of(&release)),
+        );
     }
     versions
 }

@@ -1,4 +1,5 @@
-//! The C of ours that runs inside instrumented solvers, and its compilation by the machine's compiler.
+//! The C of ours that runs inside instrumented solvers, and its compilation by the machine's
+//! compiler.
 
 use std::fs;
 use std::path::Path;
@@ -7,15 +8,24 @@ use super::{ProvisionError, tool};
 use crate::solvers::solver::process::{Command, Interrupt, Scratch};
 
 /// What both sources include.
-const SHARED_COUNTERS: (&str, &str) = ("shared_counters.h", include_str!("../../../../gcov-tools/shared_counters.h"));
+const SHARED_COUNTERS: (&str, &str) =
+    ("shared_counters.h", include_str!("../../../../gcov-tools/shared_counters.h"));
 
-/// Linked into an instrumented solver, it takes the place of the compiler's coverage runtime and shares the counters.
-pub(super) const RUNTIME: CSource<'static> =
-    CSource { name: "runtime.c", text: include_str!("../../../../gcov-tools/runtime.c"), headers: &[SHARED_COUNTERS] };
+/// Linked into an instrumented solver, it takes the place of the compiler's coverage runtime and
+/// shares the counters.
+pub(super) const RUNTIME: CSource<'static> = CSource {
+    name: "runtime.c",
+    text: include_str!("../../../../gcov-tools/runtime.c"),
+    headers: &[SHARED_COUNTERS],
+};
 
-/// Loaded into an instrumented solver, it shares the counters and leaves the compiler's coverage runtime without work.
-pub(super) const PRELOAD: CSource<'static> =
-    CSource { name: "preload.c", text: include_str!("../../../../gcov-tools/preload.c"), headers: &[SHARED_COUNTERS] };
+/// Loaded into an instrumented solver, it shares the counters and leaves the compiler's coverage
+/// runtime without work.
+pub(super) const PRELOAD: CSource<'static> = CSource {
+    name: "preload.c",
+    text: include_str!("../../../../gcov-tools/preload.c"),
+    headers: &[SHARED_COUNTERS],
+};
 
 /// A C source file, and the headers that it includes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -35,26 +35,37 @@ impl Compiler {
         interrupt: &Interrupt,
     ) -> Result<Option<Self>, ProvisionError> {
         for name in names {
-            if let Some(compiler) = Self::named(&name, interrupt)?.filter(|found| MAJORS.contains(&found.major)) {
+            if let Some(compiler) =
+                Self::named(&name, interrupt)?.filter(|found| MAJORS.contains(&found.major))
+            {
                 return Ok(Some(compiler));
             }
         }
         Ok(None)
     }
 
-    /// The GCC of this name or path, whatever its version; none if it is missing, broken or another compiler.
+    /// The GCC of this name or path, whatever its version; none if it is missing, broken or another
+    /// compiler.
     pub(super) fn named(name: &str, interrupt: &Interrupt) -> Result<Option<Self>, ProvisionError> {
         // Builds run in other folders.
-        let path = if name.contains('/') { std::path::absolute(name).ok() } else { find_program(name).ok() };
+        let path = if name.contains('/') {
+            std::path::absolute(name).ok()
+        } else {
+            find_program(name).ok()
+        };
         let Some(path) = path else { return Ok(None) };
-        let ask = |arguments: &[&str]| tool::printed(Command::new(&path).args(arguments.iter().copied()), interrupt);
+        let ask = |arguments: &[&str]| {
+            tool::printed(Command::new(&path).args(arguments.iter().copied()), interrupt)
+        };
         let macros = ask(&["-x", "c++", "-dM", "-E", "/dev/null"])?;
         let Some(major) = macros.as_deref().and_then(major_of) else { return Ok(None) };
-        let banner = ask(&["--version"])?.unwrap_or_default().lines().next().unwrap_or_default().to_owned();
+        let banner =
+            ask(&["--version"])?.unwrap_or_default().lines().next().unwrap_or_default().to_owned();
         Ok(Some(Compiler { path, banner, major }))
     }
 
-    /// What lets it compile Z3's older sources. GCC 15 checks templates that nobody instantiates, and some of Z3's are wrong.
+    /// What lets it compile Z3's older sources. GCC 15 checks templates that nobody instantiates,
+    /// and some of Z3's are wrong.
     pub(super) fn lenient_flags(&self) -> &'static str {
         if self.major >= 15 { " -Wno-template-body" } else { "" }
     }
@@ -80,7 +91,8 @@ mod tests {
     fn the_first_gcc_of_a_supported_version_is_taken() {
         let folder = tempfile::tempdir().expect("a folder");
         let compiler = |name: &str, macros: &str| {
-            let script = format!("if [ $1 = --version ]; then echo {name}; else printf '{macros}'; fi");
+            let script =
+                format!("if [ $1 = --version ]; then echo {name}; else printf '{macros}'; fi");
             executable(folder.path(), name, &script).display().to_string()
         };
         let names = [
@@ -90,7 +102,9 @@ mod tests {
             compiler("new", "#define __GNUC__ 16\\n"),
             compiler("good", "#define __GNUC_MINOR__ 2\\n#define __GNUC__ 14\\n"),
         ];
-        let first_of = |names: &[String]| Compiler::first_of(names.to_vec(), &Interrupt::new()).expect("no interrupt");
+        let first_of = |names: &[String]| {
+            Compiler::first_of(names.to_vec(), &Interrupt::new()).expect("no interrupt")
+        };
         let found = first_of(&names).expect("the last is supported");
         assert_eq!((found.banner.as_str(), found.major), ("good", 14));
         assert_eq!(first_of(&names[..4]), None);

@@ -1,4 +1,5 @@
-//! Packages of the machine's Debian archive, unpacked into the cache: nothing is installed on the machine.
+//! Packages of the machine's Debian archive, unpacked into the cache: nothing is installed on the
+//! machine.
 
 use std::path::{Path, PathBuf};
 
@@ -13,7 +14,8 @@ pub(super) fn place(cache: &Cache, packages: &[String], version: &Version) -> Pa
     cache.folder().join("packages").join(format!("{name}-{version}-debian"))
 }
 
-/// Takes the command that the machine has, if it has the version asked for, or unpacks the packages privately.
+/// Takes the command that the machine has, if it has the version asked for, or unpacks the packages
+/// privately.
 pub(super) fn provide(
     setup: &Setup<'_>,
     packages: &[String],
@@ -23,8 +25,11 @@ pub(super) fn provide(
     let folder = place(setup.cache, packages, version);
     let name = folder.file_name().unwrap_or_default().display().to_string();
     let _lock = setup.cache.lock(&name, setup)?;
-    if let Some(installed) = machine_wide(profile).filter(|installed| installed.version.agrees_with(version)) {
-        std::fs::create_dir_all(&folder).map_err(|source| ProvisionError::files(&folder, source))?;
+    if let Some(installed) =
+        machine_wide(profile).filter(|installed| installed.version.agrees_with(version))
+    {
+        std::fs::create_dir_all(&folder)
+            .map_err(|source| ProvisionError::files(&folder, source))?;
         return record::store(&folder, profile, &installed);
     }
     if !folder.is_dir() {
@@ -44,13 +49,18 @@ fn machine_wide(profile: &Profile) -> Option<record::Installed> {
 }
 
 /// Downloads the packages, and unpacks them all into `folder`.
-pub(super) fn download_and_unpack(setup: &Setup<'_>, packages: &[String], folder: &Path) -> Result<(), ProvisionError> {
+pub(super) fn download_and_unpack(
+    setup: &Setup<'_>,
+    packages: &[String],
+    folder: &Path,
+) -> Result<(), ProvisionError> {
     let purpose = format!("download {}", packages.join(", "));
     let apt = tool::find("apt-get", &purpose)?;
     let dpkg = tool::find("dpkg-deb", &purpose)?;
     let downloads = setup.cache.temporary()?;
     let run = |options: &[String], words: &[String]| {
-        let command = Command::new(&apt).arg("--quiet").args(options).args(words).in_folder(downloads.path());
+        let command =
+            Command::new(&apt).arg("--quiet").args(options).args(words).in_folder(downloads.path());
         tool::succeed(command, &purpose, setup.interrupt)
     };
     let download = [&["download".to_owned()], packages].concat();
@@ -61,7 +71,8 @@ pub(super) fn download_and_unpack(setup: &Setup<'_>, packages: &[String], folder
         // The machine's lists of packages are missing or old, and only root may update them.
         let _lock = setup.cache.lock("apt", setup)?;
         let lists = setup.cache.make("apt/lists")?;
-        let lists = std::path::absolute(&lists).map_err(|source| ProvisionError::files(&lists, source))?;
+        let lists =
+            std::path::absolute(&lists).map_err(|source| ProvisionError::files(&lists, source))?;
         let private = [
             format!("-oDir::State::Lists={}", lists.display()),
             "-oDir::Cache::pkgcache=".to_owned(),
@@ -70,12 +81,19 @@ pub(super) fn download_and_unpack(setup: &Setup<'_>, packages: &[String], folder
         run(&private, &["update".to_owned()])?;
         for package in packages {
             let get = |name: String| run(&private, &["download".to_owned(), name]);
-            // Debian 13 and Ubuntu 24.04 renamed many libraries, and `download` follows no provided name.
-            get(package.clone()).or_else(|error| get(format!("{package}t64")).map_err(|_| error))?;
+            // Debian 13 and Ubuntu 24.04 renamed many libraries, and `download` follows no provided
+            // name.
+            get(package.clone())
+                .or_else(|error| get(format!("{package}t64")).map_err(|_| error))?;
         }
     }
     for file in record::files(downloads.path()) {
-        check_hash(setup, &file.file_name().unwrap_or_default().display().to_string(), None, &hash_file(&file)?)?;
+        check_hash(
+            setup,
+            &file.file_name().unwrap_or_default().display().to_string(),
+            None,
+            &hash_file(&file)?,
+        )?;
         let command = Command::new(&dpkg).arg("-x").arg(&file).arg(folder.as_os_str());
         tool::succeed(command, &format!("unpack {}", file.display()), setup.interrupt)?;
     }

@@ -32,7 +32,10 @@ pub enum ProvisionError {
     #[error(transparent)]
     Profile(#[from] ProfileError),
     /// A program that setup needs is missing.
-    #[error("{program} is needed to {purpose}; on Debian or Ubuntu, run as root: apt-get install {packages}")]
+    #[error(
+        "{program} is needed to {purpose}; on Debian or Ubuntu, run as root: apt-get install \
+         {packages}"
+    )]
     MissingProgram {
         /// The program.
         program: String,
@@ -52,7 +55,10 @@ pub enum ProvisionError {
         output: String,
     },
     /// A download is not what it should be.
-    #[error("{file} has SHA-256 {actual} instead of {expected}: the download is damaged or has been tampered with")]
+    #[error(
+        "{file} has SHA-256 {actual} instead of {expected}: the download is damaged or has been \
+         tampered with"
+    )]
     WrongHash {
         /// The downloaded file's name.
         file: String,
@@ -71,8 +77,8 @@ pub enum ProvisionError {
     },
     /// The package has no command, and no library that one could be made with.
     #[error(
-        "{package} contains neither the command {command} nor a C interface to build one from (none of its libraries \
-         has the function {function}): expected a newer version"
+        "{package} contains neither the command {command} nor a C interface to build one from \
+         (none of its libraries has the function {function}): expected a newer version"
     )]
     NoInterface {
         /// The package.
@@ -93,7 +99,10 @@ pub enum ProvisionError {
         actual: String,
     },
     /// The solver failed its self-test.
-    #[error("{spec} does not work: it answers {answer} to {what}{}", hint.map(|hint| format!("; {hint}")).unwrap_or_default())]
+    #[error(
+        "{spec} does not work: it answers {answer} to {what}{}",
+        hint.map(|hint| format!("; {hint}")).unwrap_or_default()
+    )]
     Unhealthy {
         /// The solver.
         spec: String,
@@ -106,8 +115,9 @@ pub enum ProvisionError {
     },
     /// An executable does not say which solver it is.
     #[error(
-        "cannot tell which solver {path} is (it prints {printed:?} as its version): say which known solver it is like, \
-         \"{path} like=NAME\" or like=NAME@VERSION, or describe it in a file of profiles (--profiles FILE)"
+        "cannot tell which solver {path} is (it prints {printed:?} as its version): say which \
+         known solver it is like, \"{path} like=NAME\" or like=NAME@VERSION, or describe it in a \
+         file of profiles (--profiles FILE)"
     )]
     UnknownExecutable {
         /// The executable.
@@ -133,7 +143,13 @@ pub enum ProvisionError {
     #[error(transparent)]
     Process(#[from] ProcessError),
     /// A file could not be read or written.
-    #[error("{}: {source}{}", path.display(), if matches!(source.kind(), io::ErrorKind::StorageFull) { " (free some space, then run setup again)" } else { "" })]
+    #[error(
+        "{}: {source}{}",
+        path.display(),
+        if matches!(source.kind(), io::ErrorKind::StorageFull) {
+            " (free some space, then run setup again)"
+        } else { "" }
+    )]
     Files {
         /// The file or folder.
         path: PathBuf,

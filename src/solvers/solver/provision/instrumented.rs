@@ -1,13 +1,14 @@
 //! Builds a Z3 instrumented for coverage from its source distribution, once per machine.
 //!
-//! Three stages, each of which is skipped when it is done: *configure* (download, unpack, `mk_make.py` or `CMake`, whichever
-//! the release has), *compile* (`make`, which continues where it was interrupted; about ten minutes on two cores), and *link*, which is ours, so
-//! that a runtime of our own can take the place of the compiler's; linking again when that runtime has changed takes
-//! seconds.
+//! Three stages, each of which is skipped when it is done: *configure* (download, unpack,
+//! `mk_make.py` or `CMake`, whichever the release has), *compile* (`make`, which continues where it
+//! was interrupted; about ten minutes on two cores), and *link*, which is ours, so that a runtime
+//! of our own can take the place of the compiler's; linking again when that runtime has changed
+//! takes seconds.
 //!
-//! The recipe keeps what decides line counts (`-O1 --coverage`) and saves time elsewhere: a precompiled header of the
-//! standard library (a fifth of the CPU time; the `.gcno` files stay the same), no position-independent code (5%, and
-//! a faster start), no debug information.
+//! The recipe keeps what decides line counts (`-O1 --coverage`) and saves time elsewhere: a
+//! precompiled header of the standard library (a fifth of the CPU time; the `.gcno` files stay the
+//! same), no position-independent code (5%, and a faster start), no debug information.
 
 mod cmake;
 mod header;
@@ -81,10 +82,12 @@ struct State {
 }
 
 impl State {
-    /// Whether this compiler can go on with the build. For linking, one of the same major version will do.
+    /// Whether this compiler can go on with the build. For linking, one of the same major version
+    /// will do.
     fn admits(&self, compiler: &Compiler) -> bool {
         let version = self.compiler.rsplit_once(") ").map_or("", |(_, version)| version);
-        self.compiler == compiler.banner || (self.compiled && version.starts_with(&format!("{}.", compiler.major)))
+        self.compiler == compiler.banner
+            || (self.compiled && version.starts_with(&format!("{}.", compiler.major)))
     }
 }
 
@@ -99,7 +102,12 @@ fn place(cache: &Cache, package: &str, release: &str) -> PathBuf {
 }
 
 /// The finished build, whatever was linked into it.
-pub(super) fn find(cache: &Cache, package: &str, release: &str, profile: &Profile) -> Option<Installed> {
+pub(super) fn find(
+    cache: &Cache,
+    package: &str,
+    release: &str,
+    profile: &Profile,
+) -> Option<Installed> {
     record::load(&place(cache, package, release), profile)
 }
 
@@ -114,15 +122,19 @@ pub(super) fn provide(
     let folder = place(setup.cache, package, release);
     let _lock = setup.cache.lock(&format!("{package}-{release}-build"), setup)?;
     let is_there = find(setup.cache, package, release, profile).is_some();
-    let shares = profile.instrumented.as_ref().is_none_or(|it| it.counters == CounterSource::SharedMemory);
+    let shares =
+        profile.instrumented.as_ref().is_none_or(|it| it.counters == CounterSource::SharedMemory);
     let wanted = hash_text(&RUNTIME.whole_text());
     let earlier = Build::load(&folder).filter(|build| build.state.recipe == RECIPE);
     // A build outlives the machine's default compiler, unless the user asks for another.
     let chosen = Compiler::chosen(setup.interrupt)?;
     if let (None, Some(name)) = (&chosen, compiler::chosen()) {
-        (setup.progress)(Step::Stage(&format!("CXX={name} is ignored: it is not a g++ of GCC 12 to 15")));
+        (setup.progress)(Step::Stage(&format!(
+            "CXX={name} is ignored: it is not a g++ of GCC 12 to 15"
+        )));
     }
-    let earlier = earlier.filter(|build| chosen.as_ref().is_none_or(|chosen| build.state.admits(chosen)));
+    let earlier =
+        earlier.filter(|build| chosen.as_ref().is_none_or(|chosen| build.state.admits(chosen)));
     // With the compiler's own runtime there is nothing of ours in it that could be outdated.
     if is_there && earlier.as_ref().is_some_and(|build| !shares || build.state.linked == wanted) {
         return Ok(());
@@ -137,7 +149,11 @@ pub(super) fn provide(
     let mut build = if let Some(build) = earlier.filter(|build| build.state.admits(&compiler)) {
         build
     } else {
-        requirements::check(Requirement::of(&profile.source).iter().copied(), &purpose, setup.interrupt)?;
+        requirements::check(
+            Requirement::of(&profile.source).iter().copied(),
+            &purpose,
+            setup.interrupt,
+        )?;
         Build::configure(setup, package, release, &folder, &compiler)?
     };
     if !build.state.compiled {
@@ -156,7 +172,8 @@ pub(super) fn provide(
 
 impl Build {
     fn load(folder: &Path) -> Option<Self> {
-        let state = serde_json::from_str(&fs::read_to_string(folder.join("state.json")).ok()?).ok()?;
+        let state =
+            serde_json::from_str(&fs::read_to_string(folder.join("state.json")).ok()?).ok()?;
         Some(Build { folder: folder.to_owned(), state })
     }
 
@@ -165,7 +182,8 @@ impl Build {
         record::write_whole(&self.folder.join("state.json"), &text)
     }
 
-    /// The folder in which Z3's makefile works. It must stay where it was when compiling began: the objects name it.
+    /// The folder in which Z3's makefile works. It must stay where it was when compiling began: the
+    /// objects name it.
     fn work(&self) -> PathBuf {
         self.folder.join("core/build")
     }
@@ -190,7 +208,9 @@ impl Build {
             .ok()
             .and_then(|mut entries| entries.find_map(Result::ok))
             .map(|entry| entry.path());
-        let found = inner.and_then(|inner| Generator::of(&inner.join("core")).map(|generator| (inner, generator)));
+        let found = inner.and_then(|inner| {
+            Generator::of(&inner.join("core")).map(|generator| (inner, generator))
+        });
         let (inner, generator) = found.ok_or_else(|| ProvisionError::NoExecutable {
             package: format!("{package} {release}"),
             executable: "core/scripts/mk_make.py and no core/CMakeLists.txt".to_owned(),
@@ -217,7 +237,9 @@ impl Build {
         let build = Build { folder: folder.to_owned(), state };
         let (core, work) = (folder.join("core"), build.work());
         match generator {
-            Generator::MkMake => makefile::configure(setup, compiler, &core, &work, &folder.join("compat"))?,
+            Generator::MkMake => {
+                makefile::configure(setup, compiler, &core, &work, &folder.join("compat"))?
+            }
             Generator::CMake => cmake::configure(setup, compiler, &core, &work)?,
         }
         build.save()?;
@@ -225,7 +247,12 @@ impl Build {
     }
 
     /// Compiles all objects that are not there yet.
-    fn compile(&self, setup: &Setup<'_>, purpose: &str, compiler: &Compiler) -> Result<(), ProvisionError> {
+    fn compile(
+        &self,
+        setup: &Setup<'_>,
+        purpose: &str,
+        compiler: &Compiler,
+    ) -> Result<(), ProvisionError> {
         self.drop_unsure();
         let make = tool::find("make", purpose)?;
         let flags = match self.state.generator {
@@ -239,14 +266,20 @@ impl Build {
             Generator::MkMake => inputs.clone(),
             Generator::CMake => vec![cmake::TARGET.to_owned()],
         };
-        let command = || Command::new(&make).args(targets.iter().map(String::as_str)).in_folder(self.work());
+        let command =
+            || Command::new(&make).args(targets.iter().map(String::as_str)).in_folder(self.work());
         let planned = match generator {
             Generator::MkMake => {
                 // What make would do: one line to echo per source.
                 let plan = tool::succeed(command().arg("--dry-run"), purpose, setup.interrupt)?;
-                String::from_utf8_lossy(&plan.stdout).lines().filter(|line| line.starts_with("echo src/")).count()
+                String::from_utf8_lossy(&plan.stdout)
+                    .lines()
+                    .filter(|line| line.starts_with("echo src/"))
+                    .count()
             }
-            Generator::CMake => inputs.iter().filter(|input| !self.work().join(input).exists()).count(),
+            Generator::CMake => {
+                inputs.iter().filter(|input| !self.work().join(input).exists()).count()
+            }
         };
         tool::compile(setup, command(), purpose, planned, move |line| generator.compiled(line))
     }
@@ -259,37 +292,49 @@ impl Build {
         }
     }
 
-    /// Removes objects and archives that a killed compiler may have left incomplete: those written last.
+    /// Removes objects and archives that a killed compiler may have left incomplete: those written
+    /// last.
     fn drop_unsure(&self) {
         let modified = |file: &PathBuf| file.metadata().and_then(|data| data.modified()).ok();
-        let objects: Vec<_> =
-            record::files(&self.work()).into_iter().filter(|file| has_extension(file, &["o", "a"])).collect();
+        let objects: Vec<_> = record::files(&self.work())
+            .into_iter()
+            .filter(|file| has_extension(file, &["o", "a"]))
+            .collect();
         let Some(newest) = objects.iter().filter_map(modified).max() else { return };
         for file in &objects {
-            if modified(file).is_some_and(|time| newest.duration_since(time).unwrap_or_default() < UNSURE) {
+            if modified(file)
+                .is_some_and(|time| newest.duration_since(time).unwrap_or_default() < UNSURE)
+            {
                 fs::remove_file(file).ok();
             }
         }
     }
 
-    /// Removes what neither linking nor coverage needs: objects that are in archives, make's stamps, the header.
+    /// Removes what neither linking nor coverage needs: objects that are in archives, make's
+    /// stamps, the header.
     fn clean(&self) -> Result<(), ProvisionError> {
         // CMake names objects by way of `..`, so only resolved paths can be compared.
         let resolved = |path: &Path| path.canonicalize().ok();
-        let inputs: Vec<_> = self.link_inputs()?.iter().map(|input| resolved(&self.work().join(input))).collect();
+        let inputs: Vec<_> =
+            self.link_inputs()?.iter().map(|input| resolved(&self.work().join(input))).collect();
         for file in record::files(&self.work()) {
-            let stamp = has_extension(&file, &["node", "gch"]) || file.to_string_lossy().ends_with("-pch.gcno");
-            // What CMake's makefiles linked with the compiler's own runtime would be taken for ours.
+            let stamp = has_extension(&file, &["node", "gch"])
+                || file.to_string_lossy().ends_with("-pch.gcno");
+            // What CMake's makefiles linked with the compiler's own runtime would be taken for
+            // ours.
             let linked = file == self.work().join("z3");
-            if stamp || linked || (has_extension(&file, &["o"]) && !inputs.contains(&resolved(&file))) {
+            if stamp
+                || linked
+                || (has_extension(&file, &["o"]) && !inputs.contains(&resolved(&file)))
+            {
                 fs::remove_file(&file).map_err(|source| ProvisionError::files(&file, source))?;
             }
         }
         Ok(())
     }
 
-    /// Links the profile's executable with `runtime` before the compiler's coverage runtime, lays the `.gcno` files
-    /// where the profile says they are, and records the result.
+    /// Links the profile's executable with `runtime` before the compiler's coverage runtime, lays
+    /// the `.gcno` files where the profile says they are, and records the result.
     fn link(
         &self,
         setup: &Setup<'_>,
@@ -318,7 +363,13 @@ impl Build {
         let notes = self.folder.join("notes");
         fs::set_permissions(&new, fs::Permissions::from_mode(0o755))
             .and_then(|()| fs::rename(&new, &executable))
-            .and_then(|()| if notes.is_symlink() { Ok(()) } else { std::os::unix::fs::symlink("core/build", &notes) })
+            .and_then(|()| {
+                if notes.is_symlink() {
+                    Ok(())
+                } else {
+                    std::os::unix::fs::symlink("core/build", &notes)
+                }
+            })
             .map_err(|source| ProvisionError::files(&self.folder, source))?;
         record::make(&self.folder, profile)
     }
@@ -334,9 +385,21 @@ mod tests {
 
     #[test]
     fn a_compiled_build_is_linked_by_any_compiler_of_its_major_version() {
-        let state = |compiled| State { compiler: "g++ (Debian 12.2.0-14) 12.2.0".into(), compiled, ..State::default() };
-        let gcc = |major| Compiler { path: "g++".into(), banner: format!("g++ (Other) {major}.4.0"), major };
-        assert!(state(true).admits(&gcc(12)) && !state(true).admits(&gcc(15)) && !state(false).admits(&gcc(12)));
+        let state = |compiled| State {
+            compiler: "g++ (Debian 12.2.0-14) 12.2.0".into(),
+            compiled,
+            ..State::default()
+        };
+        let gcc = |major| Compiler {
+            path: "g++".into(),
+            banner: format!("g++ (Other) {major}.4.0"),
+            major,
+        };
+        assert!(
+            state(true).admits(&gcc(12))
+                && !state(true).admits(&gcc(15))
+                && !state(false).admits(&gcc(12))
+        );
     }
 
     #[test]
@@ -344,7 +407,11 @@ mod tests {
         let folder = tempfile::tempdir().expect("a folder");
         let state = State { generator: Generator::CMake, ..State::default() };
         let build = Build { folder: folder.path().to_owned(), state };
-        let files = ["src/shell/CMakeFiles/shell.dir/objects1.rsp", "src/util/linked.o", "src/util/spare.o"];
+        let files = [
+            "src/shell/CMakeFiles/shell.dir/objects1.rsp",
+            "src/util/linked.o",
+            "src/util/spare.o",
+        ];
         let files = files.map(|name| build.work().join(name));
         for file in &files {
             fs::create_dir_all(file.parent().expect("a folder")).expect("room");

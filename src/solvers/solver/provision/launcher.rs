@@ -1,7 +1,9 @@
-//! Launchers: programs of ours that stand in for the command of a solver which comes as a library only.
+//! Launchers: programs of ours that stand in for the command of a solver which comes as a library
+//! only.
 //!
-//! One is installed into `bin/` of the unpacked package, under the command's name, and finds the library by its own
-//! place. Beside it stands the hash of what it was made of: a launcher of another source is made anew.
+//! One is installed into `bin/` of the unpacked package, under the command's name, and finds the
+//! library by its own place. Beside it stands the hash of what it was made of: a launcher of
+//! another source is made anew.
 
 use std::collections::BTreeSet;
 use std::ffi::OsStr;
@@ -19,12 +21,14 @@ use crate::solvers::solver::profile::Launcher;
 const FOLDER: &str = "bin";
 /// Bytes of the longest first line by which Linux starts a script.
 const FIRST_LINE_BYTES: usize = 255;
-/// Starts Python without what a run does not need: site packages, the user's variables, the script's folder.
+/// Starts Python without what a run does not need: site packages, the user's variables, the
+/// script's folder.
 const PYTHON_FLAGS: &str = "-IS";
 /// What stands before every launcher in Python.
 const PYTHON_PRELUDE: &str = include_str!("../../../../launchers/prelude.py");
-/// The libraries are found by the launcher's own place, those that they need as well (which `RUNPATH` would not do), and
-/// what those need is none of the linker's business. From here on the compiler tells by a file's name what it is.
+/// The libraries are found by the launcher's own place, those that they need as well (which
+/// `RUNPATH` would not do), and what those need is none of the linker's business. From here on the
+/// compiler tells by a file's name what it is.
 const LINK_FLAGS: [&str; 5] =
     ["-Wl,--no-as-needed", "-Wl,--disable-new-dtags", "-Wl,--allow-shlib-undefined", "-x", "none"];
 
@@ -48,8 +52,12 @@ struct CLauncher {
 /// The name of the solver's command, and what its launcher is made of.
 fn recipe(launcher: Launcher) -> (&'static str, Recipe) {
     match launcher {
-        Launcher::Bitwuzla => ("bitwuzla", Recipe::Python(include_str!("../../../../launchers/bitwuzla.py"))),
-        Launcher::Cvc5Python => ("cvc5", Recipe::Python(include_str!("../../../../launchers/cvc5.py"))),
+        Launcher::Bitwuzla => {
+            ("bitwuzla", Recipe::Python(include_str!("../../../../launchers/bitwuzla.py")))
+        }
+        Launcher::Cvc5Python => {
+            ("cvc5", Recipe::Python(include_str!("../../../../launchers/cvc5.py")))
+        }
         Launcher::Boolector => {
             let text = include_str!("../../../../launchers/boolector.c");
             let source = CSource { name: "boolector.c", text, headers: &[] };
@@ -60,7 +68,14 @@ fn recipe(launcher: Launcher) -> (&'static str, Recipe) {
             let text = include_str!("../../../../launchers/cvc5.c");
             let source = CSource { name: "cvc5.c", text, headers: &[] };
             let function = "cvc5_parser_new";
-            ("cvc5", Recipe::C(CLauncher { source, libraries: &["libcvc5-", "libcvc5parser-"], function }))
+            (
+                "cvc5",
+                Recipe::C(CLauncher {
+                    source,
+                    libraries: &["libcvc5-", "libcvc5parser-"],
+                    function,
+                }),
+            )
         }
     }
 }
@@ -74,7 +89,9 @@ pub(super) fn is_compiled(launcher: Launcher) -> bool {
 fn hash(recipe: &Recipe) -> String {
     match recipe {
         Recipe::Python(text) => hash_text(&format!("{PYTHON_FLAGS}\n{PYTHON_PRELUDE}\n{text}")),
-        Recipe::C(launcher) => hash_text(&format!("{LINK_FLAGS:?}\n{}", launcher.source.whole_text())),
+        Recipe::C(launcher) => {
+            hash_text(&format!("{LINK_FLAGS:?}\n{}", launcher.source.whole_text()))
+        }
     }
 }
 
@@ -85,14 +102,17 @@ fn places(folder: &Path, name: &str) -> (PathBuf, PathBuf) {
     (launcher, made_of)
 }
 
-/// Whether the launcher in the package's `folder` is the one that [`install`] would make, and can be started.
+/// Whether the launcher in the package's `folder` is the one that [`install`] would make, and can
+/// be started.
 pub(super) fn is_current(folder: &Path, launcher: Launcher) -> bool {
     let (name, recipe) = recipe(launcher);
     let (launcher, made_of) = places(folder, name);
-    fs::read_to_string(made_of).is_ok_and(|made_of| made_of == hash(&recipe)) && has_interpreter(&launcher)
+    fs::read_to_string(made_of).is_ok_and(|made_of| made_of == hash(&recipe))
+        && has_interpreter(&launcher)
 }
 
-/// Whether the program that a script's first line names is there; a program that is no script needs none.
+/// Whether the program that a script's first line names is there; a program that is no script needs
+/// none.
 fn has_interpreter(launcher: &Path) -> bool {
     let Ok(program) = fs::read(launcher) else { return false };
     let Some(rest) = program.strip_prefix(b"#!") else { return true };
@@ -105,9 +125,15 @@ fn has_interpreter(launcher: &Path) -> bool {
 ///
 /// # Errors
 /// When what it is made with is missing, or the package is not what it is made for.
-pub(super) fn install(setup: &Setup<'_>, folder: &Path, launcher: Launcher) -> Result<(), ProvisionError> {
+pub(super) fn install(
+    setup: &Setup<'_>,
+    folder: &Path,
+    launcher: Launcher,
+) -> Result<(), ProvisionError> {
     let (name, recipe) = recipe(launcher);
-    (setup.progress)(Step::Stage(&format!("making the command {name}, which the package does not have")));
+    (setup.progress)(Step::Stage(&format!(
+        "making the command {name}, which the package does not have"
+    )));
     let (launcher, made_of) = places(folder, name);
     let bin = folder.join(FOLDER);
     fs::create_dir_all(&bin).map_err(|source| ProvisionError::files(&bin, source))?;
@@ -128,29 +154,52 @@ pub(super) fn install(setup: &Setup<'_>, folder: &Path, launcher: Launcher) -> R
 
 impl CLauncher {
     /// Compiles it for the package in `folder`.
-    fn compile(&self, setup: &Setup<'_>, folder: &Path, name: &str, target: &Path) -> Result<(), ProvisionError> {
+    fn compile(
+        &self,
+        setup: &Setup<'_>,
+        folder: &Path,
+        name: &str,
+        target: &Path,
+    ) -> Result<(), ProvisionError> {
         let files = record::files(folder);
         let find = |beginning: &&str| {
             let begins = |file: &&PathBuf| {
-                file.file_name().and_then(OsStr::to_str).is_some_and(|name| name.starts_with(*beginning))
+                file.file_name()
+                    .and_then(OsStr::to_str)
+                    .is_some_and(|name| name.starts_with(*beginning))
             };
             files.iter().find(begins)
         };
         let libraries: Option<Vec<&PathBuf>> = self.libraries.iter().map(find).collect();
-        let has_function = |file: &&PathBuf| fs::read(file).is_ok_and(|bytes| contains(&bytes, self.function));
-        let libraries = libraries.filter(|libraries| libraries.iter().any(has_function)).ok_or_else(|| {
-            let package = folder.file_name().unwrap_or_default().display().to_string();
-            ProvisionError::NoInterface { package, command: name.to_owned(), function: self.function }
-        })?;
-        let compiler = tool::find("gcc", &format!("make the command {name}, which the package does not have"))?;
-        let place =
-            |library: &&PathBuf| library.parent().and_then(Path::file_name).map(|folder| folder.display().to_string());
+        let has_function =
+            |file: &&PathBuf| fs::read(file).is_ok_and(|bytes| contains(&bytes, self.function));
+        let libraries =
+            libraries.filter(|libraries| libraries.iter().any(has_function)).ok_or_else(|| {
+                let package = folder.file_name().unwrap_or_default().display().to_string();
+                ProvisionError::NoInterface {
+                    package,
+                    command: name.to_owned(),
+                    function: self.function,
+                }
+            })?;
+        let compiler = tool::find(
+            "gcc",
+            &format!("make the command {name}, which the package does not have"),
+        )?;
+        let place = |library: &&PathBuf| {
+            library.parent().and_then(Path::file_name).map(|folder| folder.display().to_string())
+        };
         let places: BTreeSet<String> = libraries.iter().filter_map(place).collect();
-        let paths: Vec<String> = places.into_iter().map(|place| format!("$ORIGIN/../{place}")).collect();
+        let paths: Vec<String> =
+            places.into_iter().map(|place| format!("$ORIGIN/../{place}")).collect();
         let search = format!("-Wl,-rpath,{}", paths.join(":"));
-        let libraries: Vec<String> = libraries.into_iter().map(|library| library.display().to_string()).collect();
-        let flags: Vec<&str> =
-            LINK_FLAGS.into_iter().chain([search.as_str()]).chain(libraries.iter().map(String::as_str)).collect();
+        let libraries: Vec<String> =
+            libraries.into_iter().map(|library| library.display().to_string()).collect();
+        let flags: Vec<&str> = LINK_FLAGS
+            .into_iter()
+            .chain([search.as_str()])
+            .chain(libraries.iter().map(String::as_str))
+            .collect();
         self.source.compile(&compiler, &flags, target, setup.interrupt)
     }
 }
@@ -160,18 +209,21 @@ fn contains(bytes: &[u8], name: &str) -> bool {
     memchr::memmem::find(bytes, name.as_bytes()).is_some()
 }
 
-/// The first line of a Python launcher. It names the Python that `pip` chose the package for, by its own place: `python3`
-/// may be a shell script that looks for it, in each run.
+/// The first line of a Python launcher. It names the Python that `pip` chose the package for, by
+/// its own place: `python3` may be a shell script that looks for it, in each run.
 fn first_line(setup: &Setup<'_>, name: &str) -> Result<String, ProvisionError> {
     let purpose = format!("run {name}");
     let command = tool::python(&purpose)?.args(["-c", "import sys; print(sys.executable)"]);
     let printed = tool::succeed(command, &purpose, setup.interrupt)?.stdout_text();
     let python = printed.trim();
     let line = format!("#!{python} {PYTHON_FLAGS}");
-    if python.contains(char::is_whitespace) || line.len() > FIRST_LINE_BYTES || !Path::new(python).is_file() {
+    if python.contains(char::is_whitespace)
+        || line.len() > FIRST_LINE_BYTES
+        || !Path::new(python).is_file()
+    {
         let reason = format!(
-            "expected the path of a Python without blanks, of {FIRST_LINE_BYTES} characters at most, because the first \
-             line of {name} names it; put another python3 first in PATH"
+            "expected the path of a Python without blanks, of {FIRST_LINE_BYTES} characters at \
+             most, because the first line of {name} names it; put another python3 first in PATH"
         );
         let source = io::Error::new(io::ErrorKind::InvalidInput, reason);
         return Err(ProvisionError::files(Path::new(python), source));

@@ -1,5 +1,5 @@
-//! The newest release of a package: asked for at `setup`, and remembered, so that a name without a version means the same
-//! until the next one.
+//! The newest release of a package: asked for at `setup`, and remembered, so that a name without a
+//! version means the same until the next one.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,8 +13,8 @@ use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::{ProfileError, Profiles, SolverSpec, Version};
 
-/// The built-in profiles and those of `file`. A solver whose releases are followed has the version that `setup` found last,
-/// where nothing else is asked for.
+/// The built-in profiles and those of `file`. A solver whose releases are followed has the version
+/// that `setup` found last, where nothing else is asked for.
 ///
 /// # Errors
 /// As [`Profiles::with_file`].
@@ -25,8 +25,9 @@ pub fn known_profiles(file: Option<&Path>, cache: &Cache) -> Result<Profiles, Pr
     Ok(profiles)
 }
 
-/// Gets `spec`; of a solver that is named without a version and whose releases are followed, the newest, which is remembered
-/// once it works. Where nobody can say which that is, the version that was known before.
+/// Gets `spec`; of a solver that is named without a version and whose releases are followed, the
+/// newest, which is remembered once it works. Where nobody can say which that is, the version that
+/// was known before.
 ///
 /// # Errors
 /// As [`provide`].
@@ -45,7 +46,10 @@ pub fn provide_newest(spec: &SolverSpec, setup: &Setup<'_>) -> Result<Solver, Pr
     let _lock = setup.cache.lock("newest", setup)?;
     let mut found = found(setup.cache);
     found.insert(package.to_owned(), version);
-    record::write_whole(&file(setup.cache), &serde_json::to_string_pretty(&found).unwrap_or_default())?;
+    record::write_whole(
+        &file(setup.cache),
+        &serde_json::to_string_pretty(&found).unwrap_or_default(),
+    )?;
     Ok(solver)
 }
 
@@ -53,7 +57,8 @@ fn file(cache: &Cache) -> PathBuf {
     cache.folder().join("newest.json")
 }
 
-/// The newest releases that were found so far, by package. What cannot be read is as if nobody had asked.
+/// The newest releases that were found so far, by package. What cannot be read is as if nobody had
+/// asked.
 fn found(cache: &Cache) -> BTreeMap<String, Version> {
     let text = fs::read_to_string(file(cache)).unwrap_or_default();
     serde_json::from_str(&text).unwrap_or_default()
@@ -79,7 +84,15 @@ struct Metadata {
 fn newest_release(package: &str, setup: &Setup<'_>) -> Result<Version, ProvisionError> {
     let purpose = format!("ask for the newest release of {package}");
     let command = tool::python(&purpose)?
-        .args(["-m", "pip", "--disable-pip-version-check", "--quiet", "install", "--dry-run", "--ignore-installed"])
+        .args([
+            "-m",
+            "pip",
+            "--disable-pip-version-check",
+            "--quiet",
+            "install",
+            "--dry-run",
+            "--ignore-installed",
+        ])
         .args(["--no-deps", "--only-binary=:all:", "--report", "-"])
         .arg(package);
     let run = tool::succeed(command, &purpose, setup.interrupt)?;
@@ -93,38 +106,60 @@ fn newest_release(package: &str, setup: &Setup<'_>) -> Result<Version, Provision
     })
 }
 
-/// The solver's version for a release of its package: Z3's packages add a part, which is 0 where the version has three.
+/// The solver's version for a release of its package: Z3's packages add a part, which is 0 where
+/// the version has three.
 pub(super) fn version_of(release: &Version) -> Version {
     let short = release.as_str().strip_suffix(".0").filter(|_| release.part_count() == 4);
     short.and_then(|text| text.parse().ok()).unwrap_or_else(|| release.clone())
 }
 
-/// The versions of a package of the Python package index that have a wheel for this machine, oldest first.
-pub(crate) fn releases(package: &str, interrupt: &Interrupt) -> Result<Vec<Version>, ProvisionError> {
+/// The versions of a package of the Python package index that have a wheel for this machine, oldest
+/// first.
+pub(crate) fn releases(
+    package: &str,
+    interrupt: &Interrupt,
+) -> Result<Vec<Version>, ProvisionError> {
     // A new Python lacks the wheels of old releases, and an old one those of new releases.
-    let mut versions = match [None, Some(COMMON_PYTHON)].map(|python| listed(package, python, interrupt)) {
-        [Ok(own), Ok(common)] => [own, common].concat(),
-        [Err(error), Err(_)]
-        | [Err(error @ ProvisionError::Interrupted), _]
-        | [_, Err(error @ ProvisionError::Interrupted)] => {
-            return Err(error);
-        }
-        [Ok(some), _] | [_, Ok(some)] => some,
-    };
+    let mut versions =
+        match [None, Some(COMMON_PYTHON)].map(|python| listed(package, python, interrupt)) {
+            [Ok(own), Ok(common)] => [own, common].concat(),
+            [Err(error), Err(_)]
+            | [Err(error @ ProvisionError::Interrupted), _]
+            | [_, Err(error @ ProvisionError::Interrupted)] => {
+                return Err(error);
+            }
+            [Ok(some), _] | [_, Ok(some)] => some,
+        };
     versions.sort();
     versions.dedup();
     Ok(versions)
 }
 
-fn listed(package: &str, python_version: Option<&str>, interrupt: &Interrupt) -> Result<Vec<Version>, ProvisionError> {
+fn listed(
+    package: &str,
+    python_version: Option<&str>,
+    interrupt: &Interrupt,
+) -> Result<Vec<Version>, ProvisionError> {
     let purpose = format!("list the releases of {package}");
     let command = tool::python(&purpose)?
-        .args(["-m", "pip", "--disable-pip-version-check", "index", "versions", "--only-binary=:all:"])
+        .args([
+            "-m",
+            "pip",
+            "--disable-pip-version-check",
+            "index",
+            "versions",
+            "--only-binary=:all:",
+        ])
         .args(python_version)
         .arg(package);
     let output = tool::succeed(command, &purpose, interrupt)?.stdout_text();
-    let Some(listed) = output.lines().find_map(|line| line.strip_prefix("Available versions:")) else {
-        return Err(ProvisionError::ToolFailed { purpose, exit: "no list of versions".to_owned(), output });
+    let Some(listed) = output.lines().find_map(|line| line.strip_prefix("Available versions:"))
+    else {
+        return Err(ProvisionError::ToolFailed {
+            purpose,
+            exit: "no list of versions".to_owned(),
+            output,
+        });
     };
     let versions = listed.split(',').filter_map(|it| it.trim().split(".post").next()?.parse().ok());
     Ok(versions.map(|it| version_of(&it)).collect())

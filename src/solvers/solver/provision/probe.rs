@@ -13,8 +13,8 @@ const AMPLE: u64 = 100_000_000;
 /// The question for a model, in words.
 const MODEL: &str = "a satisfiable script that asks for a model";
 /// What to do about a solver that has no model to print.
-const NO_MODEL: &str =
-    "if it prints no models, say so in its profile: model = { command = \"\" } (in a file that --profiles names)";
+const NO_MODEL: &str = "if it prints no models, say so in its profile: model = { command = \"\" } \
+                        (in a file that --profiles names)";
 
 /// Lets the solver decide a satisfiable and an unsatisfiable script.
 ///
@@ -24,14 +24,29 @@ pub fn self_test(solver: &Solver, interrupt: &Interrupt) -> Result<(), Provision
     // A tactic may leave open what the solver decides.
     let solver = &solver.without_tactic();
     let scripts = solver.profile.self_test;
-    expect(solver, "a satisfiable script", &Answer::Sat, &scripts.satisfiable(), RunOptions::default(), interrupt)?;
+    expect(
+        solver,
+        "a satisfiable script",
+        &Answer::Sat,
+        &scripts.satisfiable(),
+        RunOptions::default(),
+        interrupt,
+    )?;
     let unsatisfiable = scripts.unsatisfiable();
-    expect(solver, "an unsatisfiable script", &Answer::Unsat, &unsatisfiable, RunOptions::default(), interrupt)?;
+    expect(
+        solver,
+        "an unsatisfiable script",
+        &Answer::Unsat,
+        &unsatisfiable,
+        RunOptions::default(),
+        interrupt,
+    )?;
     Ok(())
 }
 
-/// The same, and whatever else its profile says that it takes: a random seed, the question for a model, the check of its own
-/// model, a limit of its own. A run of hours must not find out at its end that one of these was refused each time.
+/// The same, and whatever else its profile says that it takes: a random seed, the question for a
+/// model, the check of its own model, a limit of its own. A run of hours must not find out at its
+/// end that one of these was refused each time.
 ///
 /// # Errors
 /// As [`self_test`].
@@ -87,5 +102,10 @@ fn expect(
 
 fn unhealthy(solver: &Solver, what: &'static str, answer: &str) -> ProvisionError {
     let hint = (what == MODEL).then_some(NO_MODEL);
-    ProvisionError::Unhealthy { spec: solver.spec.to_string(), what, answer: answer.to_owned(), hint }
+    ProvisionError::Unhealthy {
+        spec: solver.spec.to_string(),
+        what,
+        answer: answer.to_owned(),
+        hint,
+    }
 }

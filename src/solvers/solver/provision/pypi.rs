@@ -1,4 +1,5 @@
-//! Packages of the Python package index: downloaded by `pip`, verified by hash, unpacked into the cache.
+//! Packages of the Python package index: downloaded by `pip`, verified by hash, unpacked into the
+//! cache.
 
 use std::fs;
 use std::path::PathBuf;
@@ -23,8 +24,8 @@ pub(super) fn place(cache: &Cache, package: &str, release: &str) -> PathBuf {
     cache.folder().join("packages").join(format!("{package}-{release}"))
 }
 
-/// Downloads and unpacks the wheel of `package`, unless it is there, makes its launcher if it needs one, and the solver's
-/// record.
+/// Downloads and unpacks the wheel of `package`, unless it is there, makes its launcher if it needs
+/// one, and the solver's record.
 pub(super) fn provide(
     setup: &Setup<'_>,
     package: &str,
@@ -61,8 +62,8 @@ pub(super) fn unpacked(
     Ok(folder)
 }
 
-/// Downloads `package`. Its hash must be the pinned one, or else that of the first download on this machine. A wheel
-/// `fits_any_python` if we use only its libraries.
+/// Downloads `package`. Its hash must be the pinned one, or else that of the first download on this
+/// machine. A wheel `fits_any_python` if we use only its libraries.
 pub(super) fn download(
     setup: &Setup<'_>,
     package: &str,
@@ -74,9 +75,11 @@ pub(super) fn download(
     (setup.progress)(Step::Stage(&format!("downloading {package} {release} ({})", kind.name())));
     let folder = setup.cache.temporary()?;
     let pinned = setup.profiles.pin(package, release, kind.name());
-    let (requirements, files) = (folder.path().join("requirements.txt"), folder.path().join("files"));
+    let (requirements, files) =
+        (folder.path().join("requirements.txt"), folder.path().join("files"));
     let fetch = |requirement: &str, python_version: Option<&str>| {
-        fs::write(&requirements, requirement).map_err(|source| ProvisionError::files(&requirements, source))?;
+        fs::write(&requirements, requirement)
+            .map_err(|source| ProvisionError::files(&requirements, source))?;
         let command = tool::python(&purpose)?
             .args([
                 "-m",
@@ -108,18 +111,22 @@ pub(super) fn download(
         None => format!("{package}>={release},<={release}.post99\n"),
     };
     match fetch(&requirement, None) {
-        // pip takes a yanked release only by `==`, and an old release has no wheel for a new Python.
+        // pip takes a yanked release only by `==`, and an old release has no wheel for a new
+        // Python.
         Err(first @ ProvisionError::ToolFailed { .. }) if pinned.is_none() => {
             let again = fetch(&exact, fits_any_python.then_some(COMMON_PYTHON));
-            again.map_err(|error| if matches!(error, ProvisionError::Interrupted) { error } else { first })?;
+            again.map_err(|error| {
+                if matches!(error, ProvisionError::Interrupted) { error } else { first }
+            })?;
         }
         fetched => fetched?,
     }
-    let file = record::files(&files).into_iter().next().ok_or_else(|| ProvisionError::ToolFailed {
-        purpose,
-        exit: "no file was downloaded".to_owned(),
-        output: String::new(),
-    })?;
+    let file =
+        record::files(&files).into_iter().next().ok_or_else(|| ProvisionError::ToolFailed {
+            purpose,
+            exit: "no file was downloaded".to_owned(),
+            output: String::new(),
+        })?;
     let sha256 = hash_file(&file)?;
     let name = file.file_name().unwrap_or_default().display().to_string();
     check_hash(setup, &name, pinned, &sha256)?;

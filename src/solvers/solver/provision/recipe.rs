@@ -1,5 +1,6 @@
-//! Builds a solver that is instrumented for coverage from the source that a crate carries, by a makefile of ours
-//! (`gcov-tools/recipes/`). The libraries that it needs are unpacked from Debian's packages: nothing is installed.
+//! Builds a solver that is instrumented for coverage from the source that a crate carries, by a
+//! makefile of ours (`gcov-tools/recipes/`). The libraries that it needs are unpacked from Debian's
+//! packages: nothing is installed.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -60,14 +61,26 @@ pub(super) fn find(cache: &Cache, recipe: Recipe, profile: &Profile) -> Option<I
 }
 
 /// Builds, or does what is left of it.
-pub(super) fn provide(setup: &Setup<'_>, recipe: Recipe, profile: &Profile) -> Result<(), ProvisionError> {
+pub(super) fn provide(
+    setup: &Setup<'_>,
+    recipe: Recipe,
+    profile: &Profile,
+) -> Result<(), ProvisionError> {
     let purpose = format!("build {}", profile.name);
     let (ingredients, folder) = (ingredients(recipe), place(setup.cache, recipe));
     let _lock = setup.cache.lock(&format!("{}-build", ingredients.crates[0].0), setup)?;
     let compiler = requirements::compiler(&purpose, setup.interrupt)?;
-    let made_of = hash_text(&format!("{ingredients:?}\n{RULES}\n{}\n{}", RUNTIME.whole_text(), compiler.banner));
+    let made_of = hash_text(&format!(
+        "{ingredients:?}\n{RULES}\n{}\n{}",
+        RUNTIME.whole_text(),
+        compiler.banner
+    ));
     if !fs::read_to_string(folder.join(MADE_OF)).is_ok_and(|text| text == made_of) {
-        requirements::check(Requirement::of(&profile.source).iter().copied(), &purpose, setup.interrupt)?;
+        requirements::check(
+            Requirement::of(&profile.source).iter().copied(),
+            &purpose,
+            setup.interrupt,
+        )?;
         ingredients.lay_out(setup, &compiler, &folder)?;
         record::write_whole(&folder.join(MADE_OF), &made_of)?;
     }
@@ -75,7 +88,8 @@ pub(super) fn provide(setup: &Setup<'_>, recipe: Recipe, profile: &Profile) -> R
         return Ok(());
     }
     let make = tool::find("make", &purpose)?;
-    let variables = [format!("VERSION={}", recipe.version()), format!("CXX={}", compiler.path.display())];
+    let variables =
+        [format!("VERSION={}", recipe.version()), format!("CXX={}", compiler.path.display())];
     let command = || Command::new(&make).args(&variables).in_folder(&folder);
     let plan = tool::succeed(command().arg("--dry-run"), &purpose, setup.interrupt)?;
     let planned = plan.stdout_text().matches(COMPILING).count();
@@ -85,7 +99,12 @@ pub(super) fn provide(setup: &Setup<'_>, recipe: Recipe, profile: &Profile) -> R
 
 impl Ingredients {
     /// Replaces what is in `folder` by all that the makefile expects there.
-    fn lay_out(&self, setup: &Setup<'_>, compiler: &Compiler, folder: &Path) -> Result<(), ProvisionError> {
+    fn lay_out(
+        &self,
+        setup: &Setup<'_>,
+        compiler: &Compiler,
+        folder: &Path,
+    ) -> Result<(), ProvisionError> {
         let new = setup.cache.temporary()?;
         for (name, version) in self.crates {
             crates::unpack(setup, name, version, new.path())?;
@@ -114,7 +133,8 @@ mod tests {
     fn every_crate_is_pinned_and_every_profile_names_the_version_in_it() {
         let profiles = Profiles::built_in();
         for name in ["bitwuzla-gcov", "boolector-gcov", "yices-gcov"] {
-            let (profile, version) = profiles.get(&name.parse().expect("a name")).expect("a profile");
+            let (profile, version) =
+                profiles.get(&name.parse().expect("a name")).expect("a profile");
             let Source::Crate { recipe } = profile.source else { panic!("{name} has no recipe") };
             assert_eq!(version.as_str(), recipe.version());
             for (name, version) in ingredients(recipe).crates {
@@ -126,7 +146,11 @@ mod tests {
     #[test]
     fn another_version_is_refused_with_the_name_of_the_one_that_there_is() {
         let spec = "bitwuzla-gcov@0.10.0".parse().expect("a name");
-        let error = super::super::find(&spec, &Profiles::built_in(), &Cache::at("none")).expect_err("no such source");
-        assert_eq!(error.to_string(), "bitwuzla-gcov can only be built in version 0.8.0, not 0.10.0");
+        let error = super::super::find(&spec, &Profiles::built_in(), &Cache::at("none"))
+            .expect_err("no such source");
+        assert_eq!(
+            error.to_string(),
+            "bitwuzla-gcov can only be built in version 0.8.0, not 0.10.0"
+        );
     }
 }

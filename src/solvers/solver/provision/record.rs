@@ -27,10 +27,13 @@ pub(super) fn probe(
     executable: &Path,
     libraries: Vec<PathBuf>,
 ) -> Result<Installed, ProvisionError> {
-    // An instrumented executable writes its counters when it ends: into the scratch folder, not among its objects.
+    // An instrumented executable writes its counters when it ends: into the scratch folder, not
+    // among its objects.
     let scratch = Scratch::new()?;
-    let mut command =
-        Command::new(executable).args(&profile.probe).in_folder(scratch.path()).env("GCOV_PREFIX", scratch.path());
+    let mut command = Command::new(executable)
+        .args(&profile.probe)
+        .in_folder(scratch.path())
+        .env("GCOV_PREFIX", scratch.path());
     command.clear_environment = true;
     if !libraries.is_empty() {
         command = command.env("LD_LIBRARY_PATH", join(&libraries));
@@ -67,19 +70,23 @@ pub(super) fn load(folder: &Path, profile: &Profile) -> Option<Installed> {
     installed.executable.is_file().then_some(installed)
 }
 
-/// Makes the record of an unpacked package: finds the executable in `folder`, makes it executable and probes it.
+/// Makes the record of an unpacked package: finds the executable in `folder`, makes it executable
+/// and probes it.
 pub(super) fn make(folder: &Path, profile: &Profile) -> Result<(), ProvisionError> {
-    let executable = find_executable(folder, &profile.executable).ok_or_else(|| ProvisionError::NoExecutable {
-        package: folder.file_name().unwrap_or_default().display().to_string(),
-        executable: profile.executable.display().to_string(),
+    let executable = find_executable(folder, &profile.executable).ok_or_else(|| {
+        ProvisionError::NoExecutable {
+            package: folder.file_name().unwrap_or_default().display().to_string(),
+            executable: profile.executable.display().to_string(),
+        }
     })?;
     fs::set_permissions(&executable, fs::Permissions::from_mode(0o755))
         .map_err(|source| ProvisionError::files(&executable, source))?;
-    let libraries = if matches!(profile.source, crate::solvers::solver::profile::Source::Debian { .. }) {
-        library_folders(folder)
-    } else {
-        Vec::new()
-    };
+    let libraries =
+        if matches!(profile.source, crate::solvers::solver::profile::Source::Debian { .. }) {
+            library_folders(folder)
+        } else {
+            Vec::new()
+        };
     let installed = probe(profile, &executable, libraries)?;
     let relative = |path: &Path| path.strip_prefix(folder).unwrap_or(path).to_owned();
     store(
@@ -94,7 +101,11 @@ pub(super) fn make(folder: &Path, profile: &Profile) -> Result<(), ProvisionErro
 }
 
 /// Writes the record, whole or not at all.
-pub(super) fn store(folder: &Path, profile: &Profile, installed: &Installed) -> Result<(), ProvisionError> {
+pub(super) fn store(
+    folder: &Path,
+    profile: &Profile,
+    installed: &Installed,
+) -> Result<(), ProvisionError> {
     let path = file(folder, profile);
     let text = serde_json::to_string_pretty(installed).unwrap_or_default();
     write_whole(&path, &text)
@@ -130,9 +141,14 @@ fn find_executable(folder: &Path, end: &Path) -> Option<PathBuf> {
 
 /// The folders under `folder` that hold shared libraries.
 fn library_folders(folder: &Path) -> Vec<PathBuf> {
-    let is_library = |file: &PathBuf| file.file_name().is_some_and(|name| name.to_string_lossy().contains(".so"));
-    let mut folders: Vec<_> =
-        files(folder).into_iter().filter(is_library).filter_map(|file| file.parent().map(Path::to_owned)).collect();
+    let is_library = |file: &PathBuf| {
+        file.file_name().is_some_and(|name| name.to_string_lossy().contains(".so"))
+    };
+    let mut folders: Vec<_> = files(folder)
+        .into_iter()
+        .filter(is_library)
+        .filter_map(|file| file.parent().map(Path::to_owned))
+        .collect();
     folders.dedup();
     folders
 }

@@ -1,5 +1,5 @@
-//! What a setup needs of the machine. All of it is checked before anything is downloaded or built, so that one command
-//! installs whatever is missing.
+//! What a setup needs of the machine. All of it is checked before anything is downloaded or built,
+//! so that one command installs whatever is missing.
 
 use std::collections::BTreeSet;
 
@@ -26,11 +26,15 @@ impl Requirement {
         use Requirement::{CCompiler, Gcc, Pip, Program};
         match source {
             Source::Path { .. } => &[],
-            Source::Pypi { launcher: Some(Launcher::Boolector | Launcher::Cvc5), .. } => &[Pip, CCompiler],
+            Source::Pypi { launcher: Some(Launcher::Boolector | Launcher::Cvc5), .. } => {
+                &[Pip, CCompiler]
+            }
             Source::Pypi { .. } => &[Pip],
             Source::Debian { .. } => &[Program("apt-get"), Program("dpkg-deb")],
             Source::Instrumented { .. } => &[Pip, Gcc, Program("make"), Program("ar")],
-            Source::Crate { .. } => &[Gcc, Program("make"), Program("cargo"), Program("apt-get"), Program("dpkg-deb")],
+            Source::Crate { .. } => {
+                &[Gcc, Program("make"), Program("cargo"), Program("apt-get"), Program("dpkg-deb")]
+            }
         }
     }
 
@@ -47,11 +51,15 @@ impl Requirement {
         Ok(match self {
             Requirement::Gcc if Compiler::find(interrupt)?.is_some() => None,
             Requirement::Gcc => Some(missing_gcc(Compiler::named("g++", interrupt)?.as_ref())),
-            Requirement::CCompiler => (!works("gcc", &["-E", "-include", "stdio.h", "-x", "c", "/dev/null"])?)
-                .then(|| named("gcc with the C library's headers", "gcc libc6-dev")),
+            Requirement::CCompiler => {
+                (!works("gcc", &["-E", "-include", "stdio.h", "-x", "c", "/dev/null"])?)
+                    .then(|| named("gcc with the C library's headers", "gcc libc6-dev"))
+            }
             Requirement::Pip => (!works("python3", &["-c", "import pip"])?)
                 .then(|| named("python3 with pip", tool::packages("python3"))),
-            Requirement::Program(name) => find_program(name).is_err().then(|| named(name, tool::packages(name))),
+            Requirement::Program(name) => {
+                find_program(name).is_err().then(|| named(name, tool::packages(name)))
+            }
         })
     }
 }
@@ -86,9 +94,16 @@ pub(super) fn check(
         return Ok(());
     }
     let (programs, packages): (Vec<String>, Vec<String>) = missing.into_iter().unzip();
-    let program =
-        if let [one] = &programs[..] { one.clone() } else { format!("missing software ({})", programs.join("; ")) };
-    Err(ProvisionError::MissingProgram { program, purpose: purpose.to_owned(), packages: packages.join(" ") })
+    let program = if let [one] = &programs[..] {
+        one.clone()
+    } else {
+        format!("missing software ({})", programs.join("; "))
+    };
+    Err(ProvisionError::MissingProgram {
+        program,
+        purpose: purpose.to_owned(),
+        packages: packages.join(" "),
+    })
 }
 
 /// The compiler of an instrumented build.
@@ -109,7 +124,9 @@ mod tests {
 
     #[test]
     fn an_unsupported_gcc_gets_the_nearest_supported_package() {
-        let package = |major| missing_gcc(Some(&Compiler { path: "g++".into(), banner: String::new(), major })).1;
+        let package = |major| {
+            missing_gcc(Some(&Compiler { path: "g++".into(), banner: String::new(), major })).1
+        };
         assert_eq!([package(11), package(16), missing_gcc(None).1], ["g++-12", "g++-15", "g++"]);
     }
 }

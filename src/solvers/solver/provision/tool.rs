@@ -4,7 +4,9 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use super::{ProvisionError, Setup, Step};
-use crate::solvers::solver::process::{Command, Exit, Interrupt, Limits, Run, Stopped, find_program, run};
+use crate::solvers::solver::process::{
+    Command, Exit, Interrupt, Limits, Run, Stopped, find_program, run,
+};
 
 /// Seconds after which a tool is taken to hang: above any build on a slow machine.
 const PATIENCE_SECONDS: f64 = 4.0 * 3600.0;
@@ -12,8 +14,12 @@ const PATIENCE_SECONDS: f64 = 4.0 * 3600.0;
 const QUOTED_BYTES: usize = 1500;
 
 /// The Debian packages that bring a program, where they have another name.
-const PACKAGES: &[(&str, &str)] =
-    &[("python3", "python3 python3-pip"), ("ar", "binutils"), ("apt-get", "apt"), ("dpkg-deb", "dpkg")];
+const PACKAGES: &[(&str, &str)] = &[
+    ("python3", "python3 python3-pip"),
+    ("ar", "binutils"),
+    ("apt-get", "apt"),
+    ("dpkg-deb", "dpkg"),
+];
 
 /// The Debian packages that bring `program`.
 pub(super) fn packages(program: &str) -> &str {
@@ -29,14 +35,18 @@ pub(super) fn find(program: &str, purpose: &str) -> Result<PathBuf, ProvisionErr
     })
 }
 
-/// A command of Python, for absolute paths. It starts outside the user's working folder, because it would import modules from
-/// there, and those files may be anybody's.
+/// A command of Python, for absolute paths. It starts outside the user's working folder, because it
+/// would import modules from there, and those files may be anybody's.
 pub(super) fn python(purpose: &str) -> Result<Command, ProvisionError> {
     Ok(Command::new(find("python3", purpose)?).in_folder("/"))
 }
 
 /// Runs `command`, which is to `purpose`, and returns its run if it succeeded.
-pub(super) fn succeed(command: Command, purpose: &str, interrupt: &Interrupt) -> Result<Run, ProvisionError> {
+pub(super) fn succeed(
+    command: Command,
+    purpose: &str,
+    interrupt: &Interrupt,
+) -> Result<Run, ProvisionError> {
     let run = run(command, &Limits::wall(PATIENCE_SECONDS), interrupt)?;
     if run.stopped == Some(Stopped::Interrupted) {
         return Err(ProvisionError::Interrupted);
@@ -49,12 +59,17 @@ pub(super) fn succeed(command: Command, purpose: &str, interrupt: &Interrupt) ->
         Exit::Signal(signal) => format!("signal {signal}"),
     };
     let printed = format!("{}\n{}", run.stdout_text().trim(), run.stderr_text().trim());
-    let output = printed[printed.ceil_char_boundary(printed.len().saturating_sub(QUOTED_BYTES))..].trim().to_owned();
+    let output = printed[printed.ceil_char_boundary(printed.len().saturating_sub(QUOTED_BYTES))..]
+        .trim()
+        .to_owned();
     Err(ProvisionError::ToolFailed { purpose: purpose.to_owned(), exit, output })
 }
 
 /// What `command` prints; none if it fails or cannot be started.
-pub(super) fn printed(command: Command, interrupt: &Interrupt) -> Result<Option<String>, ProvisionError> {
+pub(super) fn printed(
+    command: Command,
+    interrupt: &Interrupt,
+) -> Result<Option<String>, ProvisionError> {
     match succeed(command, "", interrupt) {
         Ok(run) => Ok(Some(run.stdout_text())),
         Err(ProvisionError::Interrupted) => Err(ProvisionError::Interrupted),
@@ -62,7 +77,8 @@ pub(super) fn printed(command: Command, interrupt: &Interrupt) -> Result<Option<
     }
 }
 
-/// Runs `make` on all jobs, and reports each of the `planned` objects: `compiled` finds its name in a line that is printed.
+/// Runs `make` on all jobs, and reports each of the `planned` objects: `compiled` finds its name in
+/// a line that is printed.
 pub(super) fn compile(
     setup: &Setup<'_>,
     make: Command,
@@ -70,7 +86,10 @@ pub(super) fn compile(
     planned: usize,
     compiled: impl Fn(&str) -> Option<&str> + Send + 'static,
 ) -> Result<(), ProvisionError> {
-    (setup.progress)(Step::Stage(&format!("compiling {planned} objects, {} at a time", setup.jobs)));
+    (setup.progress)(Step::Stage(&format!(
+        "compiling {planned} objects, {} at a time",
+        setup.jobs
+    )));
     let progress = Arc::clone(&setup.progress);
     let (mut line, mut done) = (Vec::new(), 0);
     let mut building = make.arg(format!("--jobs={}", setup.jobs));

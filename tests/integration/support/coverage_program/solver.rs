@@ -26,7 +26,8 @@ impl TestSolver {
         let compiler = compiler().compiler;
         let folder = tempfile::tempdir().expect("a scratch folder");
         let run = |arguments: &[&str]| {
-            let status = Command::new(&compiler).args(arguments).current_dir(folder.path()).status();
+            let status =
+                Command::new(&compiler).args(arguments).current_dir(folder.path()).status();
             assert!(status.expect("the compiler starts").success(), "{arguments:?}");
         };
         fs::write(folder.path().join("solver.cpp"), SOLVER_CPP).expect("a source file");
@@ -39,14 +40,20 @@ impl TestSolver {
         TestSolver { folder }
     }
 
-    /// Opens the executable as an instrumented target whose counters come by way of `counters`; `options` are the
-    /// solver's.
-    pub(crate) fn open(&self, executable: &str, counters: &str, options: &str) -> Result<Instrumented, EvaluateError> {
+    /// Opens the executable as an instrumented target whose counters come by way of `counters`;
+    /// `options` are the solver's.
+    pub(crate) fn open(
+        &self,
+        executable: &str,
+        counters: &str,
+        options: &str,
+    ) -> Result<Instrumented, EvaluateError> {
         let folder = self.folder.path();
         let file = folder.join("profiles.toml");
         let text = format!(
-            "[[solver]]\nname = \"mine\"\nversion = \"1.2\"\nprobe = [\"--version\"]\ndialect = \"smtlib-2.6\"\n\
-             source = {{ kind = \"path\", path = \"{}\" }}\ninstrumented = {{ notes = \".\", counters = {counters:?} }}\n",
+            "[[solver]]\nname = \"mine\"\nversion = \"1.2\"\nprobe = [\"--version\"]\n\
+             dialect = \"smtlib-2.6\"\nsource = {{ kind = \"path\", path = \"{}\" }}\n\
+             instrumented = {{ notes = \".\", counters = {counters:?} }}\n",
             folder.join(executable).display()
         );
         fs::write(&file, text).expect("a profile");
@@ -58,7 +65,8 @@ impl TestSolver {
         Instrumented::open(solver, &cache, &Interrupt::new())
     }
 
-    /// The data files that lie among the objects, where a stock program writes them unless it is told otherwise.
+    /// The data files that lie among the objects, where a stock program writes them unless it is
+    /// told otherwise.
     pub(crate) fn data_files(&self) -> Vec<PathBuf> {
         crate::support::gcov::files(self.folder.path(), "gcda")
     }

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::path::Path;
 
-use mulstringfuzz::coverage::{CoverageMap, CumulativeCoverage, FlowMap, FunctionTable, LineSlot, Share};
+use mulstringfuzz::coverage::{
+    CoverageMap, CumulativeCoverage, FlowMap, FunctionTable, LineSlot, Share,
+};
 
 use super::{Table, files, full_name, gcov_command, without_negatives};
 
@@ -54,7 +56,11 @@ struct Branch {
 pub(crate) fn gcov_flow_of(data: &Path) -> Flow {
     let (mut flow, mut sums) = (Flow::default(), BTreeMap::new());
     for some in files(data, "gcno").chunks(100) {
-        let output = gcov_command(data).arg("--branch-probabilities").args(some).output().expect("gcov starts");
+        let output = gcov_command(data)
+            .arg("--branch-probabilities")
+            .args(some)
+            .output()
+            .expect("gcov starts");
         for text in output.stdout.split(|&byte| byte == b'\n').filter(|text| !text.is_empty()) {
             let unit: Unit = serde_json::from_slice(text).expect("gcov's JSON");
             for SourceFile { file, functions, lines } in unit.files {
@@ -65,7 +71,8 @@ pub(crate) fn gcov_flow_of(data: &Path) -> Flow {
                 for Counted { line_number, count, branches } in lines {
                     *sums.entry((file.clone(), line_number)).or_default() += count;
                     for (position, Branch { count }) in branches.into_iter().enumerate() {
-                        *flow.branches.entry((file.clone(), line_number, position)).or_default() |= count > 0;
+                        *flow.branches.entry((file.clone(), line_number, position)).or_default() |=
+                            count > 0;
                     }
                 }
             }
@@ -86,7 +93,8 @@ pub(crate) fn assert_same_flow(
     for slot in (0..map.slots() as u32).map(LineSlot::new) {
         let (file, line) = map.location(slot);
         for (position, branch) in flow.branches_of(slot).enumerate() {
-            ours.branches.insert((full_name(map.root(), file), line, position), coverage.taken(branch));
+            ours.branches
+                .insert((full_name(map.root(), file), line, position), coverage.taken(branch));
         }
     }
     let table = FunctionTable::read(notes, map).expect("the map's notes");
@@ -108,14 +116,20 @@ fn share<K>(of: &BTreeMap<K, bool>) -> Share {
     Share { covered: of.values().filter(|covered| **covered).count(), total: of.len() }
 }
 
-fn assert_same_keys<K: Ord + Debug>(what: &str, ours: &BTreeMap<K, bool>, gcov: &BTreeMap<K, bool>) {
+fn assert_same_keys<K: Ord + Debug>(
+    what: &str,
+    ours: &BTreeMap<K, bool>,
+    gcov: &BTreeMap<K, bool>,
+) {
     let missing: Vec<_> = gcov.iter().filter(|(key, _)| !ours.contains_key(key)).collect();
     let extra: Vec<_> = ours.keys().filter(|key| !gcov.contains_key(key)).collect();
-    let different: Vec<_> = gcov.iter().filter(|(key, gcov)| ours.get(key).is_some_and(|ours| ours != *gcov)).collect();
+    let different: Vec<_> =
+        gcov.iter().filter(|(key, gcov)| ours.get(key).is_some_and(|ours| ours != *gcov)).collect();
     assert!(gcov.values().any(|covered| *covered), "gcov saw no {what}");
     assert!(
         missing.is_empty() && extra.is_empty() && different.is_empty(),
-        "{what}: {} missing, {} extra, {} different\nmissing {:?}\nextra {:?}\ndifferent (gcov's) {:?}",
+        "{what}: {} missing, {} extra, {} different\nmissing {:?}\nextra {:?}\n\
+         different (gcov's) {:?}",
         missing.len(),
         extra.len(),
         different.len(),

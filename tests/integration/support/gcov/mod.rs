@@ -22,13 +22,14 @@ pub(crate) struct Gcc {
     pub(crate) major: u32,
 }
 
-/// One GCC of each supported version that is here: the machine's own first, then those that `MULSTRINGFUZZ_TEST_GCC` names
-/// (paths of `g++`, separated by colons).
+/// One GCC of each supported version that is here: the machine's own first, then those that
+/// `MULSTRINGFUZZ_TEST_GCC` names (paths of `g++`, separated by colons).
 pub(crate) fn compilers() -> Vec<Gcc> {
     let named = std::env::var("MULSTRINGFUZZ_TEST_GCC").unwrap_or_default();
     let named = named.split(':').filter(|name| !name.is_empty());
     let major = |name: &str| {
-        let version = Command::new(name).arg("-dumpversion").stderr(Stdio::null()).output().ok()?.stdout;
+        let version =
+            Command::new(name).arg("-dumpversion").stderr(Stdio::null()).output().ok()?.stdout;
         String::from_utf8_lossy(&version)
             .trim()
             .split('.')
@@ -37,10 +38,15 @@ pub(crate) fn compilers() -> Vec<Gcc> {
             .ok()
             .filter(|major| (12..=15).contains(major))
     };
-    assert!(named.clone().all(|name| major(name).is_some()), "MULSTRINGFUZZ_TEST_GCC names what is not GCC 12 to 15");
+    assert!(
+        named.clone().all(|name| major(name).is_some()),
+        "MULSTRINGFUZZ_TEST_GCC names what is not GCC 12 to 15"
+    );
     let mut found: Vec<Gcc> = Vec::new();
     for name in ["g++", "g++-12", "g++-13", "g++-14", "g++-15"].into_iter().chain(named) {
-        if let Some(major) = major(name).filter(|major| found.iter().all(|other| other.major != *major)) {
+        if let Some(major) =
+            major(name).filter(|major| found.iter().all(|other| other.major != *major))
+        {
             found.push(Gcc { compiler: name.to_owned(), major });
         }
     }
@@ -58,7 +64,8 @@ fn gcov_for(folder: &Path) -> String {
     let notes = fs::read(files(folder, "gcno").first().expect("notes")).expect("readable notes");
     let major = u32::from(notes[7] - b'A') * 10 + u32::from(notes[6] - b'0');
     let gcc = compilers().into_iter().find(|gcc| gcc.major == major);
-    let compiler = gcc.unwrap_or_else(|| panic!("name GCC {major} in MULSTRINGFUZZ_TEST_GCC")).compiler;
+    let compiler =
+        gcc.unwrap_or_else(|| panic!("name GCC {major} in MULSTRINGFUZZ_TEST_GCC")).compiler;
     let (before, after) = compiler.rsplit_once("g++").expect("a compiler that is called g++");
     format!("{before}gcov{after}")
 }
@@ -98,7 +105,8 @@ pub(crate) fn gcov_table(build: &Path, data: &Path) -> Table {
     gcov_table_of(data)
 }
 
-/// Lays links to the notes under `build`, an absolute path, beside the data files under `data`, where gcov wants them.
+/// Lays links to the notes under `build`, an absolute path, beside the data files under `data`,
+/// where gcov wants them.
 pub(crate) fn link_notes(build: &Path, data: &Path) {
     let beside = data.join(build.strip_prefix("/").expect("an absolute path"));
     for notes in files(build, "gcno") {

@@ -7,16 +7,24 @@ fn summary() -> Summary {
     serde_json::from_value(serde_json::json!({
         "variant": "default", "seed": 1, "target": "t", "reference": "r", "evaluations": 63,
         "evaluations_per_minute": 62.6, "generations": 1, "stop_reason": "budget", "population": 40,
-        "front_size": 1, "total_lines": null, "mean_lines": null, "mean_t_score": 1.5, "timeouts": 1, "defects": 1,
-        "candidates": 7, "refuted": 0, "mean_complexity": 12.0, "hypervolume": null, "invalid": 6, "killed": 3,
-        "wall_seconds": 60.2, "solver_core_seconds": 1.0, "total_core_seconds": 1.0, "solver_share": 0.961,
+        "front_size": 1, "total_lines": null, "mean_lines": null, "mean_t_score": 1.5,
+        "timeouts": 1, "defects": 1, "candidates": 7, "refuted": 0, "mean_complexity": 12.0,
+        "hypervolume": null, "invalid": 6, "killed": 3, "wall_seconds": 60.2,
+        "solver_core_seconds": 1.0, "total_core_seconds": 1.0,
+        "solver_share": 0.961,
     }))
     .expect("a summary")
 }
 
 fn fuzzed(summary: &Summary, root: &Path, is_interrupted: bool) -> Fuzzed {
     let (summary, root) = (summary.clone(), root.to_owned());
-    Fuzzed { summary, root, replayed: None, is_interrupted, failures: super::super::aftermath::Failures::default() }
+    Fuzzed {
+        summary,
+        root,
+        replayed: None,
+        is_interrupted,
+        failures: super::super::aftermath::Failures::default(),
+    }
 }
 
 fn text(summary: &Summary, is_interrupted: bool) -> String {
@@ -56,7 +64,11 @@ fn a_run_says_what_came_out_where_it_is_and_what_to_do_next() {
 #[test]
 fn a_run_without_defects_says_so_and_names_the_step_that_may_find_one() {
     let of = |defects, candidates| text(&Summary { defects, candidates, ..summary() }, false);
-    assert!(of(0, 5).contains("\nfound no defect") && of(0, 5).ends_with(" --out runs/first/triage\n"), "{}", of(0, 5));
+    assert!(
+        of(0, 5).contains("\nfound no defect") && of(0, 5).ends_with(" --out runs/first/triage\n"),
+        "{}",
+        of(0, 5)
+    );
     assert!(!of(0, 0).contains("seemed slow") && !of(0, 0).contains("triage"), "{}", of(0, 0));
     assert!(of(2, 0).contains("\nfound 2 defects, "), "{}", of(2, 0));
 }
@@ -82,18 +94,24 @@ fn each_distinct_defect_is_named_with_its_assertions_and_its_file() {
     let root = tempfile::tempdir().expect("a folder");
     let long = "c".repeat(60);
     let instance = format!(
-        "(declare-fun a () String)\n(assert (= a \"b\"))\n(assert true)\n(assert (= a \"{long}\"))\n(assert false)\n(check-sat)\n"
+        "(declare-fun a () String)\n(assert (= a \"b\"))\n(assert true)\n\
+         (assert (= a \"{long}\"))\n(assert false)\n(check-sat)\n"
     );
     let folder = root.path().join("defects/001");
     fs::create_dir_all(&folder).expect("a folder");
-    let report =
-        r#"{"number":1,"cause":{"summary":"`str.at`","function":"f","joined":[{"because":"","certainty":"low"}]}}"#;
-    for (name, text) in [("instance.smt2", ""), ("reduced.smt2", &instance), ("report.json", report)] {
+    let report = r#"{"number":1,"cause":{"summary":"`str.at`","function":"f","joined":[{"because":"","certainty":"low"}]}}"#;
+    for (name, text) in
+        [("instance.smt2", ""), ("reduced.smt2", &instance), ("report.json", report)]
+    {
         fs::write(folder.join(name), text).expect("a file");
     }
     let report = format!("      report: {}/report.md", folder.display());
     assert_eq!(
         fuzzed(&summary(), root.path(), false).each_defect(),
-        ["  001 (assert (= a \"b\")) (assert true) …", "      cause: `str.at`; stuck in f; seen in 1 script", &report]
+        [
+            "  001 (assert (= a \"b\")) (assert true) …",
+            "      cause: `str.at`; stuck in f; seen in 1 script",
+            &report
+        ]
     );
 }

@@ -26,7 +26,8 @@ struct Listed {
 pub(super) fn record(verdicts: &[Verdict<'_>]) -> anyhow::Result<()> {
     let by_store = culprits::by_store(verdicts, &read)?;
     by_store.iter().try_for_each(|(home, culprits)| {
-        update(home, culprits).with_context(|| format!("the culprits are not recorded in {}", home.display()))
+        update(home, culprits)
+            .with_context(|| format!("the culprits are not recorded in {}", home.display()))
     })
 }
 
@@ -54,8 +55,8 @@ fn update(home: &Path, culprits: &Culprits) -> anyhow::Result<()> {
         recount(&run, &mut summary, folders.tally())?;
     }
     progress!(
-        "{}: the culprits are recorded; it has {} now. Defects with the same first bad commit are merged, and \
-         `triage` confirms any cause that was split off",
+        "{}: the culprits are recorded; it has {} now. Defects with the same first bad commit are \
+         merged, and `triage` confirms any cause that was split off",
         home.display(),
         counted(store.defects().count(), "confirmed defect")
     );

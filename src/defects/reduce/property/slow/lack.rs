@@ -1,4 +1,5 @@
-//! Why a script is not slow, in words: who answered what, in which time, and where it should have been otherwise.
+//! Why a script is not slow, in words: who answered what, in which time, and where it should have
+//! been otherwise.
 
 use std::time::Duration;
 
@@ -13,7 +14,8 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 
 impl Slow<'_> {
-    /// Asks both solvers once more, and says why `script`, which was judged to lack the property, lacks it.
+    /// Asks both solvers once more, and says why `script`, which was judged to lack the property,
+    /// lacks it.
     ///
     /// # Errors
     /// [`OracleError`]
@@ -24,19 +26,25 @@ impl Slow<'_> {
                 let Timed { answer, cpu_seconds, .. } = timed;
                 let (target, reference) = (self.target.name(), self.reference.name());
                 format!(
-                    "the runs do not agree: now {reference} is quick and {target} ends in {answer} after {cpu_seconds:.2} s of \
-                     CPU time, unlike in an earlier run. One of them may be near its limit: try another --limit"
+                    "the runs do not agree: now {reference} is quick and {target} ends in \
+                     {answer} after {cpu_seconds:.2} s of CPU time, unlike in an earlier run. One \
+                     of them may be near its limit: try another --limit"
                 )
             }
             Err(lack) => lack,
         })
     }
 
-    /// Looks at a script for the first time: why it lacks the property; none if it seems to have it.
+    /// Looks at a script for the first time: why it lacks the property; none if it seems to have
+    /// it.
     ///
     /// # Errors
     /// [`OracleError`]
-    pub fn lack_at_first_look(&self, script: &Script, interrupt: &Interrupt) -> Result<Option<String>, OracleError> {
+    pub fn lack_at_first_look(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Option<String>, OracleError> {
         Ok(self.lack_within(script, self.look(), Rigour::Look, interrupt)?.err())
     }
 
@@ -50,7 +58,8 @@ impl Slow<'_> {
     ) -> Result<Result<Timed, String>, OracleError> {
         let (target, reference) = (self.target.name(), self.reference.name());
         let reference_limit = self.settings.reference_limit;
-        let timed = self.run_reference(rigour.prover(self.reference, interrupt), script, false, interrupt)?;
+        let timed =
+            self.run_reference(rigour.prover(self.reference, interrupt), script, false, interrupt)?;
         if let Some(refusal) = refusal(reference, &timed.answer) {
             return Ok(Err(refusal));
         }
@@ -68,18 +77,23 @@ impl Slow<'_> {
         if self.symptom == Symptom::Memory {
             let [ours, theirs] = [&timed, &quick].map(|run| run.peak_memory_bytes / 1_000_000);
             return Ok(Err(format!(
-                "{target} takes {ours} MB and {reference} {theirs} MB, where it must take 1000 MB and ten times as much"
+                "{target} takes {ours} MB and {reference} {theirs} MB, where it must take 1000 MB \
+                 and ten times as much"
             )));
         }
         if timed.answer == Answer::Timeout && self.symptom == Symptom::Time {
             return Ok(Err(format!(
-                "{target} stopped after {:.2} s of CPU time: remove the solver's own time limit, such as the \
-                 script's :timeout",
+                "{target} stopped after {:.2} s of CPU time: remove the solver's own time limit, \
+                 such as the script's :timeout",
                 timed.cpu_seconds
             )));
         }
-        let (answer, seconds, limit) = (&timed.answer, timed.cpu_seconds, self.settings.limit.as_secs_f64());
-        Ok(Err(format!("{target} is not slow: {answer} after {seconds:.2} s of CPU time (the limit is {limit} s)")))
+        let (answer, seconds, limit) =
+            (&timed.answer, timed.cpu_seconds, self.settings.limit.as_secs_f64());
+        Ok(Err(format!(
+            "{target} is not slow: {answer} after {seconds:.2} s of CPU time (the limit is \
+             {limit} s)"
+        )))
     }
 }
 
@@ -92,7 +106,7 @@ pub fn refusal(solver: &str, answer: &Answer) -> Option<String> {
 pub fn not_quick(reference: &str, timed: &Timed, within: f64) -> String {
     let Timed { answer, cpu_seconds, .. } = timed;
     format!(
-        "{reference} is not quick: {answer} after {cpu_seconds:.2} s of CPU time, where it must answer sat or unsat within \
-         {within} s"
+        "{reference} is not quick: {answer} after {cpu_seconds:.2} s of CPU time, where it must \
+         answer sat or unsat within {within} s"
     )
 }

@@ -45,7 +45,11 @@ impl Prover for Fake {
     }
 
     fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
-        self.asked.lock().expect("no panic").push((question.limit, question.seed, question.check_model));
+        self.asked.lock().expect("no panic").push((
+            question.limit,
+            question.seed,
+            question.check_model,
+        ));
         let (answer, cpu_seconds) = (self.answer)(question);
         let timed = Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 0 };
         Ok(Reply { timed, command: String::new(), output: String::new() })
@@ -69,9 +73,11 @@ fn quick() -> Fake {
 #[test]
 fn looks_take_a_part_of_the_limit_and_milestones_more_than_the_whole() {
     let (target, reference) = (hanging(), quick());
-    for (rigour, limit) in
-        [(Rigour::Look, Duration::from_secs(1)), (Rigour::Input, LIMIT), (Rigour::Whole, Duration::from_millis(4800))]
-    {
+    for (rigour, limit) in [
+        (Rigour::Look, Duration::from_secs(1)),
+        (Rigour::Input, LIMIT),
+        (Rigour::Whole, Duration::from_millis(4800)),
+    ] {
         assert_eq!(judged(&target, &reference, SlowSettings::new(LIMIT), rigour), Judgement::Holds);
         assert_eq!(target.asked(), [(limit, None, false)]);
         assert_eq!(reference.asked(), [(LIMIT / 10, None, false)]);
@@ -101,7 +107,8 @@ fn the_target_is_not_asked_about_what_the_reference_does_not_answer() {
     ];
     for reference in references {
         let target = hanging();
-        let judgement = judged(&target, &Fake::new(reference), SlowSettings::new(LIMIT), Rigour::Look);
+        let judgement =
+            judged(&target, &Fake::new(reference), SlowSettings::new(LIMIT), Rigour::Look);
         assert_eq!((judgement, target.asked()), (Judgement::Fails, vec![]));
     }
 }
@@ -111,26 +118,37 @@ fn status_and_model_are_kept_where_they_must_be() {
     let settings = SlowSettings { status: Some(Answer::Unsat), ..SlowSettings::new(LIMIT) };
     assert_eq!(judged(&hanging(), &quick(), settings, Rigour::Look), Judgement::Fails);
     let checked = SlowSettings { check_models: true, ..SlowSettings::new(LIMIT) };
-    let refutes =
-        || {
-            Fake::new(|question| {
-                if question.check_model { (Answer::InvalidModel("wrong".into()), 0.02) } else { (Answer::Sat, 0.01) }
-            })
-        };
+    let refutes = || {
+        Fake::new(|question| {
+            if question.check_model {
+                (Answer::InvalidModel("wrong".into()), 0.02)
+            } else {
+                (Answer::Sat, 0.01)
+            }
+        })
+    };
     assert_eq!(judged(&hanging(), &refutes(), checked.clone(), Rigour::Whole), Judgement::Fails);
-    assert_eq!(judged(&hanging(), &refutes(), checked.clone(), Rigour::Input), Judgement::Holds, "it is as it is");
-    let cannot = Fake::new(
-        |question| {
-            if question.check_model { (Answer::Crash("no".into()), 0.02) } else { (Answer::Sat, 0.01) }
-        },
+    assert_eq!(
+        judged(&hanging(), &refutes(), checked.clone(), Rigour::Input),
+        Judgement::Holds,
+        "it is as it is"
     );
-    assert_eq!(judged(&hanging(), &cannot, checked, Rigour::Whole), Judgement::Holds, "nothing is refuted");
+    let cannot = Fake::new(|question| {
+        if question.check_model { (Answer::Crash("no".into()), 0.02) } else { (Answer::Sat, 0.01) }
+    });
+    assert_eq!(
+        judged(&hanging(), &cannot, checked, Rigour::Whole),
+        Judgement::Holds,
+        "nothing is refuted"
+    );
 }
 
 #[test]
 fn robustness_is_counted_in_seeds_and_no_more_than_needed() {
-    let robust =
-        |at_least| SlowSettings { robustness: Some(Robustness { seeds: 8, at_least }), ..SlowSettings::new(LIMIT) };
+    let robust = |at_least| SlowSettings {
+        robustness: Some(Robustness { seeds: 8, at_least }),
+        ..SlowSettings::new(LIMIT)
+    };
     // Slow on even seeds, and on its own.
     let target = || {
         Fake::new(|question| match question.seed {
@@ -143,7 +161,11 @@ fn robustness_is_counted_in_seeds_and_no_more_than_needed() {
     assert_eq!(four.asked().len(), 1 + 5, "the third slow seed is number 4");
     let five = target();
     assert_eq!(judged(&five, &quick(), robust(5), Rigour::Whole), Judgement::Fails);
-    assert_eq!(judged(&five, &quick(), robust(5), Rigour::Look), Judgement::Holds, "looks do not ask");
+    assert_eq!(
+        judged(&five, &quick(), robust(5), Rigour::Look),
+        Judgement::Holds,
+        "looks do not ask"
+    );
 }
 
 #[test]

@@ -33,7 +33,11 @@ impl Nodes {
             let shape = Shape {
                 head: parts.head,
                 sort: parts.sort,
-                arguments: parts.arguments.iter().map(|argument| numbers[argument.0 as usize]).collect(),
+                arguments: parts
+                    .arguments
+                    .iter()
+                    .map(|argument| numbers[argument.0 as usize])
+                    .collect(),
                 words: parts.words.to_vec(),
                 binders: parts.binders.to_vec(),
             };

@@ -46,7 +46,9 @@ pub(super) fn expression() -> impl Strategy<Value = Expression> {
             1 => boxed().prop_map(Expression::Plus),
             1 => boxed().prop_map(Expression::Option),
             1 => (boxed(), 0_u32..4).prop_map(|(body, count)| Expression::Power(body, count)),
-            2 => (boxed(), 0_u32..4, 0_u32..4).prop_map(|(body, low, high)| Expression::Loop(body, low, high)),
+            2 => (boxed(), 0_u32..4, 0_u32..4).prop_map(
+                |(body, low, high)| Expression::Loop(body, low, high)
+            ),
         ]
     })
 }
@@ -54,7 +56,9 @@ pub(super) fn expression() -> impl Strategy<Value = Expression> {
 impl Expression {
     /// The expression in a pool.
     pub(super) fn build(&self, pool: &mut Regexes) -> Regex {
-        let mut all = |operands: &[Expression]| operands.iter().map(|each| each.build(pool)).collect::<Vec<_>>();
+        let mut all = |operands: &[Expression]| {
+            operands.iter().map(|each| each.build(pool)).collect::<Vec<_>>()
+        };
         match self {
             Self::None => Regex::NONE,
             Self::All => Regex::ALL,
@@ -111,7 +115,9 @@ impl Expression {
             Self::All => true,
             Self::AllChar => word.len() == 1,
             Self::Literal(text) => word == super::word(text),
-            Self::Range(low, high) => matches!(word, [one] if (u32::from(*low)..=u32::from(*high)).contains(one)),
+            Self::Range(low, high) => {
+                matches!(word, [one] if (u32::from(*low)..=u32::from(*high)).contains(one))
+            }
             Self::Concat(operands) => concatenation(operands, word),
             Self::Union(operands) => operands.iter().any(|operand| operand.has(word)),
             Self::Intersection(operands) => operands.iter().all(|operand| operand.has(word)),
@@ -136,15 +142,19 @@ impl Expression {
         // An empty first part serves only to reach the lower bound.
         let first = usize::from(low == 0);
         high > 0
-            && (first..=word.len())
-                .any(|cut| self.has(&word[..cut]) && self.repeated(&word[cut..], low.saturating_sub(1), high - 1))
+            && (first..=word.len()).any(|cut| {
+                self.has(&word[..cut])
+                    && self.repeated(&word[cut..], low.saturating_sub(1), high - 1)
+            })
     }
 }
 
 fn concatenation(operands: &[Expression], word: &[u32]) -> bool {
     match operands {
         [] => word.is_empty(),
-        [first, rest @ ..] => (0..=word.len()).any(|cut| first.has(&word[..cut]) && concatenation(rest, &word[cut..])),
+        [first, rest @ ..] => {
+            (0..=word.len()).any(|cut| first.has(&word[..cut]) && concatenation(rest, &word[cut..]))
+        }
     }
 }
 

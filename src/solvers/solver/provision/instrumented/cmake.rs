@@ -10,7 +10,8 @@ use super::super::{ProvisionError, Setup, record, tool};
 use super::{has_extension, header};
 use crate::solvers::solver::process::Command;
 
-/// The release of `CMake`'s Python package that configures; it is fetched so that nothing need be installed.
+/// The release of `CMake`'s Python package that configures; it is fetched so that nothing need be
+/// installed.
 const CMAKE_RELEASE: &str = "4.4.5";
 /// The target that is the command `z3`, and the folder of its objects in the build.
 pub(super) const TARGET: &str = "shell";
@@ -18,7 +19,8 @@ const SHELL: &str = "src/shell";
 
 /// The folder, in the build, of what the compiler's library may lack.
 const COMPAT: &str = "compat";
-/// `<format>` where there is none (GCC before 13), as far as Z3 uses it: each `{}` is the next argument.
+/// `<format>` where there is none (GCC before 13), as far as Z3 uses it: each `{}` is the next
+/// argument.
 const FORMAT: &str = "#pragma once
 #if __has_include_next(<format>)
 #include_next <format>
@@ -46,8 +48,8 @@ template <class... Arguments> string format(string_view pattern, const Arguments
 #endif
 ";
 
-/// Configures the source in `core` to be built in `work`, without position-independent code and with the standard headers
-/// included first in every source.
+/// Configures the source in `core` to be built in `work`, without position-independent code and
+/// with the standard headers included first in every source.
 pub(super) fn configure(
     setup: &Setup<'_>,
     compiler: &Compiler,
@@ -66,7 +68,11 @@ pub(super) fn configure(
         .and_then(|()| fs::write(compat.join("format"), FORMAT))
         .map_err(|source| ProvisionError::files(&compat, source))?;
     let (lenient, header) = (compiler.lenient_flags(), header::path(work));
-    let flags = format!("--coverage -g0 -fno-pie{lenient} -isystem {} -include {}", compat.display(), header.display());
+    let flags = format!(
+        "--coverage -g0 -fno-pie{lenient} -isystem {} -include {}",
+        compat.display(),
+        header.display()
+    );
     let define = |name: &str, value: &dyn std::fmt::Display| format!("-D{name}={value}");
     let mut command = Command::new(cmake)
         .arg("-S")
@@ -93,7 +99,8 @@ pub(super) fn configure(
     }
     tool::succeed(command, purpose, setup.interrupt)?;
     for file in flag_files(work) {
-        let text = fs::read_to_string(&file).map_err(|source| ProvisionError::files(&file, source))?;
+        let text =
+            fs::read_to_string(&file).map_err(|source| ProvisionError::files(&file, source))?;
         fs::write(&file, adapt(&text)).map_err(|source| ProvisionError::files(&file, source))?;
     }
     Ok(())
@@ -106,10 +113,15 @@ fn flag_files(work: &Path) -> impl Iterator<Item = PathBuf> {
         .filter(|file| file.file_name().is_some_and(|name| name == "flags.make"))
 }
 
-/// A file of flags without position-independent code, which Z3's targets ask for whatever the options say.
+/// A file of flags without position-independent code, which Z3's targets ask for whatever the
+/// options say.
 fn adapt(flags: &str) -> String {
-    let kept =
-        |line: &str| line.split(' ').filter(|flag| !matches!(*flag, "-fPIC" | "-fPIE")).collect::<Vec<_>>().join(" ");
+    let kept = |line: &str| {
+        line.split(' ')
+            .filter(|flag| !matches!(*flag, "-fPIC" | "-fPIE"))
+            .collect::<Vec<_>>()
+            .join(" ")
+    };
     flags.lines().map(|line| kept(line) + "\n").collect()
 }
 
@@ -130,7 +142,8 @@ pub(super) fn link_inputs(work: &Path) -> Result<Vec<String>, ProvisionError> {
 
 /// The objects and archives that a response file names as seen from [`SHELL`].
 fn inputs(response: &str) -> Vec<String> {
-    let files = response.split_whitespace().filter(|word| has_extension(Path::new(word), &["o", "a"]));
+    let files =
+        response.split_whitespace().filter(|word| has_extension(Path::new(word), &["o", "a"]));
     files.map(|file| format!("{SHELL}/{file}")).collect()
 }
 
@@ -146,15 +159,22 @@ mod tests {
     #[test]
     fn flags_lose_position_independence_alone() {
         let text = "# made\nCXX_DEFINES = -D_A\n\nCXX_FLAGS = -O1 -std=gnu++20 -fPIC -Wall\n";
-        assert_eq!(adapt(text), "# made\nCXX_DEFINES = -D_A\n\nCXX_FLAGS = -O1 -std=gnu++20 -Wall\n");
+        assert_eq!(
+            adapt(text),
+            "# made\nCXX_DEFINES = -D_A\n\nCXX_FLAGS = -O1 -std=gnu++20 -Wall\n"
+        );
     }
 
     #[test]
     fn what_is_linked_and_what_is_compiled_is_read_from_cmakes_files() {
-        let response = "CMakeFiles/shell.dir/main.cpp.o ../util/CMakeFiles/util.dir/mpf.cpp.o -lpthread\n";
+        let response =
+            "CMakeFiles/shell.dir/main.cpp.o ../util/CMakeFiles/util.dir/mpf.cpp.o -lpthread\n";
         assert_eq!(
             inputs(response),
-            ["src/shell/CMakeFiles/shell.dir/main.cpp.o", "src/shell/../util/CMakeFiles/util.dir/mpf.cpp.o"]
+            [
+                "src/shell/CMakeFiles/shell.dir/main.cpp.o",
+                "src/shell/../util/CMakeFiles/util.dir/mpf.cpp.o"
+            ]
         );
         let line = "[  3%] Building CXX object src/util/CMakeFiles/util.dir/mpf.cpp.o";
         assert_eq!(compiled(line), Some("src/util/CMakeFiles/util.dir/mpf.cpp.o"));

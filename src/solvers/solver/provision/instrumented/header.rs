@@ -7,8 +7,8 @@ use super::super::compiler::Compiler;
 use super::super::{ProvisionError, Setup, tool};
 use crate::solvers::solver::process::Command;
 
-/// The standard headers that most of Z3's sources include, and `<cstdint>`, which older ones forget and GCC 13 no longer
-/// includes by the way.
+/// The standard headers that most of Z3's sources include, and `<cstdint>`, which older ones forget
+/// and GCC 13 no longer includes by the way.
 const STANDARD_HEADERS: &str = "#include <algorithm>
 #include <atomic>
 #include <climits>
@@ -40,7 +40,8 @@ pub(super) fn path(work: &Path) -> PathBuf {
 /// # Errors
 /// When it cannot be written.
 pub(super) fn write(work: &Path) -> Result<(), ProvisionError> {
-    fs::write(path(work), STANDARD_HEADERS).map_err(|source| ProvisionError::files(&path(work), source))
+    fs::write(path(work), STANDARD_HEADERS)
+        .map_err(|source| ProvisionError::files(&path(work), source))
 }
 
 /// Compiles it once, with the flags of all objects.
@@ -61,7 +62,10 @@ pub(super) fn precompile(
     }
     // Without the `-include` of the header itself.
     let own = header.display().to_string();
-    let flags = flags.split_whitespace().filter(|flag| !["-c", "-include", &own].contains(flag)).map(str::to_owned);
+    let flags = flags
+        .split_whitespace()
+        .filter(|flag| !["-c", "-include", &own].contains(flag))
+        .map(str::to_owned);
     let new = work.join("standard.new");
     let command = Command::new(&compiler.path)
         .args(flags)

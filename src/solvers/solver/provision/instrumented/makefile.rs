@@ -1,4 +1,5 @@
-//! Z3's build by `mk_make.py`: its configuration, and its makefile as far as our build reads and changes it.
+//! Z3's build by `mk_make.py`: its configuration, and its makefile as far as our build reads and
+//! changes it.
 
 use std::fs;
 use std::io;
@@ -15,12 +16,13 @@ const CONFIG: &str = "config.mk";
 const MAKEFILE: &str = "Makefile";
 /// What `scripts/mk_util.py` wants of a module that Python 3.12 dropped.
 const DISTUTILS: &str = "import sysconfig, platform
-def get_python_lib(plat_specific=0, standard_lib=0, prefix=None): return sysconfig.get_path('purelib')
+def get_python_lib(plat_specific=0, standard_lib=0, prefix=None): return \
+                         sysconfig.get_path('purelib')
 def get_python_version(): return '.'.join(platform.python_version_tuple()[:2])
 ";
 
-/// Configures the source in `core` to be built in `work`, its `build` folder, and adapts the flags. `compat` becomes the folder of
-/// what Python lacks.
+/// Configures the source in `core` to be built in `work`, its `build` folder, and adapts the flags.
+/// `compat` becomes the folder of what Python lacks.
 ///
 /// # Errors
 /// When there is no Python, or Z3's script fails.
@@ -32,8 +34,9 @@ pub(super) fn configure(
     compat: &Path,
 ) -> Result<(), ProvisionError> {
     let distutils = compat.join("distutils");
-    let write =
-        |path: PathBuf, text: &str| fs::write(&path, text).map_err(|source| ProvisionError::files(&path, source));
+    let write = |path: PathBuf, text: &str| {
+        fs::write(&path, text).map_err(|source| ProvisionError::files(&path, source))
+    };
     fs::create_dir_all(&distutils).map_err(|source| ProvisionError::files(&distutils, source))?;
     write(distutils.join("__init__.py"), "")?;
     write(distutils.join("sysconfig.py"), DISTUTILS)?;
@@ -59,7 +62,8 @@ pub(super) fn flags(work: &Path) -> Result<String, ProvisionError> {
     Ok(variable(&read(work, CONFIG)?, "CXXFLAGS").to_owned())
 }
 
-/// The objects and archives of `z3`, relative to the build's folder, in the order in which they are linked.
+/// The objects and archives of `z3`, relative to the build's folder, in the order in which they are
+/// linked.
 ///
 /// # Errors
 /// When the makefile cannot be read, or has no rule for `z3`.
@@ -78,8 +82,8 @@ fn read(work: &Path, file: &str) -> Result<String, ProvisionError> {
     fs::read_to_string(&path).map_err(|source| ProvisionError::files(&path, source))
 }
 
-/// Z3's `config.mk` with our flags: optimised as little as the counts allow, not position-independent, with the
-/// standard headers included first.
+/// Z3's `config.mk` with our flags: optimised as little as the counts allow, not
+/// position-independent, with the standard headers included first.
 fn adapt(config: &str, header: &Path) -> String {
     let adapted = config.lines().map(|line| {
         if line.starts_with("CXXFLAGS=") || line.starts_with("CFLAGS=") {
@@ -122,8 +126,9 @@ mod tests {
     #[test]
     fn the_flags_of_z3s_configuration_are_adapted() {
         let config = "CXX=g++\nCXXFLAGS= -DNDEBUG --coverage -g0 -c -O3 -D_LINUX_ -fPIC\nAR=ar\n";
-        let expected =
-            "CXX=g++\nCXXFLAGS= -DNDEBUG --coverage -g0 -c -O1 -D_LINUX_ -fno-pie -include /b/standard.h\nAR=ar\n";
+        let expected = "CXX=g++\n\
+                        CXXFLAGS= -DNDEBUG --coverage -g0 -c -O1 -D_LINUX_ -fno-pie -include \
+                        /b/standard.h\nAR=ar\n";
         assert_eq!(adapt(config, Path::new("/b/standard.h")), expected);
     }
 
@@ -135,8 +140,8 @@ mod tests {
 
     #[test]
     fn the_inputs_of_the_link_come_from_the_makefiles_rule() {
-        let makefile =
-            "all: x\nz3$(EXE_EXT): shell/main$(OBJ_EXT) api/api$(LIB_EXT)\n\t@$(LINK)\nz3_tptp$(EXE_EXT): y\n";
+        let makefile = "all: x\nz3$(EXE_EXT): shell/main$(OBJ_EXT) api/api$(LIB_EXT)\n\t@$(LINK)\n\
+                        z3_tptp$(EXE_EXT): y\n";
         assert_eq!(inputs(makefile), ["shell/main.o", "api/api.a"]);
         assert!(inputs("").is_empty());
     }
