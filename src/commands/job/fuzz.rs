@@ -6,6 +6,7 @@ mod afterwards;
 mod campaign;
 mod earlier;
 mod job_summary;
+mod mark;
 mod news;
 mod roles;
 mod seeds;

@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
+use super::mark::{Across, Mark};
 use super::news::is_unreduced;
 use crate::commands::job::folders::{Results, entries};
 use crate::commands::job::known::whole_record;
 use crate::commands::job::recorded::recorded;
 use crate::defects::guard::recheck::{KnownDefect, recheck};
-use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::store::import::{self, Scope};
 use crate::defects::store::{Session, Store};
@@ -42,14 +42,11 @@ pub(super) struct Earlier {
     pub(super) scope: Scope,
     /// Their defects by name.
     pub(super) defects: BTreeMap<String, KnownDefect>,
-    /// Their wrong answers, wrong models and crashes: the shape of each, and what similar ones
-    /// share.
+    /// Their wrong answers, wrong models and crashes.
     findings: Vec<Mark>,
     /// Those of them that were reduced and showed twice. Only they hide a regression.
     settled: Vec<Mark>,
 }
-
-type Mark = (String, Option<Likeness>);
 
 #[derive(Debug)]
 struct Run {
@@ -97,12 +94,9 @@ impl Earlier {
                 self.defects.insert(name, defect);
             }
         }
-        let mark = |it: &Defect| (it.shape.clone(), it.likeness.clone());
-        add_new(&mut self.findings, own.iter().map(mark).chain(taken.findings));
-        add_new(
-            &mut self.settled,
-            own.iter().filter(|it| !it.once && !is_unreduced(it)).map(mark).chain(taken.settled),
-        );
+        let settled = own.iter().filter(|it| !it.once && !is_unreduced(it));
+        add_new(&mut self.findings, own.iter().map(Mark::of).chain(taken.findings));
+        add_new(&mut self.settled, settled.map(Mark::of).chain(taken.settled));
         if !Results::Run.are_in(path) {
             return entries(path, None)?.iter().try_for_each(|below| self.add(below));
         }
@@ -176,11 +170,11 @@ impl Earlier {
     }
 
     pub(super) fn has_finding(&self, finding: &Defect) -> bool {
-        self.findings.iter().any(|mark| is_marked(finding, mark))
+        self.findings.iter().any(|mark| mark.fits(finding, Across::Versions))
     }
 
     pub(super) fn has_settled(&self, finding: &Defect) -> bool {
-        self.settled.iter().any(|mark| is_marked(finding, mark))
+        self.settled.iter().any(|mark| mark.fits(finding, Across::Versions))
     }
 }
 
@@ -189,12 +183,5 @@ fn add_new(all: &mut Vec<Mark>, marks: impl Iterator<Item = Mark>) {
         if !all.contains(&mark) {
             all.push(mark);
         }
-    }
-}
-
-fn is_marked(finding: &Defect, (shape, likeness): &Mark) -> bool {
-    match likeness.as_ref().zip(finding.likeness.as_ref()) {
-        Some((known, new)) => known.is_like_in_any_version(new),
-        None => *shape == finding.shape,
     }
 }

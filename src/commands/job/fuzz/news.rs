@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 
 use super::earlier::Earlier;
+use super::mark::{Across, Mark};
 use crate::commands::job::instances::instances_in;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
@@ -106,7 +107,8 @@ pub(super) fn findings(
 ) -> Vec<New> {
     let mut groups: Vec<Vec<&Defect>> = Vec::new();
     for &finding in found.iter().filter(|it| !is_unreduced(it) && !earlier.has_settled(it)) {
-        match groups.iter_mut().find(|group| are_alike(group[0], finding)) {
+        let mark = Mark::of(finding);
+        match groups.iter_mut().find(|group| mark.fits(group[0], Across::Solvers)) {
             Some(group) => group.push(finding),
             None => groups.push(vec![finding]),
         }
@@ -158,13 +160,6 @@ fn fails_alike(finding: &Defect, hunt: &Path, pair: Pair<'_>) -> bool {
 /// Whether the budget left it too large to tell its cause. A crash is told by its place.
 pub(super) fn is_unreduced(finding: &Defect) -> bool {
     finding.unfinished || (finding.size_note.is_some() && finding.kind != Kind::Crash)
-}
-
-fn are_alike(one: &Defect, other: &Defect) -> bool {
-    match one.likeness.as_ref().zip(other.likeness.as_ref()) {
-        Some((one, other)) => one.is_like_in_any_solver(other),
-        None => !one.shape.is_empty() && one.shape == other.shape,
-    }
 }
 
 #[cfg(test)]
