@@ -30,6 +30,13 @@ pub(crate) struct KnownDefect {
     pub(crate) checks: u32,
 }
 
+impl KnownDefect {
+    /// Whether it has returned, and not by luck.
+    pub(crate) fn has_regressed(&self) -> bool {
+        self.returned && !self.by_luck
+    }
+}
+
 /// Tries the known defects of a store on the target, and says what became of each. `before` has the
 /// last results. This run does not pass a fixed one on to later runs.
 pub(crate) fn recheck(

@@ -164,7 +164,7 @@ impl Earlier {
     /// The defects that have returned, and not by luck: the file of each in the run's folder, and
     /// its name.
     pub(super) fn regressed(&self) -> impl Iterator<Item = (String, &String, &KnownDefect)> {
-        let numbered = (1..).zip(self.returned().filter(|(_, it)| !it.by_luck));
+        let numbered = (1..).zip(self.defects.iter().filter(|(_, it)| it.has_regressed()));
         numbered
             .map(|(number, (name, it))| (format!("{}/{number:03}.smt2", names::RETURNED), name, it))
     }

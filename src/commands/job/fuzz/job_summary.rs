@@ -137,7 +137,7 @@ impl Page<'_> {
     }
 
     fn known(&mut self, earlier: &Earlier) {
-        let others = earlier.defects.iter().filter(|(_, it)| !it.returned || it.by_luck);
+        let others = earlier.defects.iter().filter(|(_, it)| !it.has_regressed());
         for (place, (name, KnownDefect { cause, fixed, returned, .. })) in others.enumerate() {
             let heading = if place == 0 { "\n## Known defects\n\n" } else { "" };
             let state = match (fixed, returned) {
