@@ -10,6 +10,7 @@ use crate::defects::hunt::outcome::names::HELPERS;
 use crate::defects::reports::names::short_name;
 use crate::defects::store::views::{HAS_CAUSE, REPORT, THE_KNOWN, causes_in, withdrawn_in};
 use crate::fuzzing::campaign::StopReason;
+use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::{Aftermath, DefectState, EvaluationRow, Summary};
 use crate::fuzzing::record::read_config;
@@ -66,10 +67,12 @@ impl Fuzzed {
 
     /// What matters most comes last, where a terminal still shows it.
     fn text(&self) -> String {
+        let config = read_config(&self.root).ok();
+
         let mut searched = vec![self.search()];
         searched.extend(self.result_set());
         searched.extend(self.reach().unwrap_or_default());
-        searched.extend(self.trivial());
+        searched.extend(config.as_ref().and_then(|config| self.trivial(config)));
         searched.extend(self.trouble());
 
         let (mut found, others) = (vec![self.defects()], self.other_candidates());
@@ -81,7 +84,9 @@ impl Fuzzed {
         );
         found.extend(self.known());
         found.extend(self.wrong_answers());
-        [searched, found, self.next(others)].map(|lines| lines.join("\n") + "\n").join("\n")
+
+        let next = self.next(others, config.as_ref());
+        [searched, found, next].map(|lines| lines.join("\n") + "\n").join("\n")
     }
 
     fn search(&self) -> String {
@@ -161,8 +166,8 @@ impl Fuzzed {
     }
 
     /// A warning if fewer than one script in fifty gave the target real work.
-    fn trivial(&self) -> Option<String> {
-        let first = read_config(&self.root).ok()?.rungs()?.first.as_secs_f64();
+    fn trivial(&self, config: &RunConfig) -> Option<String> {
+        let first = config.rungs()?.first.as_secs_f64();
         let table = self.root.join(names::EVALUATIONS);
         let (all, rows) =
             (self.summary.evaluations as usize, each_row::<EvaluationRow>(&table).ok()?);
@@ -297,7 +302,7 @@ impl Fuzzed {
         lines
     }
 
-    fn next(&self, others: Others) -> Vec<String> {
+    fn next(&self, others: Others, config: Option<&RunConfig>) -> Vec<String> {
         let Summary { defects, aftermath, .. } = &self.summary;
         let root = quote(&self.root.display().to_string());
         let list =
@@ -311,7 +316,7 @@ impl Fuzzed {
             let out = quote(&self.root.join(names::TRIAGE).display().to_string());
             lines
                 .push(format!("  check the slow scripts: mulstringfuzz triage {root} --out {out}"));
-        } else if let Some(budget) = self.used_budget() {
+        } else if let Some(budget) = config.and_then(|config| self.used_budget(config)) {
             let longer = format_duration(budget.saturating_mul(2));
             lines.push(format!(
                 "  search as long again: mulstringfuzz fuzz --resume {root} --budget {longer}"
@@ -321,8 +326,8 @@ impl Fuzzed {
     }
 
     /// The wall time that it was given, if nothing else has ended it.
-    fn used_budget(&self) -> Option<Duration> {
-        let stop = read_config(&self.root).ok()?.stop;
+    fn used_budget(&self, config: &RunConfig) -> Option<Duration> {
+        let stop = &config.stop;
         stop.budget.filter(|_| {
             self.summary.stop_reason == StopReason::Budget.name() && stop.solver_budget.is_none()
         })
