@@ -12,9 +12,10 @@ use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::smt::smtlib::parser::{ParseOptions, parse_keeping};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, find, known_profiles};
+use crate::solvers::solver::provision::{Cache, find, find_any, known_profiles};
 use crate::support::note;
 
 /// CPU time in which a solver reads a script.
@@ -93,18 +94,27 @@ impl<'a> Reader<'a> {
         Ok(slow.script)
     }
 
-    /// A solver that is missing is reported by the job that needs it.
     fn solvers(&self) -> &[InstalledProver] {
-        let found = || {
-            let cache = Cache::locate().ok()?;
-            let profiles = known_profiles(self.profiles, &cache).ok()?;
-            let named =
-                self.specs.iter().filter_map(|spec| provided(spec, &profiles, self.interrupt).ok());
-            let usual = ["z3", "cvc5"].into_iter().filter(|_| self.specs.is_empty());
-            let usual = usual
-                .filter_map(|name| find(&SolverSpec::parse(name).ok()?, &profiles, &cache).ok());
-            Some(named.chain(usual).map(InstalledProver::new).collect())
-        };
-        self.solvers.get_or_init(|| found().unwrap_or_default())
+        self.solvers.get_or_init(|| {
+            let solvers = self.find_solvers().unwrap_or_default();
+            solvers.into_iter().map(InstalledProver::new).collect()
+        })
+    }
+
+    /// The job that needs a solver tests it, and reports it if it is missing or broken.
+    fn find_solvers(&self) -> Option<Vec<Solver>> {
+        let cache = Cache::locate().ok()?;
+        let profiles = known_profiles(self.profiles, &cache).ok()?;
+
+        if self.specs.is_empty() {
+            let usual = ["z3", "cvc5"].into_iter().filter_map(|name| SolverSpec::parse(name).ok());
+            return Some(usual.filter_map(|spec| find_any(&spec, &profiles, &cache)).collect());
+        }
+
+        let named = self.specs.iter().filter_map(|spec| {
+            let installed = find(spec, &profiles, &cache).ok();
+            installed.or_else(|| provided(spec, &profiles, self.interrupt).ok())
+        });
+        Some(named.collect())
     }
 }
