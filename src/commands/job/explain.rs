@@ -107,7 +107,7 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let script = reader.slow_part(&args.file, &read(&args.file)?, args.limit)?;
     let relative =
         args.against.as_deref().map(|file| reader.whole(file, &read(file)?)).transpose()?;
-    let relative = relative.map(|script| with_only(&script, &[]));
+    let relative = relative.map(|script| with_only(&script, &[]).into_owned());
     if let Some(folder) = &args.out {
         // What cannot be written must show now, not after a minute of runs.
         std::fs::create_dir_all(folder)

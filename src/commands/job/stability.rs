@@ -51,7 +51,7 @@ pub(crate) fn run(
         for prover in &provers {
             progress!("{}: {} runs its forms", subject.name, prover.name());
             match pool.install(|| {
-                Stability::of((&subject.name, &script), prover, (count, args.limit), interrupt)
+                Stability::of((&subject.name, &*script), prover, (count, args.limit), interrupt)
             }) {
                 Err(OracleError::Interrupted) => {
                     all.interrupted = true;

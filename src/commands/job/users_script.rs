@@ -47,7 +47,7 @@ impl<'a> Reader<'a> {
         let (mut script, unchecked) = parse_keeping(text, &file.display().to_string(), options)?;
         remove_idle_printing(&mut script);
         if let Some(error) = unchecked {
-            let mut unasked = with_only(&script, &[]);
+            let mut unasked = with_only(&script, &[]).into_owned();
             // A query that does not check stays, because the solver must read that too.
             unasked.commands.retain(|command| !command.is_query() || command.is_unread_query());
             let question =
@@ -89,7 +89,9 @@ impl<'a> Reader<'a> {
         let run = target
             .map(|target| AllCommands::of(whole, target, limit / 4, self.interrupt))
             .transpose()?;
-        let Some(slow) = run.and_then(|run| run.slow) else { return Ok(with_only(whole, &[])) };
+        let Some(slow) = run.and_then(|run| run.slow) else {
+            return Ok(with_only(whole, &[]).into_owned());
+        };
         note::once(&format!("{}: the slow command is {}", file.display(), slow.text));
         Ok(slow.script)
     }

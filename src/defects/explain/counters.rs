@@ -86,7 +86,7 @@ pub(super) fn ignored_limit(
             Ok(run.stopped == Some(Stopped::Cpu))
         }
     };
-    let mut script = with_only(script, &[]);
+    let mut script = with_only(script, &[]).into_owned();
     script.commands.retain(|it| !it.is_other(&format!("set-option :{option} ")));
     if !runs_out(&script, PATIENCE)? {
         return Ok(None);

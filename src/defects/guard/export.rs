@@ -39,7 +39,7 @@ impl Test {
         judge: Judge<'_>,
     ) -> Result<Option<Vec<Answer>>, OracleError> {
         let verified = |query| {
-            let (single, mut said) = (plain_query(&self.script, query), BTreeSet::new());
+            let (single, mut said) = (plain_query(&self.queries_alone(), query), BTreeSet::new());
             for prover in judge.provers {
                 let testimony = Testimony::of(*prover, &single, judge.limit, judge.interrupt)?;
                 if testimony.verdict == ModelVerdict::Satisfies {
@@ -87,7 +87,7 @@ impl Test {
     }
 
     fn without_tactics(&self) -> Script {
-        let mut script = self.script.clone();
+        let mut script = self.queries_alone().into_owned();
         script
             .commands
             .iter_mut()
@@ -99,7 +99,7 @@ impl Test {
     /// The name of its files. Numbers of defects repeat from run to run, and the tests of all runs
     /// go into one suite.
     pub(crate) fn exported_name(&self) -> String {
-        format!("fuzz-{:08x}", canonical_hash(&self.script) as u32)
+        format!("fuzz-{:08x}", canonical_hash(&self.queries_alone()) as u32)
     }
 
     /// The files of the test, each by the end of its name.
@@ -125,7 +125,7 @@ impl Test {
                 let bar = if value.contains(' ') { "|" } else { "" };
                 let _ = writeln!(head, "(set-option :{name} {bar}{value}{bar})");
             }
-            let text = print(&self.script, Dialect::SmtLib26, &PrintOptions::default())?;
+            let text = print(&self.queries_alone(), Dialect::SmtLib26, &PrintOptions::default())?;
             let text = tactic::asked(&text, self.found_in.as_ref().and_then(SolverSpec::tactic));
             return Ok(vec![
                 ("smt2", head + &text),

@@ -11,7 +11,6 @@ use serde::Deserialize;
 use super::test::Test;
 use crate::defects::hunt::outcome::Defect as Finding;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
-use crate::defects::oracle::all_commands::{computes, with_only};
 use crate::defects::oracle::correctness::Kind;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::store::Store;
@@ -75,7 +74,7 @@ impl Suite<'_> {
                     ..self.test(other)?
                 };
                 if (self.all_witnesses && place < MOST_WITNESSES)
-                    || confirmed.contains(&canonical_hash(&test.script))
+                    || confirmed.contains(&canonical_hash(&test.queries_alone()))
                 {
                     tests.push(test);
                 }
@@ -100,8 +99,7 @@ impl Suite<'_> {
         let mut test = Test {
             name,
             file: file.to_owned(),
-            script: with_only(&script, &[]),
-            whole: script.commands.iter().any(computes).then_some(script),
+            script,
             expected,
             options: directives(&text, "COMMAND-LINE:")
                 .take(1)

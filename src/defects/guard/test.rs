@@ -1,12 +1,13 @@
 //! One regression test, and what a solver makes of it.
 
+use std::borrow::Cow;
 use std::path::PathBuf;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::all_commands::{AllCommands, SlowCommand};
+use crate::defects::oracle::all_commands::{AllCommands, SlowCommand, with_only};
 use crate::defects::oracle::candidate::MUCH_MEMORY;
 use crate::defects::oracle::model::has_option_of_meaning;
 use crate::defects::oracle::model_search::ModelSearch;
@@ -31,10 +32,8 @@ const ATTEMPTS: u32 = 3;
 pub(crate) struct Test {
     pub(crate) name: String,
     pub(crate) file: PathBuf,
-    /// Without the commands that only print.
+    /// With the commands beside the queries that may take long.
     pub(crate) script: Script,
-    /// With those of them that may take long, if it has any.
-    pub(crate) whole: Option<Script>,
     /// The right answer to each query, where it is known.
     pub(crate) expected: Vec<Option<Answer>>,
     /// The solver options for which the script states those answers.
@@ -74,6 +73,11 @@ fn may_be_cut_short(run: &Timed) -> bool {
 }
 
 impl Test {
+    /// The script without those commands that compute something beside the queries.
+    pub(super) fn queries_alone(&self) -> Cow<'_, Script> {
+        with_only(&self.script, &[])
+    }
+
     pub(crate) fn run(
         &self,
         solver: &dyn Prover,
@@ -88,12 +92,7 @@ impl Test {
         }
         let mut seconds = 0.0;
         for _ in 0..ATTEMPTS {
-            let all = AllCommands::of(
-                self.whole.as_ref().unwrap_or(&self.script),
-                solver,
-                self.limit,
-                interrupt,
-            )?;
+            let all = AllCommands::of(&self.script, solver, self.limit, interrupt)?;
             let is_doubtful =
                 solver.family().starts_with("z3") && may_be_cut_short(&all.reply.timed);
             let tested = self.judged(all, solver, interrupt)?;
@@ -113,7 +112,8 @@ impl Test {
         solver: &dyn Prover,
         interrupt: &Interrupt,
     ) -> Result<Tested, OracleError> {
-        let Test { script, limit, .. } = self;
+        let script = &*self.queries_alone();
+        let limit = &self.limit;
         let question = Question { script, seed: None, limit: *limit, check_model: false };
         let AllCommands { reply, slow } = all;
         let (answers, ended) = (reply.answers(script), |outcome, detail| {

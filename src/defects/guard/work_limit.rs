@@ -30,7 +30,8 @@ impl Test {
         interrupt: &Interrupt,
     ) -> Result<Option<Test>, OracleError> {
         let is_z3 = good.family().starts_with("z3");
-        let mut counted = self.script.clone();
+        let mut test = Test { script: self.queries_alone().into_owned(), ..self.clone() };
+        let mut counted = test.script.clone();
         counted.commands.push(command("(get-info :all-statistics)"));
         let ask = |check_model| {
             good.ask(
@@ -41,7 +42,6 @@ impl Test {
         // Z3's suite validates every model. A test of speed must not fail for a model that the good
         // version gets wrong too.
         let mut reply = ask(is_z3)?;
-        let mut test = Test { whole: None, ..self.clone() };
         if is_z3 && !self.checks_model && !reply.timed.answer.is_solved() {
             reply = ask(false)?;
             test.script.commands.insert(0, command("(set-option :model_validate false)"));
@@ -63,8 +63,8 @@ impl Test {
         interrupt: &Interrupt,
     ) -> Result<bool, OracleError> {
         let expected = answers.iter().cloned().map(Some).collect();
-        let test =
-            Test { expected, limit: PATIENCE, whole: None, checks_memory: false, ..self.clone() };
+        let script = self.queries_alone().into_owned();
+        let test = Test { script, expected, limit: PATIENCE, checks_memory: false, ..self.clone() };
         Ok(test.run(solver, interrupt)?.outcome == Outcome::Pass)
     }
 }

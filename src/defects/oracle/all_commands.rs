@@ -1,6 +1,7 @@
 //! Times all commands of a user's script. A solver may be quick on the queries, and slow on a
 //! `get-value` after them.
 
+use std::borrow::Cow;
 use std::time::Duration;
 
 use super::OracleError;
@@ -63,8 +64,11 @@ impl AllCommands {
         let further: Vec<usize> =
             (0..script.commands.len()).filter(|&it| computes(&script.commands[it])).collect();
         let ask = |kept: &[usize]| {
-            let script = &with_only(script, kept);
-            prover.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)
+            let script = with_only(script, kept);
+            prover.ask(
+                &Question { script: &script, seed: None, limit, check_model: false },
+                interrupt,
+            )
         };
         let mut reply = ask(&[])?;
         if further.is_empty()
@@ -94,7 +98,7 @@ impl AllCommands {
         }
         let mut cut = script.clone();
         cut.commands.truncate(further[quick] + 1);
-        let script = with_only(&cut, &further[quick..slow]);
+        let script = with_only(&cut, &further[quick..slow]).into_owned();
         let slow =
             SlowCommand { text: last_command(&script), script, stopped: stopped(&whole, limit) };
         Ok(AllCommands { reply, slow: Some(slow) })
@@ -118,15 +122,20 @@ pub(super) fn blocks_models(script: &Script) -> bool {
 }
 
 /// The script with only those computing commands that stand at these positions, which are sorted.
-pub(crate) fn with_only(script: &Script, kept: &[usize]) -> Script {
+pub(crate) fn with_only<'a>(script: &'a Script, kept: &[usize]) -> Cow<'a, Script> {
     let needs_models = !kept.is_empty() || blocks_models(script);
-    let (mut script, mut positions) = (script.clone(), 0..);
-    script.commands.retain(|command| {
-        let is_kept = positions.next().is_some_and(|it| kept.binary_search(&it).is_ok());
+    let stays = |position: usize, command: &Command| {
         let is_needless = !needs_models && command.is_other("set-option :produce-models");
-        is_kept || !(computes(command) || is_needless)
-    });
-    script
+        kept.binary_search(&position).is_ok() || !(computes(command) || is_needless)
+    };
+    if script.commands.iter().enumerate().all(|(position, command)| stays(position, command)) {
+        return Cow::Borrowed(script);
+    }
+
+    let mut script = script.clone();
+    let mut positions = 0..;
+    script.commands.retain(|command| positions.next().is_some_and(|it| stays(it, command)));
+    Cow::Owned(script)
 }
 
 fn last_command(script: &Script) -> String {

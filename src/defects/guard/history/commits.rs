@@ -172,7 +172,6 @@ impl<'a> Commits<'a> {
 
     fn key(&self, test: &Test) -> String {
         let Test { script, expected, limit, checks_model, checks_memory, .. } = test;
-        let script = test.whole.as_ref().unwrap_or(script);
         hash(&format!(
             "{:?}",
             (
