@@ -1,6 +1,6 @@
 //! `export`: regression tests for a solver's own suite.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::PathBuf;
 
@@ -8,10 +8,11 @@ use super::suite::Suite;
 use crate::commands::job::place::new_folder;
 use crate::commands::job::solvers::{installed_verifiers, provided};
 use crate::defects::guard::export::Format;
+use crate::defects::guard::test::Test;
 use crate::defects::oracle::each_query::Judge;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
+use crate::solvers::solver::profile::{Profiles, SolverSpec};
 use crate::solvers::solver::provision::{Cache, find};
 use crate::support::number::counted;
 use crate::support::stderr::say;
@@ -42,6 +43,37 @@ pub(crate) struct Export {
 }
 
 impl Export {
+    fn good_version<'a>(&'a self, test: &'a Test) -> Option<&'a SolverSpec> {
+        self.reference.as_ref().or(test.answered_by.as_ref())
+    }
+
+    fn bad_version<'a>(&'a self, test: &'a Test) -> Option<&'a SolverSpec> {
+        self.target.as_ref().or(test.found_in.as_ref())
+    }
+
+    /// The tests' good and bad versions by name, if they are installed and of the suite's solver.
+    fn find_versions(
+        &self,
+        tests: &[Test],
+        suite: &str,
+        profiles: &Profiles,
+        cache: &Cache,
+    ) -> BTreeMap<String, InstalledProver> {
+        let specs = tests.iter().flat_map(|test| [self.good_version(test), self.bad_version(test)]);
+        let specs: BTreeMap<String, &SolverSpec> =
+            specs.flatten().map(|spec| (spec.to_string(), spec)).collect();
+
+        let mut versions = BTreeMap::new();
+        for (name, spec) in specs {
+            if let Ok(solver) = find(spec, profiles, cache)
+                && solver.profile.family().starts_with(suite)
+            {
+                versions.insert(name, InstalledProver::new(solver));
+            }
+        }
+        versions
+    }
+
     pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
         let tests = self.suite.tests(false, &[], interrupt)?;
         let (profiles, cache) = (self.suite.profiles()?, Cache::locate()?);
@@ -54,10 +86,8 @@ impl Export {
             let is_own = provided(named, &profiles, interrupt)?.profile.family().starts_with(suite);
             anyhow::ensure!(is_own, "{named} is no version of {suite}, whose suite --format names");
         }
-        let version = |named: Option<&SolverSpec>, recorded: Option<&SolverSpec>| {
-            let solver = find(named.or(recorded)?, &profiles, &cache).ok()?;
-            solver.profile.family().starts_with(suite).then(|| InstalledProver::new(solver))
-        };
+        let versions = self.find_versions(&tests, suite, &profiles, &cache);
+        let version = |spec: Option<&SolverSpec>| versions.get(&spec?.to_string());
         let advice = if ["z3", "cvc5"]
             .iter()
             .all(|name| verifiers.iter().any(|it| it.solver().spec.name == *name))
@@ -99,11 +129,11 @@ impl Export {
                 continue;
             };
             let name = test.exported_name();
-            let limited = version(self.reference.as_ref(), test.answered_by.as_ref())
-                .map_or(Ok(None), |good| test.with_work_limit(&good, &answers, interrupt))?;
+            let limited = version(self.good_version(test))
+                .map_or(Ok(None), |good| test.with_work_limit(good, &answers, interrupt))?;
             let test = limited.as_ref().unwrap_or(test);
-            match (version(self.target.as_ref(), test.found_in.as_ref()), &test.found_in) {
-                (Some(bad), _) if test.passes_in_suite(&bad, &answers, interrupt)? => {
+            match (version(self.bad_version(test)), &test.found_in) {
+                (Some(bad), _) if test.passes_in_suite(bad, &answers, interrupt)? => {
                     say!(
                         "warning: {} passes the test of {}, which therefore guards nothing",
                         bad.name(),
@@ -117,7 +147,7 @@ impl Export {
                 ),
                 _ => {}
             }
-            if limited.is_none() && (test.answered_by.is_some() || self.reference.is_some()) {
+            if limited.is_none() && self.good_version(test).is_some() {
                 say!(
                     "warning: the test of {} has no limit on the work, so a slow solver may pass \
                      it; --reference names a version of {suite} that answers it",
