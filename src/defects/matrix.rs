@@ -19,7 +19,7 @@ use crate::defects::oracle::prover::Prover;
 use crate::smt::semantics::interpretation::Interpretation;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::ran_out;
+use crate::solvers::evaluate::runtime::{is_starved, ran_out};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::isolate::isolated;
@@ -60,8 +60,8 @@ impl Verdict {
             _ if ran_out(timed, limit) => Verdict::Slow,
             Answer::Sat | Answer::Unsat => Verdict::Answers,
             Answer::Unknown(_) => Verdict::GivesUp,
-            // By a limit of its own: a starved run would have taken longer.
-            Answer::Timeout if timed.wall_seconds < limit.as_secs_f64() => Verdict::GivesUp,
+            // By a limit of its own.
+            Answer::Timeout if !is_starved(timed, limit) => Verdict::GivesUp,
             Answer::Crash(_) | Answer::InvalidModel(_) => Verdict::Fails,
             _ => Verdict::Unclear,
         }

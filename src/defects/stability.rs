@@ -12,6 +12,8 @@ use super::oracle::OracleError;
 use super::oracle::forms::{Change, Form};
 use super::oracle::prover::Prover;
 use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::evaluate::runtime::is_starved;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 
@@ -74,15 +76,12 @@ impl Stability {
         let run = |form: Form| -> Result<Run, OracleError> {
             let reply = form.run(script, prover, limit, interrupt)?;
             let decided_queries = reply.answers(script).iter().filter(|it| it.is_solved()).count();
-            let (answer, seconds) = (reply.timed.answer, reply.timed.cpu_seconds);
-            let is_starved = answer == Answer::Timeout
-                && reply.timed.wall_seconds >= limit.as_secs_f64()
-                && seconds < limit.as_secs_f64() / 2.0;
-            let answered = match answer {
-                _ if answer.is_refusal() || is_starved => None,
+            let answered = match &reply.timed.answer {
+                answer if answer.is_refusal() || is_starved(&reply.timed, limit) => None,
                 Answer::Killed | Answer::Ignored(_) => None,
-                _ => Some(answer.is_solved() || matches!(answer, Answer::Unknown(_))),
+                answer => Some(answer.is_solved() || matches!(answer, Answer::Unknown(_))),
             };
+            let Timed { answer, cpu_seconds: seconds, .. } = reply.timed;
             Ok(Run { form, answer, seconds, answered, decided_queries })
         };
         let mut runs = vec![run(Form::ORIGINAL)?];

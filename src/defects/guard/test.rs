@@ -16,7 +16,7 @@ use crate::defects::oracle::queries::{alone, to_query};
 use crate::defects::oracle::testimony::Testimony;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::ran_out;
+use crate::solvers::evaluate::runtime::{is_starved, ran_out};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
@@ -154,7 +154,7 @@ impl Test {
                         format!("no answer{place} in {} s", limit.as_secs_f64()),
                     );
                 }
-                (Answer::Timeout, _) if reply.timed.wall_seconds > limit.as_secs_f64() => {
+                (Answer::Timeout, _) if is_starved(&reply.timed, *limit) => {
                     return ended(
                         Outcome::Error,
                         "the solver slept, or got no CPU time".to_owned(),

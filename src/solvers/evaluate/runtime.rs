@@ -37,8 +37,14 @@ pub fn ran_out(run: &Timed, limit: Duration) -> bool {
     ran_out_as_recorded(run.answer.name(), run.cpu_seconds, limit.as_secs_f64())
 }
 
-/// The same of a run as tables have it: the name of its result, its CPU seconds, and the limit in
-/// CPU seconds.
+/// Whether the guard on elapsed time ended the run before its CPU time was used up. A solver that
+/// stops at a limit of its own does so sooner.
+pub(crate) fn is_starved(run: &Timed, limit: Duration) -> bool {
+    run.answer == Answer::Timeout && !ran_out(run, limit) && run.wall_seconds >= limit.as_secs_f64()
+}
+
+/// [`ran_out`] of a run as tables have it: the name of its result, its CPU seconds, and the limit
+/// in CPU seconds.
 pub fn ran_out_as_recorded(result: &str, cpu_seconds: f64, limit_seconds: f64) -> bool {
     if result == Answer::Timeout.name() {
         cpu_seconds >= USED_UP_SHARE * limit_seconds
@@ -149,6 +155,16 @@ mod tests {
         assert_score(&unknown, &run(Answer::Sat, 0.1), 0.9);
         assert_score(&run(Answer::Crash("signal 11".into()), 0.5), &run(Answer::Sat, 0.1), 0.9);
         assert_score(&run(Answer::MemoryOut, 1.5), &run(Answer::Sat, 0.0), 10.0);
+    }
+
+    #[test]
+    fn a_run_is_starved_if_the_clock_ended_it_before_most_of_its_limit_was_used() {
+        let ended = |cpu_seconds, wall_seconds| {
+            is_starved(&Timed { wall_seconds, ..run(Answer::Timeout, cpu_seconds) }, LIMIT)
+        };
+        assert!(ended(1.0, 20.0) && ended(4.0, 20.0));
+        assert!(!ended(5.0, 20.0), "it is slow");
+        assert!(!ended(1.0, 1.0), "it has a limit of its own");
     }
 
     #[test]
