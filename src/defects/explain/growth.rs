@@ -115,11 +115,7 @@ impl Scaling<'_> {
             .collect();
         let script = without_status(script);
         // The instance itself is a size of every dimension.
-        let itself = (
-            self.ask(self.target, &script, interrupt)?,
-            self.ask(self.reference, &script, interrupt)?,
-        );
-        let spent = itself.0.seconds + itself.1.seconds;
+        let (itself, spent) = self.ask_both(&script, interrupt)?;
         let share = (self.budget.as_secs_f64() - spent) / copies.len().max(1) as f64;
         let along = |(dimension, copies): (Dimension, Vec<Scaled>)| {
             self.along(dimension, &copies, &itself, share, trivial, interrupt)
@@ -156,16 +152,35 @@ impl Scaling<'_> {
             let (target, reference) = if is_itself {
                 itself.clone()
             } else {
-                let target = self.ask(self.target, &copy.script, interrupt)?;
-                let reference = self.ask(self.reference, &copy.script, interrupt)?;
-                spent += target.seconds + reference.seconds;
-                (target, reference)
+                let (both, seconds) = self.ask_both(&copy.script, interrupt)?;
+                spent += seconds;
+                both
             };
             out_in_a_row = if target.ran_out { out_in_a_row + 1 } else { 0 };
             points.push(Point { factor: copy.factor, size: copy.size, target, reference });
         }
         let law = law_of(&points, trivial, self.limit.as_secs_f64());
         Ok(Along { dimension, points, budget_ended, law })
+    }
+
+    /// The runs of target and reference, and the CPU seconds that they took. A solver that has both
+    /// roles runs once.
+    fn ask_both(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<((Measured, Measured), f64), OracleError> {
+        let target = self.ask(self.target, script, interrupt)?;
+        let mut seconds = target.seconds;
+
+        let reference = if self.reference.name() == self.target.name() {
+            target.clone()
+        } else {
+            let reference = self.ask(self.reference, script, interrupt)?;
+            seconds += reference.seconds;
+            reference
+        };
+        Ok(((target, reference), seconds))
     }
 
     fn ask(

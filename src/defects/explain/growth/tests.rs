@@ -153,3 +153,12 @@ fn the_budget_ends_the_measurement() {
         assert_eq!(run, 2, "{along:?}");
     }
 }
+
+#[test]
+fn a_target_that_is_its_own_reference_runs_once_on_each_size() {
+    let reference = Fake::new("solver", |_| 0.001);
+    let growth = growth(&Fake::new("solver", |_| 0.001), &reference, 1000);
+    assert!(reference.asked.lock().expect("no panic").is_empty());
+    let points = &along(&growth, Dimension::StringLengths).points;
+    assert!(points.len() > 1 && points.iter().all(|point| point.target == point.reference));
+}
