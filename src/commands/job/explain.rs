@@ -131,18 +131,14 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
         growth: explainer.growth(&script, &prover, &reference, &pool, interrupt)?,
     };
     let (sampler, limit) = (Sampler::default(), args.limit.min(SAMPLED));
-    let mut location = Location::of(
-        &script,
-        &target,
-        reference.solver(),
-        &sampler,
-        limit,
-        &Meter::default(),
-        interrupt,
-    )?;
-    if matches!(run.answer, Answer::Unknown(_)) && run.cpu_seconds < limit.as_secs_f64() {
-        location.forget_stacks();
-    }
+    let meter = Meter::default();
+    let gives_up =
+        matches!(run.answer, Answer::Unknown(_)) && run.cpu_seconds < limit.as_secs_f64();
+    let location = if gives_up {
+        Location::of_giving_up(&script, &target, &meter, interrupt)?
+    } else {
+        Location::of(&script, &target, reference.solver(), &sampler, limit, &meter, interrupt)?
+    };
     let contrast =
         |fast| Contrast::of([&script, fast], &location, (&target, &sampler), limit, interrupt);
     let against = relative.as_ref().map(contrast).transpose()?;

@@ -12,7 +12,7 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::written::text_for;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::{Interrupt, Limits, Stopped};
+use crate::solvers::solver::process::{Interrupt, Limits, Run, Stopped};
 #[doc(hidden)]
 pub use crate::solvers::solver::statistics::statistics;
 
@@ -31,28 +31,93 @@ pub(crate) struct Counter {
     pub(crate) values: [u64; 2],
 }
 
-/// The counters that grow most on a script in the solver's dialect; none if it prints no
-/// statistics.
-pub(super) fn growing(
-    solver: &Solver,
-    text: &str,
-    meter: &Meter,
-    interrupt: &Interrupt,
-) -> Result<Vec<Counter>, OracleError> {
-    let Some(option) = time_option(solver) else { return Ok(Vec::new()) };
-    let body = text.trim_end().trim_end_matches("(exit)");
-    let at = |limit: u64| {
-        let text = format!("(set-option :{option} {limit})\n{body}\n(get-info :all-statistics)\n");
-        let (answer, run) = solver.solve(&text, &Limits::cpu(PATIENCE.as_secs_f64()), interrupt)?;
-        meter.charge(run.cpu_seconds);
-        if answer == Answer::Interrupted {
-            Err(OracleError::Interrupted)
-        } else {
-            Ok(statistics(&run.stdout_text()))
+/// What runs under the solver's own time limit show.
+#[derive(Default)]
+pub(super) struct Counters {
+    /// Those that grow most; none if the solver prints no statistics.
+    pub(super) growing: Vec<Counter>,
+    /// The command that sets a time limit which the solver then ignores, if it does.
+    pub(super) ignored_limit: Option<String>,
+}
+
+impl Counters {
+    pub(super) fn measure(
+        solver: &Solver,
+        script: &Script,
+        meter: &Meter,
+        interrupt: &Interrupt,
+    ) -> Result<Self, OracleError> {
+        let Some(option) = time_option(solver) else { return Ok(Counters::default()) };
+        let limited = Limited { solver, option, meter, interrupt };
+
+        let first = limited.run(script, LIMITS[0], PATIENCE)?;
+        let early = statistics(&first.stdout_text());
+        let mut counters = Counters::default();
+        if !early.is_empty() {
+            let second = limited.run(script, LIMITS[1], PATIENCE)?;
+            counters.growing = grown(&early, statistics(&second.stdout_text()));
         }
-    };
-    let early = at(LIMITS[0])?;
-    Ok(if early.is_empty() { Vec::new() } else { grown(&early, at(LIMITS[1])?) })
+
+        // A solver that has printed counters has kept its limit.
+        if counters.growing.is_empty() && is_stopped(&first) && limited.is_ignored(script)? {
+            counters.ignored_limit = Some(limited.command(LIMITS[0]));
+        }
+        Ok(counters)
+    }
+}
+
+/// A solver with the option that limits the milliseconds of each query.
+struct Limited<'a> {
+    solver: &'a Solver,
+    option: &'static str,
+    meter: &'a Meter,
+    interrupt: &'a Interrupt,
+}
+
+impl Limited<'_> {
+    fn command(&self, milliseconds: u64) -> String {
+        format!("(set-option :{} {milliseconds})", self.option)
+    }
+
+    /// Runs the script under that limit, and asks for statistics. We stop it after `patience`.
+    fn run(
+        &self,
+        script: &Script,
+        milliseconds: u64,
+        patience: Duration,
+    ) -> Result<Run, OracleError> {
+        let text = text_for(script, self.solver).unwrap_or_default();
+        let body = text.trim_end().trim_end_matches("(exit)");
+        let text = format!("{}\n{body}\n(get-info :all-statistics)\n", self.command(milliseconds));
+
+        let limits = Limits::cpu(patience.as_secs_f64());
+        let (answer, run) = self.solver.solve(&text, &limits, self.interrupt)?;
+        self.meter.charge(run.cpu_seconds);
+        if answer == Answer::Interrupted { Err(OracleError::Interrupted) } else { Ok(run) }
+    }
+
+    /// Whether we had to stop the solver on this script because its query ignores the limit.
+    fn is_ignored(&self, stopped_on: &Script) -> Result<bool, OracleError> {
+        if stopped_on.queries().count() != 1 {
+            return Ok(false);
+        }
+
+        // Other commands have no limit, and the script's own limit replaces ours.
+        let mut script = with_only(stopped_on, &[]).into_owned();
+        script.commands.retain(|it| !it.is_other(&format!("set-option :{} ", self.option)));
+        let has_changed = script.commands.len() < stopped_on.commands.len();
+        if has_changed && !is_stopped(&self.run(&script, LIMITS[0], PATIENCE)?) {
+            return Ok(false);
+        }
+
+        // Reading has no limit either, so the solver must be quick without the query.
+        script.commands.retain(|it| !it.is_query());
+        Ok(!is_stopped(&self.run(&script, LIMITS[0], PATIENCE / 4)?))
+    }
+}
+
+fn is_stopped(run: &Run) -> bool {
+    run.stopped == Some(Stopped::Cpu)
 }
 
 /// The option by which a solver limits the milliseconds of each query.
@@ -62,39 +127,6 @@ fn time_option(solver: &Solver) -> Option<&'static str> {
         family if family.starts_with("cvc") => Some("tlimit-per"),
         _ => None,
     }
-}
-
-/// The command that sets a time limit which the solver then ignores, if it does. Reading is not
-/// limited, so it must be quick.
-pub(super) fn ignored_limit(
-    solver: &Solver,
-    script: &Script,
-    meter: &Meter,
-    interrupt: &Interrupt,
-) -> Result<Option<String>, OracleError> {
-    let (Some(option), 1) = (time_option(solver), script.queries().count()) else {
-        return Ok(None);
-    };
-    let command = format!("(set-option :{option} {})", LIMITS[0]);
-    let runs_out = |script: &Script, limit: Duration| {
-        let text = format!("{command}\n{}", text_for(script, solver).unwrap_or_default());
-        let (answer, run) = solver.solve(&text, &Limits::cpu(limit.as_secs_f64()), interrupt)?;
-        meter.charge(run.cpu_seconds);
-        if answer == Answer::Interrupted {
-            Err(OracleError::Interrupted)
-        } else {
-            Ok(run.stopped == Some(Stopped::Cpu))
-        }
-    };
-    let mut script = with_only(script, &[]).into_owned();
-    script.commands.retain(|it| !it.is_other(&format!("set-option :{option} ")));
-    if !runs_out(&script, PATIENCE)? {
-        return Ok(None);
-    }
-    // A solver that is slow even without the query is still reading the script, and does not ignore
-    // its limit.
-    script.commands.retain(|it| !it.is_query());
-    Ok((!runs_out(&script, PATIENCE / 4)?).then_some(command))
 }
 
 fn grown(early: &BTreeMap<String, u64>, late: BTreeMap<String, u64>) -> Vec<Counter> {

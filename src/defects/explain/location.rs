@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::counters::{self, Counter};
+use super::counters::{self, Counter, Counters};
 use super::sampler::Sampler;
 use super::stacks::Stacks;
 use crate::defects::oracle::OracleError;
@@ -60,25 +60,36 @@ impl Location {
         meter: &Meter,
         interrupt: &Interrupt,
     ) -> Result<Self, OracleError> {
-        let text = |solver| text_for(script, solver).unwrap_or_default();
-        let sample = |solver| sampler.sample(solver, &text(solver), limit, meter, interrupt);
+        let sample = |solver| {
+            let text = text_for(script, solver).unwrap_or_default();
+            sampler.sample(solver, &text, limit, meter, interrupt)
+        };
         let is_other_version =
             are_versions(target, reference) && target.label() != reference.label();
         let beside = is_other_version.then(|| sample(reference)).transpose()?.and_then(Result::ok);
-        let (stacks, counters) =
-            (sample(target)?, counters::growing(target, &text(target), meter, interrupt)?);
-        // A solver that has printed counters has kept its limit.
-        let ignored_limit = if counters.is_empty() {
-            counters::ignored_limit(target, script, meter, interrupt)?
-        } else {
-            None
-        };
+
+        Ok(Location {
+            stacks: sample(target)?,
+            reference: beside.map(|stacks| (reference.label(), stacks)),
+            ..Location::of_giving_up(script, target, meter, interrupt)?
+        })
+    }
+
+    /// Only reads the counters. The stacks of a target that gives up show its start, and no loop.
+    pub(crate) fn of_giving_up(
+        script: &Script,
+        target: &Solver,
+        meter: &Meter,
+        interrupt: &Interrupt,
+    ) -> Result<Self, OracleError> {
+        let Counters { growing, ignored_limit } =
+            Counters::measure(target, script, meter, interrupt)?;
         Ok(Location {
             target: target.label(),
-            stacks,
+            stacks: Err("it gives up instead of looping".to_owned()),
+            reference: None,
+            counters: growing,
             ignored_limit,
-            reference: beside.map(|stacks| (reference.label(), stacks)),
-            counters,
             rewrites: Vec::new(),
         })
     }
@@ -112,11 +123,6 @@ impl Location {
         let leads = self.stacks()?.shares().into_iter().map(|(name, own)| (lead(&name, own), name));
         let clear = leads.filter(|(lead, _)| *lead >= LEAST_LEAD);
         clear.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, name)| name)
-    }
-
-    /// Drops the stacks of a target that gives up: they show its start, and no loop.
-    pub(crate) fn forget_stacks(&mut self) {
-        (self.stacks, self.reference) = (Err("it gives up instead of looping".to_owned()), None);
     }
 
     pub(super) fn stacks(&self) -> Option<&Stacks> {

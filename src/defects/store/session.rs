@@ -409,23 +409,24 @@ impl Examine for Session {
                 let target = self.target.solver();
                 let reference = self.references.first().unwrap_or(target);
                 let limit = self.short_limit().max(SAMPLED);
-                let mut location = Location::of(
-                    entry.reported(),
-                    target,
-                    reference,
-                    &self.sampler,
-                    limit,
-                    &work.meter,
-                    work.interrupt,
-                )?;
+                let script = entry.reported();
+                let mut location = if work.symptom == Symptom::GivesUp {
+                    Location::of_giving_up(script, target, &work.meter, work.interrupt)?
+                } else {
+                    Location::of(
+                        script,
+                        target,
+                        reference,
+                        &self.sampler,
+                        limit,
+                        &work.meter,
+                        work.interrupt,
+                    )?
+                };
                 if let Some(signature) =
                     entry.signature().filter(|it| !it.missing_rewrites.is_empty())
                 {
-                    location.rewrites =
-                        self.examples(entry.reported(), &signature.missing_rewrites, work)?;
-                }
-                if work.symptom == Symptom::GivesUp {
-                    location.forget_stacks();
+                    location.rewrites = self.examples(script, &signature.missing_rewrites, work)?;
                 }
                 Fact::Located(Box::new(location))
             }
