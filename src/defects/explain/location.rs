@@ -44,11 +44,6 @@ pub(crate) struct Location {
     pub(crate) rewrites: Vec<[String; 3]>,
 }
 
-/// Whether two solvers are versions or builds of one program.
-pub(crate) fn are_versions(one: &Solver, other: &Solver) -> bool {
-    one.profile.family() == other.profile.family()
-}
-
 impl Location {
     /// Samples the target for `limit` of CPU time, and reads its counters.
     pub(crate) fn of(
@@ -65,7 +60,7 @@ impl Location {
             sampler.sample(solver, &text, limit, meter, interrupt)
         };
         let is_other_version =
-            are_versions(target, reference) && target.label() != reference.label();
+            target.is_version_of(reference) && target.label() != reference.label();
         let beside = is_other_version.then(|| sample(reference)).transpose()?.and_then(Result::ok);
 
         Ok(Location {

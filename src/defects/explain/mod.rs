@@ -28,7 +28,7 @@ pub use counters::statistics;
 pub use fit::{Fit, Form, Law};
 pub use growth::{Along, Growth, Measured, Point, Scaling};
 pub use hot::{Hot, RunTotals, hot};
-pub(crate) use location::{FLAME_GRAPH, Location, are_versions};
+pub(crate) use location::{FLAME_GRAPH, Location};
 pub(crate) use names::{function_of, readable};
 pub(crate) use quantifiers::Instantiations;
 #[doc(hidden)]

@@ -26,7 +26,7 @@ use super::probes::Rewrite;
 use super::state::Store;
 use super::steps::Step;
 use crate::defects::explain::explainer::Explainer;
-use crate::defects::explain::{Changes, Location, Sampler, WhereTime, are_versions};
+use crate::defects::explain::{Changes, Location, Sampler, WhereTime};
 use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::comparison::Comparison;
@@ -125,7 +125,7 @@ impl Session {
             builds: Some(format!("{}, {}", build(&target), build(&reference))),
             dialect: target.profile.dialect,
             family: target.profile.family().to_owned(),
-            has_versions: are_versions(&target, &reference),
+            has_versions: target.is_version_of(&reference),
             machine: Machine::this(),
         };
         Ok(Session {

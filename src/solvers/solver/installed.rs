@@ -140,6 +140,11 @@ impl Solver {
         SolverSpec { version: Some(self.version.clone()), ..self.spec.clone() }.to_string()
     }
 
+    /// Whether the two are versions or builds of one program.
+    pub(crate) fn is_version_of(&self, other: &Solver) -> bool {
+        self.profile.family() == other.profile.family()
+    }
+
     /// The same solver without the tactic by which it is asked, if it has one.
     #[must_use]
     pub fn without_tactic(&self) -> Solver {

@@ -1,7 +1,7 @@
 //! What makes a report better: other forms, other versions, hot lines and growth.
 
 use super::Session;
-use crate::defects::explain::{WhereTime, are_versions, variants};
+use crate::defects::explain::{WhereTime, variants};
 use crate::defects::matrix::{Matrix, Measure, Subject, Verdict};
 use crate::defects::oracle::candidate::MUCH_MEMORY;
 use crate::defects::oracle::prover::{Prover, Question};
@@ -61,7 +61,7 @@ impl Session {
                 .for_each(|cell| meter.charge(cell.seconds));
             let cells = matrix.rows.iter().flat_map(|row| &row.cells);
             let is_older = |it: &Solver| {
-                are_versions(it, target.solver()) && it.version <= target.solver().version
+                it.is_version_of(target.solver()) && it.version <= target.solver().version
             };
             let good = self
                 .also

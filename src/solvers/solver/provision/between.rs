@@ -16,8 +16,7 @@ pub(crate) fn installed_between(
     profiles: &Profiles,
     cache: &Cache,
 ) -> Vec<Solver> {
-    let are_alike = older.profile.family() == newer.profile.family()
-        && older.spec.options == newer.spec.options;
+    let are_alike = older.is_version_of(newer) && older.spec.options == newer.spec.options;
     let named = [&older.spec, &newer.spec].into_iter().find(|spec| are_alike && !spec.is_path());
     let Some(spec) = named else { return Vec::new() };
     let versions = versions(cache)
