@@ -3,14 +3,10 @@
 use super::Session;
 use crate::defects::explain::{WhereTime, variants};
 use crate::defects::matrix::{Matrix, Measure, Subject, Verdict};
-use crate::defects::oracle::candidate::MUCH_MEMORY;
 use crate::defects::oracle::prover::{Prover, Question};
-use crate::defects::reduce::property::Symptom;
 use crate::defects::store::entry::Entry;
 use crate::defects::store::event::Explained;
 use crate::defects::store::examine::{Error, Work};
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
 
 impl Session {
@@ -22,11 +18,7 @@ impl Session {
             .ask(&Question { script, seed: None, limit, check_model: false }, work.interrupt)?
             .timed;
         work.meter.add(&timed, false);
-        Ok(Some(match work.symptom {
-            Symptom::Time => ran_out(&timed, limit),
-            Symptom::GivesUp => matches!(timed.answer, Answer::Unknown(_)),
-            Symptom::Memory => timed.peak_memory_bytes >= MUCH_MEMORY,
-        }))
+        Ok(Some(work.symptom.shows_in(&timed, None, limit)))
     }
 
     pub(super) fn explain(&self, entry: &Entry, work: &Work<'_>) -> Result<Explained, Error> {
