@@ -1,7 +1,6 @@
 //! Sets block coverage up for a run: finds the target's blocks, and the functions in which it
 //! differs from the reference.
 
-use std::cell::Cell;
 use std::path::Path;
 
 use anyhow::ensure;
@@ -10,8 +9,8 @@ use crate::defects::explain::function_of;
 use crate::fuzzing::search::reach::CodeMap;
 use crate::solvers::coverage::code::{Code, Function};
 use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::{RunOptions, Solver, Watching};
-use crate::solvers::solver::process::{Breakpoints, Covering, Interrupt, Limits};
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::{Breakpoints, Interrupt, Limits};
 
 /// CPU seconds for a trivial script with all breakpoints.
 const TRIAL_SECONDS: f64 = 20.0;
@@ -49,19 +48,13 @@ fn try_out(
     breakpoints: &Breakpoints,
     interrupt: &Interrupt,
 ) -> anyhow::Result<()> {
-    let (script, hit) = (target.profile.self_test.satisfiable(), Cell::default());
-    let watching = Watching { covering: Some(Covering { breakpoints, hit: &hit }), pause: None };
-    let (answer, _) = target.solve_watching(
-        &script,
-        &Limits::cpu(TRIAL_SECONDS),
-        watching,
-        interrupt,
-        RunOptions::default(),
-    )?;
+    let script = target.profile.self_test.satisfiable();
+    let (answer, _, hit) =
+        target.solve_covering(&script, &Limits::cpu(TRIAL_SECONDS), breakpoints, interrupt)?;
     ensure!(
         answer == Answer::Sat,
         "it does not answer a trivial script with breakpoints: {answer}"
     );
-    ensure!(!hit.take().is_empty(), "the system allows no breakpoints in its code");
+    ensure!(!hit.is_empty(), "the system allows no breakpoints in its code");
     Ok(())
 }

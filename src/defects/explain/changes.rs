@@ -1,7 +1,6 @@
 //! Which of the functions that differ between two builds a script runs. The cause of a regression
 //! is among them.
 
-use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
@@ -11,8 +10,8 @@ use super::function_of;
 use crate::defects::oracle::OracleError;
 use crate::solvers::coverage::code::{Code, Function};
 use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::{RunOptions, Solver, Watching};
-use crate::solvers::solver::process::{Breakpoints, Covering, Interrupt, Limits};
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::{Breakpoints, Interrupt, Limits};
 
 /// Builds that differ in more functions, such as those of different compilers, run many of them on
 /// every script.
@@ -66,23 +65,14 @@ impl Changes {
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<(BTreeSet<Change>, f64), OracleError> {
-        let (hit, limits) = (Cell::default(), Limits::cpu(limit.as_secs_f64()));
-        let watching = Watching {
-            covering: Some(Covering { breakpoints: &self.breakpoints, hit: &hit }),
-            pause: None,
-        };
-        let (answer, run) = self.target.solve_watching(
-            text,
-            &limits,
-            watching,
-            interrupt,
-            RunOptions::default(),
-        )?;
+        let limits = Limits::cpu(limit.as_secs_f64());
+        let (answer, run, hit) =
+            self.target.solve_covering(text, &limits, &self.breakpoints, interrupt)?;
         if answer == Answer::Interrupted {
             return Err(OracleError::Interrupted);
         }
         Ok((
-            hit.take().iter().filter_map(|address| self.by_address.get(address)).cloned().collect(),
+            hit.iter().filter_map(|address| self.by_address.get(address)).cloned().collect(),
             run.cpu_seconds,
         ))
     }

@@ -4,6 +4,7 @@ mod code_file;
 mod demands;
 mod same_file;
 
+use std::cell::Cell;
 use std::ffi::OsString;
 use std::os::fd::{OwnedFd, RawFd};
 use std::path::{Path, PathBuf};
@@ -15,7 +16,9 @@ pub use same_file::is_same_file;
 use super::answer::Answer;
 pub(crate) use super::executor::Watching;
 use super::executor::{self, Executor, NewProcess, Task};
-use super::process::{Command, Interrupt, Limits, ProcessError, Run, SCRIPT, Stopped};
+use super::process::{
+    Breakpoints, Command, Covering, Interrupt, Limits, ProcessError, Run, SCRIPT, Stopped,
+};
 use super::profile::{CounterSource, Profile, SolverSpec, Version};
 use super::provision::Installed;
 use super::tactic;
@@ -275,7 +278,23 @@ impl Solver {
         self.solve_watching(text, limits, Watching::default(), interrupt, options)
     }
 
-    /// The same, with a pause or breakpoints.
+    /// Solves `text` with breakpoints, and also gives the addresses of those that it hit.
+    pub(crate) fn solve_covering(
+        &self,
+        text: &str,
+        limits: &Limits,
+        breakpoints: &Breakpoints,
+        interrupt: &Interrupt,
+    ) -> Result<(Answer, Run, Vec<u32>), ProcessError> {
+        let hit = Cell::default();
+        let watching =
+            Watching { covering: Some(Covering { breakpoints, hit: &hit }), pause: None };
+        let (answer, run) =
+            self.solve_watching(text, limits, watching, interrupt, RunOptions::default())?;
+        Ok((answer, run, hit.take()))
+    }
+
+    /// As [`Solver::solve_with`], with a pause or breakpoints.
     pub(crate) fn solve_watching(
         &self,
         text: &str,
