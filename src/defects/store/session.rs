@@ -14,7 +14,7 @@ mod simplification;
 pub(crate) mod widening;
 
 use std::hash::BuildHasher;
-use std::sync::OnceLock;
+use std::sync::{Mutex, OnceLock};
 use std::time::Duration;
 
 use rustc_hash::FxBuildHasher;
@@ -96,6 +96,8 @@ pub(crate) struct Session {
     setting: Setting,
     sampler: Sampler,
     changes: OnceLock<Option<Changes>>,
+    /// Held by the job that finds the changes, so that the others wait for its result.
+    comparing: Mutex<()>,
     quick: OnceLock<Duration>,
     pool: rayon::ThreadPool,
 }
@@ -143,6 +145,7 @@ impl Session {
             setting,
             sampler: Sampler::default(),
             changes: OnceLock::new(),
+            comparing: Mutex::new(()),
             quick: OnceLock::new(),
             pool: crate::support::threads::thread_pool(jobs)?,
         })

@@ -1,6 +1,7 @@
 //! The changed functions that a candidate runs.
 
 use std::collections::BTreeSet;
+use std::sync::PoisonError;
 
 use super::Session;
 use super::simplification::question;
@@ -44,6 +45,8 @@ impl Session {
             .references
             .first()
             .filter(|it| are_builds && it.spec.options == target.spec.options);
+
+        let _alone = self.comparing.lock().unwrap_or_else(PoisonError::into_inner);
         if let (Some(reference), None) = (reference, self.changes.get()) {
             let changes = Changes::between(target, reference, work.interrupt);
             // A comparison that was cut short must not stand for the rest of the run.
