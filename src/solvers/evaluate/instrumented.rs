@@ -8,7 +8,7 @@ use super::evaluator::EvaluateError;
 use crate::solvers::coverage::{CoverageMap, FlowMap};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::{RunOptions, Solver};
-use crate::solvers::solver::process::{Interrupt, Limits};
+use crate::solvers::solver::process::{Interrupt, Limits, is_sanitized};
 use crate::solvers::solver::profile::CounterSource;
 use crate::solvers::solver::provision::{ProvisionError, preload_library};
 
@@ -45,7 +45,8 @@ impl Instrumented {
     ) -> Result<Self, EvaluateError> {
         let not_instrumented = || EvaluateError::NotInstrumented { solver: solver.label() };
         let notes = solver.notes().ok_or_else(not_instrumented)?;
-        let counters = solver.counter_source().ok_or_else(not_instrumented)?;
+        let declared = solver.counter_source().ok_or_else(not_instrumented)?;
+        let counters = usable_source(declared, &solver.executable);
         let map = Arc::new(CoverageMap::load_or_build(&notes, cache_folder)?);
         let preload = match counters {
             CounterSource::Preload => {
@@ -88,5 +89,41 @@ impl Instrumented {
             Some(_) => Ok(()),
             None => Err(EvaluateError::NoDataFiles { solver: self.solver.label() }),
         }
+    }
+}
+
+/// A sanitizer refuses a library that is loaded before its own. A build that could take ours is
+/// linked as usual, so it also writes data files.
+fn usable_source(declared: CounterSource, executable: &Path) -> CounterSource {
+    if declared == CounterSource::Preload && is_sanitized(executable) {
+        CounterSource::DataFiles
+    } else {
+        declared
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn nothing_is_preloaded_into_a_sanitized_build() {
+        // The shell, with one of the names that it imports replaced by the sanitizer's.
+        let plain = Path::new("/bin/sh");
+        let start = b"__asan_init\0";
+        let mut bytes = std::fs::read(plain).expect("a shell");
+        let name = memchr::memmem::find(&bytes, b"__libc_start_main").expect("an import");
+        bytes[name..][..start.len()].copy_from_slice(start);
+
+        let folder = tempfile::tempdir().expect("a folder");
+        let sanitized = folder.path().join("solver");
+        std::fs::write(&sanitized, bytes).expect("a file");
+
+        assert_eq!(usable_source(CounterSource::Preload, plain), CounterSource::Preload);
+        assert_eq!(usable_source(CounterSource::Preload, &sanitized), CounterSource::DataFiles);
+        assert_eq!(
+            usable_source(CounterSource::SharedMemory, &sanitized),
+            CounterSource::SharedMemory
+        );
     }
 }
