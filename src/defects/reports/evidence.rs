@@ -24,6 +24,15 @@ pub(super) fn is_stuck_after_queries(confirmed: &Confirmed, instance: &str) -> b
     confirmed.kind() == "no-answer" && computes(&Command::Other(Symbol::new(last)))
 }
 
+/// What a target does that uses up its time on `instance`.
+pub(super) fn words_for_stuck(confirmed: &Confirmed, instance: &str) -> &'static str {
+    if is_stuck_after_queries(confirmed, instance) {
+        "does not finish the last command"
+    } else {
+        "gives no answer"
+    }
+}
+
 /// One line that says which solver fails how on `instance`, and which does not.
 pub(crate) fn title(confirmed: &Confirmed, instance: &str) -> String {
     let Confirmed { target, reference, answer, settings, runs, .. } = confirmed;
@@ -35,9 +44,7 @@ pub(crate) fn title(confirmed: &Confirmed, instance: &str) -> String {
             format!("{target} needs {} of CPU time", seconds(time))
         }
         Failing::Slow => {
-            let is_late = is_stuck_after_queries(confirmed, instance);
-            let fails =
-                if is_late { "does not finish the last command" } else { "gives no answer" };
+            let fails = words_for_stuck(confirmed, instance);
             format!("{target} {fails} in {} s of CPU time", settings.confirm_limit.as_secs_f64())
         }
         Failing::GivesUp => format!("{target} gives up"),

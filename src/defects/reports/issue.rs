@@ -9,7 +9,7 @@ mod tracker;
 
 use std::fmt::Write;
 
-use super::evidence::is_stuck_after_queries;
+use super::evidence::{is_stuck_after_queries, words_for_stuck};
 use crate::defects::matrix::{Cell, Matrix};
 use crate::defects::oracle::candidate::Failing;
 use crate::defects::oracle::machine::Machine;
@@ -51,8 +51,7 @@ impl Issue<'_> {
         let Confirmed { target, reference, answer, failing, profile, settings, .. } =
             self.confirmed;
         let (all, limit) = (profile.seeds, self.confirmed.seed_limit_seconds());
-        let is_late = is_stuck_after_queries(self.confirmed, self.instance);
-        let [gives, give] = if is_late {
+        let [gives, give] = if is_stuck_after_queries(self.confirmed, self.instance) {
             ["does not finish", "do not finish"]
         } else {
             ["gives no answer", "give no answer"]
@@ -70,14 +69,11 @@ impl Issue<'_> {
             match failing {
                 _ if let Some(gigabytes) = self.confirmed.gigabytes() =>
                     format!("takes {gigabytes:.1} GB of memory or more"),
-                Failing::Slow if is_late => format!(
-                    "does not finish the last command within {} s of CPU time",
-                    settings.confirm_limit.as_secs_f64()
-                ),
                 Failing::Slow if let Some(time) = self.confirmed.answered_after() =>
                     format!("needs {time:.1} s of CPU time or more"),
                 Failing::Slow => format!(
-                    "gives no answer within {} s of CPU time",
+                    "{} within {} s of CPU time",
+                    words_for_stuck(self.confirmed, self.instance),
                     settings.confirm_limit.as_secs_f64()
                 ),
                 Failing::GivesUp if let Some(reason) = self.confirmed.reason_unknown() =>
