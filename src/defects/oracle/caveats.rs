@@ -112,11 +112,9 @@ fn endless_functions(script: &Script) -> impl Iterator<Item = Symbol> {
 /// `(ite (<= n 0) base step)`.
 fn ends(terms: &Terms, function: &Definition, group: &[Definition]) -> bool {
     let calls = |root: TermId| -> Vec<TermId> {
-        let is_call = |&term: &TermId| {
-            matches!(
-                terms.head(term),
-                Head::Function(name) | Head::Constant(name) if group.iter().any(|it| it.name == name)
-            )
+        let is_call = |&term: &TermId| match terms.head(term) {
+            Head::Function(name) | Head::Constant(name) => group.iter().any(|it| it.name == name),
+            _ => false,
         };
         terms.subterms([root].into_iter()).filter(is_call).collect()
     };

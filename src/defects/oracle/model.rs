@@ -372,7 +372,8 @@ mod tests {
     fn what_belongs_to_one_solver_is_left_away_for_those_that_refuse_it() {
         let own = "(set-option :rewriter.flat false)(set-option :global-declarations true)\
                    (declare-const p Bool)(assert p)(check-sat-using smt)";
-        insta::assert_snapshot!(printed(&without_own_options(&script(own)).expect("it has its own")), @r"
+        let shared = without_own_options(&script(own)).expect("it has its own");
+        insta::assert_snapshot!(printed(&shared), @r"
         (set-option :global-declarations true)
         (declare-fun p () Bool)
         (assert p)

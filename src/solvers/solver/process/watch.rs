@@ -69,8 +69,7 @@ pub(super) fn to_its_end(
     limits: &Limits,
     interrupt: &Interrupt,
 ) -> Result<Run, ProcessError> {
-    let Started { child, program, at: started, brand, cgroup, folder, graceful, first_look, pause } =
-        started;
+    let Started { child, program, brand, cgroup, folder, graceful, pause, .. } = started;
     let Child { pid, pidfd, stdout, stderr, observer } = child;
     let folder = folder.filter(|_| limits.file_bytes < u64::MAX);
     let mut watch = Watch {
@@ -82,12 +81,12 @@ pub(super) fn to_its_end(
         limits,
         interrupt,
         graceful,
-        started,
+        started: started.at,
         stopping: None,
         pause,
     };
     IN_FLIGHT.fetch_add(1, Ordering::Relaxed);
-    let watched = watch.until_exit(first_look);
+    let watched = watch.until_exit(started.first_look);
     IN_FLIGHT.fetch_sub(1, Ordering::Relaxed);
     // Whatever happened, nothing of the run may live on.
     let usage = watch.group.kill_and_reap();
