@@ -43,6 +43,20 @@ pub enum Fusion {
     Apart,
 }
 
+impl Fusion {
+    /// The solver that writes the traces.
+    pub(crate) fn traced<'a>(
+        self,
+        target: &'a Solver,
+        instrumented: Option<&'a Instrumented>,
+    ) -> &'a Solver {
+        match instrumented {
+            Some(instrumented) if self == Fusion::Fused => &instrumented.solver,
+            _ => target,
+        }
+    }
+}
+
 /// What is observed, and how.
 #[derive(Clone, Debug)]
 pub struct Observe {

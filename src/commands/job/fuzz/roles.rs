@@ -191,8 +191,7 @@ impl Roles {
     /// The solver that writes the traces: the instrumented one if one run yields both, else the
     /// target.
     pub(super) fn traced(&self, runs: Fusion) -> &Solver {
-        let fused = self.instrumented.as_ref().filter(|_| runs == Fusion::Fused);
-        fused.map_or(&self.target, |instrumented| &instrumented.solver)
+        runs.traced(&self.target, self.instrumented.as_ref())
     }
 
     /// The instrumented solver's lines; an empty table without one.
