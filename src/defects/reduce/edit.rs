@@ -106,13 +106,11 @@ impl Draft {
 
 /// An edit may give a definition a variable that is declared after it.
 fn declare_before_definitions(script: &mut Script) {
-    let is_definition =
-        |command: &Command| matches!(command, Command::Define(_) | Command::DefineRecursive(_));
-    let Some(start) = script.commands.iter().position(is_definition) else { return };
+    let Some(start) = script.commands.iter().position(Command::is_definition) else { return };
     for place in start..script.commands.len() {
         let Command::Declare(declaration) = &script.commands[place] else { continue };
         let uses_it = |command: &Command| {
-            is_definition(command)
+            command.is_definition()
                 && declarations::symbols_under(script, command.terms().into_iter())
                     .contains(&declaration.name)
         };

@@ -111,9 +111,13 @@ impl Search<'_> {
 /// The subterms of all assertions and of the definitions that cannot be expanded, by their distance
 /// from the root that is nearest.
 pub fn levels(script: &Script) -> Vec<Vec<TermId>> {
+    levels_with(script, named_by_commands(script).map(|definition| definition.body))
+}
+
+/// [`levels`], given the bodies of the definitions that commands name.
+fn levels_with(script: &Script, named: impl Iterator<Item = TermId>) -> Vec<Vec<TermId>> {
     let mut seen = vec![false; script.terms.len()];
     let recursive = script.commands.iter().filter(|it| matches!(it, Command::DefineRecursive(_)));
-    let named = named_by_commands(script).map(|definition| definition.body);
     let roots = script.assertions().chain(recursive.flat_map(Command::terms)).chain(named);
     let mut queue: VecDeque<(TermId, usize)> = roots.map(|root| (root, 0)).collect();
     let mut levels: Vec<Vec<TermId>> = Vec::new();
@@ -285,12 +289,14 @@ pub fn constants(draft: &mut Draft, sort: Sort) -> Vec<TermId> {
 
 /// The declared variables of this sort, in order.
 fn variables(script: &Script, sort: Sort) -> Vec<TermId> {
+    let named: Vec<_> = named_by_commands(script).collect();
     // Such a name would get into its own definition.
-    let defined: Vec<_> = named_by_commands(script).map(|definition| definition.name).collect();
+    let is_defined = |name| named.iter().any(|definition| definition.name == name);
+
     let mut found: Vec<TermId> = Vec::new();
-    for level in levels(script) {
+    for level in levels_with(script, named.iter().map(|definition| definition.body)) {
         let is_variable = |term: &TermId| {
-            matches!(script.terms.head(*term), Head::Constant(name) if !defined.contains(&name))
+            matches!(script.terms.head(*term), Head::Constant(name) if !is_defined(name))
                 && script.terms.sort(*term) == sort
         };
         found.extend(level.into_iter().filter(is_variable));

@@ -125,29 +125,35 @@ pub fn drop_unused(script: &mut Script) {
         match command {
             Command::Assert(term) => roots.push(*term),
             Command::CheckSatAssuming(list) | Command::GetValue(list) => {
-                roots.extend_from_slice(list)
+                roots.extend_from_slice(list);
             }
             Command::Define(_) | Command::DefineRecursive(_) => defines = true,
             Command::Other(text) => verbatim.push(*text),
             _ => {}
         }
     }
-    roots.extend(named_by_commands(script).map(|definition| definition.body));
-    let used = if defines {
-        symbols_with_definitions(script, roots)
-    } else {
-        symbols_under(script, roots.into_iter())
-    };
+
     // A command that is kept as text may name anything.
-    let named: FxHashSet<&str> =
+    let words: FxHashSet<&str> =
         verbatim.iter().flat_map(|text| text.as_str().split(separates)).collect();
     // A name that is no single word needs bars; it is looked for as it is.
     let is_quoted = |name: &str| {
         name.contains(separates) && verbatim.iter().any(|text| text.as_str().contains(name))
     };
-    let is_used = |name: Symbol| {
-        used.contains(&name) || named.contains(name.as_str()) || is_quoted(name.as_str())
+    let is_named = |name: Symbol| words.contains(name.as_str()) || is_quoted(name.as_str());
+
+    for definitions in script.commands.iter().map(Command::definitions) {
+        if definitions.iter().any(|each| is_named(each.name)) {
+            roots.extend(definitions.iter().map(|each| each.body));
+        }
+    }
+    let used = if defines {
+        symbols_with_definitions(script, roots)
+    } else {
+        symbols_under(script, roots.into_iter())
     };
+
+    let is_used = |name: Symbol| used.contains(&name) || is_named(name);
     let script_terms = &script.terms;
     script.commands.retain(|command| match command {
         Command::Declare(declaration) => is_used(declaration.name),
@@ -356,5 +362,13 @@ mod tests {
         let mut script = read(&format!("(declare-const b Int)(define-fun other () Int b){needed}"));
         drop_unused(&mut script);
         assert_eq!(script.compacted(), read(needed));
+    }
+
+    #[test]
+    fn a_recursive_definition_that_only_an_objective_names_keeps_its_variables() {
+        let text = "(declare-const a Int)(define-fun-rec cost () Int (+ a 1))(maximize cost)";
+        let mut script = parse(text, "", &ParseOptions::default()).expect("a script");
+        drop_unused(&mut script);
+        assert_eq!(script.declarations().count(), 1);
     }
 }

@@ -80,6 +80,19 @@ impl Command {
         )
     }
 
+    /// The functions that it defines.
+    pub(crate) fn definitions(&self) -> &[Definition] {
+        match self {
+            Command::Define(definition) => std::slice::from_ref(definition),
+            Command::DefineRecursive(list) => list,
+            _ => &[],
+        }
+    }
+
+    pub(crate) fn is_definition(&self) -> bool {
+        matches!(self, Command::Define(_) | Command::DefineRecursive(_))
+    }
+
     /// Whether it is Z3's `check-sat` with a tactic.
     pub(crate) fn has_tactic(&self) -> bool {
         self.is_other("check-sat-using")

@@ -69,9 +69,7 @@ impl Mutator for DeleteVariable {
 /// Moves the declarations of variables of built-in sorts before the first definition, so that any
 /// may be named there.
 fn hoist_declarations(commands: &mut Vec<Command>) {
-    let is_definition =
-        |command: &Command| matches!(command, Command::Define(_) | Command::DefineRecursive(_));
-    let Some(first) = commands.iter().position(is_definition) else { return };
+    let Some(first) = commands.iter().position(Command::is_definition) else { return };
     let mut target = first;
     for index in first..commands.len() {
         if matches!(&commands[index], Command::Declare(each) if each.parameters.is_empty()) {
