@@ -6,6 +6,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::smt::smtlib::annotation::name_in;
 use crate::smt::smtlib::lexer::{Lexer, TokenKind};
+use crate::smt::smtlib::parser::NamesInText;
 use crate::smt::smtlib::printer::write_symbol;
 use crate::smt::smtlib::script::{Command, Declaration, Definition, Script};
 use crate::smt::smtlib::sort::Sort;
@@ -68,7 +69,7 @@ pub fn standing_alone(script: &Script) -> FxHashSet<Symbol> {
 }
 
 /// The symbols in text that is kept as it is written, each with the place where it stands.
-pub(super) fn words_of(text: Symbol) -> impl Iterator<Item = (Range<usize>, Symbol)> {
+pub(crate) fn words_of(text: Symbol) -> impl Iterator<Item = (Range<usize>, Symbol)> {
     let text = text.as_str();
     let mut lexer = Lexer::new(text, false);
     std::iter::from_fn(move || {
@@ -92,9 +93,18 @@ pub(super) fn words_of(text: Symbol) -> impl Iterator<Item = (Range<usize>, Symb
 
 /// Text that is kept as it is written, with other names for some of its symbols.
 pub(crate) fn renamed_words(text: Symbol, names: &FxHashMap<Symbol, Symbol>) -> Symbol {
+    renamed_among(text, words_of(text), names)
+}
+
+/// [`renamed_words`] for only these words of the text.
+pub(super) fn renamed_among(
+    text: Symbol,
+    words: impl Iterator<Item = (Range<usize>, Symbol)>,
+    names: &FxHashMap<Symbol, Symbol>,
+) -> Symbol {
     let mut renamed = String::new();
     let mut done = 0;
-    for (place, word) in words_of(text) {
+    for (place, word) in words {
         if let Some(new) = names.get(&word) {
             renamed.push_str(&text.as_str()[done..place.start]);
             // Writing to a string cannot fail.
@@ -276,37 +286,55 @@ pub fn untaken_name(mut taken: impl FnMut(Symbol) -> bool) -> Symbol {
 
 /// The names that a new variable of `script` cannot have.
 pub fn taken_names(script: &Script) -> FxHashSet<Symbol> {
-    let mut names: FxHashSet<Symbol> = used_symbols(script);
-    for command in &script.commands {
-        match command {
-            Command::Declare(declaration) => {
-                names.insert(declaration.name);
-            }
-            Command::Define(definition) => names.extend(names_in(definition)),
-            Command::DefineRecursive(list) => names.extend(list.iter().flat_map(names_in)),
-            _ => {}
-        }
-    }
+    let in_text = NamesInText::of(script);
+    let mut names = used_symbols(script);
+    names.extend(declared_names(script));
     // A bound variable of the same name would capture the new one.
+    names.extend(bound_names(script, &in_text));
+    names.extend(in_text.all);
+    names
+}
+
+/// The names that a script declares or defines, but for those in commands that are kept as text.
+pub(super) fn declared_names(script: &Script) -> impl Iterator<Item = Symbol> {
+    let defined = script.commands.iter().flat_map(Command::definitions).map(|each| each.name);
+    script.declarations().map(|each| each.name).chain(defined)
+}
+
+/// The names of the parameters of definitions, and of the variables of binders and patterns.
+pub(crate) fn bound_names(script: &Script, in_text: &NamesInText) -> FxHashSet<Symbol> {
+    let definitions = script.commands.iter().flat_map(Command::definitions);
+    let mut names: FxHashSet<Symbol> =
+        definitions.flat_map(|each| &each.parameters).map(|(name, _)| *name).collect();
+
     for index in 0..script.terms.len() as u32 {
         let parts = script.terms.parts(TermId(index));
-        names.extend(parts.binders.iter().map(|(name, _)| *name));
-        if parts.head == Head::Match {
-            names.extend(
-                parts
-                    .binders
-                    .iter()
-                    .flat_map(|(pattern, _)| words_of(*pattern))
-                    .map(|(_, name)| name),
-            );
+        if parts.head != Head::Match {
+            names.extend(parts.binders.iter().map(|(name, _)| *name));
+            continue;
+        }
+        for (&(pattern, _), &body) in parts.binders.iter().zip(&parts.arguments[1..]) {
+            let is_used = |name| script.terms.free(body).any(|(free, _)| free == name);
+            let variables = pattern_variables(pattern, in_text, is_used);
+            names.extend(variables.into_iter().map(|(_, name)| name));
         }
     }
     names
 }
 
-/// The names of a definition and its parameters.
-fn names_in(definition: &Definition) -> impl Iterator<Item = Symbol> {
-    definition.parameters.iter().map(|(name, _)| *name).chain([definition.name])
+/// The variables of a pattern, each with its place in the text. A single word is a variable if it
+/// names no constructor, or if its case uses it as a variable.
+pub(super) fn pattern_variables(
+    pattern: Symbol,
+    in_text: &NamesInText,
+    is_used: impl Fn(Symbol) -> bool,
+) -> Vec<(Range<usize>, Symbol)> {
+    if pattern.as_str().starts_with('(') {
+        return words_of(pattern).skip(1).collect();
+    }
+    words_of(pattern)
+        .filter(|(_, name)| !in_text.constructors.contains(name) || is_used(*name))
+        .collect()
 }
 
 /// Where new declarations and definitions go: before the first command that they could serve.

@@ -3,9 +3,11 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::declarations::{
-    declaration_point, fresh_name, renamed_words, tidy, used_symbols, words_of,
+    bound_names, declaration_point, declared_names, fresh_name, pattern_variables, renamed_among,
+    tidy, words_of,
 };
 use crate::smt::smtlib::annotation::name_in;
+use crate::smt::smtlib::parser::NamesInText;
 use crate::smt::smtlib::script::{Command, Definition, Script};
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
@@ -144,7 +146,8 @@ pub(super) fn remove_annotations(script: &mut Script) {
 /// Gives bound variables that share their name with a declared or defined symbol another name,
 /// everywhere.
 pub(super) fn separate_bound_names(script: &mut Script) {
-    let names = clashing_names(script);
+    let in_text = NamesInText::of(script);
+    let names = clashing_names(script, &in_text);
     if names.is_empty() {
         return;
     }
@@ -158,12 +161,19 @@ pub(super) fn separate_bound_names(script: &mut Script) {
     let rename = |name: Symbol| fresh.get(&name).copied().unwrap_or(name);
     change_terms(script, |terms, root| {
         rewrite(terms, root, |terms, parts| {
-            let renamed = |name: Symbol| match parts.head {
-                Head::Match => renamed_words(name, &fresh),
-                _ => rename(name),
-            };
-            let binders: Vec<_> =
-                parts.binders.iter().map(|&(name, sort)| (renamed(name), sort)).collect();
+            let mut binders = parts.binders.to_vec();
+            if parts.head == Head::Match {
+                for ((pattern, _), &body) in binders.iter_mut().zip(&parts.arguments[1..]) {
+                    // The body has the new names already.
+                    let is_used = |name| terms.free(body).any(|(free, _)| free == rename(name));
+                    let variables = pattern_variables(*pattern, &in_text, is_used);
+                    *pattern = renamed_among(*pattern, variables.into_iter(), &fresh);
+                }
+            } else {
+                for (name, _) in &mut binders {
+                    *name = rename(*name);
+                }
+            }
             let head = match parts.head {
                 Head::Bound(name) => Head::Bound(rename(name)),
                 head => head,
@@ -184,45 +194,26 @@ pub(super) fn separate_bound_names(script: &mut Script) {
 }
 
 /// The names of bound variables that a declared or defined symbol has too, sorted.
-fn clashing_names(script: &Script) -> Vec<Symbol> {
-    let mut bound: FxHashSet<Symbol> = FxHashSet::default();
-    // What a command declares as text, such as a datatype's selector, is known only by its uses.
-    let mut uses: Vec<(Symbol, usize)> = Vec::new();
-    // A use with the name and the number of arguments of a pattern is of a constructor, which must
-    // keep its name.
-    let mut patterns: FxHashSet<(Symbol, usize)> = FxHashSet::default();
-    for index in 0..script.terms.len() as u32 {
-        let parts = script.terms.parts(TermId(index));
-        match parts.head {
-            Head::Constant(name) | Head::Function(name) => uses.push((name, parts.arguments.len())),
-            Head::Match => {
-                for &(pattern, _) in parts.binders {
-                    let words: Vec<Symbol> = words_of(pattern).map(|(_, name)| name).collect();
-                    if let [first, variables @ ..] = words.as_slice() {
-                        // A constructor that is passed as a function has no arguments.
-                        patterns.extend([(*first, variables.len()), (*first, 0)]);
-                    }
-                    bound.extend(words);
-                }
-            }
-            _ => bound.extend(parts.binders.iter().map(|(name, _)| *name)),
-        }
+fn clashing_names(script: &Script, in_text: &NamesInText) -> Vec<Symbol> {
+    let bound = bound_names(script, in_text);
+    if bound.is_empty() {
+        return Vec::new();
     }
-    let used = used_symbols(script);
-    uses.retain(|each| used.contains(&each.0) && !patterns.contains(each));
-    let mut own: Vec<Symbol> = uses.into_iter().map(|(name, _)| name).collect();
-    let mut define = |definition: &Definition| {
-        own.push(definition.name);
-        bound.extend(definition.parameters.iter().map(|(name, _)| *name));
-    };
-    for command in &script.commands {
-        match command {
-            Command::Define(definition) => define(definition),
-            Command::DefineRecursive(list) => list.iter().for_each(&mut define),
+
+    let mut own: Vec<Symbol> = declared_names(script).collect();
+    own.extend(&in_text.constructors);
+    // Of the other names in text, a mutation moves only those that a term has.
+    for term in script.terms.subterms(script.commands.iter().flat_map(Command::terms)) {
+        match script.terms.head(term) {
+            Head::Constant(name) | Head::Function(name) => own.push(name),
+            Head::Verbatim(text) => {
+                let words = words_of(text).map(|(_, word)| word);
+                own.extend(words.filter(|word| in_text.all.contains(word)));
+            }
             _ => {}
         }
     }
-    own.extend(script.declarations().map(|each| each.name));
+
     own.retain(|name| bound.contains(name));
     own.sort_unstable();
     own.dedup();
@@ -351,6 +342,26 @@ mod tests {
             let text = normalised(&format!("{list}(assert (= (head (cons 1 nil)) {term}))"))
                 .expect("a seed");
             assert!(text.contains(expected), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_variable_hides_no_constructor() {
+        let list =
+            "(declare-datatypes ((L 0)) (((nil) (cons (head Int) (tail L)))))(declare-const l L)";
+        let cases = "(match l ((nil 0) ((cons h t) h)))";
+        for (term, expected) in [
+            ("(let ((nil 1)) nil)", "(let ((var0 1)) var0)"),
+            ("(let ((cons 1)) cons)", "(let ((var0 1)) var0)"),
+            ("(match l ((nil 0) ((cons nil t) nil)))", "(match l ((nil 0) ((cons var0 t) var0)))"),
+            ("(match l (((cons cons t) cons) (x 0)))", "(match l (((cons var0 t) var0) (x 0)))"),
+            (
+                "(let ((nil 1)) (match l ((nil (head nil)))))",
+                "(let ((var0 1)) (match l ((var0 (head var0)))))",
+            ),
+        ] {
+            let text = normalised(&format!("{list}(assert (= {cases} {term}))")).expect("a seed");
+            assert!(text.contains(&format!("(= {cases} {expected})")), "{text}");
         }
     }
 

@@ -31,6 +31,7 @@ use super::sort::Sort;
 use super::symbol::Symbol;
 use super::term::{TermId, Terms};
 
+pub(crate) use declaration::NamesInText;
 pub use decode::decode;
 pub use detect::detect;
 pub use error::ParseError;

@@ -1,16 +1,67 @@
 //! What commands that are kept as text declare: sorts, and what only some solvers' commands
 //! declare.
 
+use rustc_hash::FxHashSet;
+
+use super::super::dialect::Dialect;
 use super::super::lexer::{Token, TokenKind};
+use super::super::script::{Command, Script};
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
-use super::Parser;
 use super::error::{Fault, Parsed};
 use super::scope::{Meaning, SortMeaning};
+use super::{ParseOptions, Parser};
 
 /// Whether a command of this name, which we do not know, declares something.
 pub(super) fn is_declaration(name: &str) -> bool {
     ["declare-", "define-", "synth-"].iter().any(|prefix| name.starts_with(prefix))
+}
+
+/// The functions and constants that a script declares in commands that are kept as text.
+#[derive(Debug, Default)]
+pub(crate) struct NamesInText {
+    /// Constructors, selectors, testers, and what a solver's own commands declare.
+    pub(crate) all: FxHashSet<Symbol>,
+    pub(crate) constructors: FxHashSet<Symbol>,
+}
+
+impl NamesInText {
+    pub(crate) fn of(script: &Script) -> Self {
+        let mut text = String::new();
+        for command in &script.commands {
+            if let Command::Other(own) = command
+                && is_declaration(own.as_str().trim_start_matches('(').trim_start())
+            {
+                text.push_str(own.as_str());
+            }
+        }
+        let mut names = NamesInText::default();
+        if text.is_empty() {
+            return names;
+        }
+
+        // Lenient, because a name may be declared again after a `pop`.
+        let mut parser =
+            Parser::new(&text, ParseOptions { dialect: Some(Dialect::SmtLib26) }, true);
+        loop {
+            let start = parser.lexer.position();
+            match parser.next_command() {
+                Ok(true) => {}
+                Ok(false) => break,
+                Err(_) => parser.abandon_command(start),
+            }
+        }
+
+        let declared: Vec<&str> = parser.scope.declared().collect();
+        for word in declared {
+            let name = parser.scope.name(word);
+            names.all.insert(parser.scope.symbol(name));
+            if parser.is_constructor(name) {
+                names.constructors.insert(parser.scope.symbol(name));
+            }
+        }
+        names
+    }
 }
 
 impl Parser<'_> {
