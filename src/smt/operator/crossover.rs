@@ -7,6 +7,7 @@ use super::declarations::{
     used_symbols,
 };
 use super::seed::{declares, insert_declarations, separate_bound_names};
+use crate::smt::smtlib::parser::NamesInText;
 use crate::smt::smtlib::script::{Command, Declaration, Definition, Script};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
@@ -157,6 +158,7 @@ fn receive_declarations(
     let mut renamed: FxHashMap<Symbol, Symbol> = FxHashMap::default();
     let mut received: Vec<(Symbol, Meaning<'_>)> = Vec::new();
     let taken_by_guest = used_symbols(guest);
+    let in_text = NamesInText::of(child);
     for (name, meaning) in offered.iter().filter(|(name, _)| needed.contains(name)) {
         let own = meanings(child).into_iter().find(|(each, _)| each == name).map(|(_, own)| own);
         let is_shared = match (&own, meaning) {
@@ -168,7 +170,7 @@ fn receive_declarations(
         }
         // A definition is received under another name even if the child has an equal one: comparing
         // bodies across arenas is not worth it for a duplicate that later crossovers prune.
-        if own.is_some() || is_bound_name(child, *name) {
+        if own.is_some() || in_text.all.contains(name) || is_bound_name(child, *name) {
             let taken = |candidate: Symbol| {
                 taken_by_guest.contains(&candidate)
                     || offered.iter().any(|(each, _)| *each == candidate)
@@ -290,6 +292,7 @@ fn import_renamed(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn a_fifth_of_both_parents_is_exchanged() {
@@ -298,5 +301,14 @@ mod tests {
         assert_eq!(exchange_count(10, 10), 4);
         assert_eq!(exchange_count(20, 3), 1);
         assert_eq!(exchange_count(3, 5), 2);
+    }
+
+    #[test]
+    fn a_received_variable_does_not_take_the_name_of_a_constructor() {
+        let read = |text: &str| parse(text, "", &ParseOptions::default()).expect("a script");
+        let home = read("(declare-datatypes ((E 0)) (((a) (b))))(assert (distinct a b))");
+        let child = conjoined(&home, &read("(declare-const a Int)(assert (> a 0))"));
+        let names: Vec<&str> = child.declarations().map(|it| it.name.as_str()).collect();
+        assert_eq!(names, ["var0"]);
     }
 }

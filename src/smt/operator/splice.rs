@@ -7,6 +7,7 @@ use super::mutation::{has_own_sort, is_free_place, is_movable};
 use super::position::Occurrences;
 use super::seed::remove_annotations;
 use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::{Command, Script};
@@ -17,11 +18,24 @@ use crate::support::random::{FuzzRng, chance, pick};
 const SETTINGS: f64 = 0.5;
 const ASSERTIONS: f64 = 0.25;
 
-/// `home` with something of `guest`; `None` if nothing fits.
-pub(crate) fn spliced(home: &Script, guest: &Script, rng: &mut FuzzRng) -> Option<Script> {
-    if guest.commands.iter().any(|it| is_option(it) || it.has_tactic()) && chance(rng, SETTINGS) {
-        return Some(with_settings(home, guest));
-    }
+/// `home` with something of `guest`; `None` if nothing fits, or if the child leaves `fragment`.
+pub(crate) fn spliced(
+    home: &Script,
+    guest: &Script,
+    fragment: Option<&Fragment>,
+    rng: &mut FuzzRng,
+) -> Option<Script> {
+    let has_settings = guest.commands.iter().any(|it| is_option(it) || it.has_tactic());
+    let child = if has_settings && chance(rng, SETTINGS) {
+        with_settings(home, guest)
+    } else {
+        with_terms(home, guest, rng)?
+    };
+    fragment.is_none_or(|it| it.admits(&child).is_ok()).then_some(child)
+}
+
+/// `home` with the assertions of `guest`, or with one of their terms.
+fn with_terms(home: &Script, guest: &Script, rng: &mut FuzzRng) -> Option<Script> {
     // Both may have given the same name to a term, and a pattern would keep the old name of a
     // renamed function.
     let mut guest = guest.clone();
@@ -41,7 +55,8 @@ pub(crate) fn spliced(home: &Script, guest: &Script, rng: &mut FuzzRng) -> Optio
     reads_back(&child).then_some(child)
 }
 
-/// A received name may be one that a command kept as text declares, such as a constructor.
+/// A grafted term may come before the declaration of its variable, and a received definition may
+/// need a sort that only the guest declares.
 fn reads_back(script: &Script) -> bool {
     let dialect = Dialect::SmtLib26;
     let text = print(script, dialect, &PrintOptions::default());
@@ -108,7 +123,7 @@ mod tests {
         );
         let guest = read("(declare-const a Int)(assert (> a 0))");
         let children = |guest: &Script| -> Vec<_> {
-            (0..40).filter_map(|it| spliced(&home, guest, &mut rng_for(0, 0, it))).collect()
+            (0..40).filter_map(|it| spliced(&home, guest, None, &mut rng_for(0, 0, it))).collect()
         };
         let children =
             [children(&guest), children(&read("(declare-const p Bool)(assert (! p :named n))"))]
@@ -128,8 +143,9 @@ mod tests {
             "(set-option :smt.mbqi false)(declare-const x String)(assert (= (str.len x) 7))\
              (check-sat-using smt)",
         );
-        let child =
-            |slot| spliced(&home, &guest, &mut rng_for(0, 0, slot)).expect("both have an integer");
+        let child = |slot| {
+            spliced(&home, &guest, None, &mut rng_for(0, 0, slot)).expect("both have an integer")
+        };
         let texts: Vec<String> = (0..300)
             .map(|slot| {
                 print(&child(slot), Dialect::SmtLib26, &PrintOptions::default()).expect("text")
