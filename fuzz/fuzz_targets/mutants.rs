@@ -10,18 +10,9 @@ use mulstringfuzz::smtlib::dialect::Dialect;
 use mulstringfuzz::smtlib::fragment::Fragment;
 use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
 use mulstringfuzz::smtlib::printer::{PrintOptions, print};
-use mulstringfuzz::smtlib::script::Script;
-use mulstringfuzz::smtlib::sort::Sort;
 
 /// Steps of each chain: a mutant grows with each.
 const STEPS: u32 = 4;
-
-/// Whether the parser may choose other sorts than the mutation did. An unknown command may declare
-/// any name, with an unknown sort, and Z3 takes a function as an array too.
-fn has_ambiguous_sorts(script: &Script) -> bool {
-    let mut sorts = script.terms.subterms(script.assertions()).map(|term| script.terms.sort(term));
-    sorts.any(|sort| sort == Sort::UNKNOWN || sort.is_function())
-}
 
 fuzz_target!(|text: &str| {
     if let Err(error) = Classes::read(text, "fuzz") {
@@ -43,7 +34,7 @@ fuzz_target!(|text: &str| {
                 .expect("this spells everything");
             let again = parse(&printed, "mutant", &options)
                 .unwrap_or_else(|error| panic!("{error}\n{printed}"));
-            assert!(again == *chain.script() || has_ambiguous_sorts(&again), "{printed}");
+            assert_eq!(&again, chain.script(), "{printed}");
         }
     }
 });

@@ -255,3 +255,34 @@ fn further_arguments_leave_the_sort_as_it_is() {
     }
     assert!(concatenations > 400, "{concatenations} in 400 mutants of one");
 }
+
+/// Checks that each mutant of the text is read again as the same script.
+fn assert_mutants_read_back(text: &str) {
+    let seed = seed(text);
+    for way in [Way::Typefuzz, Way::Opfuzz, Way::Fuzzchick] {
+        let settings = Settings::new(way);
+        for number in 0..100 {
+            let mut chain = seed.chain(&settings);
+            chain.step(&mut rng_for(0, 0, number));
+            let text = printed(chain.script());
+            assert_eq!(&parsed(&text), chain.script(), "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_function_that_stands_for_an_array_stays_in_its_place() {
+    assert_mutants_read_back(
+        "(declare-fun f (Int) Int)(declare-const a (Array Int Int))(assert (= f a))",
+    );
+}
+
+#[test]
+fn an_unknown_command_does_not_redeclare_true() {
+    assert_mutants_read_back("(declare-const p Bool)(assert (or p true))(declare-thing true)");
+}
+
+#[test]
+fn a_moved_term_keeps_the_symbol_of_an_unknown_command() {
+    assert_mutants_read_back("(declare-thing x Int)(assert (= x 1))(assert (let ((x 1)) (> x 0)))");
+}

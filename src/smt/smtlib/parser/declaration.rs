@@ -157,7 +157,12 @@ impl Parser<'_> {
     fn bind_unknown(&mut self, token: Token) {
         let Ok(text) = self.symbol_text(token, "a name") else { return };
         let name = self.scope.name(text);
-        if self.scope.is_free(name) {
+        // The command may only mention a constant of the standard, such as `true`.
+        let is_standard = self.scope.readings(name).iter().any(|reading| {
+            let signature = reading.op.signature();
+            signature.parameters.is_empty() && signature.indices.is_empty() && !signature.extension
+        });
+        if self.scope.is_free(name) && !is_standard {
             self.scope.set(name, Meaning::Constant(Sort::UNKNOWN));
         }
     }

@@ -1,0 +1,4 @@
+(declare-const p Bool)
+(assert (or p true))
+(declare-thing true)
+(check-sat)
