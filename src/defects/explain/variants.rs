@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{Prover, Question};
-use crate::defects::reduce::cosmetics::renamed;
+use crate::defects::reduce::cosmetics::{renamable, rename};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
@@ -122,15 +122,15 @@ pub fn forms(script: &Script) -> Vec<(&'static str, Script)> {
 
 /// Declared symbols get names that sort the other way round than theirs.
 fn other_names(script: &Script) -> Script {
-    // Names of one letter first, so that none of the new ones is taken.
-    let mut script = renamed(script);
-    let declared: Vec<Symbol> = script.declarations().map(|each| each.name).collect();
+    let declared = renamable(script);
     let count = declared.len();
     let map = declared
         .into_iter()
         .enumerate()
         .map(|(number, name)| (name, Symbol::new(&format!("name_{:03}", count - number))));
-    crate::defects::reduce::cosmetics::rename(&mut script, &map.collect());
+
+    let mut script = script.clone();
+    rename(&mut script, &map.collect());
     script
 }
 

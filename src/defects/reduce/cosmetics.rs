@@ -8,7 +8,9 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::search::{Search, Stop};
 use super::signatures::{constructor_names, declared_datatypes, has_signatures};
 use super::tokens::Tokens;
-use crate::smt::operator::declarations::renamed_words;
+use crate::smt::operator::declarations::{bound_names, renamed_words, taken_names, words_of};
+use crate::smt::operator::perturbation::OF_OWN_WORDS;
+use crate::smt::smtlib::parser::NamesInText;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
@@ -56,40 +58,67 @@ impl Search<'_> {
 
 /// The script with its declared symbols called `a`, `b`, `c`… in the order of their declarations.
 pub fn renamed(script: &Script) -> Script {
-    let taken: Vec<Symbol> = kept_names(script);
-    let declared = script.commands.iter().filter_map(|command| match command {
-        Command::Declare(declaration) => Some(declaration.name),
-        _ => None,
-    });
-    let map = shortened(declared, |name| taken.contains(&name));
-    let verbatim = script.commands.iter().any(|command| {
-        matches!(
-            command,
-            Command::Other(text)
-                if !text.as_str().starts_with("(set-") && !text.as_str().starts_with("(get-")
-        )
-    });
-    if verbatim {
-        // A command that is kept as text may name anything.
-        return script.clone();
+    let old = renamable(script);
+    let mut taken = taken_names(script);
+    taken.extend(words_in_text(script));
+    for name in &old {
+        taken.remove(name);
     }
+    taken.extend(bound_names(script, &NamesInText::of(script)));
+
+    let map = shortened(old.into_iter(), |name| taken.contains(&name));
     let mut script = script.clone();
     rename(&mut script, &map);
     script
 }
 
-/// Gives declared symbols other names, none of which the script may have already.
+/// The declared symbols in order, without those whose name may mean something else in text that is
+/// kept as it is written: a bound variable, or what a command declares, such as a sort.
+pub(crate) fn renamable(script: &Script) -> Vec<Symbol> {
+    let bound = bound_names(script, &NamesInText::of(script));
+    let mut ambiguous = words_in_text(script);
+    ambiguous.retain(|word| bound.contains(word));
+    for command in &script.commands {
+        if let Command::Other(text) = command
+            && (command.is_other("declare-") || command.is_other("define-"))
+        {
+            ambiguous.extend(words_of(*text).map(|(_, word)| word));
+        }
+    }
+
+    script.declarations().map(|it| it.name).filter(|name| !ambiguous.contains(name)).collect()
+}
+
+/// The text of a command that is kept as it is written, and may name the script's symbols.
+fn text_with_names(command: &Command) -> Option<Symbol> {
+    match command {
+        Command::Other(text) if !OF_OWN_WORDS.iter().any(|it| command.is_other(it)) => Some(*text),
+        _ => None,
+    }
+}
+
+/// The words of all text in which [`rename`] replaces names.
+fn words_in_text(script: &Script) -> FxHashSet<Symbol> {
+    let mut texts: Vec<Symbol> = script.commands.iter().filter_map(text_with_names).collect();
+    for index in 0..script.terms.len() as u32 {
+        if let Head::Verbatim(text) | Head::Annotation(text) = script.terms.head(TermId(index)) {
+            texts.push(text);
+        }
+    }
+    texts.into_iter().flat_map(words_of).map(|(_, word)| word).collect()
+}
+
+/// Gives declared symbols other names, none of which the script may have already. They change in
+/// text that is kept as it is written too.
 #[expect(clippy::implicit_hasher, reason = "the project has one hasher")]
 pub fn rename(script: &mut Script, map: &FxHashMap<Symbol, Symbol>) {
     let results = renamed_terms(&mut script.terms, map);
     for command in &mut script.commands {
-        let may_name_one = command.is_optimised();
-        match command {
-            Command::Declare(declaration) => {
-                declaration.name = map.get(&declaration.name).copied().unwrap_or(declaration.name);
-            }
-            Command::Other(text) if may_name_one => *text = renamed_words(*text, map),
-            _ => {}
+        if let Command::Declare(declaration) = command {
+            declaration.name = map.get(&declaration.name).copied().unwrap_or(declaration.name);
+        }
+        if let Some(text) = text_with_names(command) {
+            *command = Command::Other(renamed_words(text, map));
         }
         for term in command.terms_mut() {
             *term = results[term.0 as usize];
@@ -105,6 +134,8 @@ fn renamed_terms(terms: &mut Terms, map: &FxHashMap<Symbol, Symbol>) -> Vec<Term
         let head = match parts.head {
             Head::Constant(name) => Head::Constant(map.get(&name).copied().unwrap_or(name)),
             Head::Function(name) => Head::Function(map.get(&name).copied().unwrap_or(name)),
+            Head::Verbatim(text) => Head::Verbatim(renamed_words(text, map)),
+            Head::Annotation(text) => Head::Annotation(renamed_words(text, map)),
             other => other,
         };
         let arguments: Vec<TermId> =
@@ -119,22 +150,6 @@ fn renamed_terms(terms: &mut Terms, map: &FxHashMap<Symbol, Symbol>) -> Vec<Term
         }));
     }
     results
-}
-
-/// Names that are not declarations': a new name must not be one of them.
-fn kept_names(script: &Script) -> Vec<Symbol> {
-    let mut names: Vec<Symbol> = Vec::new();
-    for index in 0..script.terms.len() as u32 {
-        names.extend(script.terms.parts(TermId(index)).binders.iter().map(|(name, _)| *name));
-    }
-    for command in &script.commands {
-        match command {
-            Command::Define(each) => names.push(each.name),
-            Command::DefineRecursive(list) => names.extend(list.iter().map(|each| each.name)),
-            _ => {}
-        }
-    }
-    names
 }
 
 /// Maps the old names, in order, to the shortest names that are not taken.
@@ -201,4 +216,35 @@ fn all_renamed(script: &Script) -> Option<Script> {
         .all()
         .filter_map(|at| Some((at..at + 1, new(tokens.word(at))?)))
         .collect()])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+
+    fn read(text: &str) -> Script {
+        parse(text, "", &ParseOptions::default()).expect("a script")
+    }
+
+    #[test]
+    fn a_name_changes_in_patterns_and_objectives_but_not_in_a_tactic() {
+        let script = |function: &str, variable: &str| {
+            read(&format!(
+                "(declare-fun {function} (Int) Int)(declare-const {variable} Int)\
+                 (assert (forall ((x Int)) (! (> ({function} x) 0) :pattern (({function} x)))))\
+                 (maximize {variable})(check-sat-using smt)"
+            ))
+        };
+        assert_eq!(renamed(&script("cost", "smt")), script("a", "b"));
+    }
+
+    #[test]
+    fn a_name_stays_if_text_may_mean_something_else_by_it() {
+        let script = read(
+            "(declare-sort U 0)(declare-fun U (Int) U)(declare-const x Int)\
+             (assert (forall ((x Int)) (! (= (U x) (U 0)) :pattern ((U x)))))",
+        );
+        assert_eq!(renamed(&script), script);
+    }
 }

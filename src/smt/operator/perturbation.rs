@@ -17,7 +17,8 @@ use crate::smt::smtlib::term::{Head, TermId};
 use crate::support::random::{choose_front, mix, rng_for};
 
 /// Commands whose words are a solver's own, even if the script declares the same ones.
-const OF_OWN_WORDS: [&str; 5] = ["set-option", "set-info", "set-logic", "check-sat-using", "apply"];
+pub(crate) const OF_OWN_WORDS: [&str; 5] =
+    ["set-option", "set-info", "set-logic", "check-sat-using", "apply"];
 
 /// The script with other names for its declared and defined functions and constants. A new name
 /// depends only on the old one and the number, so it survives a reduction.
