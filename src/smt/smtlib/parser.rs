@@ -19,6 +19,7 @@ mod term;
 mod unchecked;
 
 use std::borrow::Cow;
+use std::cell::OnceCell;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
@@ -119,6 +120,8 @@ struct Parser<'a> {
     higher_order: bool,
     /// The script is of real arithmetic alone, so a numeral is a real.
     has_only_reals: bool,
+    /// Whether nothing in the whole text may need an integer; found when a logic first asks.
+    keeps_to_reals: OnceCell<bool>,
     /// The script declares sorts, which may have the names of built-in ones.
     has_sorts: bool,
     /// Terms that are open, outermost first.
@@ -164,6 +167,7 @@ impl<'a> Parser<'a> {
             global_declarations: false,
             higher_order: false,
             has_only_reals: false,
+            keeps_to_reals: OnceCell::new(),
             has_sorts: false,
             frames: Vec::with_capacity(16),
             values: Vec::with_capacity(16),

@@ -67,7 +67,8 @@ impl Parser<'_> {
             "set-logic" => {
                 let logic = self.symbol("the name of a logic")?;
                 self.higher_order = logic.starts_with("HO_");
-                self.has_only_reals = is_of_reals(logic) && keeps_to_reals(self.text);
+                self.has_only_reals = is_of_reals(logic)
+                    && *self.keeps_to_reals.get_or_init(|| keeps_to_reals(self.text));
                 Command::SetLogic(Symbol::new(logic))
             }
             "push" | "pop" => self.level(name == "push")?,

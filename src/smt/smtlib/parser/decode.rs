@@ -35,13 +35,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_byte_that_is_not_utf_8_is_told_with_its_place_and_a_mark_at_the_beginning_is_no_part_of_the_text()
-     {
+    fn a_byte_that_is_not_utf_8_is_told_with_its_place() {
         let error = decode(b"; caf\xc3\xa9\n(assert \"\xe9\")".to_vec(), "a.smt2").unwrap_err();
-        insta::assert_snapshot!(
-            error,
-            @r"a.smt2:2:10: found the byte 0xe9, which is not UTF-8, expected a text in UTF-8; the file may be in Latin-1: save it as UTF-8"
+        assert_eq!(
+            error.to_string(),
+            "a.smt2:2:10: found the byte 0xe9, which is not UTF-8, expected a text in UTF-8; the \
+             file may be in Latin-1: save it as UTF-8"
         );
+    }
+
+    #[test]
+    fn a_mark_at_the_beginning_is_no_part_of_the_text() {
         assert_eq!(
             decode("\u{feff}(check-sat)\u{feff}".into(), "a").as_deref(),
             Ok("(check-sat)\u{feff}")
