@@ -113,17 +113,18 @@ impl Trials<'_> {
         let Some(sort) = kind.operators.iter().find_map(|&it| self.sample(&kind, it)) else {
             return false;
         };
-        if sort.is_function() && !self.has(sort, Use::Variables) {
+
+        let mut has_variables = self.has(sort, Use::Variables);
+        if !has_variables && sort.is_function() {
             kind.logic = Some(HIGHER_ORDER);
-        }
-        if !self.has(sort, Use::Variables) {
             self.vocabulary.kinds[place] = kind.clone();
-            if !self.has(sort, Use::Variables) {
-                kind.uses.remove(&Use::Variables);
-            }
+            has_variables = self.has(sort, Use::Variables);
+        }
+        if !has_variables {
+            kind.uses.remove(&Use::Variables);
         }
         self.vocabulary.kinds[place] = kind.clone();
-        let has_variables = kind.uses.contains(&Use::Variables);
+
         // Without variables, the other trials need constructors that are accepted.
         kind.constructors = kind
             .constructors

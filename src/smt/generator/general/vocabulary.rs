@@ -17,6 +17,10 @@ const UNLISTED: &str = "(theory Sequences)(par (A) (seq.empty (Seq A)))
 static WITH_UNLISTED: LazyLock<Table> =
     LazyLock::new(|| table().extended(UNLISTED, "").unwrap_or_default());
 
+/// The vocabulary of solvers that have all of the standard.
+static STANDARD: LazyLock<Vocabulary> =
+    LazyLock::new(|| Vocabulary::whole(&Fragment::standard(), Settings::default()));
+
 /// What only one solver reads. A vocabulary has these if both solvers are versions of it.
 #[derive(Clone, Debug, Default, serde::Serialize, serde::Deserialize)]
 pub(crate) struct Settings {
@@ -145,16 +149,8 @@ impl Vocabulary {
             within.constructs.remove(&Construct::Logic);
         }
         if let Some(limits) = part.limits(fragment) {
-            let is_listed = |kind: &&Kind| kind.operators.iter().any(|it| it.is_in(&limits));
-            let wanted = Vocabulary::whole(&Fragment::standard(), Settings::default());
             let in_standard = part.limits(&Fragment::standard())?;
-            let topic = wanted
-                .kinds
-                .iter()
-                .rfind(|kind| kind.operators.iter().any(|it| it.is_in(&in_standard)));
-            if topic.map(|kind| kind.name)
-                != self.kinds.iter().rfind(is_listed).map(|kind| kind.name)
-            {
+            if self.last_kind_in(&limits) != STANDARD.last_kind_in(&in_standard) {
                 return None;
             }
             always.extend(within.limit_to(&limits));
@@ -165,6 +161,12 @@ impl Vocabulary {
         }
         (within.has_simple_kind() || within.constructs.contains_key(&Construct::DeclaredSort))
             .then_some(within)
+    }
+
+    /// The name of the last kind that has an operator of a logic: what that logic is about.
+    fn last_kind_in(&self, limits: &Fragment) -> Option<Symbol> {
+        let is_listed = |kind: &&Kind| kind.operators.iter().any(|it| it.is_in(limits));
+        self.kinds.iter().rfind(is_listed).map(|kind| kind.name)
     }
 
     /// Drops what a logic lacks, and returns the constructs that the logic is about.
