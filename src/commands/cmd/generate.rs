@@ -1,7 +1,6 @@
 //! `generate KIND`: fresh scripts.
 
-mod general;
-mod layered;
+mod listed;
 
 use anyhow::bail;
 use clap::builder::PossibleValuesParser;
@@ -16,8 +15,7 @@ use crate::smt::generator::stringfuzz::{
 };
 use crate::smt::generator::{Layered, Parameters, STRINGS, StringGenerator, Swarm, names};
 use crate::smt::smtlib::dialect::Dialect;
-use general::GeneralKind;
-use layered::LayeredKind;
+use listed::ListedKind;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
@@ -84,9 +82,7 @@ enum Kind {
     /// StringFuzz: random terms over its operators; always well-sorted
     StringfuzzRandomAst(RandomAst),
     #[command(flatten)]
-    Layered(LayeredKind),
-    #[command(flatten)]
-    General(GeneralKind),
+    Listed(ListedKind),
     #[command(external_subcommand)]
     Unknown(Vec<String>),
 }
@@ -166,7 +162,7 @@ fn write_all(args: &Args) -> anyhow::Result<()> {
                  writes such mutants"
             )
         }
-        Kind::General(GeneralKind(name)) => {
+        Kind::Listed(ListedKind::General(name)) => {
             return write_general(&batch, args.dialect.unwrap_or(Dialect::SmtLib26), name);
         }
         Kind::Paper => {
@@ -181,7 +177,7 @@ fn write_all(args: &Args) -> anyhow::Result<()> {
         Kind::Swarm => return write(&batch, dialect, &Swarm::new(&fragment(dialect), batch.seed)),
         Kind::Small { generator, known } => return write_small(&batch, dialect, generator, known),
         Kind::StringfuzzRandomText(text) => return write_texts(&batch, text),
-        Kind::Layered(LayeredKind { preset, parameters }) => {
+        Kind::Listed(ListedKind::Layered(preset, parameters)) => {
             // These logics are spelled alike in all dialects, but for the names of operators of
             // strings.
             let fragment = fragment(dialect).in_logic(preset.logic);
