@@ -1,26 +1,25 @@
 //! A reduction: a small script that keeps what is wrong with a large one, and what is known of it
 //! then.
 
+mod goal;
 mod good;
 mod input;
-mod keep;
 mod opposed;
+mod request;
 mod result;
 mod slow;
 mod summary;
 mod unstable;
 
-use std::num::NonZeroUsize;
-use std::path::PathBuf;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use anyhow::{Context, bail, ensure};
 
+pub(crate) use goal::Goal;
 pub(crate) use good::GoodVersion;
-pub use keep::Keep;
-pub(crate) use keep::Later;
+pub(crate) use request::{OUTPUT, Request};
 pub use result::Reduced;
 use result::{check_place, write_best};
 use summary::CrashTime;
@@ -36,7 +35,7 @@ use crate::defects::reduce::property::{
 };
 use crate::defects::reduce::search::Tally;
 use crate::defects::reduce::size::Size;
-use crate::defects::reduce::strategy::{Freedom, Strategy};
+use crate::defects::reduce::strategy::Freedom;
 use crate::defects::reduce::{Plan, Reduction, reduce};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
@@ -52,75 +51,11 @@ use crate::support::storage::write_atomically;
 /// CPU time of each run, unless the user says otherwise.
 const LIMIT: Duration = Duration::from_secs(5);
 
-/// What a reduction is asked for.
-#[derive(Clone, Debug)]
-#[expect(clippy::struct_excessive_bools, reason = "each is a choice of its own")]
-pub struct ReduceRequest {
-    /// The script; - is standard input.
-    pub file: PathBuf,
-    /// What to keep: `slow` (the target is slow, the reference quick), `result` (what both answer),
-    /// `crash` (with its message), `invalid-model`, or `script:CMD` (CMD FILE ends with the same
-    /// exit code as for the input).
-    pub keep: Keep,
-    /// The solver under test, as "NAME OPTION…" or "NAME@VERSION OPTION…".
-    pub target: SolverSpec,
-    /// The reference solver, which the target is compared with.
-    pub reference: SolverSpec,
-    /// With `--keep result`, instead of the reference: a solver that is trusted; may be repeated.
-    /// Kept is that all of them agree on sat or unsat, and the target says the opposite.
-    pub trusted: Vec<SolverSpec>,
-    /// CPU time in which the target must fail to answer, or, of other properties, of each run
-    /// [default: 5s; of `crash`, what the crash takes on FILE, and 3s more].
-    pub limit: Option<Duration>,
-    /// CPU time in which the reference must answer [default: a tenth of the limit; if it needs more
-    /// for FILE, half as much again as it needs, and half the limit at most].
-    pub reference_limit: Option<Duration>,
-    /// CPU time in which the target must fail to answer the result, three times of three: the limit
-    /// at least, or 0s for no such runs [default: twice the limit].
-    pub confirm_limit: Option<Duration>,
-    /// Random seeds of the target that are tried, at milestones and at the end: the defect shall
-    /// not hang on one.
-    pub seeds: Option<u32>,
-    /// On how many of --seeds the target must stay slow (as far as it is on the input) [default:
-    /// three quarters].
-    pub robust: Option<u32>,
-    /// A file of patterns of what is known already, or a triage or run with such; may be given
-    /// again: the result keeps the property without them. Where one occurs in the script, fresh
-    /// variables take its place first. A pattern is a define-fun whose parameters stand for
-    /// anything, or, as (! x :not-literal) and (! x :literal), for what has a variable or none.
-    pub known: Vec<PathBuf>,
-    /// Keep the answer of the reference, or of the trusted solvers, sat or unsat.
-    pub keep_status: bool,
-    /// Keep set-logic.
-    pub keep_logic: bool,
-    /// Keep the names of variables.
-    pub keep_names: bool,
-    /// Let a reference's sat count without its own check of its model.
-    pub no_model_check: bool,
-    /// In which order what is tried.
-    pub strategy: Strategy,
-    /// The dialect of the result [default: the target's; with script:CMD, the file's].
-    pub dialect: Option<Dialect>,
-    /// Stop after so many candidates.
-    pub max_tests: u64,
-    /// Decides what a strategy draws at random.
-    pub seed: u64,
-    /// Candidates to look at at once; the result does not depend on it.
-    pub jobs: NonZeroUsize,
-    /// Write the result to this file, and the best so far all the while [default: standard output].
-    /// If you interrupt, the file is the best that surely has the property, and a smaller one that
-    /// may have it goes beside it, with the extension .unsure.smt2.
-    pub out: Option<PathBuf>,
-    /// A file with more solver profiles.
-    pub profiles: Option<PathBuf>,
-}
-
 /// The solvers, the pool and the limits of a reduction.
 #[derive(Clone, Copy)]
 struct Workshop<'a> {
     good: &'a GoodVersion,
-    later: Option<Later>,
-    args: &'a ReduceRequest,
+    args: &'a Request,
     input: &'a Script,
     /// The part of the input that is reduced.
     script: &'a Script,
@@ -138,17 +73,8 @@ struct Workshop<'a> {
 }
 
 /// Reduces the file.
-///
-/// # Errors
-/// A file that cannot be read or lacks the property, a solver that is missing, a result that cannot
-/// be written.
-pub fn run(args: &ReduceRequest, interrupt: &Interrupt) -> anyhow::Result<Reduced> {
-    run_with(args, None, &GoodVersion::default(), interrupt)
-}
-
-pub(crate) fn run_with(
-    args: &ReduceRequest,
-    later: Option<Later>,
+pub(crate) fn run(
+    args: &Request,
     good: &GoodVersion,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Reduced> {
@@ -156,7 +82,7 @@ pub(crate) fn run_with(
     check_trusted(args)?;
     let text = read(&args.file)?;
     let known = patterns_at(&args.known)?;
-    let script = input::script(args, later, &text, &known, interrupt)?;
+    let script = input::script(args, &text, &known, interrupt)?;
     check_place(args)?;
     let pool = crate::support::threads::thread_pool(args.jobs.get())?;
     let shop = Workshop {
@@ -169,7 +95,6 @@ pub(crate) fn run_with(
         meter: &Meter::default(),
         pool: &pool,
         good,
-        later,
         interrupt,
         console: &if is_terminal() { Console::new(0) } else { Console::silent() },
     };
@@ -179,7 +104,7 @@ pub(crate) fn run_with(
 }
 
 /// Refuses limits that contradict each other.
-fn check_limits(args: &ReduceRequest) -> anyhow::Result<()> {
+fn check_limits(args: &Request) -> anyhow::Result<()> {
     match args.confirm_limit {
         Some(confirm) if !confirm.is_zero() && confirm < args.limit() => bail!(
             "--confirm-limit {} is below --limit {}, and so would confirm nothing: raise it, or \
@@ -192,8 +117,8 @@ fn check_limits(args: &ReduceRequest) -> anyhow::Result<()> {
 }
 
 /// Refuses trusted solvers where nothing would be asked of them.
-fn check_trusted(args: &ReduceRequest) -> anyhow::Result<()> {
-    let result = args.keep == Keep::Answer(Keeps::Result);
+fn check_trusted(args: &Request) -> anyhow::Result<()> {
+    let result = args.keep == Goal::Answer(Keeps::Result);
     ensure!(
         args.trusted.is_empty() || result,
         "--trusted is for --keep result: it identifies a wrong answer"
@@ -201,7 +126,7 @@ fn check_trusted(args: &ReduceRequest) -> anyhow::Result<()> {
     Ok(())
 }
 
-impl ReduceRequest {
+impl Request {
     /// CPU time of each run, but for `crash`, where the crash itself decides.
     fn limit(&self) -> Duration {
         self.limit.unwrap_or(LIMIT)
@@ -221,11 +146,9 @@ impl Workshop<'_> {
         let args = self.args;
         self.console.status("checking the input");
         match &args.keep {
-            Keep::Script(command) => self.keep_exit_code(command),
-            Keep::Slow if self.later == Some(Later::Unstable) => {
-                self.keep_unstable(&self.find(&args.target)?)
-            }
-            Keep::Slow => {
+            Goal::Script(command) => self.keep_exit_code(command),
+            Goal::Unstable => self.keep_unstable(&self.find(&args.target)?),
+            Goal::Slow | Goal::Memory => {
                 let (target, reference) = (self.find(&args.target)?, self.find(&args.reference)?);
                 let stuck =
                     stuck_query(self.script, &target, &reference, args.limit(), self.interrupt)?
@@ -236,12 +159,12 @@ impl Workshop<'_> {
                 }
                 .keep_slow(&target, &reference)
             }
-            Keep::Answer(Keeps::Result) if !args.trusted.is_empty() => {
+            Goal::Answer(Keeps::Result) if !args.trusted.is_empty() => {
                 let trusted: anyhow::Result<Vec<_>> =
                     args.trusted.iter().map(|spec| self.find(spec)).collect();
                 self.keep_opposed(&self.find(&args.target)?, &trusted?)
             }
-            Keep::Answer(keeps) => {
+            Goal::Answer(keeps) => {
                 // Only `result` needs two.
                 let reference =
                     (*keeps == Keeps::Result).then(|| self.find(&args.reference)).transpose()?;

@@ -1,6 +1,6 @@
 //! The script that a reduction begins with.
 
-use super::{Keep, Later, ReduceRequest};
+use super::{Goal, Request};
 use crate::commands::job::input::{dialect_in_run, with_query};
 use crate::commands::job::users_script::Reader;
 use crate::defects::known::{self, Pattern};
@@ -16,8 +16,7 @@ use crate::support::stderr::say;
 
 /// The script of a text, without what is known and what would hide the property.
 pub(super) fn script(
-    args: &ReduceRequest,
-    later: Option<Later>,
+    args: &Request,
     text: &str,
     known: &[Pattern],
     interrupt: &Interrupt,
@@ -30,22 +29,22 @@ pub(super) fn script(
         Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
     let mut script = match parse_lenient(text, &name, &options) {
         // A user's command has no solver that could vouch for the script.
-        Err(_) if !matches!(args.keep, Keep::Script(_)) => reader.whole(&args.file, text)?,
+        Err(_) if !matches!(args.keep, Goal::Script(_)) => reader.whole(&args.file, text)?,
         script => script?,
     };
     // A solver that has no model to print would seem to refuse the script.
-    if args.keep == Keep::Slow && later.is_none() {
+    if args.keep == Goal::Slow {
         remove_idle_printing(&mut script);
         script = reader.up_to_slow_command(
             &args.file,
             &with_query(&args.file, script)?,
             args.limit(),
         )?;
-    } else if matches!(args.keep, Keep::Slow | Keep::Answer(Keeps::Result)) {
+    } else if matches!(args.keep, Goal::Unstable | Goal::Memory | Goal::Answer(Keeps::Result)) {
         remove_printing(&mut script);
         script = with_query(&args.file, script)?;
     }
-    if args.keep == Keep::Answer(Keeps::Result) {
+    if args.keep == Goal::Answer(Keeps::Result) {
         remove_options_of_meaning(&mut script);
     }
     let Some((without, replaced)) = known::neutralised(&script, known, known::Numbers::Same) else {

@@ -6,7 +6,7 @@ use std::path::Path;
 use anyhow::{Context, bail};
 
 use super::summary::{Summary, Unsure, described};
-use super::{ReduceRequest, Workshop};
+use super::{Request, Workshop};
 use crate::commands::job::place::{free_name, is_same};
 use crate::defects::reduce::property::Spent;
 use crate::defects::reduce::{Ended, Reduction};
@@ -19,7 +19,7 @@ use crate::support::storage::{can_write, write_atomically};
 ///
 /// # Errors
 /// The file to reduce itself, or one that cannot be written.
-pub(super) fn check_place(args: &ReduceRequest) -> anyhow::Result<()> {
+pub(super) fn check_place(args: &Request) -> anyhow::Result<()> {
     let Some(out) = &args.out else { return Ok(()) };
     if is_same(out, &args.file) {
         bail!(

@@ -6,7 +6,7 @@ use anyhow::bail;
 use rayon::prelude::*;
 
 use super::summary::Summary;
-use super::{Later, Reduced, Workshop};
+use super::{Goal, Reduced, Workshop};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
@@ -82,7 +82,7 @@ impl Workshop<'_> {
             }
             Robustness { seeds, at_least: wanted.min(of_input) }
         });
-        let is_memory = self.later == Some(Later::Memory);
+        let is_memory = args.keep == Goal::Memory;
         let symptom = if is_memory { Symptom::Memory } else { Symptom::Time };
         let property = Slow::new(target, reference, settings, self.meter).showing(symptom);
         let dialect = args.dialect.unwrap_or(target.dialect());
