@@ -96,6 +96,7 @@ report() {
         fail "the report reads the runs in $results/runs: store a finished run first"
     rm -rf "$results/tables" "$results/plots"
     cp -R "$scratch/$experiment"/{tables,report/plots} "$results/"
+    scripts/arm-plots.sh "$program" "$results/arm-plots.txt" "$scratch/$experiment" "$results/plots"
     # The runs' files are in archives here, so links to them become text.
     sed -E 's|<a href="\.\./runs/[^"]*"|<a|g' "$scratch/$experiment/report/report.html" >"$results/report.html"
     echo "wrote $results/report.html, tables and plots"

@@ -43,12 +43,7 @@ fi
 cp -R "$runs/report/plots" "$results/"
 # The runs keep the list of defects; the plots and their data are enough here.
 rm -f "$results/plots/defects.csv"
-# The paper's Figs. 4 and 5 have only these two arms, which the others would hide.
-if [ "$name" = table1 ] && [ -d "$runs/runs/default-crowding" ]; then
-    "$program" report "$runs"/runs/{default,default-crowding}/[0-9][0-9][0-9] --out "$runs/crowding"
-    mkdir "$results/plots/crowding"
-    cp "$runs"/crowding/plots/{convergence-generations,pareto-space}.* "$results/plots/crowding/"
-fi
+scripts/arm-plots.sh "$program" "results/$name/arm-plots.txt" "$runs" "$results/plots"
 first=$(find "$runs/runs" -name environment.json | sort | head -n 1)
 python3 - "$first" >"$results/environment.json" <<'PYTHON'
 """The machine and the solvers, without the paths and the command line of the one run that they are read from."""
