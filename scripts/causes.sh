@@ -59,7 +59,7 @@ if [ "$result" = causes ]; then
     campaign cvc5-bit-vectors cvc5@1.4.2 bitwuzla@0.10.0 2m qf-bv
 elif [ "$result" = regressions ]; then
     # The releases in between tell regressions apart.
-    "$PROGRAM" setup z3@{4.15.8,4.16.0,5.0.0,5.1.0,5.3.0,5.3.1,5.3.2,5.3.3,5.4.0,5.4.1,5.4.2} cvc5@{1.3.3,1.3.4,1.4.0,1.4.1} >/dev/null
+    python3 scripts/releases.py z3@4.15.4 cvc5@1.3.2 | xargs "$PROGRAM" setup >/dev/null
     campaign z3 z3@5.5.0 z3@4.15.4 1h all z3@4.16.0 z3@5.4.2
     campaign cvc5 cvc5@1.4.2 cvc5@1.3.2 1h all
 else

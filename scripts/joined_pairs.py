@@ -20,7 +20,7 @@ PAIRS = 20
 
 
 def failures(program: str, solver: str, script: Path) -> str:
-    return "".join("." if answers(program, script, it, "1s") else "x" for it in since(REFERENCES[solver]))
+    return "".join("." if it else "x" for it in answers(program, script, since(REFERENCES[solver]), "1s"))
 
 
 def main() -> None:

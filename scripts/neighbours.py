@@ -59,6 +59,10 @@ def undisputed(scripts: list[Script]) -> list[Script]:
     return agreed
 
 
+def causes_of(scripts: list[Script]) -> list[str]:
+    return sorted({cause for script in scripts for cause in script.causes})
+
+
 def sample(scripts: list[Script], size: int) -> list[Script]:
     return random.Random(0).sample(scripts, min(size, len(scripts)))
 
@@ -66,7 +70,7 @@ def sample(scripts: list[Script], size: int) -> list[Script]:
 def sample_by_cause(scripts: list[Script], size: int) -> list[Script]:
     """Up to `size` scripts of each cause and seed, without a second cause. One cause would fill a plain sample."""
     chosen = []
-    for cause in sorted({cause for script in scripts for cause in script.causes}):
+    for cause in causes_of(scripts):
         own = [script for script in scripts if script.causes == {cause}]
         seeds = sorted({script.seed for script in own})
         if len(seeds) < 2:
@@ -82,6 +86,11 @@ def unrelated_pairs(scripts: list[Script]) -> list[tuple[int, int]]:
     return [(one, other) for one, other in pairs if scripts[one].seed != scripts[other].seed]
 
 
+def nearest(scripts: list[Script], similarities: list[float]) -> list[Script]:
+    best = max(similarities)
+    return [script for script, similarity in zip(scripts, similarities, strict=True) if similarity == best]
+
+
 def neighbours(z3: str, scripts: list[Script], options: list[str], work: int) -> list[list[Script]]:
     """For each script, the most similar ones of other seeds: several if they tie."""
     table = [[-1.0] * len(scripts) for _ in scripts]
@@ -94,12 +103,12 @@ def neighbours(z3: str, scripts: list[Script], options: list[str], work: int) ->
         for one, other in unrelated_pairs(scripts):
             similarity = float(output(PROGRAM, "similarity", f"{folder}/{one}", f"{folder}/{other}", *options))
             table[one][other] = table[other][one] = similarity
-    return [[scripts[index] for index, value in enumerate(row) if value == max(row)] for row in table]
+    return [nearest(scripts, row) for row in table]
 
 
 def print_rows(name: str, scripts: list[Script], others: list[list[Script]]) -> None:
     """Prints how many scripts agree with a random one of their `others`: of all scripts, and of each cause's."""
-    for cause in ["all", *sorted({cause for script in scripts for cause in script.causes})]:
+    for cause in ["all", *causes_of(scripts)]:
         rows = [(it.causes, near) for it, near in zip(scripts, others, strict=True) if cause in {"all", *it.causes}]
         shared = sum(mean(bool(causes & it.causes) for it in near) for causes, near in rows)
         equal = sum(mean(causes == it.causes for it in near) for causes, near in rows)

@@ -1,7 +1,11 @@
-"""What the measurement scripts share: the releases that `setup` can get, and which of them answer a script."""
+"""What the measurement scripts share: the releases that `setup` can get, and which of them answer a script.
+
+As a program, it prints each release that is named, and all later ones.
+"""
 
 import json
 import subprocess
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -24,6 +28,11 @@ def since(release: str) -> list[str]:
     return [f"{solver}@{it}" for it in versions[versions.index(version) :]]
 
 
-def answers(program: str, script: Path, release: str, limit: str) -> bool:
-    matrix = call(program, "matrix", str(script), f"--solver={release}", f"--limit={limit}")
-    return bool(matrix["rows"][0]["cells"][0]["verdict"] == "answers")
+def answers(program: str, script: Path, releases: list[str], limit: str) -> list[bool]:
+    """For each release, whether it answers within the limit."""
+    matrix = call(program, "matrix", str(script), *(f"--solver={it}" for it in releases), f"--limit={limit}")
+    return [cell["verdict"] == "answers" for cell in matrix["rows"][0]["cells"]]
+
+
+if __name__ == "__main__":
+    print(*(later for named in sys.argv[1:] for later in since(named)), sep="\n")

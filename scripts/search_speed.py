@@ -63,12 +63,12 @@ def main() -> None:
     rows: list[Row] = []
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as pool:
         folder = Path(scratch)
+        targets = copies_of_z3(program, folder) if part == "breakpoints" else []
         for seed in SEEDS:
             if part == "release":
                 programs = {"new": program, "old": sys.argv[3]}
                 runs = {name: pool.submit(on_cvc5, it, seed, folder / f"{name}{seed}") for name, it in programs.items()}
             else:
-                targets = copies_of_z3(program, folder)
                 runs = {it.name: pool.submit(on_z3, program, it, seed, folder / f"{it.name}{seed}") for it in targets}
             rows += [{"side": name, "seed": seed, **run.result()} for name, run in runs.items()]
             write_table(part, rows)

@@ -81,7 +81,7 @@ def first_cure(program: str, target: str, defect: Path) -> str | None:
     """The first of three later releases in a row that answer. A single one may be lucky."""
     in_a_row: list[str] = []
     for release in since(target)[1:]:
-        in_a_row = [*in_a_row, release] if answers(program, defect, release, CURED_WITHIN) else []
+        in_a_row = [*in_a_row, release] if all(answers(program, defect, [release], CURED_WITHIN)) else []
         if len(in_a_row) == 3:
             break
     return in_a_row[0] if in_a_row else None
