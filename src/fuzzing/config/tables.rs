@@ -83,9 +83,10 @@ pub struct Resolved {
 pub struct Stop {
     /// Wall time.
     pub budget: Option<Duration>,
-    /// CPU time of the evaluations' solver runs, as far as the search pays for them
-    /// ([`Observation::charged_seconds`](crate::solvers::evaluate::individual::Observation::charged_seconds)):
+    /// CPU time of the evaluations' solver runs, as far as the search [pays for them][charged]:
     /// the budget that makes variants comparable on a machine with other work.
+    ///
+    /// [charged]: crate::solvers::evaluate::individual::Observation::charged_seconds
     pub solver_budget: Option<Duration>,
     /// Generations after generation 0.
     pub generations: Option<u32>,

@@ -29,10 +29,8 @@ pub(super) fn highlight(text: &str) -> String {
 /// How many assertions a script has; those of text that is no script do not count.
 pub(super) fn assertions(text: &str) -> usize {
     let is_assertion = |command: &&Expression<'_>| {
-        matches!(
-            command,
-            Expression::List(parts, _) if matches!(parts.first(), Some(Expression::Atom(_, "assert")))
-        )
+        let Expression::List(parts, _) = command else { return false };
+        matches!(parts.first(), Some(Expression::Atom(_, "assert")))
     };
     parse(text).map_or(0, |commands| commands.iter().filter(is_assertion).count())
 }

@@ -383,8 +383,6 @@ fn arm_cells(label: &str, arm: &Arm, counts_lines: bool) -> Vec<Cell> {
                 run.members.iter().filter_map(|id| of(run.evaluation(*id)?)).collect();
             (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
         };
-    let timeouts =
-        |run: &Run| run.results().iter().filter(|member| member.target_ran_out()).count() as f64;
     let mut cells = vec![
         Cell::text(label),
         Cell::count(arm.runs.len() as u64),
@@ -396,7 +394,7 @@ fn arm_cells(label: &str, arm: &Arm, counts_lines: bool) -> Vec<Cell> {
     }
     cells.extend([
         spread(&|run| mean(run, &|row| Some(row.t_score)), 3),
-        spread(&|run| Some(timeouts(run)), 0),
+        spread(&|run| Some(run.timeouts() as f64), 0),
         spread(&|run| mean(run, &|row| Some(row.complexity as f64)), 1),
         spread(&|run| run.total_lines().and(run.generations.last()).map(|row| row.hypervolume), 2),
         spread(&|run| Some(of_runs(std::slice::from_ref(run)).0.len() as f64), 0),

@@ -29,7 +29,7 @@ const QUANTITIES: [Quantity; 2] = [
         axis: "timeouts, relative [1]",
         meaning: "Members of the result set on which the target ran out of time or memory, at the \
                   highest limit at which they were run.",
-        of: |run| Some(run.results().iter().filter(|member| member.target_ran_out()).count() as f64),
+        of: |run| Some(run.timeouts() as f64),
     },
     Quantity {
         name: "population-convergence",

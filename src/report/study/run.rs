@@ -274,6 +274,11 @@ impl Run {
         }
         self.result_set.iter().map(Member::from).collect()
     }
+
+    /// The members of the result set on which the target ran out of time or memory.
+    pub(in crate::report) fn timeouts(&self) -> usize {
+        self.results().iter().filter(|member| member.target_ran_out()).count()
+    }
 }
 
 /// The measured members by number: with several jobs, the file's order is a matter of chance.
