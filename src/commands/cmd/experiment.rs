@@ -90,31 +90,35 @@ fn is_folder(spec: &Path) -> bool {
     spec.is_dir() && (built_in::named(spec).is_none() || spec.join(names::PLAN).is_file())
 }
 
+/// Refuses a word that names nothing.
+fn check_known(spec: &Path) -> anyhow::Result<()> {
+    anyhow::ensure!(
+        spec.exists() || built_in::named(spec).is_some(),
+        "there is no folder or file {}, and no such built-in experiment ({})",
+        spec.display(),
+        built_in::names().join(", ")
+    );
+    Ok(())
+}
+
 /// The file of the specification that `spec` means: the user's, else a built-in one.
 fn specification(spec: &Path) -> anyhow::Result<PathBuf> {
+    check_known(spec)?;
     Ok(match built_in::named(spec) {
         Some(name) if !spec.is_file() => built_in::file(name)?,
-        None if !spec.exists() => {
-            let (spec, names) = (spec.display(), built_in::names().join(", "));
-            anyhow::bail!(
-                "cannot read {spec}: there is no such file, and no such built-in experiment \
-                 ({names})"
-            )
-        }
         _ => spec.to_owned(),
     })
 }
 
-/// The plan of a specification for the folder `root`. What a release has begun there keeps its
-/// settings.
-fn specified(spec: &Path, scale: &str, root: &Path) -> anyhow::Result<Plan> {
+/// The plan of a specification. A folder that a release has `begun` keeps its settings.
+fn specified(spec: &Path, scale: &str, begun: Option<&ExperimentFolder>) -> anyhow::Result<Plan> {
     let file = specification(spec)?;
-    if let Ok(stored) = ExperimentFolder::read(root)
-        && let Some(plan) = released_plan(&file, scale, stored.plan)?
+    if let Some(begun) = begun
+        && let Some(plan) = released_plan(&file, scale, begun.plan.clone())?
     {
         say!(
             "{} was begun with all operators, and keeps them; a new --out gets the paper's",
-            root.display()
+            begun.root().display()
         );
         return Ok(plan);
     }
@@ -150,12 +154,9 @@ impl Which {
                     || latest(|folder| default_folder(spec, &folder.plan.scale) == folder.root());
                 let is_unsaid = self.scale == DEFAULT_SCALE && !usual.exists();
                 let root = is_unsaid.then(at_another_scale).flatten().unwrap_or(usual);
-                let is_known = root.exists() || spec.exists() || built_in::named(spec).is_some();
-                let (spec, names) = (spec.display(), built_in::names().join(", "));
-                anyhow::ensure!(
-                    is_known,
-                    "there is no folder or file {spec}, and no such built-in experiment ({names})"
-                );
+                if !root.exists() {
+                    check_known(spec)?;
+                }
                 root
             }
             (None, None) => latest(|_| true).with_context(|| {

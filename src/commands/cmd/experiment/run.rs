@@ -2,14 +2,14 @@
 
 use std::io::Write;
 use std::num::NonZeroUsize;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use super::slurm::SlurmArgs;
 use super::{Which, default_folder, is_folder, specified};
 use crate::commands::exit::Status;
 use crate::commands::job::experiment::run::{self as job, RunRequest};
-use crate::experiments::{Adjustments, ExperimentFolder};
+use crate::experiments::{Adjustments, ExperimentFolder, Plan};
 use crate::solvers::solver::process::Interrupt;
 use crate::support::duration::parse_duration;
 use crate::support::number::positive;
@@ -78,21 +78,31 @@ impl RunArgs {
     /// The folder, made or continued.
     fn folder(&self) -> anyhow::Result<ExperimentFolder> {
         let Which { spec, scale, out } = &self.which;
-        let (root, plan) = match spec {
+        match spec {
             Some(spec) if !is_folder(spec) || self.which.starts_built_in() => {
                 let root = out.clone().unwrap_or_else(|| default_folder(spec, scale));
-                let plan = specified(spec, scale, &root)?;
-                (root, plan)
+                let begun = ExperimentFolder::read(&root).ok();
+                let plan = specified(spec, scale, begun.as_ref())?;
+                self.begin(&root, plan, begun.as_ref())
             }
             // A folder holds its plan: go on with that.
             _ => {
-                let folder = ExperimentFolder::read(&self.which.root()?)?;
-                (folder.root().to_owned(), folder.plan)
+                let begun = ExperimentFolder::read(&self.which.root()?)?;
+                self.begin(begun.root(), begun.plan.clone(), Some(&begun))
             }
-        };
-        let begun = ExperimentFolder::read(&root).into_iter().flat_map(|begun| begun.plan.arms);
-        let begun: Vec<String> = begun.map(|arm| arm.name).collect();
-        Ok(ExperimentFolder::begin(&root, self.adjustments().apply(plan, &begun)?)?)
+        }
+    }
+
+    /// Stores the plan as the command line adjusts it, with all arms that were `begun`.
+    fn begin(
+        &self,
+        root: &Path,
+        plan: Plan,
+        begun: Option<&ExperimentFolder>,
+    ) -> anyhow::Result<ExperimentFolder> {
+        let arms = begun.iter().flat_map(|folder| &folder.plan.arms);
+        let names: Vec<String> = arms.map(|arm| arm.name.clone()).collect();
+        Ok(ExperimentFolder::begin(root, self.adjustments().apply(plan, &names)?)?)
     }
 
     /// What the command line says of the plan.
