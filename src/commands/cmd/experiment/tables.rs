@@ -1,11 +1,13 @@
 //! `experiment tables`: the tables of what is finished, printed and written.
 
 use std::io::Write;
+use std::path::Path;
 
 use anyhow::Context;
 
 use super::Which;
 use crate::experiments::tables::{Format, Table, Tables};
+use crate::experiments::{ExperimentError, names};
 
 /// Print the tables for the finished runs.
 #[derive(Clone, Debug, clap::Args)]
@@ -26,7 +28,18 @@ pub struct TablesArgs {
 /// Writes all tables, and prints those that were asked for to `output`.
 pub(super) fn run(args: &TablesArgs, output: &mut dyn Write) -> anyhow::Result<()> {
     let folder = args.which.folder()?;
-    let tables = Tables::of(&folder)?;
+    let tables = match Tables::of(&folder) {
+        Err(ExperimentError::NothingFinished { path }) if has_archives(&path) => {
+            let name = path.file_name().unwrap_or_default().to_string_lossy();
+            let experiment = format!("{name}-{}", folder.plan.scale);
+            anyhow::bail!(
+                "the runs in {} are archives: unpack them with `EXPERIMENT={experiment} \
+                 scripts/overnight.sh restore`, then name runs/{experiment}",
+                path.display()
+            )
+        }
+        tables => tables?,
+    };
     let all = &tables.all;
     let names = || all.iter().map(|table| table.name.as_str()).collect::<Vec<_>>().join(", ");
     if let Some(unknown) =
@@ -43,4 +56,26 @@ pub(super) fn run(args: &TablesArgs, output: &mut dyn Write) -> anyhow::Result<(
         args.format.document(&chosen)
     };
     output.write_all(text.as_bytes()).context("cannot write the tables")
+}
+
+/// Whether an arm has its runs packed, as those in the project's `results/` are.
+fn has_archives(root: &Path) -> bool {
+    let entries = |folder: &Path| std::fs::read_dir(folder).into_iter().flatten().flatten();
+    let mut runs = entries(&root.join(names::RUNS)).flat_map(|arm| entries(&arm.path()));
+    runs.any(|run| run.path().extension().is_some_and(|extension| extension == "gz"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn packed_runs_are_told_from_unfinished_ones() {
+        let root = tempfile::tempdir().unwrap();
+        std::fs::create_dir_all(root.path().join("runs/default/001")).unwrap();
+        assert!(!has_archives(root.path()));
+
+        std::fs::write(root.path().join("runs/default/002.tar.gz"), "").unwrap();
+        assert!(has_archives(root.path()));
+    }
 }
