@@ -37,7 +37,7 @@ pub struct SimilarityArgs {
     /// CPU time of each solver run
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration)]
     pub limit: Duration,
-    /// Scripts to run at once; --diff and --names run one at a time
+    /// Scripts to run at once; --diff runs one at a time
     #[arg(
         long,
         short,

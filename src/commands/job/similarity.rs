@@ -11,6 +11,7 @@ use crate::commands::console::columns;
 use crate::commands::job::input::{open, read_script};
 use crate::smt::text;
 use crate::solvers::evaluate::{Fusion, Observe};
+use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, find, known_profiles};
@@ -120,28 +121,98 @@ impl Compared {
 /// When a file cannot be read, the two are of different kinds, the solver is missing or writes no
 /// traces, or the user interrupts.
 pub fn traces(args: &SimilarityRequest, interrupt: &Interrupt) -> anyhow::Result<Traces> {
-    let mut texts = args.diff.then(LineTexts::default);
-    let (first, second) = match (kind(&args.first)?, kind(&args.second)?) {
-        (Kind::Trace, Kind::Trace) => (
-            trace_file(&args.first, args, texts.as_mut())?,
-            trace_file(&args.second, args, texts.as_mut())?,
-        ),
-        (Kind::Script, Kind::Script) => traces_of_scripts(args, texts.as_mut(), interrupt)?,
-        _ => bail!(
-            "{} and {} must be two scripts or two traces",
-            args.first.display(),
-            args.second.display()
-        ),
-    };
-    Ok(Traces { first, second, texts })
+    let tracer = Tracer::new(args, interrupt)?;
+    if !args.diff {
+        return tracer.read_both(|file| tracer.trace(file, None));
+    }
+
+    let mut texts = LineTexts::default();
+    let first = tracer.trace(&args.first, Some(&mut texts))?;
+    let second = tracer.trace(&args.second, Some(&mut texts))?;
+    Ok(Traces { first, second, texts: Some(texts) })
 }
 
-/// The same, with only the [names](Trace::names) in each trace.
+/// Like [`traces`], with only the [names](Trace::names) in each trace.
 pub(crate) fn names(args: &SimilarityRequest, interrupt: &Interrupt) -> anyhow::Result<Traces> {
-    let with_texts = SimilarityRequest { ids: true, diff: true, ..args.clone() };
-    let Traces { first, second, texts } = traces(&with_texts, interrupt)?;
-    let texts = texts.unwrap_or_default();
-    Ok(Traces { first: first.names(&texts), second: second.names(&texts), texts: None })
+    let tracer = Tracer { lines: TraceLines::Ids, ..Tracer::new(args, interrupt)? };
+    tracer.read_both(|file| {
+        let mut texts = LineTexts::default();
+        let trace = tracer.trace(file, Some(&mut texts))?;
+        Ok(trace.names(&texts))
+    })
+}
+
+/// Makes traces of the two files of a request.
+struct Tracer<'a> {
+    request: &'a SimilarityRequest,
+    lines: TraceLines,
+    /// `None` if the files are traces already.
+    target: Option<Solver>,
+    interrupt: &'a Interrupt,
+}
+
+impl<'a> Tracer<'a> {
+    fn new(request: &'a SimilarityRequest, interrupt: &'a Interrupt) -> anyhow::Result<Self> {
+        let target = match (kind(&request.first)?, kind(&request.second)?) {
+            (Kind::Trace, Kind::Trace) => None,
+            (Kind::Script, Kind::Script) => Some(find_target(request)?),
+            _ => bail!(
+                "{} and {} must be two scripts or two traces",
+                request.first.display(),
+                request.second.display()
+            ),
+        };
+        let lines = if request.ids { TraceLines::Ids } else { TraceLines::Raw };
+        Ok(Tracer { request, lines, target, interrupt })
+    }
+
+    /// Reads the two files, side by side if the request allows that.
+    fn read_both(
+        &self,
+        read: impl Fn(&Path) -> anyhow::Result<Trace> + Sync,
+    ) -> anyhow::Result<Traces> {
+        let SimilarityRequest { first, second, at_once, .. } = self.request;
+        if *at_once {
+            let (first, second) = rayon::join(|| read(first), || read(second));
+            return Ok(Traces { first: first?, second: second?, texts: None });
+        }
+        Ok(Traces { first: read(first)?, second: read(second)?, texts: None })
+    }
+
+    /// The trace of one file. What its lines say is added to `texts`.
+    fn trace(&self, file: &Path, texts: Option<&mut LineTexts>) -> anyhow::Result<Trace> {
+        let Some(target) = &self.target else {
+            let unreadable = || format!("cannot read {}", file.display());
+            let opened = open(file).and_then(text::decompressing).with_context(unreadable)?;
+            return read_trace_and_texts(opened, self.lines, self.request.max_lines, texts)
+                .with_context(unreadable);
+        };
+
+        let observe = Observe {
+            instrumented: None,
+            trace: Some(self.lines),
+            fusion: Fusion::Apart,
+            limit: self.request.limit,
+            soft_limit: None,
+            max_trace_lines: self.request.max_lines,
+        };
+        let (script, _) = read_script(file)?;
+        let trace = observe
+            .trace_and_texts(&script, target, texts, self.interrupt)
+            .with_context(|| format!("cannot trace {}", file.display()))?;
+        trace.with_context(|| format!("{} cannot read {}", target.spec, file.display()))
+    }
+}
+
+/// The solver of a request, which must write traces.
+fn find_target(request: &SimilarityRequest) -> anyhow::Result<Solver> {
+    let cache = Cache::locate()?;
+    let profiles = known_profiles(request.profiles.as_deref(), &cache)?;
+    let target = find(&request.target, &profiles, &cache)?;
+    if target.profile.trace.is_empty() {
+        bail!("{} writes no traces", target.spec);
+    }
+    Ok(target)
 }
 
 /// Says how long a comparison takes, if that is long, and what would be quicker.
@@ -204,53 +275,6 @@ fn kind(file: &Path) -> anyhow::Result<Kind> {
     }
 }
 
-fn lines(args: &SimilarityRequest) -> TraceLines {
-    if args.ids { TraceLines::Ids } else { TraceLines::Raw }
-}
-
-fn trace_file(
-    file: &Path,
-    args: &SimilarityRequest,
-    texts: Option<&mut LineTexts>,
-) -> anyhow::Result<Trace> {
-    let unreadable = || format!("cannot read {}", file.display());
-    let opened = open(file).and_then(text::decompressing).with_context(unreadable)?;
-    read_trace_and_texts(opened, lines(args), args.max_lines, texts).with_context(unreadable)
-}
-
-fn traces_of_scripts(
-    args: &SimilarityRequest,
-    mut texts: Option<&mut LineTexts>,
-    interrupt: &Interrupt,
-) -> anyhow::Result<(Trace, Trace)> {
-    let cache = Cache::locate()?;
-    let target = find(&args.target, &known_profiles(args.profiles.as_deref(), &cache)?, &cache)?;
-    if target.profile.trace.is_empty() {
-        bail!("{} writes no traces", target.spec);
-    }
-    let observe = Observe {
-        instrumented: None,
-        trace: Some(lines(args)),
-        fusion: Fusion::Apart,
-        limit: args.limit,
-        soft_limit: None,
-        max_trace_lines: args.max_lines,
-    };
-    let trace = |file: &Path, texts: Option<&mut LineTexts>| -> anyhow::Result<Trace> {
-        let (script, _) = read_script(file)?;
-        let trace = observe
-            .trace_and_texts(&script, &target, texts, interrupt)
-            .with_context(|| format!("cannot trace {}", file.display()))?;
-        trace.with_context(|| format!("{} cannot read {}", target.spec, file.display()))
-    };
-    if args.at_once && texts.is_none() {
-        let (first, second) =
-            rayon::join(|| trace(&args.first, None), || trace(&args.second, None));
-        return Ok((first?, second?));
-    }
-    Ok((trace(&args.first, texts.as_deref_mut())?, trace(&args.second, texts)?))
-}
-
 /// The numbers of lines, and both traces side by side in so many columns.
 fn print_diff(
     row: &Row,
@@ -303,10 +327,17 @@ mod tests {
         max_lines: Option<u64>,
     ) -> anyhow::Result<String> {
         let folder = tempfile::tempdir()?;
-        let (a, b) = (folder.path().join("a"), folder.path().join("b"));
+        let args = SimilarityRequest { max_lines, diff, ..request(folder.path(), first, second)? };
+        let mut output = Vec::new();
+        traces(&args, &Interrupt::new())?.compare().print(false, &mut output)?;
+        Ok(String::from_utf8(output)?)
+    }
+
+    fn request(folder: &Path, first: &str, second: &str) -> anyhow::Result<SimilarityRequest> {
+        let (a, b) = (folder.join("a"), folder.join("b"));
         std::fs::write(&a, first)?;
         std::fs::write(&b, second)?;
-        let args = SimilarityRequest {
+        Ok(SimilarityRequest {
             at_once: false,
             first: a,
             second: b,
@@ -314,12 +345,21 @@ mod tests {
             limit: Duration::from_secs(1),
             ids: false,
             profiles: None,
-            max_lines,
-            diff,
+            max_lines: None,
+            diff: false,
+        })
+    }
+
+    #[test]
+    fn names_are_as_similar_when_both_traces_are_read_at_once() {
+        let folder = tempfile::tempdir().unwrap();
+        let args = request(folder.path(), "[mk-app] #1 and\n", "[mk-app] #2 not\n").unwrap();
+        let similarity = |at_once| {
+            let args = SimilarityRequest { at_once, ..args.clone() };
+            names(&args, &Interrupt::new()).unwrap().compare().row.similarity
         };
-        let mut output = Vec::new();
-        traces(&args, &Interrupt::new())?.compare().print(false, &mut output)?;
-        Ok(String::from_utf8(output)?)
+        assert!(similarity(true) < 1.0);
+        assert_eq!(similarity(true), similarity(false));
     }
 
     #[test]
