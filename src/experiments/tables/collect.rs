@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use super::census;
+use super::column::Column;
 use super::layout::{Format, Table};
 use super::measure::{MEASURES, Measure, TRIAGE_MEASURES};
 use crate::experiments::{
@@ -93,28 +94,21 @@ pub(super) fn runs_csv(collected: &Collected<'_>) -> String {
     columns.extend(MEASURES.iter().map(|measure| measure.key));
     columns.extend(["convergence_generation", "core_seconds", "solved_in_a_second", "solved"]);
     let triage: &[Measure] = if collected.campaigns.triages() { &TRIAGE_MEASURES } else { &[] };
-    columns.extend(triage.iter().map(|measure| measure.key));
-    let counts = census::counts(collected.campaigns);
-    columns.extend(counts.iter().map(|count| count.key));
+    let mut optional: Vec<Column> = triage.iter().map(Column::of_measure).collect();
+    optional.extend(census::columns(collected.campaigns));
+    columns.extend(optional.iter().map(|column| column.key));
     let mut records = Vec::new();
     for arm in &collected.arms {
         for (repeat, _, run) in &arm.runs {
             let seed = collected.plan.seed_of(*repeat);
             let mut record = vec![arm.arm.name.clone(), repeat.to_string(), seed.to_string()];
-            let cell = |measure: &Measure| {
-                (measure.of)(run).map(|value| value.to_string()).unwrap_or_default()
-            };
-            record.extend(MEASURES.iter().map(cell));
+            let cell = |value: Option<f64>| value.map(|it| it.to_string()).unwrap_or_default();
+            record.extend(MEASURES.iter().map(|measure| cell((measure.of)(run))));
             let others =
                 [run.convergence_generation, run.core_seconds, run.solved_in_a_second, run.solved];
             record.extend(others.map(|value| value.to_string()));
-            record.extend(triage.iter().map(cell));
             let census = arm.censuses.get(repeat);
-            record.extend(
-                counts
-                    .iter()
-                    .map(|count| census.map(|it| (count.of)(it).to_string()).unwrap_or_default()),
-            );
+            record.extend(optional.iter().map(|column| cell(column.value(run, census))));
             records.push(record);
         }
     }

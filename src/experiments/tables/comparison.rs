@@ -2,8 +2,9 @@
 //! they differ.
 
 use super::census;
-use super::collect::{ArmRuns, Collected};
-use super::layout::{Table, grouped};
+use super::collect::Collected;
+use super::column::Column;
+use super::layout::Table;
 use super::measure::Measure;
 use crate::experiments::statistics::{a12, holm, magnitude, median, median_interval, rank_sum};
 
@@ -24,41 +25,28 @@ const TRIAGED: [Measure; 2] = [Measure::DISTINCT, Measure::DISTINCT_UNLIKE];
 
 /// The tables.
 pub(super) fn tables(collected: &Collected<'_>) -> Vec<Table> {
+    let measures = COMPARED.iter().map(Column::of_measure);
+    let columns = measures.chain(census::columns(collected.campaigns));
     let mut tables = distinct_tables(collected);
-    tables.extend(COMPARED.iter().map(|measure| of_measure(collected, measure)));
-    for count in census::counts(collected.campaigns) {
-        tables.push(table(collected, count.key, &count.heading, census::DIGITS, &|arm| {
-            count.values(arm)
-        }));
-    }
+    tables.extend(columns.map(|column| table(collected, &column)));
     tables
 }
 
 /// The tables of distinct defects; none if runs are not triaged.
 pub(super) fn distinct_tables(collected: &Collected<'_>) -> Vec<Table> {
     let triage: &[Measure] = if collected.campaigns.triages() { &TRIAGED } else { &[] };
-    triage.iter().map(|measure| of_measure(collected, measure)).collect()
+    triage.iter().map(|measure| table(collected, &Column::of_measure(measure))).collect()
 }
 
-fn of_measure(collected: &Collected<'_>, measure: &Measure) -> Table {
-    table(collected, measure.key, &measure.heading(), measure.digits, &|arm| arm.values(measure))
-}
-
-fn table(
-    collected: &Collected<'_>,
-    key: &str,
-    heading: &str,
-    digits: usize,
-    values_of: &dyn Fn(&ArmRuns<'_>) -> Vec<f64>,
-) -> Table {
+fn table(collected: &Collected<'_>, column: &Column) -> Table {
     let baseline = collected.baseline();
-    let of_baseline = values_of(baseline);
+    let of_baseline = column.values(baseline);
     let is_baseline = |name: &str| name == baseline.arm.name;
     let tests: Vec<_> = collected
         .arms
         .iter()
         .map(|arm| {
-            let values = values_of(arm);
+            let values = column.values(arm);
             let test = rank_sum(&values, &of_baseline).filter(|_| !is_baseline(&arm.arm.name));
             let effect = a12(&values, &of_baseline).filter(|_| !is_baseline(&arm.arm.name));
             (arm, values, test, effect)
@@ -70,9 +58,8 @@ fn table(
     for (arm, values, test, effect) in tests {
         let (median, interval) = (median(&values), median_interval(&values));
         let holm = test.and_then(|_| corrected.next());
-        let text = |value: Option<f64>| {
-            value.map_or_else(|| "–".to_owned(), |value| grouped(value, digits))
-        };
+        let text =
+            |value: Option<f64>| value.map_or_else(|| "–".to_owned(), |value| column.text(value));
         let share =
             |value: Option<f64>| value.map_or_else(String::new, |value| format!("{value:.3}"));
         let chance = |p: Option<f64>| match p {
@@ -108,8 +95,8 @@ fn table(
     let headings =
         ["Method", "Runs", "Median", "95 % interval", "U", "p", "p (Holm)", "A12", "Effect"];
     Table {
-        name: format!("compare-{}", key.replace('_', "-")),
-        title: format!("{heading} against {}", baseline.arm.label()),
+        name: format!("compare-{}", column.key.replace('_', "-")),
+        title: format!("{} against {}", column.heading, baseline.arm.label()),
         note: "Median with the 95 % percentile-bootstrap interval; two-sided Mann-Whitney U test, \
                its p also corrected for the number of arms (Holm); A12: the probability that a \
                run of the method has the larger value (Vargha and Delaney; 0.5 is no difference)."

@@ -3,6 +3,7 @@
 mod answers;
 mod census;
 mod collect;
+mod column;
 mod comparison;
 mod coverage;
 mod covering;

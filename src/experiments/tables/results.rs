@@ -2,7 +2,8 @@
 
 use super::census;
 use super::collect::Collected;
-use super::layout::{Table, grouped};
+use super::column::Column;
+use super::layout::Table;
 use super::measure::Measure;
 use crate::experiments::PaperRow;
 use crate::experiments::statistics::mean;
@@ -19,6 +20,14 @@ const COLUMNS: [Measure; 8] = [
     Measure::DEFECTS,
     Measure::CORE_SECONDS,
 ];
+/// The keys of the paper's own values for the first of those columns.
+const PUBLISHED: [&str; 5] = [
+    "paper_total_lines",
+    "paper_mean_lines",
+    "paper_mean_t_score",
+    "paper_timeouts",
+    "paper_mean_complexity",
+];
 /// What the column of the triage is.
 const TOLD: &str = " Distinct: defects that a triage has deduplicated and confirmed, within its \
                     own budget of solver time. It is a lower bound if that budget ends before the \
@@ -29,44 +38,35 @@ const NONE: &str = "–";
 /// The table.
 pub(super) fn table(collected: &Collected<'_>) -> Table {
     let Collected { plan, campaigns, .. } = collected;
-    let own: &[Measure] = if campaigns.triages() { &[Measure::DISTINCT] } else { &[] };
+    let usual: Vec<Column> = COLUMNS.iter().map(Column::of_measure).collect();
+    let mut optional = Vec::new();
+    if campaigns.triages() {
+        optional.push(Column::of_measure(&Measure::DISTINCT));
+    }
+    optional.extend(census::columns(campaigns));
+
     let mut headings = vec!["Method".to_owned(), "Runs".to_owned()];
-    headings.extend(COLUMNS.iter().chain(own).map(Measure::heading));
+    headings.extend(usual.iter().chain(&optional).map(|column| column.heading.clone()));
     let mut columns = vec!["arm", "runs"];
-    columns.extend(COLUMNS.map(|measure| measure.key));
-    columns.extend([
-        "paper_total_lines",
-        "paper_mean_lines",
-        "paper_mean_t_score",
-        "paper_timeouts",
-        "paper_mean_complexity",
-    ]);
-    columns.extend(own.iter().map(|measure| measure.key));
-    let counts = census::counts(campaigns);
-    headings.extend(counts.iter().map(|count| count.heading.clone()));
-    columns.extend(counts.iter().map(|count| count.key));
+    columns.extend(usual.iter().map(|column| column.key));
+    columns.extend(PUBLISHED);
+    columns.extend(optional.iter().map(|column| column.key));
+
     let (mut rows, mut records) = (Vec::new(), Vec::new());
     for arm in &collected.arms {
         let paper = arm.arm.paper.unwrap_or_default();
-        let means = COLUMNS.map(|measure| mean(&arm.values(&measure)));
+        let mean_of = |column: &Column| mean(&column.values(arm));
         let mut row = vec![arm.arm.label().to_owned(), arm.runs.len().to_string()];
-        row.extend(COLUMNS.iter().zip(means).map(|(measure, mean)| cell(measure, mean, &paper)));
-        row.extend(own.iter().map(|measure| cell(measure, mean(&arm.values(measure)), &paper)));
-        let counted = counts.iter().map(|count| mean(&count.values(arm)));
-        row.extend(
-            counted
-                .clone()
-                .map(|mean| mean.map_or_else(|| NONE.to_owned(), |it| grouped(it, census::DIGITS))),
-        );
+        row.extend(usual.iter().chain(&optional).map(|it| cell(it, mean_of(it), &paper)));
         rows.push(row);
-        let number = |value: Option<f64>| value.map(|value| value.to_string()).unwrap_or_default();
+
+        let published = usual[..PUBLISHED.len()].iter().map(|column| column.published(&paper));
+        let values = usual.iter().map(mean_of).chain(published).chain(optional.iter().map(mean_of));
         let mut record = vec![arm.arm.name.clone(), arm.runs.len().to_string()];
-        record.extend(means.map(number));
-        record.extend(COLUMNS[..5].iter().map(|measure| number((measure.paper)(&paper))));
-        record.extend(own.iter().map(|measure| number(mean(&arm.values(measure)))));
-        record.extend(counted.map(number));
+        record.extend(values.map(|value| value.map(|it| it.to_string()).unwrap_or_default()));
         records.push(record);
     }
+
     let limit = campaigns
         .config(collected.baseline().arm, plan.seed)
         .map(|config| config.limit)
@@ -90,8 +90,8 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
             format_duration(limit),
             format_duration(limit * 2),
             format_duration(campaigns.measure_limit),
-            if own.is_empty() { "" } else { TOLD },
-            if counts.is_empty() { "" } else { census::NOTE },
+            if campaigns.triages() { TOLD } else { "" },
+            if campaigns.census.is_some() { census::NOTE } else { "" },
         ),
         headings,
         rows,
@@ -100,12 +100,12 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
     }
 }
 
-fn cell(measure: &Measure, mean: Option<f64>, paper: &PaperRow) -> String {
-    let ours = mean.map_or_else(|| NONE.to_owned(), |mean| measure.text(mean));
-    match (measure.paper)(paper) {
+fn cell(column: &Column, mean: Option<f64>, paper: &PaperRow) -> String {
+    let ours = mean.map_or_else(|| NONE.to_owned(), |mean| column.text(mean));
+    match column.published(paper) {
         Some(theirs) => {
             // As printed in the paper: without zeros that say nothing.
-            let text = measure.text(theirs);
+            let text = column.text(theirs);
             let text = if text.contains('.') {
                 text.trim_end_matches('0').trim_end_matches('.')
             } else {
