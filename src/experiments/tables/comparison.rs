@@ -38,6 +38,14 @@ pub(super) fn distinct_tables(collected: &Collected<'_>) -> Vec<Table> {
     triage.iter().map(|measure| table(collected, &Column::of_measure(measure))).collect()
 }
 
+/// The word for an A12. With a single run on one side, even noise mostly gives a large one.
+fn effect_in_words(effect: Option<f64>, fewest_runs: usize) -> &'static str {
+    match effect {
+        Some(effect) if fewest_runs > 1 => magnitude(effect).name(),
+        _ => "",
+    }
+}
+
 fn table(collected: &Collected<'_>, column: &Column) -> Table {
     let baseline = collected.baseline();
     let of_baseline = column.values(baseline);
@@ -77,7 +85,7 @@ fn table(collected: &Collected<'_>, column: &Column) -> Table {
             chance(test.map(|test| test.p)),
             chance(holm),
             share(effect),
-            effect.map_or_else(String::new, |effect| magnitude(effect).name().to_owned()),
+            effect_in_words(effect, values.len().min(of_baseline.len())).to_owned(),
         ]);
         let number = |value: Option<f64>| value.map(|value| value.to_string()).unwrap_or_default();
         records.push(vec![
@@ -105,5 +113,16 @@ fn table(collected: &Collected<'_>, column: &Column) -> Table {
         rows,
         columns: vec!["arm", "runs", "median", "low", "high", "u", "p", "p_holm", "a12"],
         records,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_single_run_has_no_size_of_effect() {
+        assert_eq!(effect_in_words(Some(1.0), 1), "");
+        assert_eq!(effect_in_words(Some(1.0), 2), "large");
     }
 }
