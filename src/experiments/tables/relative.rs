@@ -5,6 +5,7 @@ use super::collect::Collected;
 use super::layout::Table;
 use super::measure::Measure;
 use crate::experiments::statistics::median;
+use crate::support::number::counted;
 
 /// The table.
 pub(super) fn table(collected: &Collected<'_>) -> Table {
@@ -33,12 +34,18 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         rows.push(row);
         records.push(record);
     }
+    let runs = collected
+        .arms
+        .iter()
+        .flat_map(|arm| &arm.runs)
+        .map(|(_, _, run)| (run.convergence_generation, run.generations));
     Table {
         name: "relative".into(),
         title: format!("Relative to {}", collected.baseline().arm.label()),
         note: format!(
             "Medians. Convergence: the charged CPU time after which the mean t-score stayed \
-             within 5 % of its final value. {}.",
+             within 5 % of its final value.{} {}.",
+            unconverged(runs),
             collected.finished()
         ),
         headings,
@@ -54,5 +61,30 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
             "mean_t_score_relative",
         ],
         records,
+    }
+}
+
+/// A sentence on the runs whose t-score was still moving when they ended, if there are any. Each
+/// run is its generation of convergence and its last one.
+fn unconverged(runs: impl Iterator<Item = (f64, f64)>) -> String {
+    match runs.filter(|(converged, last)| converged >= last).count() {
+        0 => String::new(),
+        count => format!(
+            " In {} that held only for the last generation: such a run has not converged, and its \
+             time is its whole budget.",
+            counted(count, "run")
+        ),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_run_that_moves_until_its_end_has_not_converged() {
+        assert_eq!(unconverged([(9.0, 65.0)].into_iter()), "");
+        let note = unconverged([(9.0, 65.0), (12.0, 12.0), (10.0, 10.0)].into_iter());
+        assert!(note.starts_with(" In 2 runs "), "{note}");
     }
 }
