@@ -23,7 +23,7 @@ pub(crate) struct CensusSettings {
 }
 
 impl CensusSettings {
-    /// Whether the run in `root` has a census with these releases. One with others is made again.
+    /// Whether the run in `root` has a census with these releases.
     pub(super) fn is_done(&self, root: &Path) -> Result<bool, RecordError> {
         Ok(Census::read(root)?.is_some_and(|census| census.settings == *self))
     }

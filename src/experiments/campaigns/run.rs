@@ -132,9 +132,14 @@ fn census(run: &TaskRun<'_>, settings: &CensusSettings, limit: Duration) -> anyh
         }
         anyhow::Ok(slow)
     };
+    // The causes do not depend on the other releases, which are all that can have changed.
+    let causes = match Census::read(root)? {
+        Some(earlier) => earlier.causes,
+        None => run.jobs.causes(root)?,
+    };
     let census = Census {
         settings: settings.clone(),
-        causes: run.jobs.causes(root)?,
+        causes,
         result_set: members.keys().copied().collect(),
         timeouts_before: timeouts(settings.before.as_ref())?,
         timeouts_after: timeouts(settings.after.as_ref())?,
