@@ -25,7 +25,7 @@ pub enum Ink {
 
 /// The series' colours in light and dark themes: Okabe and Ito's, which the colour-blind can tell
 /// apart. Yellow is darkened on white, their black is grey, so that neither vanishes in its theme,
-/// and a violet is added. Vermilion stays free for [`Ink::Alarm`].
+/// and violet, brown and wine are added. Vermilion stays free for [`Ink::Alarm`].
 const SERIES: [(u32, u32); SERIES_COLOURS] = [
     (0x00_72b2, 0x56_b4e9),
     (0xe6_9f00, 0xf2_b134),
@@ -35,10 +35,12 @@ const SERIES: [(u32, u32); SERIES_COLOURS] = [
     (0x56_b4e9, 0x8f_d3ff),
     (0xb5_a800, 0xf0_e442),
     (0x7f_7f7f, 0xb0_b0b0),
+    (0x7a_4a12, 0xc4_a484),
+    (0x88_2255, 0xe0_5c7a),
 ];
 
 /// How many series have a colour of their own.
-pub const SERIES_COLOURS: usize = 8;
+pub const SERIES_COLOURS: usize = 10;
 
 impl Ink {
     /// All inks, once each.
@@ -126,9 +128,11 @@ pub fn dash(series: usize) -> Option<(f64, f64)> {
         Some((4.0, 2.0)),
         Some((4.0, 8.0)),
         Some((1.5, 4.0)),
+        Some((12.0, 2.0)),
+        Some((5.0, 5.0)),
     ];
-    // Where the colours begin again, the dashes shift by one, so that no two of the first 64 series
-    // look alike.
+    // Where the colours begin again, the dashes shift by one, so that no two of the first 100
+    // series look alike.
     DASHES[(series - series / SERIES_COLOURS) % DASHES.len()]
 }
 
@@ -149,7 +153,8 @@ impl Shape {
     pub fn of_series(series: usize) -> Self {
         const SHAPES: [Shape; 5] =
             [Shape::Circle, Shape::Square, Shape::Triangle, Shape::Diamond, Shape::Pentagon];
-        SHAPES[series % SHAPES.len()]
+        // Where the colours begin again, the shapes shift by one.
+        SHAPES[(series + series / SERIES_COLOURS) % SHAPES.len()]
     }
 
     /// The corners of a shape, around the origin, for a radius of 1. All shapes look equally large.
@@ -195,8 +200,16 @@ mod tests {
             Ink::all().all(|ink| Ink::of(ink.colour().rgb()) == ink),
             "no two inks have one colour"
         );
-        assert_eq!(Ink::Series(8).hex(), Ink::Series(0).hex());
+        assert_eq!(Ink::Series(10).hex(), Ink::Series(0).hex());
         assert_eq!(Ink::Paper.hex().0, "#ffffff");
+    }
+
+    #[test]
+    fn ten_arms_have_their_own_colours_and_further_ones_other_markers() {
+        let colours: std::collections::BTreeSet<_> =
+            (0..10).map(|arm| Ink::Series(arm).hex()).collect();
+        assert_eq!(colours.len(), 10);
+        assert_ne!(Shape::of_series(SERIES_COLOURS), Shape::of_series(0));
     }
 
     #[test]

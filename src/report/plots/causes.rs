@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use super::WIDE;
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::chart::{Entry, Frame, LETTER, Swatch, draw_legend};
-use crate::report::figure::palette::{Ink, SERIES_COLOURS, Stroke};
+use crate::report::figure::palette::{Ink, Stroke};
 use crate::report::figure::{Data, Figure};
 use crate::report::series::shares::Shares;
 use crate::report::study::{Arm, Run, Study};
@@ -15,8 +15,8 @@ use crate::report::study::{Arm, Run, Study};
 const MOST_PANELS: usize = 5;
 /// Generations that a panel shows at most.
 const MOST_STEPS: usize = 100;
-/// The rarer causes share the last colour.
-const MOST_NAMED: usize = SERIES_COLOURS - 1;
+/// The rarer causes share the next colour, which is grey.
+const MOST_NAMED: usize = 7;
 /// Figure units: the height of a panel, that of its row, the room left of the first panel, and that
 /// between two.
 const PANEL: f64 = 64.0;
@@ -64,7 +64,7 @@ fn draw(study: &Study, arms: &[&Arm]) -> Drawing {
         swatch: Swatch::Bar(Ink::Series(rank), OPACITY),
         label: if rank < MOST_NAMED { name } else { "other causes" }.to_owned(),
     };
-    let legend: Vec<Entry> = names.iter().take(SERIES_COLOURS).enumerate().map(entry).collect();
+    let legend: Vec<Entry> = names.iter().take(MOST_NAMED + 1).enumerate().map(entry).collect();
     let start = draw_legend(&canvas, &legend, LEFT) + 26.0;
     canvas.height = start + ROW * arms.len() as f64;
     let columns = arms.iter().map(|arm| counted(arm).count()).max().unwrap_or(1).min(MOST_PANELS);
