@@ -8,7 +8,7 @@ use crate::report::figure::chart::{Axis, Chart, Entry};
 use crate::report::figure::palette::Ink;
 use crate::report::figure::scale::Scale;
 use crate::report::figure::{Data, Figure};
-use crate::report::series::{Band, Steps, band};
+use crate::report::series::{Band, Steps, band, band_of_all};
 use crate::report::study::{Arm, Run, Study};
 
 /// Places of the common grid.
@@ -231,7 +231,21 @@ fn of_each_run(arm: &Arm, quantity: &Quantity) -> Vec<Steps> {
         Of::Generation(of) => run.generations.iter().map(|row| (place(row), of(row))).collect(),
         Of::Run(of) => of(run),
     };
-    arm.runs.iter().map(curve).collect()
+    if quantity.by_generation {
+        comparable(arm.runs.iter().map(|run| (curve(run), run.is_finished())).collect())
+    } else {
+        arm.runs.iter().map(curve).collect()
+    }
+}
+
+/// The curves of the finished runs, or all if no run is finished. A line over the generations ends
+/// with its shortest curve, which must not be that of a run that has just begun.
+fn comparable(mut curves: Vec<(Steps, bool)>) -> Vec<Steps> {
+    curves.retain(|(curve, _)| !curve.is_empty());
+    if curves.iter().any(|(_, is_finished)| *is_finished) {
+        curves.retain(|(_, is_finished)| *is_finished);
+    }
+    curves.into_iter().map(|(curve, _)| curve).collect()
 }
 
 fn curves(study: &Study, quantity: &Quantity) -> Vec<Vec<Band>> {
@@ -251,15 +265,11 @@ fn curves(study: &Study, quantity: &Quantity) -> Vec<Vec<Band>> {
         grid.sort_by(f64::total_cmp);
         grid.dedup();
     }
-    let bands = curves.iter().map(|arm| band(arm, &grid));
-    if quantity.by_generation { bands.map(until_a_run_ends).collect() } else { bands.collect() }
-}
 
-/// The runs with the slowest scripts have the fewest generations, so the median of the remaining
-/// runs would show a false decline.
-fn until_a_run_ends(bands: Vec<Band>) -> Vec<Band> {
-    let all = bands.first().map_or(0, |band| band.runs);
-    bands.into_iter().take_while(|band| band.runs == all).collect()
+    // The runs with the slowest scripts have the fewest generations, so the median of the remaining
+    // runs would show a false decline.
+    let middle = if quantity.by_generation { band_of_all } else { band };
+    curves.iter().map(|arm| middle(arm, &grid)).collect()
 }
 
 /// The title and scale of the horizontal axis, and what it adds to each place. StringFuzz can have
@@ -354,9 +364,17 @@ mod tests {
     fn the_median_does_not_fall_when_the_best_run_ends() {
         let runs = [(1.0, 2.0), (3.0, 1.0), (3.0, 0.0)]
             .map(|(end, score)| vec![(0.0, score), (end, score)]);
-        let bands = until_a_run_ends(band(&runs, &[0.0, 1.0, 2.0, 3.0]));
+        let bands = band_of_all(&runs, &[0.0, 1.0, 2.0, 3.0]);
         let line: Vec<_> = bands.iter().map(|band| (band.place, band.median)).collect();
         assert_eq!(line, [(0.0, 1.0), (1.0, 1.0)]);
+    }
+
+    #[test]
+    fn a_run_that_has_just_begun_does_not_shorten_the_line() {
+        let finished = vec![(0.0, 1.0), (3.0, 2.0)];
+        let begun = vec![(0.0, 1.0)];
+        assert_eq!(comparable(vec![(finished.clone(), true), (begun.clone(), false)]), [finished]);
+        assert_eq!(comparable(vec![(begun.clone(), false), (Steps::new(), false)]), [begun]);
     }
 
     #[test]

@@ -10,5 +10,6 @@ mod thinning;
 pub use distribution::{cactus, cdf};
 pub use interval::wilson;
 pub use operators::{OperatorYield, operator_yields};
+pub(super) use steps::band_of_all;
 pub use steps::{Band, Steps, Steps as Trace, band};
 pub use thinning::{Thinned, thin};

@@ -26,6 +26,15 @@ const QUARTILES_FROM: usize = 4;
 /// three curves, the quartiles of four and more. Only where more than half of the curves have a
 /// value.
 pub fn band(curves: &[Steps], grid: &[f64]) -> Vec<Band> {
+    band_of_at_least(curves.len() / 2 + 1, curves, grid)
+}
+
+/// Like [`band`], but only where all curves have a value.
+pub(in crate::report) fn band_of_all(curves: &[Steps], grid: &[f64]) -> Vec<Band> {
+    band_of_at_least(curves.len(), curves, grid)
+}
+
+fn band_of_at_least(runs: usize, curves: &[Steps], grid: &[f64]) -> Vec<Band> {
     let at = |place: f64| {
         let values: Vec<f64> = curves.iter().filter_map(|curve| value_at(curve, place)).collect();
         let tail = if curves.len() >= QUARTILES_FROM { 0.25 } else { 0.0 };
@@ -37,7 +46,7 @@ pub fn band(curves: &[Steps], grid: &[f64]) -> Vec<Band> {
             high: part(1.0 - tail)?,
             runs: values.len(),
         };
-        (2 * values.len() > curves.len()).then_some(band)
+        (values.len() >= runs).then_some(band)
     };
     grid.iter().filter_map(|place| at(*place)).collect()
 }
