@@ -1,7 +1,7 @@
 //! The files of a run with block coverage: the map of the target's code, what was reached, and the
 //! corpus.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use super::beginning::{read_table, write_table};
@@ -54,8 +54,8 @@ pub(crate) struct Reached {
     pub(crate) code: String,
     /// The changed functions that it has not, if there was a comparison.
     pub(crate) missed: Option<String>,
-    /// The names of all changed functions.
-    pub(crate) changed: BTreeSet<String>,
+    /// The names of all changed functions, in the order of their addresses.
+    pub(crate) changed: Vec<String>,
 }
 
 impl Reached {

@@ -26,8 +26,7 @@ const FILES: [(&str, &str); 3] =
 
 /// Writes the defects, the worst first. `page` is the folder of the page, to which links are
 /// relative.
-pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
-    let found = causes::of(study);
+pub(super) fn write(out: &mut String, study: &Study, found: &[Vec<Reported<'_>>], page: &Path) {
     let articles = |out: &mut String, causes: &[Vec<Reported<'_>>]| {
         out.push_str("<div class=\"defects\">\n");
         for cause in causes {

@@ -13,6 +13,7 @@ mod verdict;
 use std::fmt::Write;
 use std::path::Path;
 
+use super::causes::{self, Reported};
 use super::error::ReportError;
 use super::escape::escape;
 use super::figure::Figure;
@@ -55,7 +56,7 @@ const SECTIONS: [(&str, &str); 8] = [
 /// The page as HTML. `folder` is where it will lie, to which links are relative.
 ///
 /// # Errors
-/// [`ReportError`] if an experiment's finished runs cannot be read.
+/// [`ReportError`] if an experiment's finished runs or a run's changed functions cannot be read.
 pub(super) fn html(study: &Study, plots: &Plots, folder: &Path) -> Result<String, ReportError> {
     let title = title(study);
     let mut out = String::new();
@@ -77,9 +78,11 @@ pub(super) fn html(study: &Study, plots: &Plots, folder: &Path) -> Result<String
         let _ = write!(out, "<li><a href=\"#{name}\">{title}</a></li>");
     }
     out.push_str("</ol></nav>\n<main>\n");
+
+    let causes = causes::of(study);
     for (name, title) in SECTIONS {
         let _ = writeln!(out, "<section id=\"{name}\"><h2>{title}</h2>");
-        write_section(&mut out, name, study, plots, folder)?;
+        write_section(&mut out, name, study, &causes, plots, folder)?;
         out.push_str("</section>\n");
     }
     let _ = write!(out, "</main>\n<script>\n{SCRIPT}</script>\n</body></html>\n");
@@ -120,13 +123,14 @@ fn write_section(
     out: &mut String,
     name: &str,
     study: &Study,
+    causes: &[Vec<Reported<'_>>],
     plots: &Plots,
     folder: &Path,
 ) -> Result<(), ReportError> {
     match name {
         "defects" => {
-            verdict::write(out, study);
-            distinct::write(out, study, folder);
+            verdict::write(out, study, causes.len());
+            distinct::write(out, study, causes, folder);
             findings::write(out, study);
         }
         "pareto" => {
@@ -137,7 +141,7 @@ fn write_section(
         }
         "runs" => {
             comparison::write(out, study)?;
-            verdict::write_totals(out, study);
+            verdict::write_totals(out, study, causes.len())?;
             write_runs(out, study);
             write_figures(out, &plots.cost);
         }

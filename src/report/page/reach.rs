@@ -5,20 +5,24 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use crate::fuzzing::record::blocks::Reached;
+use crate::fuzzing::record::format::ChangedRow;
+use crate::report::error::ReportError;
 use crate::report::escape::escape;
 use crate::report::study::Run;
-use crate::support::storage::names;
+use crate::support::storage::{names, read_rows};
 
 const MOST_LISTED: usize = 200;
 const MOST_SCOPES: usize = 20;
 
 /// Writes nothing for a run without block coverage.
-pub(super) fn write(out: &mut String, run: &Run) {
-    let Some(Reached { code, missed, .. }) = &run.reached else { return };
-    let _ = writeln!(out, "<p>{}: {}</p>", escape(&run.name), escape(code));
-    let Some(missed) = missed else { return };
-    let _ = write!(out, "<details class=\"fold\"><summary>{}</summary>", escape(missed));
-    let unreached = run.changed.iter().filter(|it| !it.reached);
+pub(super) fn write(out: &mut String, run: &Run) -> Result<(), ReportError> {
+    let Some(Reached { code, missed, .. }) = Reached::read(&run.root) else { return Ok(()) };
+    let _ = writeln!(out, "<p>{}: {}</p>", escape(&run.name), escape(&code));
+    let Some(missed) = missed else { return Ok(()) };
+    let _ = write!(out, "<details class=\"fold\"><summary>{}</summary>", escape(&missed));
+
+    let changed: Vec<ChangedRow> = read_rows(&run.root.join(names::CHANGED))?;
+    let unreached = changed.iter().filter(|it| !it.reached);
     let scopes = largest_scopes(unreached.clone().map(|it| it.function.as_str()));
     if !scopes.is_empty() {
         let _ =
@@ -34,6 +38,7 @@ pub(super) fn write(out: &mut String, run: &Run) {
         "</ul><p>At most {MOST_LISTED} are shown. <code>{}</code> has all.</p></details>",
         names::CHANGED
     );
+    Ok(())
 }
 
 /// The outermost namespaces and classes of these functions as HTML, each with its count, the

@@ -5,8 +5,8 @@ use std::fmt::Write;
 
 use super::table::{Cell, table};
 use crate::experiments::statistics::median;
-use crate::report::causes;
 use crate::report::defects::of_runs;
+use crate::report::error::ReportError;
 use crate::report::escape::escape;
 use crate::report::figure::scale::{grouped, short};
 use crate::report::study::{Arm, Run, Study};
@@ -23,9 +23,9 @@ const CHARGED_TOLERANCE: f64 = 0.05;
 /// More warnings than these are folded, so that the defects follow soon.
 const WARNINGS_OPEN: usize = 2;
 
-/// Writes what was found in one sentence, and the warnings.
-pub(super) fn write(out: &mut String, study: &Study) {
-    let _ = writeln!(out, "<p><b>{}</b></p>", escape(&sentence(study)));
+/// Writes what was found in one sentence, and the warnings. `confirmed` counts the causes.
+pub(super) fn write(out: &mut String, study: &Study, confirmed: usize) {
+    let _ = writeln!(out, "<p><b>{}</b></p>", escape(&sentence(study, confirmed)));
     let warnings = warnings(study);
     if warnings.is_empty() {
         return;
@@ -43,9 +43,13 @@ pub(super) fn write(out: &mut String, study: &Study) {
 }
 
 /// Writes the totals, the solvers and the machine.
-pub(super) fn write_totals(out: &mut String, study: &Study) {
+pub(super) fn write_totals(
+    out: &mut String,
+    study: &Study,
+    confirmed: usize,
+) -> Result<(), ReportError> {
     out.push_str("<div class=\"cards\">");
-    for (number, label, note) in numbers(study) {
+    for (number, label, note) in numbers(study, confirmed) {
         let _ = write!(
             out,
             "<div class=\"card\"><b>{}</b><span>{}</span><small>{}</small></div>",
@@ -63,16 +67,18 @@ pub(super) fn write_totals(out: &mut String, study: &Study) {
     if study.compares() {
         write_arms(out, study);
     } else {
-        study.runs().for_each(|run| super::reach::write(out, run));
+        study.runs().try_for_each(|run| super::reach::write(out, run))?;
     }
+    Ok(())
 }
 
-fn numbers(study: &Study) -> Vec<(String, String, String)> {
+fn numbers(study: &Study, confirmed: usize) -> Vec<(String, String, String)> {
     let runs = study.runs().count();
     let unfinished = study.runs().filter(|run| !run.is_finished()).count();
     let evaluations: usize = study.runs().map(|run| run.sums.count).sum();
     let invalid: usize = study.runs().map(|run| run.sums.invalid).sum();
-    let (confirmed, mut candidates, mut refuted) = (causes::of(study).len(), 0, 0);
+    let mut candidates = 0;
+    let mut refuted = 0;
     for arm in &study.arms {
         let (found, not) = of_runs(&arm.runs);
         refuted += not;
@@ -126,8 +132,8 @@ fn numbers(study: &Study) -> Vec<(String, String, String)> {
 }
 
 /// How many things there are to fix.
-fn sentence(study: &Study) -> String {
-    let slow = match causes::of(study).len() {
+fn sentence(study: &Study, confirmed: usize) -> String {
+    let slow = match confirmed {
         0 => "no confirmed performance defect".to_owned(),
         count => format!("{count} confirmed {}", plural(count, "performance defect")),
     };

@@ -12,10 +12,8 @@ use crate::defects::reports::CauseReport;
 use crate::defects::store::views::{CLUSTERS, causes_in};
 use crate::experiments::{Census, Discovery};
 use crate::fuzzing::config::{RunConfig, RunOptions};
-use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::{
-    BlocksRow, ChangedRow, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow,
-    ResultRow, Summary,
+    BlocksRow, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary,
 };
 use crate::fuzzing::record::{
     RecordedDefect, check_ladder, config_of_run, read_defects, read_environment, read_members,
@@ -74,9 +72,6 @@ pub struct Run {
     /// What it had reached of the target's code after each generation; empty without block
     /// coverage.
     pub(in crate::report) blocks: Vec<BlocksRow>,
-    pub(in crate::report) reached: Option<Reached>,
-    /// The changed functions, first those that no script has reached.
-    pub(in crate::report) changed: Vec<ChangedRow>,
     /// Empty without a census.
     pub(in crate::report) shares: Shares,
     /// All that decided it.
@@ -168,8 +163,6 @@ impl Run {
                 None => Shares::new(),
             },
             blocks: read_rows(&root.join(names::BLOCKS))?,
-            reached: Reached::read(root),
-            changed: read_rows(&root.join(names::CHANGED))?,
             counts_by_triage,
             causes: causes_in(&if counts_by_triage {
                 triage.join(CLUSTERS)
