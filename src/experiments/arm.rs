@@ -123,8 +123,15 @@ impl Arm {
 
     /// How tables call it.
     pub(crate) fn label(&self) -> &str {
-        let named_by_variant = self.settings.variant.filter(|variant| variant.name() == self.name);
-        self.label.as_deref().or(named_by_variant.map(Variant::label)).unwrap_or(&self.name)
+        self.label.as_deref().unwrap_or_else(|| shown_name(&self.name, self.settings.variant))
+    }
+}
+
+/// What readers see for an arm's name: its variant's label if the arm is named after that.
+pub(crate) fn shown_name(name: &str, variant: Option<Variant>) -> &str {
+    match variant {
+        Some(variant) if variant.name() == name => variant.label(),
+        _ => name,
     }
 }
 

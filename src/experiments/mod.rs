@@ -33,7 +33,7 @@ pub(crate) mod task;
 mod triage;
 
 pub use adjustments::Adjustments;
-pub(crate) use arm::Arm;
+pub(crate) use arm::{Arm, shown_name};
 pub use arm::{PaperRow, Published, PublishedSolver};
 pub(crate) use campaigns::Campaigns;
 pub(crate) use census::{Census, CensusSettings};

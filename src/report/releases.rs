@@ -7,7 +7,6 @@ use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::reports::CauseReport;
 use crate::defects::store::views::REPORT_JSON;
-use crate::solvers::solver::profile::SolverSpec;
 use crate::support::storage::read_json;
 
 /// Versions, or the names of builds that have none.
@@ -33,11 +32,8 @@ impl Releases {
         let lucky = comparison.filter(|it| !it.significant).map(|it| it.other);
         let (run, mut releases) = (defect.run, Releases { lucky, ..Releases::default() });
         let label = |role: &str, named: &str| {
-            let recorded =
-                run.environment.as_ref().and_then(|environment| environment.solvers.get(role));
-            let Ok(mut spec) = SolverSpec::parse(named) else { return named.to_owned() };
-            spec.version = spec.version.or_else(|| recorded?.version.parse().ok());
-            spec.to_string()
+            let recorded = run.environment.as_ref().and_then(|it| it.label(named, role).ok());
+            recorded.unwrap_or_else(|| named.to_owned())
         };
         releases.note(&label("target", &run.description.target), true);
         // With further references, it is open which of them has answered.

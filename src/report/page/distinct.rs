@@ -14,7 +14,7 @@ use crate::report::escape::{escape, prose};
 use crate::report::figure::scale::grouped;
 use crate::report::plots::count;
 use crate::report::releases::Releases;
-use crate::report::study::{Distinct, Study};
+use crate::report::study::{Class, Distinct, Study};
 
 /// Defects that a page shows, and names of their scripts.
 const SHOWN: usize = 100;
@@ -116,20 +116,10 @@ fn facts(cause: &[Reported<'_>]) -> Vec<String> {
     };
     let scripts: usize = cause.iter().map(|it| members(it).unwrap_or(1)).sum();
     let stuck = report.and_then(|it| it.function.as_ref());
-    let behaviour =
-        triaged.map(|it| match (it.is_confirmed(), it.severity.class, it.severity.ratio) {
-            (false, ..) => format!("Its state is: {}.", it.label()),
-            (_, 1, _) => "The target answers <code>unknown</code>.".to_owned(),
-            (_, 2, _) => "Some random seeds avoid it.".to_owned(),
-            (_, _, ratio @ 2.0..) => {
-                format!("The reference is over {} times as fast.", grouped(ratio, 0))
-            }
-            _ => String::new(),
-        });
     let like = triaged.and_then(|it| it.like.as_ref());
     [
         stuck.map(|name| format!("The target is stuck in <code>{}</code>.", escape(name))),
-        behaviour,
+        triaged.map(behaviour),
         Some(format!("Seen in {}.", count(scripts, "script"))),
         like.map(|like| {
             format!("Probably the same as {:03}: {}.", like.number, prose(&like.because))
@@ -138,6 +128,19 @@ fn facts(cause: &[Reported<'_>]) -> Vec<String> {
     .into_iter()
     .flatten()
     .collect()
+}
+
+/// A sentence in HTML on how the target fails.
+fn behaviour(defect: &Distinct) -> String {
+    if !defect.is_confirmed() {
+        return format!("Its state is: {}.", defect.label());
+    }
+    match (defect.class(), defect.severity.ratio) {
+        (Some(Class::GivesUp), _) => "The target answers <code>unknown</code>.".to_owned(),
+        (Some(Class::SeedSensitive), _) => "Some random seeds avoid it.".to_owned(),
+        (_, ratio @ 2.0..) => format!("The reference is over {} times as fast.", grouped(ratio, 0)),
+        _ => String::new(),
+    }
 }
 
 fn write_releases(

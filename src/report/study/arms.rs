@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use super::run::Run;
 use crate::defects::reports::names::short_name;
-use crate::experiments::{ExperimentFolder, names as layout};
+use crate::experiments::{ExperimentFolder, names as layout, shown_name};
 use crate::report::error::ReportError;
 use crate::report::figure::png::Letters;
 use crate::support::storage::{RunDirectory, names, version};
@@ -127,9 +127,7 @@ impl Study {
                 .next()
                 .filter(|first| labels.all(|label| label == *first))
                 .unwrap_or(&arm.name);
-            let named_by_variant =
-                arm.runs.first().filter(|run| run.description.variant.name() == label);
-            named_by_variant.map_or(label, Run::variant)
+            shown_name(label, arm.runs.first().map(|run| run.description.variant))
         };
         let label = wanted(arm);
         let is_shared = self
@@ -170,10 +168,10 @@ impl Study {
 
     /// A solver's name. A build has only as much of its path as tells it from the others.
     pub(crate) fn short<'a>(&self, solver: &'a str) -> &'a str {
-        let all = self
-            .runs()
-            .flat_map(|run| [run.description.target.as_str(), &run.description.reference]);
-        short_name(solver, &all.collect::<Vec<_>>())
+        // `short_name` parses each name, and most runs have the same two.
+        let mut all = self.distinct(|run| run.description.target.clone());
+        all.extend(self.distinct(|run| run.description.reference.clone()));
+        short_name(solver, &all.iter().map(String::as_str).collect::<Vec<_>>())
     }
 
     /// All different values that runs have, in ascending order.

@@ -10,7 +10,7 @@ use crate::compat::run::config::Config;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::reports::CauseReport;
 use crate::defects::store::views::{CLUSTERS, causes_in};
-use crate::experiments::{Census, Discovery};
+use crate::experiments::{Census, Discovery, shown_name};
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{
     BlocksRow, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary,
@@ -150,13 +150,14 @@ impl Run {
         } else {
             BTreeMap::new()
         };
-        let repeat =
-            label.strip_prefix(description.variant.name()).filter(|rest| rest.starts_with('/'));
+        let name = match label.split_once('/') {
+            Some((arm, repeat)) => {
+                format!("{}/{repeat}", shown_name(arm, Some(description.variant)))
+            }
+            None => label.clone(),
+        };
         Ok(Run {
-            name: repeat.map_or_else(
-                || label.clone(),
-                |repeat| format!("{}{repeat}", description.variant.label()),
-            ),
+            name,
             work,
             shares: match Census::read(root)? {
                 Some(census) => shares(&read_rows(&root.join(names::POPULATIONS))?, &census.causes),

@@ -59,6 +59,14 @@ pub struct Severity {
     pub complexity: u64,
 }
 
+/// How the target fails on a confirmed defect.
+#[derive(Clone, Copy)]
+pub(in crate::report) enum Class {
+    Stable,
+    SeedSensitive,
+    GivesUp,
+}
+
 /// An instance that is a defect.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
 pub struct Member {
@@ -112,11 +120,21 @@ impl Distinct {
         self.confirmed.is_some() || self.confirmed_by_run
     }
 
+    /// `None` unless the triage has confirmed it.
+    pub(in crate::report) fn class(&self) -> Option<Class> {
+        match self.severity.class {
+            3 => Some(Class::Stable),
+            2 => Some(Class::SeedSensitive),
+            1 => Some(Class::GivesUp),
+            _ => None,
+        }
+    }
+
     /// The word for what is known of it.
     pub fn label(&self) -> &'static str {
-        match (&self.confirmed, self.severity.class) {
-            (Some(_), 3) => "stable",
-            (Some(_), 2) => "seed-sensitive",
+        match (&self.confirmed, self.class()) {
+            (Some(_), Some(Class::Stable)) => "stable",
+            (Some(_), Some(Class::SeedSensitive)) => "seed-sensitive",
             (Some(_), _) => "gives up",
             (None, _) if self.confirmed_by_run => "by the run",
             (None, _) if self.not_confirmed.is_some() => "not confirmed",

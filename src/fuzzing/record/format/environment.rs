@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::machine::Machine;
 use crate::solvers::solver::process::Following;
+use crate::solvers::solver::profile::SolverSpec;
 
 /// Versions, machine, command.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -25,6 +26,17 @@ pub struct Environment {
     pub started_at: u64,
     /// By role (target, reference, instrumented): what the solver is and says of itself.
     pub solvers: BTreeMap<String, SolverRecord>,
+}
+
+impl Environment {
+    /// The solver that is `named` for this role, with its recorded version and its options.
+    pub(crate) fn label(&self, named: &str, role: &str) -> anyhow::Result<String> {
+        let mut spec = SolverSpec::parse(named)?;
+        if let Some(solver) = self.solvers.get(role) {
+            spec.version = Some(solver.version.parse()?);
+        }
+        Ok(spec.to_string())
+    }
 }
 
 /// One solver of the run.
