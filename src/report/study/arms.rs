@@ -67,7 +67,30 @@ impl Study {
                 return Err(ReportError::NotResults { path: folder.clone() });
             }
         }
+        study.split_by_generator();
         Ok(study)
+    }
+
+    /// Runs of one variant are no repeats of each other if their generators differ.
+    fn split_by_generator(&mut self) {
+        for arm in std::mem::take(&mut self.arms) {
+            let mut planned = self.experiments.iter().flat_map(|it| &it.folder.plan.arms);
+            if planned.any(|own| own.name == arm.name) {
+                self.arms.push(arm);
+                continue;
+            }
+
+            let shown = shown_name(&arm.name, arm.runs.first().map(|run| run.description.variant));
+            let generators: Vec<&str> =
+                arm.runs.iter().map(|run| run.description.generator.as_str()).collect();
+            let Some(names) = names_by_generator(shown, &generators) else {
+                self.arms.push(arm);
+                continue;
+            };
+            for (name, run) in names.into_iter().zip(arm.runs) {
+                self.add(name, run);
+            }
+        }
     }
 
     fn read_experiment(&mut self, folder: &Path) -> Result<(), ReportError> {
@@ -183,6 +206,12 @@ impl Study {
     }
 }
 
+/// An arm's name for each of these generators; `None` if they are all the same.
+fn names_by_generator(arm: &str, generators: &[&str]) -> Option<Vec<String>> {
+    let differ = generators.iter().any(|generator| *generator != generators[0]);
+    differ.then(|| generators.iter().map(|generator| format!("{arm} ({generator})")).collect())
+}
+
 /// The folders in a folder, by name.
 fn folders(folder: &Path) -> Result<Vec<PathBuf>, ReportError> {
     let failed = |source| ReportError::Read { path: folder.to_owned(), source };
@@ -199,4 +228,18 @@ fn folders(folder: &Path) -> Result<Vec<PathBuf>, ReportError> {
 
 fn name(folder: &Path) -> String {
     folder.file_name().unwrap_or_default().to_string_lossy().into_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_runs_of_one_generator_are_pooled() {
+        assert_eq!(names_by_generator("corpus", &["all", "all"]), None);
+        assert_eq!(
+            names_by_generator("corpus", &["all", "qf-bv", "all"]).unwrap(),
+            ["corpus (all)", "corpus (qf-bv)", "corpus (all)"]
+        );
+    }
 }
