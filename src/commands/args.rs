@@ -130,7 +130,7 @@ enum Verb {
     /// Show where a slow script's time goes, and how it grows
     Explain(cmd::explain::ExplainArgs),
     /// Print the trace similarity of two scripts
-    Similarity(cmd::similarity::AllArgs),
+    Similarity(cmd::similarity::Arguments),
     /// Reduce a script while a property holds
     #[command(mut_arg("keep", cmd::reduce::with_later_properties))]
     Reduce {

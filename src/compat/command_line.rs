@@ -2,3 +2,4 @@
 
 pub(super) mod cli;
 pub(super) mod fuzz;
+pub(super) mod similarity;

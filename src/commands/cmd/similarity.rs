@@ -23,20 +23,21 @@ Examples:
 /// Print the similarity of two scripts' traces (0 to 1), or of two trace files.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct SimilarityArgs {
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
+pub(crate) struct Arguments {
     /// A script, or a trace log; - is standard input
     #[arg(value_name = "A")]
-    pub first: PathBuf,
+    pub(crate) first: PathBuf,
     /// A second script or trace log, of the same kind as the first
     #[arg(value_name = "B")]
-    pub second: PathBuf,
+    pub(crate) second: PathBuf,
     /// The solver whose traces are compared: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of
     /// an executable, "./build/z3 [like=NAME]"
     #[arg(long, value_name = "SOLVER", default_value = "z3str3")]
-    pub target: SolverSpec,
+    pub(crate) target: SolverSpec,
     /// CPU time of each solver run
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration)]
-    pub limit: Duration,
+    pub(crate) limit: Duration,
     /// Scripts to run at once; --diff runs one at a time
     #[arg(
         long,
@@ -45,56 +46,48 @@ pub struct SimilarityArgs {
         default_value = "1",
         value_parser = positive::<NonZeroUsize>
     )]
-    pub jobs: NonZeroUsize,
+    pub(crate) jobs: NonZeroUsize,
     /// Ignore the numbers in identifiers when comparing lines
     #[arg(long)]
-    pub ids: bool,
+    pub(crate) ids: bool,
     /// The random seed of the target [default: its own]
     #[arg(long, value_name = "N")]
-    pub seed: Option<u32>,
+    pub(crate) seed: Option<u32>,
     /// A file with more solver profiles
     #[arg(long, value_name = "FILE")]
-    pub profiles: Option<PathBuf>,
+    pub(crate) profiles: Option<PathBuf>,
     /// Compare the first N lines of each trace only
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
-    pub max_lines: Option<u64>,
+    pub(crate) max_lines: Option<u64>,
     /// Print both traces side by side, with common lines marked (`=`), as wide as the terminal
     #[arg(long, conflicts_with = "json")]
-    pub diff: bool,
+    pub(crate) diff: bool,
     /// Print the result as JSON, with the numbers of lines
     #[arg(long)]
-    pub json: bool,
-}
-
-/// [`SimilarityArgs`] is released, so it cannot get further fields.
-#[derive(Clone, Debug, clap::Args)]
-pub(crate) struct AllArgs {
-    #[command(flatten)]
-    released: SimilarityArgs,
+    pub(crate) json: bool,
     /// Compare the sets of words in the traces, without digits, as `fuzz --variant niches` does.
     /// Each word counts as a line
     #[arg(long, conflicts_with = "diff")]
-    names: bool,
+    pub(crate) names: bool,
 }
 
-impl AllArgs {
+impl Arguments {
+    /// Prints the similarity to `output`.
     pub(crate) fn run(
         &self,
         interrupt: &Interrupt,
         output: &mut dyn Write,
     ) -> anyhow::Result<Status> {
         let read = if self.names { job::names } else { job::traces };
-        let traces = read(&self.released.request(), interrupt)?;
+        let traces = read(&self.request(), interrupt)?;
         // The comparison may take hours, and the user who reads that will press Ctrl-C.
         if interrupt.exit_on_next_signal() {
             return Ok(Status::Interrupted);
         }
-        traces.compare().print(self.released.json, output).context("cannot write the result")?;
+        traces.compare().print(self.json, output).context("cannot write the result")?;
         Ok(Status::Done)
     }
-}
 
-impl SimilarityArgs {
     fn request(&self) -> SimilarityRequest {
         SimilarityRequest {
             first: self.first.clone(),
@@ -108,17 +101,4 @@ impl SimilarityArgs {
             at_once: self.jobs.get() > 1,
         }
     }
-}
-
-/// Prints the similarity to `output`.
-///
-/// # Errors
-/// When a file cannot be read, the two are of different kinds, the solver is missing or writes no
-/// traces, or the user interrupts.
-pub fn run(
-    args: &SimilarityArgs,
-    interrupt: &Interrupt,
-    output: &mut dyn Write,
-) -> anyhow::Result<Status> {
-    AllArgs { released: args.clone(), names: false }.run(interrupt, output)
 }

@@ -4,6 +4,7 @@
 use clap::{ArgAction, Parser, Subcommand};
 
 use super::fuzz::{self, FuzzArgs};
+use super::similarity::{self, SimilarityArgs};
 use crate::commands::args::{CommandLine, EXIT_CODES};
 use crate::commands::cmd;
 use crate::commands::cmd::output::StandardOutput;
@@ -45,7 +46,7 @@ pub enum Verb {
     /// Show where a slow script's time goes, and how it grows
     Explain(cmd::explain::ExplainArgs),
     /// Print the trace similarity of two scripts
-    Similarity(cmd::similarity::SimilarityArgs),
+    Similarity(SimilarityArgs),
     /// Reduce a script while a property holds
     Reduce(cmd::reduce::ReduceArgs),
     /// Reduce, deduplicate, confirm and explain slow scripts
@@ -97,7 +98,7 @@ impl Verb {
             Verb::Matrix(args) => return cmd::matrix::run(args, interrupt, output),
             Verb::Explain(args) => cmd::explain::run(args, interrupt, output)?,
             Verb::Triage(args) => return cmd::triage::run(args, interrupt, output),
-            Verb::Similarity(args) => return cmd::similarity::run(args, interrupt, output),
+            Verb::Similarity(args) => return similarity::run(args, interrupt, output),
             Verb::Status(args) => cmd::status::run(args, output)?,
             Verb::Report(args) => cmd::report::run(args, output)?,
             Verb::Generate(args) => cmd::generate::run(args)?,

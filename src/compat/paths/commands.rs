@@ -10,6 +10,11 @@ pub mod args {
 pub mod cmd {
     pub use crate::commands::cmd::*;
 
+    /// `similarity`.
+    pub mod similarity {
+        pub use crate::compat::command_line::similarity::{SimilarityArgs, run};
+    }
+
     /// `fuzz`.
     pub mod fuzz {
         pub use crate::compat::command_line::fuzz::{FuzzArgs, run};
