@@ -15,8 +15,8 @@ use std::time::Duration;
 
 use anyhow::ensure;
 pub use error::ConfigError;
-pub(crate) use options::RunOptions;
 pub use options::absolute;
+pub(crate) use options::{RunOptions, SMALL};
 pub(crate) use screening::Screening;
 pub(crate) use tables::Added;
 pub use tables::{

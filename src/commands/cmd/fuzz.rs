@@ -17,7 +17,7 @@ use crate::defects::store::import::Scope;
 use crate::fuzzing::campaign::Extensions;
 use crate::fuzzing::config::{
     ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings, Rescore,
-    RunOptions, TraceSettings,
+    RunOptions, SMALL, TraceSettings,
 };
 use crate::fuzzing::record::read_options;
 use crate::fuzzing::search::Variant;
@@ -51,9 +51,7 @@ const MEASURING: &str = "Measuring";
 const AFTERWARDS: &str = "Confirmation, triage, hunt";
 const OUTPUT: &str = "Output";
 
-/// Two kinds of `generate` that are no generator of the search: the first is a variant, and the
-/// second writes no scripts.
-const SMALL: &str = "small";
+/// A kind of `generate` that writes no scripts.
 const RANDOM_TEXT: &str = "stringfuzz-random-text";
 
 fn generators() -> PossibleValuesParser {
@@ -244,19 +242,13 @@ pub(crate) struct Arguments {
 impl Arguments {
     /// What the command line sets.
     fn options(&self) -> anyhow::Result<RunOptions> {
-        let (variant, generator) = match (self.variant, self.generator.as_deref()) {
-            (None | Some(Variant::Smallest), Some(SMALL)) => (Some(Variant::Smallest), None),
-            (_, Some(SMALL)) => {
-                bail!("--generator {SMALL} is the variant smallest: leave out --variant")
-            }
-            (_, Some(RANDOM_TEXT)) => {
-                bail!(
-                    "{RANDOM_TEXT} writes no scripts, so a search cannot use it: see `generate \
-                     {RANDOM_TEXT} --help`"
-                )
-            }
-            _ => (self.variant, self.generator.clone()),
-        };
+        if self.generator.as_deref() == Some(RANDOM_TEXT) {
+            bail!(
+                "{RANDOM_TEXT} writes no scripts, so a search cannot use it: see `generate \
+                 {RANDOM_TEXT} --help`"
+            );
+        }
+
         let mut options = RunOptions {
             learn: self.no_learn.then_some(false),
             known: known_texts(&self.known, self.scope())?,
@@ -266,7 +258,7 @@ impl Arguments {
             }),
             further_references: (!self.reference.is_empty()).then(|| self.reference.clone()),
             instrumented: self.instrumented.clone(),
-            variant,
+            variant: self.variant,
             ladder: (self.ladder || self.no_ladder).then_some(self.ladder),
             seed: self.seed,
             population: self.pop,
@@ -281,7 +273,7 @@ impl Arguments {
             generations: self.generations,
             evaluations: self.evaluations,
             stagnation: self.stagnation,
-            generator,
+            generator: self.generator.clone(),
             seeds: self.seeds.clone(),
             theories: (!self.theory.is_empty()).then(|| self.theory.clone()),
             trace_lines: self.trace_lines,
@@ -307,7 +299,7 @@ impl Arguments {
             let first = all.iter().position(|name| name != model_search::NAME).unwrap_or(0);
             options.reference = Some(all.remove(first));
         }
-        Ok(options)
+        options.with_small_as_variant()
     }
 
     fn asked(&self) -> anyhow::Result<Asked<'_>> {

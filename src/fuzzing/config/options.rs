@@ -22,6 +22,9 @@ const LIMIT: Duration = Duration::from_secs(1);
 const OBSERVE_LIMIT: Duration = Duration::from_millis(500);
 const CONFIRM_LIMIT: Duration = Duration::from_secs(5);
 
+/// What `generate` calls the scripts of the variant `smallest`.
+pub(crate) const SMALL: &str = "small";
+
 /// What a user asked for; a key that is absent is left to the next source.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
@@ -131,6 +134,19 @@ impl RunOptions {
                 *solver = there;
             }
         }
+    }
+
+    /// Replaces the generator [`SMALL`] by the variant that it means. This comes before defaults
+    /// and other sources fill in a variant.
+    pub(crate) fn with_small_as_variant(self) -> anyhow::Result<Self> {
+        if self.generator.as_deref() != Some(SMALL) {
+            return Ok(self);
+        }
+        anyhow::ensure!(
+            matches!(self.variant, None | Some(Variant::Smallest)),
+            "--generator {SMALL} is the variant smallest: leave out --variant"
+        );
+        Ok(RunOptions { variant: Some(Variant::Smallest), generator: None, ..self })
     }
 
     /// These options, and where they leave a key open, the other's.

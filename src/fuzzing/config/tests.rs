@@ -198,3 +198,11 @@ fn corpus_is_the_default_unless_an_option_needs_another_search() {
         assert_eq!(settings(text).guided_default(), None, "{text}");
     }
 }
+
+#[test]
+fn the_generator_small_means_the_variant_smallest() {
+    let translated = |text: &str| settings(text).with_small_as_variant();
+    assert_eq!(translated("generator = 'small'").unwrap(), settings("variant = 'smallest'"));
+    assert_eq!(translated("generator = 'all'").unwrap(), settings("generator = 'all'"));
+    assert!(translated("generator = 'small'\nvariant = 'paper'").is_err());
+}

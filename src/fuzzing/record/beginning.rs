@@ -84,7 +84,7 @@ pub(super) fn write_config(
 
 /// The options in a TOML file. Those of a run's `config.toml` include what format 4 kept beside it.
 pub(crate) fn read_options(file: &Path) -> anyhow::Result<RunOptions> {
-    let options = RunOptions::read(file)?;
+    let options = RunOptions::read(file)?.with_small_as_variant()?;
     match file.parent().filter(|_| file.ends_with(names::CONFIG)) {
         Some(run) => Ok(screening_file::completed(options, run)?),
         None => Ok(options),
