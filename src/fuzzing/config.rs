@@ -6,6 +6,7 @@
 
 mod error;
 mod options;
+mod place;
 mod resume;
 mod screening;
 mod tables;

@@ -16,8 +16,8 @@ use crate::defects::oracle::model_search;
 use crate::defects::store::import::Scope;
 use crate::fuzzing::campaign::Extensions;
 use crate::fuzzing::config::{
-    ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings, Rescore,
-    RunOptions, SMALL, TraceSettings,
+    ConfigError, ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings,
+    Rescore, RunOptions, SMALL, TraceSettings,
 };
 use crate::fuzzing::record::read_options;
 use crate::fuzzing::search::Variant;
@@ -349,6 +349,16 @@ impl Arguments {
         self.jobs.unwrap_or_else(crate::support::threads::cores)
     }
 
+    /// Adds file and line to an error about a value in `--config`.
+    fn with_line(&self, error: anyhow::Error) -> anyhow::Error {
+        if let Some(file) = &self.config
+            && let Some(line) = error.downcast_ref::<ConfigError>().and_then(|it| it.line_in(file))
+        {
+            return error.context(format!("{}:{line}", file.display()));
+        }
+        error
+    }
+
     /// Runs the campaign and prints its summary to `output`.
     pub(crate) fn run(
         &self,
@@ -356,7 +366,8 @@ impl Arguments {
         output: &mut dyn Write,
     ) -> anyhow::Result<Status> {
         let out = self.out.clone().unwrap_or_else(|| first_free("runs/fuzz"));
-        let fuzzed = job::run(|| self.course(&out), &self.afterwards(), interrupt)?;
+        let fuzzed = job::run(|| self.course(&out), &self.afterwards(), interrupt)
+            .map_err(|error| self.with_line(error))?;
         fuzzed.print(self.json, output).context("cannot write the summary")?;
         Ok(match () {
             () if fuzzed.is_interrupted => Status::Interrupted,
