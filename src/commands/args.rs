@@ -132,13 +132,9 @@ enum Verb {
     /// Print the trace similarity of two scripts
     Similarity(cmd::similarity::Arguments),
     /// Reduce a script while a property holds
-    #[command(mut_arg("keep", cmd::reduce::with_later_properties))]
     Reduce {
-        // It reads `--keep` before the released arguments take that away.
         #[command(flatten)]
-        later: cmd::reduce::LaterProperty,
-        #[command(flatten)]
-        args: cmd::reduce::ReduceArgs,
+        args: cmd::reduce::Arguments,
         #[command(flatten)]
         good: GoodVersion,
     },
@@ -194,9 +190,7 @@ impl Verb {
             Verb::Hunt(args) => return cmd::hunt::run(args, interrupt, output),
             Verb::Experiment(args) => return cmd::experiment::run(args, interrupt, output),
             Verb::Evaluate(args) => cmd::evaluate::run(args, interrupt, output)?,
-            Verb::Reduce { later, args, good } => {
-                return cmd::reduce::run_with(args, later.0, good, interrupt, output);
-            }
+            Verb::Reduce { args, good } => return cmd::reduce::run(args, good, interrupt, output),
             Verb::Matrix { args, perturbing } => return perturbing.run(args, interrupt, output),
             Verb::Explain(args) => cmd::explain::run(args, interrupt, output)?,
             Verb::Triage(args) => return cmd::triage::run(args, interrupt, output),

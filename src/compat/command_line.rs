@@ -2,4 +2,5 @@
 
 pub(super) mod cli;
 pub(super) mod fuzz;
+pub(super) mod reduce;
 pub(super) mod similarity;

@@ -18,7 +18,7 @@ use crate::smt::generator::{Generator, Swarm, logic_of};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::{Individual, Observation, Screened};
 use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::evaluate::{Evaluate, EvaluateError, Evaluator, Fusion, Instrumented, Observe};
+use crate::solvers::evaluate::{Evaluate, EvaluateError, Evaluator, Instrumented, Observe};
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Breakpoints, Interrupt};
 use crate::solvers::solver::provision::{ProvisionError, probe};
@@ -54,8 +54,8 @@ impl Bench {
         jobs: usize,
     ) -> anyhow::Result<Self> {
         // A run of format 1 has not recorded whether its target writes traces.
-        let fused = instrumented.as_ref().filter(|_| config.observe_runs == Fusion::Fused);
-        let is_traced = !fused.map_or(&solvers.target, |it| &it.solver).profile.trace.is_empty();
+        let traced = config.observe_runs.traced(&solvers.target, instrumented.as_ref());
+        let is_traced = !traced.profile.trace.is_empty();
         let traces_names =
             config.variant == Variant::Niches && !solvers.target.profile.trace.is_empty();
         let observe = Observe {

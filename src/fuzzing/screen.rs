@@ -29,8 +29,8 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Breakpoints, Interrupt, Pause};
 
-/// The references are asked about one of so many quick answers that our evaluator cannot check.
-/// Asking about all would double the cost of most scripts.
+/// The references are asked about one of so many `unsat` answers. Between versions of one solver,
+/// that also holds for `sat` answers whose model our evaluator has not confirmed.
 const SAMPLED_ONE_IN: u128 = 16;
 /// The references have their long limit while runs without an answer took at most one part in so
 /// many of all solver time.

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-use crate::defects::explain::are_versions;
+
 use crate::defects::oracle::model::has_option_of_meaning;
 use crate::smt::generator::general::{Settings, Vocabulary, parts::Part};
 use crate::smt::smtlib::canonical::canonical_hash;
@@ -55,7 +55,7 @@ impl Answers {
     ) -> Result<Vocabulary, ProcessError> {
         let settings = match self.settings.take() {
             Some(settings) => settings,
-            None if are_versions(solvers[0], solvers[1]) => shared_settings(solvers, interrupt)?,
+            None if solvers[0].is_version_of(solvers[1]) => shared_settings(solvers, interrupt)?,
             None => Settings::default(),
         };
         self.settings = Some(settings.clone());

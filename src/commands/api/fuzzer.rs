@@ -211,7 +211,7 @@ impl Fuzzer {
         let profiles = self.profiles.as_deref();
         let afterwards = Afterwards { triages: true, hunts: true, jobs: self.jobs, profiles };
         let asked = Asked {
-            options,
+            options: options.with_small_as_variant()?,
             has_default_variant: false,
             extensions: self.extensions.clone(),
             known: &self.known,

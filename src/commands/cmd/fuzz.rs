@@ -241,7 +241,7 @@ pub(crate) struct Arguments {
 
 impl Arguments {
     /// What the command line sets.
-    fn options(&self) -> anyhow::Result<RunOptions> {
+    fn options(&self, scope: Scope) -> anyhow::Result<RunOptions> {
         if self.generator.as_deref() == Some(RANDOM_TEXT) {
             bail!(
                 "{RANDOM_TEXT} writes no scripts, so a search cannot use it: see `generate \
@@ -251,7 +251,7 @@ impl Arguments {
 
         let mut options = RunOptions {
             learn: self.no_learn.then_some(false),
-            known: known_texts(&self.known, self.scope())?,
+            known: known_texts(&self.known, scope)?,
             target: self.target.as_ref().map(|target| match &self.like {
                 Some(known) => format!("{target} {}", likeness::option(known)),
                 None => target.clone(),
@@ -304,12 +304,13 @@ impl Arguments {
 
     fn asked(&self) -> anyhow::Result<Asked<'_>> {
         let file = self.config.as_deref().map(read_options).transpose()?.unwrap_or_default();
+        let scope = self.scope();
         Ok(Asked {
-            options: self.options()?.over_file(file),
+            options: self.options(scope)?.over_file(file),
             has_default_variant: false,
             extensions: Extensions::default(),
             known: &self.known,
-            scope: self.scope(),
+            scope,
             profiles: self.profiles.as_deref(),
             jobs: self.jobs().get(),
             reserve: self.afterwards().reserve(!self.no_confirm),

@@ -22,7 +22,7 @@ pub mod mutate;
 pub(crate) mod patterns;
 pub(crate) mod place;
 pub(crate) mod recorded;
-pub mod reduce;
+pub(crate) mod reduce;
 pub mod similarity;
 pub(crate) mod solvers;
 pub(crate) mod stability;

@@ -4,6 +4,7 @@
 use clap::{ArgAction, Parser, Subcommand};
 
 use super::fuzz::{self, FuzzArgs};
+use super::reduce::{self, ReduceArgs};
 use super::similarity::{self, SimilarityArgs};
 use crate::commands::args::{CommandLine, EXIT_CODES};
 use crate::commands::cmd;
@@ -48,7 +49,7 @@ pub enum Verb {
     /// Print the trace similarity of two scripts
     Similarity(SimilarityArgs),
     /// Reduce a script while a property holds
-    Reduce(cmd::reduce::ReduceArgs),
+    Reduce(ReduceArgs),
     /// Reduce, deduplicate, confirm and explain slow scripts
     Triage(cmd::triage::TriageArgs),
     /// Run the same scripts on many versions of a solver
@@ -94,7 +95,7 @@ impl Verb {
             Verb::Hunt(args) => return cmd::hunt::run(args, interrupt, output),
             Verb::Experiment(args) => return cmd::experiment::run(args, interrupt, output),
             Verb::Evaluate(args) => cmd::evaluate::run(args, interrupt, output)?,
-            Verb::Reduce(args) => return cmd::reduce::run(args, interrupt, output),
+            Verb::Reduce(args) => return reduce::run(args, interrupt, output),
             Verb::Matrix(args) => return cmd::matrix::run(args, interrupt, output),
             Verb::Explain(args) => cmd::explain::run(args, interrupt, output)?,
             Verb::Triage(args) => return cmd::triage::run(args, interrupt, output),

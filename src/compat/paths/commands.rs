@@ -19,11 +19,22 @@ pub mod cmd {
     pub mod fuzz {
         pub use crate::compat::command_line::fuzz::{FuzzArgs, run};
     }
+
+    /// `reduce`.
+    pub mod reduce {
+        pub use crate::compat::command_line::reduce::{Keep, ReduceArgs, run};
+    }
 }
 
 /// The work of each subcommand.
 pub mod job {
     pub use crate::commands::job::*;
+
+    /// `reduce`.
+    pub mod reduce {
+        pub use crate::commands::job::reduce::Reduced;
+        pub use crate::compat::command_line::reduce::{Keep, ReduceRequest, run_request as run};
+    }
 
     /// `triage`.
     pub mod triage {

@@ -10,8 +10,7 @@ use super::news::{self, Pair};
 use crate::commands::job::recorded::recorded;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::store::views::{LIST, Tally};
-use crate::fuzzing::record::format::{Aftermath, Environment, Summary};
-use crate::solvers::solver::profile::SolverSpec;
+use crate::fuzzing::record::format::{Aftermath, Summary};
 use crate::support::storage::{RunDirectory, names, read_json};
 
 /// What may fail a job, beside the summary's defects.
@@ -46,8 +45,8 @@ pub(in crate::commands::job) fn recount(
     }
     let (earlier, (config, environment)) = (Earlier::read(root)?, recorded(root)?);
     let solvers = [
-        label(&config.target, "target", &environment)?,
-        label(&config.reference, "reference", &environment)?,
+        environment.label(&config.target, "target")?,
+        environment.label(&config.reference, "reference")?,
     ];
     let (pair, mut new) = (Pair { target: &solvers[0], reference: &solvers[1] }, Vec::new());
     let (mut wrong, mut unreduced) = (0, 0);
@@ -79,25 +78,11 @@ pub(in crate::commands::job) fn recount(
     })
 }
 
-/// What the run's solver in this role is called in the record of a hunt: its name with its version
-/// and options.
-pub(in crate::commands::job) fn label(
-    named: &str,
-    role: &str,
-    environment: &Environment,
-) -> anyhow::Result<String> {
-    let mut spec = SolverSpec::parse(named)?;
-    if let Some(solver) = environment.solvers.get(role) {
-        spec.version = Some(solver.version.parse()?);
-    }
-    Ok(spec.to_string())
-}
-
 /// Whom the wrong results of a run's hunt are about, in words.
 pub(super) fn whose(root: &Path) -> Option<String> {
     let outcome = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT)).ok()??;
     let (config, environment) = recorded(root).ok()?;
-    let target = label(&config.target, "target", &environment).ok()?;
+    let target = environment.label(&config.target, "target").ok()?;
     let mut counts = BTreeMap::<&String, usize>::new();
     for solver in outcome
         .defects

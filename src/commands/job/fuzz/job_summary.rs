@@ -1,5 +1,6 @@
 //! A run as a CI job shows it: `summary.md` and `junit.xml`.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use super::earlier::Earlier;
@@ -157,6 +158,7 @@ impl Page<'_> {
         if let Some(Reached { code: reached, missed, changed }) = Reached::read(self.run.root()) {
             let _ = writeln!(self.text, "\n## Coverage\n\n- {}", plain(&reached));
             self.text.extend(missed.map(|it| format!("- {it}, see `{}`\n", names::CHANGED)));
+            let changed: BTreeSet<String> = changed.into_iter().collect();
             if (1..=MOST_NAMED).contains(&changed.len()) {
                 let names: Vec<String> = changed.iter().map(|name| code(name)).collect();
                 let _ = writeln!(

@@ -7,8 +7,7 @@ use std::time::Duration;
 use anyhow::ensure;
 
 use crate::commands::job::folders::{Results, entries, has_any};
-use crate::commands::job::fuzz::aftermath::label;
-use crate::commands::job::input::{read, with_query};
+use  crate::commands::job::input::{read, with_query};
 use crate::commands::job::instances::scripts_at;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
@@ -104,7 +103,7 @@ fn gather(path: &Path, files: &mut Vec<PathBuf>) -> anyhow::Result<bool> {
     }
     if Results::Run.are_in(path) && path.join(names::HUNT).is_dir() {
         let ((config, environment), mut found) = (recorded(path)?, Vec::new());
-        let target = label(&config.target, "target", &environment)?;
+        let target = environment.label(&config.target, "target")?;
         gather(&path.join(names::HUNT), &mut found)?;
         files.extend(found.into_iter().filter(|it| suite::is_about(it, &target)));
     }

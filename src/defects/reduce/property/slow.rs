@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use super::{Judgement, Meter, Property, Rigour};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick, takes_much_memory};
+use crate::defects::oracle::candidate::{MUCH_MEMORY, REFERENCE_SHARE, is_quick, takes_much_memory};
 use crate::defects::oracle::prover::{Prover, Question, screening};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
@@ -90,6 +90,24 @@ pub(crate) enum Symptom {
     Memory,
 }
 
+impl Symptom {
+    /// Whether the target's run fails in this way. Without a run of the reference, memory is judged
+    /// by its amount alone.
+    pub(crate) fn shows_in(
+        self,
+        target: &Timed,
+        reference: Option<&Timed>,
+        limit: Duration,
+    ) -> bool {
+        match (self, reference) {
+            (Symptom::Time, _) => ran_out(target, limit),
+            (Symptom::GivesUp, _) => matches!(target.answer, Answer::Unknown(_)),
+            (Symptom::Memory, Some(reference)) => takes_much_memory(target, reference),
+            (Symptom::Memory, None) => target.peak_memory_bytes >= MUCH_MEMORY,
+        }
+    }
+}
+
 /// The property `slow`.
 #[derive(Debug)]
 pub struct Slow<'a> {
@@ -152,11 +170,7 @@ impl<'a> Slow<'a> {
     }
 
     fn fails(&self, target: &Timed, reference: &Timed, limit: Duration) -> bool {
-        match self.symptom {
-            Symptom::Time => ran_out(target, limit),
-            Symptom::GivesUp => matches!(target.answer, Answer::Unknown(_)),
-            Symptom::Memory => takes_much_memory(target, reference),
-        }
+        self.symptom.shows_in(target, Some(reference), limit)
     }
 
     /// The reference's run, with its check of its own model if `checked`.

@@ -64,12 +64,10 @@ impl ScriptSource for Offspring {
             generation.draw_unexplained(slot, |rng| {
                 let (script, first) = parent(rng)?;
                 let guest = chance(rng, CROSSED).then(|| parent(rng)).flatten();
-                let crossed =
-                    guest.and_then(|(guest, id)| Some((spliced(&script, &guest, rng)?, id)));
                 // A swarm keeps to one logic, which a received term may leave.
-                let crossed = crossed.filter(|(it, _)| {
-                    setup.config.is_scheduled() || setup.fragment.admits(it).is_ok()
-                });
+                let fragment = (!setup.config.is_scheduled()).then_some(setup.fragment);
+                let crossed = guest
+                    .and_then(|(guest, id)| Some((spliced(&script, &guest, fragment, rng)?, id)));
                 let is_crossed = crossed.is_some();
                 let (mut script, second) = crossed.unwrap_or((script, None));
                 let count =
