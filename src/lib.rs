@@ -17,6 +17,9 @@
 
 // It panics when standard error is gone; `say!` does not.
 #![warn(clippy::print_stderr)]
+// `compat` adds released methods to the engine's types, and a call of one needs no import. Test
+// builds deprecate these methods, so that the compiler refuses the engine's calls.
+#![cfg_attr(test, deny(deprecated))]
 
 // A folder uses only those above it. ARCHITECTURE.md has the map.
 mod support; // small tools that know nothing of SMT
@@ -28,6 +31,7 @@ mod experiments; // many runs and their tables
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod report; // runs → one HTML page with plots
 mod commands; // the command line, and the builders at the root
+#[cfg_attr(test, expect(deprecated, reason = "it may call its own methods"))]
 mod compat; // what earlier releases offered and stored
 
 #[doc(inline)]

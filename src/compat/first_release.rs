@@ -23,6 +23,7 @@ use crate::support::storage::RunDirectory;
 pub const BEYOND_THE_STANDARD: [&str; 6] =
     ["str.rev", "str.to_lower", "str.to_upper", "str.update", "str.indexof_re", "str.last_indexof"];
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl SelfTest {
     /// The text of [`SelfTest::satisfiable`].
     pub fn script(self) -> &'static str {
@@ -31,6 +32,7 @@ impl SelfTest {
     }
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Run {
     /// Whether a folder is a run directory in which something was evaluated.
     pub fn is_at(root: &Path) -> bool {

@@ -5,6 +5,7 @@ use crate::report::study::Triaged;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::profile::Profile;
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Pattern {
     /// Whether it would occur in a script if its literals, widths and other indices were others.
     pub fn is_resembled_in(&self, script: &Script) -> bool {
@@ -12,6 +13,7 @@ impl Pattern {
     }
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Profile {
     /// Whether the operator with this SMT-LIB 2.6 name is among the rejected, whatever its family.
     pub fn rejects_operator(&self, operator: &str) -> bool {
@@ -19,6 +21,7 @@ impl Profile {
     }
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Triaged {
     /// The names of the instances that had their turn.
     pub fn tried(&self) -> impl Iterator<Item = &str> {

@@ -6,7 +6,6 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-
 use crate::defects::oracle::model::has_option_of_meaning;
 use crate::smt::generator::general::{Settings, Vocabulary, parts::Part};
 use crate::smt::smtlib::canonical::canonical_hash;
@@ -88,7 +87,7 @@ struct Trial<'a> {
 impl<'a> Trial<'a> {
     fn of(solver: &'a Solver, interrupt: &'a Interrupt) -> Result<Self, ProcessError> {
         let (_, trivial) =
-            solver.solve(solver.profile.self_test.script(), &Limits::cpu(1.0), interrupt)?;
+            solver.solve(&solver.profile.self_test.satisfiable(), &Limits::cpu(1.0), interrupt)?;
         Ok(Trial {
             solver,
             limits: Limits::cpu(2.0 * trivial.cpu_seconds + TRIAL_SECONDS),

@@ -6,6 +6,7 @@ use crate::defects::reduce::{Reduction, reduce};
 pub use crate::defects::store::session::cores::Cores;
 use crate::smt::smtlib::script::Script;
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Cores<'_> {
     /// Reduces a script so that none of these patterns occurs in what is left, from where an
     /// earlier reduction was stopped if what that left is slow too; `Err` inside says why the

@@ -3,6 +3,7 @@
 use crate::defects::reduce::property::Meter;
 pub use crate::defects::reports::expenses::{Expense, Purpose, told};
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Purpose {
     /// All, in the order in which a triage comes to them.
     const ALL: [Purpose; 7] = [

@@ -23,6 +23,7 @@ pub fn pages(triage: &Triage, out: &Path) -> Vec<PathBuf> {
     views::pages(triage.defects.iter().map(|defect| defect.number), out)
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Triaged {
     /// What a finished triage came to that was allowed so much.
     pub fn of(triage: &Triage, allowance: Duration) -> Self {

@@ -8,6 +8,7 @@ use crate::experiments::plan_file::PlanFile;
 use crate::experiments::tables::{self, Measure};
 use crate::experiments::{ExperimentError, ExperimentFolder, RunMeasures};
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl ExperimentFolder {
     /// Makes the folder of a plan, or goes on in one that holds runs of it.
     ///

@@ -174,6 +174,7 @@ impl Spec {
     }
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Adjustments {
     /// The plan with them.
     ///

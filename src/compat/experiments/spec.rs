@@ -233,6 +233,7 @@ impl Campaigns {
     }
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Hunts {
     /// How the runs of an arm hunt.
     ///

@@ -43,6 +43,7 @@ impl std::fmt::Display for Task<'_> {
     }
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl ExperimentFolder {
     /// The run directory of a task.
     pub fn run(&self, task: &Task<'_>) -> PathBuf {
@@ -144,6 +145,7 @@ impl<'a> Overview<'a> {
     }
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Local {
     /// Runs all tasks that are not finished. `watch` is told where the experiment stands, every few
     /// seconds.

@@ -7,6 +7,7 @@ use crate::report::figure::canvas::{Canvas, Point, What, steps};
 use crate::report::figure::palette::Ink;
 use crate::report::figure::png::Letters;
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Canvas {
     /// Draws what is on another canvas, its upper left corner at `at`.
     #[expect(clippy::needless_pass_by_value, reason = "the released signature")]
@@ -34,6 +35,7 @@ impl PartialEq for Canvas {
     }
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Ink {
     /// Red, green and blue in the light theme.
     pub fn light(self) -> [u8; 3] {
@@ -42,6 +44,7 @@ impl Ink {
     }
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Letters {
     /// How wide a text is, in the unit of `size`.
     pub fn width(&self, text: &str, size: f64) -> f64 {

@@ -6,6 +6,7 @@ use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::term::{TermId, Terms};
 use crate::support::random::FuzzRng;
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl StringGenerator {
     /// See [`Generator::generate`].
     pub fn generate(&self, rng: &mut FuzzRng) -> Script {

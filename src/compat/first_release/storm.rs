@@ -5,6 +5,7 @@ use crate::smt::operator::storm::prepared;
 use crate::smt::semantics::interpretation::Interpretation;
 use crate::smt::smtlib::script::Script;
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Storm<'_> {
     fn usable(&self) -> &UsableSeeds {
         self.usable.get_or_init(|| {

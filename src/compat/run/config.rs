@@ -144,6 +144,7 @@ impl Config {
     }
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Recorder {
     /// Begins a record in a new directory. `seeds` are the names and texts of the seeds that were
     /// admitted.

@@ -108,6 +108,7 @@ pub(crate) fn migrate(
     Ok(campaign.recorder.into_directory())
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Campaign<'_> {
     /// Takes in what the run learned before its next generation.
     fn take_in_lessons(&mut self) -> Result<(), CampaignError> {

@@ -238,6 +238,7 @@ impl From<Variant> for engine::Variant {
     }
 }
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Objectives {
     /// The point that `variant` makes of what was measured (paper IV.B). An objective that the
     /// variant leaves out is zero for everybody, which takes it out of dominance, of crowding and

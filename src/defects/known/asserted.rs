@@ -38,7 +38,7 @@ fn flattened(terms: &Terms, mut roots: Vec<TermId>) -> Vec<TermId> {
         }
         match terms.head(term) {
             Head::Operator(op) if op.name() == "and" => {
-                roots.extend(terms.arguments(term).iter().rev())
+                roots.extend(terms.arguments(term).iter().rev());
             }
             Head::Annotation(_) => roots.extend(terms.arguments(term)),
             _ => found.push(term),
@@ -216,7 +216,8 @@ mod tests {
         (check-sat)
         "#);
         let other = script("(assert (str.contains a \"x\"))(assert (> (str.to_int a) 5))");
-        assert!(!pattern(BOTH).occurs(&other) && pattern(BOTH).is_resembled_in(&other));
+        assert!(!pattern(BOTH).occurs(&other));
+        assert!(pattern(BOTH).occurrences(&other, Numbers::Any).next().is_some());
     }
 
     #[test]

@@ -340,14 +340,18 @@ mod tests {
         );
     }
 
+    fn is_resembled(pattern: &Pattern, script: &Script) -> bool {
+        pattern.occurrences(script, Numbers::Any).next().is_some()
+    }
+
     #[test]
     fn what_differs_in_literals_alone_resembles_it() {
         let long =
             pattern("(define-fun long ((s String)) Bool (str.prefixof \"aaaa\" (str.++ s s)))");
         let other = script("(assert (str.prefixof \"b\" (str.++ a a)))");
-        assert!(!long.occurs(&other) && long.is_resembled_in(&other));
+        assert!(!long.occurs(&other) && is_resembled(&long, &other));
         assert!(
-            !long.is_resembled_in(&script("(assert (str.prefixof a (str.++ a a)))")),
+            !is_resembled(&long, &script("(assert (str.prefixof a (str.++ a a)))")),
             "no literal"
         );
     }
@@ -368,11 +372,11 @@ mod tests {
                 .expect("a sound script")
         };
         let wider = at(10, "#b00000000100");
-        assert!(!square.occurs(&wider) && square.is_resembled_in(&wider));
-        assert!(!square.is_resembled_in(&at(10, "(bvneg #b00000000100)")), "another operator");
+        assert!(!square.occurs(&wider) && is_resembled(&square, &wider));
+        assert!(!is_resembled(&square, &at(10, "(bvneg #b00000000100)")), "another operator");
         assert!(square.neutralised(&wider, Numbers::Same).is_none());
         let without = square.neutralised(&wider, Numbers::Any).expect("it is resembled");
-        assert!(!square.is_resembled_in(&without.script));
+        assert!(!is_resembled(&square, &without.script));
     }
 
     #[test]

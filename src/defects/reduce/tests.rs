@@ -9,7 +9,7 @@ use super::property::{Judgement, Property, Rigour};
 use super::strategy::{Freedom, Strategy};
 use super::terms::{Kind, levels};
 use super::*;
-use crate::smt::generator::{Parameters, StringGenerator};
+use crate::smt::generator::{Generator, Parameters, StringGenerator};
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::{PrintOptions, print};
@@ -435,7 +435,7 @@ proptest! {
     fn every_candidate_sort_checks(seed in 0_u64..400) {
         let fragment = Fragment::paper();
         let generator = StringGenerator::new(Parameters::default(), &fragment);
-        let script = generator.generate(&mut rng_for(seed, 0, 0));
+        let script = Generator::generate(&generator, &mut rng_for(seed, 0, 0));
         let mut draft = Draft::new(&script);
         let mut edits: Vec<Edit> = Vec::new();
         for term in levels(&script).concat() {

@@ -228,9 +228,9 @@ impl Session {
             return Ok(slow);
         }
         if self.quick.get().is_none() {
-            let text = self.target.solver().profile.self_test.script();
+            let text = self.target.solver().profile.self_test.satisfiable();
             let trivial = crate::smt::smtlib::parser::parse(
-                text,
+                &text,
                 "",
                 &crate::smt::smtlib::parser::ParseOptions::default(),
             );

@@ -74,7 +74,7 @@ impl Rungs {
             )
         };
         let longest = (limit / 4).min(LONGEST_CALIBRATION);
-        let trivial = parse(solver.profile.self_test.script(), "", &ParseOptions::default())
+        let trivial = parse(&solver.profile.self_test.satisfiable(), "", &ParseOptions::default())
             .unwrap_or_default();
         let question =
             Question { script: &trivial, seed: None, limit: longest, check_model: false };

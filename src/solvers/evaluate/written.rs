@@ -117,9 +117,9 @@ fn with_known_commands(script: &Script, solver: &Solver) -> Option<Script> {
         let is_option =
             command.is_other("set-option") && !text.as_str().contains(":produce-models");
         let begun = if late.iter().any(|it| std::ptr::eq(*it, command)) {
-            solver.profile.self_test.script()
+            solver.profile.self_test.satisfiable()
         } else {
-            ""
+            String::new()
         };
         if is_option && !solver.knows(&format!("{begun}{}", text.as_str())) {
             note::once(&format!(

@@ -8,6 +8,7 @@ use crate::defects::reports::candidate::{DefectRecord, DefectState};
 use crate::fuzzing::record::{Recorder, copy};
 use crate::support::storage::{RecordError, names};
 
+#[cfg_attr(test, deprecated = "only for users of a release")]
 impl Recorder {
     fn opened(&self) -> Result<&DefectStore, RecordError> {
         if let Some(folders) = self.folders.get() {

@@ -100,7 +100,7 @@ fn a_script_with_two_defects_is_both_and_one_that_is_explained_is_not_reduced() 
     ]);
     let mut seen = Vec::new();
     let harvest = peel(scripts, &[], Vec::new(), &Target::new(), &mut |defect| {
-        seen.push(defect.members.clone())
+        seen.push(defect.members.clone());
     })
     .expect("no solver");
     let members: Vec<&[usize]> = harvest.defects.iter().map(|defect| &defect.members[..]).collect();

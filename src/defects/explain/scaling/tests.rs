@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 
 use super::*;
-use crate::smt::generator::{Parameters, StringGenerator, grammar};
+use crate::smt::generator::{Generator, Parameters, StringGenerator, grammar};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
@@ -170,8 +170,8 @@ proptest! {
         } else {
             (Fragment::standard(), Dialect::SmtLib26)
         };
-        let script = StringGenerator::new(Parameters::default(), &fragment)
-            .generate(&mut rng_for(1, 0, slot));
+        let generator = StringGenerator::new(Parameters::default(), &fragment);
+        let script = Generator::generate(&generator, &mut rng_for(1, 0, slot));
         for dimension in Dimension::ALL {
             let copies = scaled(&script, dimension);
             prop_assert!(copies.is_sorted_by(|one, other| one.size < other.size));

@@ -158,8 +158,12 @@ fn a_topic_has_short_words_of_two_letters_and_negated_assertions() {
         let generator = topic::configuration(&fragment, rng);
         let mut letters = BTreeSet::new();
         for _ in 0..30 {
-            let text = print(&generator.generate(rng), Dialect::SmtLib26, &PrintOptions::default())
-                .expect("spelled");
+            let text = print(
+                &Generator::generate(&generator, rng),
+                Dialect::SmtLib26,
+                &PrintOptions::default(),
+            )
+            .expect("spelled");
             for literal in text.split('"').skip(1).step_by(2) {
                 assert!(literal.len() <= 3, "{text}");
                 letters.extend(literal.chars());

@@ -231,9 +231,8 @@ mod tests {
         let (target, at) =
             profiles.get(&SolverSpec::parse("z3str3").expect("spec")).expect("profile");
         assert_eq!((at.as_str(), target.dialect), ("4.8.10", Dialect::SmtLib25));
-        assert!(
-            target.rejects_operator("str.replace_all") && !target.rejects_operator("str.replace")
-        );
+        let rejects = |name: &str| target.rejects.values().flatten().any(|it| it == name);
+        assert!(rejects("str.replace_all") && !rejects("str.replace"));
         assert!(
             profiles
                 .pin("z3-solver", "4.8.10.0", "source")
