@@ -9,7 +9,7 @@ use super::search::{Search, Stop};
 use super::signatures::{constructor_names, declared_datatypes, has_signatures};
 use super::tokens::Tokens;
 use crate::smt::operator::declarations::{bound_names, renamed_words, taken_names, words_of};
-use crate::smt::operator::perturbation::OF_OWN_WORDS;
+use crate::smt::operator::perturbation::{OF_OWN_WORDS, is_built_in};
 use crate::smt::smtlib::parser::NamesInText;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
@@ -73,11 +73,13 @@ pub fn renamed(script: &Script) -> Script {
 }
 
 /// The declared symbols in order, without those whose name may mean something else in text that is
-/// kept as it is written: a bound variable, or what a command declares, such as a sort.
+/// kept as it is written: a bound variable, a solver's own word, or what a command declares,
+/// such as a sort.
 pub(crate) fn renamable(script: &Script) -> Vec<Symbol> {
     let bound = bound_names(script, &NamesInText::of(script));
     let mut ambiguous = words_in_text(script);
-    ambiguous.retain(|word| bound.contains(word));
+    ambiguous.retain(|word| bound.contains(word) || is_built_in(*word));
+    ambiguous.extend(kept_texts(script).into_iter().flat_map(indexed_names));
     for command in &script.commands {
         if let Command::Other(text) = command
             && (command.is_other("declare-") || command.is_other("define-"))
@@ -97,15 +99,25 @@ fn text_with_names(command: &Command) -> Option<Symbol> {
     }
 }
 
-/// The words of all text in which [`rename`] replaces names.
+/// The names of a text's indexed identifiers, such as `map` in `(_ map f)`.
+fn indexed_names(text: Symbol) -> impl Iterator<Item = Symbol> {
+    let is_indexed = move |start: usize| text.as_str()[..start].trim_end().ends_with("(_");
+    words_of(text).filter(move |(place, _)| is_indexed(place.start)).map(|(_, word)| word)
+}
+
 fn words_in_text(script: &Script) -> FxHashSet<Symbol> {
+    kept_texts(script).into_iter().flat_map(words_of).map(|(_, word)| word).collect()
+}
+
+/// All text in which [`rename`] replaces names.
+fn kept_texts(script: &Script) -> Vec<Symbol> {
     let mut texts: Vec<Symbol> = script.commands.iter().filter_map(text_with_names).collect();
     for index in 0..script.terms.len() as u32 {
         if let Head::Verbatim(text) | Head::Annotation(text) = script.terms.head(TermId(index)) {
             texts.push(text);
         }
     }
-    texts.into_iter().flat_map(words_of).map(|(_, word)| word).collect()
+    texts
 }
 
 /// Gives declared symbols other names, none of which the script may have already. They change in
@@ -237,6 +249,15 @@ mod tests {
             ))
         };
         assert_eq!(renamed(&script("cost", "smt")), script("a", "b"));
+    }
+
+    #[test]
+    fn a_name_stays_if_it_is_also_a_word_of_the_solver() {
+        let script = read(
+            "(declare-fun f (Int) Int)(declare-const map (Array Int Int))\
+             (assert (= map ((_ map f) map)))",
+        );
+        assert_eq!(renamable(&script), [Symbol::new("f")]);
     }
 
     #[test]

@@ -20,6 +20,13 @@ use crate::support::random::{choose_front, mix, rng_for};
 pub(crate) const OF_OWN_WORDS: [&str; 5] =
     ["set-option", "set-info", "set-logic", "check-sat-using", "apply"];
 
+/// Whether a word in text may be a solver's operator or sort, even if the script declares it too.
+pub(crate) fn is_built_in(word: Symbol) -> bool {
+    !table().readings(word).is_empty()
+        || word.as_str() == "const"
+        || table().sort_names().contains(&word)
+}
+
 /// The script with other names for its declared and defined functions and constants. A new name
 /// depends only on the old one and the number, so it survives a reduction.
 pub(crate) fn renamed(script: &Script, number: u32) -> Script {
@@ -36,10 +43,7 @@ fn renamed_text(script: &Script, number: u32) -> Option<String> {
     let text = print(script, Dialect::SmtLib26, &PrintOptions::default()).ok()?;
     let mut names: FxHashSet<&str> =
         script.commands.iter().flat_map(names_of).map(Symbol::as_str).collect();
-    names.retain(|name| table().readings(Symbol::new(name)).is_empty() && *name != "const");
-    for sort in table().sort_names() {
-        names.remove(sort.as_str());
-    }
+    names.retain(|name| !is_built_in(Symbol::new(name)));
     let (mut lexer, mut words) = (Lexer::new(&text, false), Vec::new());
     let (mut depth, mut command, mut previous) = (0_usize, "", "");
     loop {
