@@ -7,6 +7,31 @@ use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::profile::Stability;
 use crate::solvers::solver::answer::Answer;
 
+/// How the target fails on a confirmed defect. The numbers are stored in [`Severity::class`].
+#[derive(Clone, Copy)]
+pub(crate) enum Class {
+    GivesUp = 1,
+    SeedSensitive = 2,
+    Stable = 3,
+}
+
+impl Class {
+    /// `None` for a defect that is not confirmed.
+    pub(crate) fn of_number(number: u8) -> Option<Self> {
+        [Class::GivesUp, Class::SeedSensitive, Class::Stable]
+            .into_iter()
+            .find(|it| *it as u8 == number)
+    }
+
+    pub(crate) fn label(self) -> &'static str {
+        match self {
+            Class::GivesUp => "gives up",
+            Class::SeedSensitive => "seed-sensitive",
+            Class::Stable => "stable",
+        }
+    }
+}
+
 /// What decides a defect's place. Fields stand in the order of their weight.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Severity {
@@ -32,24 +57,19 @@ impl Severity {
         complexity: u64,
         members: usize,
     ) -> Severity {
-        let (class, ratio) =
-            confirmed.map_or((0, 0.0), |confirmed| (class_of(confirmed), ratio_of(confirmed)));
+        let (class, ratio) = confirmed
+            .map_or((0, 0.0), |confirmed| (class_of(confirmed) as u8, ratio_of(confirmed)));
         Severity { class, other_versions, ratio, complexity, members }
     }
 
     /// The word that a report uses for the class.
     pub fn label(&self) -> &'static str {
-        match self.class {
-            3 => "stable",
-            2 => "seed-sensitive",
-            1 => "gives up",
-            _ => "not confirmed",
-        }
+        Class::of_number(self.class).map_or("not confirmed", Class::label)
     }
 
     /// The same, where the confirmation tells the defects of the highest class apart.
     pub(crate) fn label_by(&self, confirmed: Option<&Confirmed>) -> &'static str {
-        match confirmed.filter(|_| self.class == 3) {
+        match confirmed.filter(|_| self.class == Class::Stable as u8) {
             Some(confirmed) if confirmed.gigabytes().is_some() => "memory",
             Some(confirmed) if confirmed.answered_after().is_some() => "slower",
             Some(confirmed) if confirmed.profile.seeds == 0 => "confirmed",
@@ -72,12 +92,12 @@ impl Severity {
     }
 }
 
-fn class_of(confirmed: &Confirmed) -> u8 {
+fn class_of(confirmed: &Confirmed) -> Class {
     match confirmed.profile.stability {
-        _ if confirmed.failing == Failing::GivesUp => 1,
-        Stability::Stable => 3,
-        Stability::SeedSensitive => 2,
-        Stability::GivesUp => 1,
+        _ if confirmed.failing == Failing::GivesUp => Class::GivesUp,
+        Stability::Stable => Class::Stable,
+        Stability::SeedSensitive => Class::SeedSensitive,
+        Stability::GivesUp => Class::GivesUp,
     }
 }
 

@@ -8,13 +8,14 @@ use super::defects::copyable;
 use super::rerun::link_to;
 use super::smt;
 use crate::defects::explain::FLAME_GRAPH;
+use crate::defects::reports::severity::Class;
 use crate::defects::store::views::{ISSUE, REPORT};
 use crate::report::causes::{self, Reported};
 use crate::report::escape::{escape, prose};
 use crate::report::figure::scale::grouped;
 use crate::report::plots::count;
 use crate::report::releases::Releases;
-use crate::report::study::{Class, Distinct, Study};
+use crate::report::study::{Distinct, Study};
 
 /// Defects that a page shows, and names of their scripts.
 const SHOWN: usize = 100;

@@ -9,7 +9,7 @@ use std::path::Path;
 
 pub use arms::{Arm, Experiment, Study};
 pub use run::{Finding, Member, Run, disagree};
-pub(super) use triaged::Class;
+
 pub use triaged::{Distinct, Triaged};
 
 /// The instance in a folder of a result that is listed; if it cannot be read, that is said, and the
@@ -17,7 +17,7 @@ pub use triaged::{Distinct, Triaged};
 fn instance_in(folder: &Path, name: &str) -> Option<String> {
     let read = std::fs::read_to_string(folder.join(name));
     read.inspect_err(|error| {
-        tracing::warn!("{} is reported without its {name}: {error}", folder.display())
+        tracing::warn!("{} is reported without its {name}: {error}", folder.display());
     })
     .ok()
 }

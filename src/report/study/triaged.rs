@@ -5,6 +5,7 @@ use std::path::Path;
 use super::instance_in;
 use serde::Deserialize;
 
+use crate::defects::reports::severity::Class;
 use crate::report::error::ReportError;
 use crate::support::storage::{RecordError, read_json};
 
@@ -57,14 +58,6 @@ pub struct Severity {
     pub class: u8,
     pub ratio: f64,
     pub complexity: u64,
-}
-
-/// How the target fails on a confirmed defect.
-#[derive(Clone, Copy)]
-pub(in crate::report) enum Class {
-    Stable,
-    SeedSensitive,
-    GivesUp,
 }
 
 /// An instance that is a defect.
@@ -122,20 +115,13 @@ impl Distinct {
 
     /// `None` unless the triage has confirmed it.
     pub(in crate::report) fn class(&self) -> Option<Class> {
-        match self.severity.class {
-            3 => Some(Class::Stable),
-            2 => Some(Class::SeedSensitive),
-            1 => Some(Class::GivesUp),
-            _ => None,
-        }
+        Class::of_number(self.severity.class)
     }
 
     /// The word for what is known of it.
     pub fn label(&self) -> &'static str {
         match (&self.confirmed, self.class()) {
-            (Some(_), Some(Class::Stable)) => "stable",
-            (Some(_), Some(Class::SeedSensitive)) => "seed-sensitive",
-            (Some(_), _) => "gives up",
+            (Some(_), class) => class.unwrap_or(Class::GivesUp).label(),
             (None, _) if self.confirmed_by_run => "by the run",
             (None, _) if self.not_confirmed.is_some() => "not confirmed",
             _ => "not tried",
