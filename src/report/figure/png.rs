@@ -69,26 +69,45 @@ pub fn write(drawing: &Drawing) -> Result<Vec<u8>, PngError> {
             .try_for_each(|mark| draw(&mut backend, mark))
             .map_err(|error| told(&error))?;
     }
-    let mut pixels = Vec::with_capacity(3 * width * height);
-    for row in 0..height {
-        for place in 0..3 * width {
-            let first = 3 * (FINER * row * wide + FINER * (place / 3)) + place % 3;
-            let sum: usize = (0..FINER)
-                .flat_map(|down| (0..FINER).map(move |right| first + 3 * (down * wide + right)))
-                .map(|place| usize::from(fine[place]))
-                .sum();
-            pixels.push((sum / (FINER * FINER)) as u8);
-        }
-    }
+    let pixels = averaged(&fine, width, height);
+
     let mut bytes = Vec::new();
     let mut encoder = png::Encoder::new(&mut bytes, width as u32, height as u32);
     encoder.set_color(png::ColorType::Rgb);
     encoder.set_depth(png::BitDepth::Eight);
     encoder.set_compression(png::Compression::Balanced);
+    // Most rows of a plot are like the one above, so trying every filter on each is wasted.
+    encoder.set_filter(png::Filter::Up);
     let mut writer = encoder.write_header()?;
     writer.write_image_data(&pixels)?;
     writer.finish()?;
     Ok(bytes)
+}
+
+/// The picture of this size in which each pixel is the mean of a square of the finer one.
+fn averaged(fine: &[u8], width: usize, height: usize) -> Vec<u8> {
+    /// The bytes of one side of a square.
+    const SIDE: usize = 3 * FINER;
+    const BLANK: [u8; SIDE] = [u8::MAX; SIDE];
+
+    let (sides, _) = fine.as_chunks::<SIDE>();
+    let mut pixels = vec![[u8::MAX; 3]; width * height];
+    for row in 0..height {
+        let [upper, lower]: [_; FINER] =
+            std::array::from_fn(|line| &sides[(FINER * row + line) * width..][..width]);
+
+        for column in 0..width {
+            // Most of a plot is paper.
+            if upper[column] == BLANK && lower[column] == BLANK {
+                continue;
+            }
+            pixels[row * width + column] = std::array::from_fn(|colour| {
+                let sum = |side: [u8; SIDE]| u16::from(side[colour]) + u16::from(side[colour + 3]);
+                ((sum(upper[column]) + sum(lower[column])) / 4) as u8
+            });
+        }
+    }
+    pixels.into_flattened()
 }
 
 fn told<E: std::error::Error + Send + Sync>(error: &DrawingErrorKind<E>) -> PngError {
