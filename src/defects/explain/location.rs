@@ -63,10 +63,11 @@ impl Location {
             target.is_version_of(reference) && target.label() != reference.label();
         let beside = is_other_version.then(|| sample(reference)).transpose()?.and_then(Result::ok);
 
+        let stacks = sample(target)?;
+        let counters = Counters::measure(target, script, meter, interrupt)?;
         Ok(Location {
-            stacks: sample(target)?,
             reference: beside.map(|stacks| (reference.label(), stacks)),
-            ..Location::of_giving_up(script, target, meter, interrupt)?
+            ..Location::new(target, stacks, counters)
         })
     }
 
@@ -77,16 +78,19 @@ impl Location {
         meter: &Meter,
         interrupt: &Interrupt,
     ) -> Result<Self, OracleError> {
-        let Counters { growing, ignored_limit } =
-            Counters::measure(target, script, meter, interrupt)?;
-        Ok(Location {
+        let counters = Counters::measure(target, script, meter, interrupt)?;
+        Ok(Location::new(target, Err("it gives up instead of looping".to_owned()), counters))
+    }
+
+    fn new(target: &Solver, stacks: Result<Stacks, String>, counters: Counters) -> Self {
+        Location {
             target: target.label(),
-            stacks: Err("it gives up instead of looping".to_owned()),
+            stacks,
             reference: None,
-            counters: growing,
-            ignored_limit,
+            counters: counters.growing,
+            ignored_limit: counters.ignored_limit,
             rewrites: Vec::new(),
-        })
+        }
     }
 
     pub(crate) fn function(&self) -> Option<&str> {

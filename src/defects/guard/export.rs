@@ -38,8 +38,10 @@ impl Test {
         &self,
         judge: Judge<'_>,
     ) -> Result<Option<Vec<Answer>>, OracleError> {
+        let script = self.queries_alone();
         let verified = |query| {
-            let (single, mut said) = (plain_query(&self.queries_alone(), query), BTreeSet::new());
+            let single = plain_query(&script, query);
+            let mut said = BTreeSet::new();
             for prover in judge.provers {
                 let testimony = Testimony::of(*prover, &single, judge.limit, judge.interrupt)?;
                 if testimony.verdict == ModelVerdict::Satisfies {

@@ -1,10 +1,10 @@
 //! Seeds: a user's script as campaigns want it.
 
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashMap;
 
 use super::declarations::{
-    bound_names, declaration_point, declared_names, fresh_name, pattern_variables, renamed_among,
-    tidy, words_of,
+    bound_names, declaration_point, declared_names, pattern_variables, renamed_among, taken_names,
+    tidy, untaken_name, words_of,
 };
 use crate::smt::smtlib::annotation::name_in;
 use crate::smt::smtlib::parser::NamesInText;
@@ -152,9 +152,9 @@ pub(super) fn separate_bound_names(script: &mut Script) {
         return;
     }
     let mut fresh: FxHashMap<Symbol, Symbol> = FxHashMap::default();
-    let mut taken = FxHashSet::default();
+    let mut taken = taken_names(script);
     for name in names {
-        let new = fresh_name(script, |candidate| taken.contains(&candidate));
+        let new = untaken_name(|candidate| taken.contains(&candidate));
         taken.insert(new);
         fresh.insert(name, new);
     }

@@ -9,7 +9,7 @@ use crate::smt::generator::layered::parameters::Parameters;
 use crate::smt::generator::{PRESETS, Preset};
 
 /// The parameters of layered formulas that `-h` shows.
-const USUAL: [&str; 4] = ["max-variables", "max-width", "division", "structure"];
+const USUAL: [&str; 4] = ["max-variables", "max-width", "division", "boolean"];
 
 #[derive(Clone, Debug)]
 pub(super) enum ListedKind {
