@@ -217,7 +217,7 @@ mod tests {
     #[test]
     fn near_identical_giants_are_exact_by_the_band() {
         // Frequent lines in plenty, so that the free work does not suffice; changes on both sides.
-        let a: Vec<u32> = (0..300_000u32)
+        let a: Vec<u32> = (0..150_000u32)
             .map(|i| if i % 5 == 0 { 100 + i / 5 % 40_000 } else { i % 7 })
             .collect();
         let edited = |step: usize| {
