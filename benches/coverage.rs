@@ -146,13 +146,13 @@ fn main() {
     for _ in 0..RUNS {
         alone.push(measured(|| bench.run(&bench.shared)));
         whole.push(measured(|| {
-            drop(bench.map.line_counts(&bench.observe().collect(&bench.map).expect("counters")))
+            drop(bench.map.line_counts(&bench.observe().collect(&bench.map).expect("counters")));
         }));
         let mut data = None;
         stock.push(measured(|| data = Some(bench.stock_run())));
         let channel = bench.observe();
         reading.push(measured(|| {
-            drop(bench.map.line_counts(&channel.collect(&bench.map).expect("counters")))
+            drop(bench.map.line_counts(&channel.collect(&bench.map).expect("counters")));
         }));
     }
     let pairs =
@@ -160,7 +160,7 @@ fn main() {
     let [alone, whole, reading, stock, above] =
         [alone.clone(), whole.clone(), reading, stock, pairs.collect()].map(medians);
     let row = |name: &str, [elapsed, cpu]: [f64; 2]| {
-        println!("  {name:<32}{elapsed:7.1} ms  {cpu:7.1} ms CPU")
+        println!("  {name:<32}{elapsed:7.1} ms  {cpu:7.1} ms CPU");
     };
     println!("medians of {RUNS} runs, elapsed and CPU time:");
     row("the instrumented run alone", alone);

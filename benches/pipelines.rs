@@ -49,7 +49,7 @@ fn main() {
         [] => fast_formulas(),
         ["campaign", time] => campaigns(parse_duration(time).expect("a time such as 10m"), None),
         ["campaign", time, which] => {
-            campaigns(parse_duration(time).expect("a time such as 10m"), Some(which))
+            campaigns(parse_duration(time).expect("a time such as 10m"), Some(which));
         }
         _ => eprintln!("expected nothing, or: campaign TIME [ours|naive]"),
     }

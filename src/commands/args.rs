@@ -203,7 +203,7 @@ impl Verb {
             Verb::Convert(args) => cmd::convert::run(args, output)?,
             Verb::Eval(args) => cmd::eval::run(args, verbose, output)?,
             Verb::Completions(args) => {
-                cmd::completions::run(args, &CommandLine::command(), output)?
+                cmd::completions::run(args, &CommandLine::command(), output)?;
             }
             Verb::Manual(args) => cmd::manual::run(args, &CommandLine::command(), output)?,
             Verb::Regress(args) => return args.run(interrupt, output),

@@ -186,7 +186,7 @@ mod tests {
         assert_eq!(phase(), Phase::Measuring);
         let header = <ResultRow as crate::support::storage::Row>::COLUMNS.join(",");
         let measured = |rows: &str| {
-            std::fs::write(root.join(names::RESULT_SET), format!("{header}\n{rows}")).unwrap()
+            std::fs::write(root.join(names::RESULT_SET), format!("{header}\n{rows}")).unwrap();
         };
         measured("3,10,sat,4,1,sat,0.5,1\n5,20,sat,1,1,sat,1,1\n5,10,sat,1,1,sa");
         let state = TaskState::of(root, limit, false).unwrap();

@@ -84,7 +84,7 @@ pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     for path in &args.files {
         match scripts_at(path) {
             Ok(files) if files.is_empty() => {
-                checked.push(unread(path, "it contains no .smt2 files".to_owned()))
+                checked.push(unread(path, "it contains no .smt2 files".to_owned()));
             }
             Ok(files) if args.jobs.get() > 1 => {
                 let pool = crate::support::threads::thread_pool(args.jobs.get())?;

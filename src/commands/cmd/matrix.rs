@@ -117,7 +117,7 @@ impl Perturbing {
                     .tell(args.profiles.as_deref());
             }
             (Some(_), None) => {
-                progress!("add --out DIR to get the quickest and the slowest form as files")
+                progress!("add --out DIR to get the quickest and the slowest form as files");
             }
             (None, _) => {}
         }

@@ -238,7 +238,7 @@ fn places_of_assertions(text: &str) -> Vec<(usize, usize)> {
             }
             TokenKind::RightParenthesis => depth = depth.saturating_sub(1),
             TokenKind::Symbol if &text[token.start as usize..token.end as usize] == "assert" => {
-                places.extend(begins)
+                places.extend(begins);
             }
             _ => {}
         }

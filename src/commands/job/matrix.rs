@@ -193,7 +193,7 @@ fn read_all(
         match read_subject(&instance, args.answers, reader) {
             Ok(subject) => subjects.push(subject),
             Err(error) => {
-                left_out.push(LeftOut { instance: instance.name, reason: format!("{error:#}") })
+                left_out.push(LeftOut { instance: instance.name, reason: format!("{error:#}") });
             }
         }
     }

@@ -91,7 +91,7 @@ impl Step<'_> {
                 Ok(Err(Unusable::Oracle(error))) => return Err(error),
                 Ok(Err(why)) => made.seeds.left_out.push(why),
                 Err((seed, message)) => {
-                    made.seeds.failed.push(InternalError::on_seed(seed, message))
+                    made.seeds.failed.push(InternalError::on_seed(seed, message));
                 }
             }
         }

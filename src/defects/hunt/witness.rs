@@ -70,7 +70,7 @@ impl Witness {
                 match &choices[index % choices.len()] {
                     Choice::Value(value) => interpretation.set(declaration.name, value.clone()),
                     Choice::Function(function) => {
-                        interpretation.set_function(declaration.name, function.clone())
+                        interpretation.set_function(declaration.name, function.clone());
                     }
                 }
                 index /= choices.len();

@@ -161,7 +161,7 @@ fn a_missing_rewrite_decides_before_the_operators() {
     let mut store = empty(Path::new(""));
     let lacking = |name: &'static str| {
         move |it: &mut Reduced| {
-            it.form.signature.as_mut().expect("one").missing_rewrites.extend([name.into()])
+            it.form.signature.as_mut().expect("one").missing_rewrites.extend([name.into()]);
         }
     };
     witness(&mut store, NUMBER, lacking("str.from_int"));
@@ -193,7 +193,7 @@ fn between_releases_only_the_same_cure_joins_scripts() {
     add(ATOMS[5], &|_| {});
     add("(= (str.at a 1) a)", &|it| it.gives_up = true);
     add("(= (str.at a n) a)", &|it| {
-        it.needs.extend([crate::defects::oracle::needs::Need::Objective])
+        it.needs.extend([crate::defects::oracle::needs::Need::Objective]);
     });
     assert_eq!(groups(&store), [vec![0], vec![1, 2], vec![3], vec![4], vec![5]]);
     // Three causes need `str.at`, and one `str.<`.
@@ -239,7 +239,7 @@ fn witnesses_with_one_shared_operator_are_joined_only_by_their_stacks() {
         let mut store = empty(Path::new(""));
         witness(&mut store, BOTH, |it| it.stacks = [("split".into(), 60)].into());
         witness(&mut store, "(str.< a (str.from_int n))", |it| {
-            it.stacks = [(function.into(), 50)].into()
+            it.stacks = [(function.into(), 50)].into();
         });
         assert_eq!(groups(&store).len(), causes);
     }

@@ -140,7 +140,7 @@ impl ObservationLog {
                 self.highest = self.highest.max(Some(observation.id));
             }
             FrameHead::Rebred { generation, first_id, .. } => {
-                self.forget_from(*generation, *first_id)
+                self.forget_from(*generation, *first_id);
             }
             FrameHead::Generation { generation, offspring, .. } => {
                 self.generations.insert(*generation, *offspring);

@@ -155,7 +155,7 @@ mod tests {
         let mut corpus = Corpus::default();
         assert!(corpus.parents(3, &mut rng_for(0, 0, 0)).is_empty());
         (0..4).for_each(|id| {
-            corpus.offer(id, 1, 0.0, &[id], |block| if block == 1 { 1 } else { 10 })
+            corpus.offer(id, 1, 0.0, &[id], |block| if block == 1 { 1 } else { 10 });
         });
         corpus.charge(2, 1.0);
         corpus.note_common(3, 10);

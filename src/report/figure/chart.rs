@@ -200,7 +200,7 @@ pub fn draw_legend(canvas: &Canvas, entries: &[Entry], left: f64) -> f64 {
             Swatch::Marker(shape, ink) => canvas.marker(middle, *shape, 5.0, *ink, ""),
             Swatch::Dot(ink) => canvas.dot(middle, 2.5, *ink, 0.8),
             Swatch::Bar(ink, opacity) => {
-                canvas.bar((x + 6.0, y - 5.0), (x + SWATCH, y + 5.0), *ink, *opacity)
+                canvas.bar((x + 6.0, y - 5.0), (x + SWATCH, y + 5.0), *ink, *opacity);
             }
         }
         canvas.text(

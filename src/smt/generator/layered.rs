@@ -151,9 +151,9 @@ impl Layered {
         let mut booleans = Vec::new();
         for (variable, sort) in scope.all() {
             if sort == Sort::BOOL {
-                booleans.push(variable)
+                booleans.push(variable);
             } else {
-                build.nodes.add(variable, sort)
+                build.nodes.add(variable, sort);
             }
         }
         self.parts.iter().for_each(|part| part.constants(&mut build));

@@ -133,10 +133,10 @@ fn meanings(script: &Script) -> Vec<(Symbol, Meaning<'_>)> {
     for command in &script.commands {
         match command {
             Command::Declare(declaration) => {
-                meanings.push((declaration.name, Meaning::Declared(declaration)))
+                meanings.push((declaration.name, Meaning::Declared(declaration)));
             }
             Command::Define(definition) => {
-                meanings.push((definition.name, Meaning::Defined(definition)))
+                meanings.push((definition.name, Meaning::Defined(definition)));
             }
             Command::DefineRecursive(list) => {
                 meanings.extend(list.iter().map(|each| (each.name, Meaning::Recursive(list))));

@@ -222,7 +222,7 @@ fn split_conjunctions(script: &mut Script, most: usize) -> Option<()> {
             }
             match script.terms.head(term) {
                 Head::Operator(op) if op.name() == "and" => {
-                    stack.extend(script.terms.arguments(term).iter().rev())
+                    stack.extend(script.terms.arguments(term).iter().rev());
                 }
                 _ => commands.push(Command::Assert(term)),
             }

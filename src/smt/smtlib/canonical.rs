@@ -99,7 +99,7 @@ impl<'a> Labelling<'a> {
                 }
                 Command::Declare(_) => continue,
                 Command::SetLogic(logic) => {
-                    self.skeleton.absorb(mix(1) ^ text_hash(logic.as_str()))
+                    self.skeleton.absorb(mix(1) ^ text_hash(logic.as_str()));
                 }
                 Command::Define(definition) => self.define(definition, 2),
                 Command::DefineRecursive(list) => list.iter().for_each(|each| self.define(each, 3)),

@@ -193,7 +193,7 @@ impl Fragment {
                 Violation::Quantifier(_) => wider.quantifiers = true,
                 Violation::Function(_) => wider.functions = true,
                 Violation::VariableSort(..) if wider.variable_sorts.is_some() => {
-                    wider.variable_sorts = None
+                    wider.variable_sorts = None;
                 }
                 // Whoever writes another form may write any: nobody can tell what the solvers take
                 // for a difference.

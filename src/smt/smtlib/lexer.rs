@@ -155,7 +155,7 @@ impl<'a> Lexer<'a> {
                 None => return Some(self.token(TokenKind::End, position, position)),
                 Some(&byte) if CLASS[byte as usize] & SPACE != 0 => position += 1,
                 Some(b';') => {
-                    position += bytes[position..].iter().take_while(|&&byte| byte != b'\n').count()
+                    position += bytes[position..].iter().take_while(|&&byte| byte != b'\n').count();
                 }
                 Some(&byte) => break byte,
             }

@@ -112,7 +112,9 @@ fn clashing_declarations(script: &Script) -> Vec<Symbol> {
             Command::Declare(declaration) => check(declaration.name),
             Command::Define(definition) => check(definition.name),
             Command::DefineRecursive(definitions) => {
-                definitions.iter().for_each(|each| check(each.name))
+                for each in definitions {
+                    check(each.name);
+                }
             }
             _ => {}
         }

@@ -115,7 +115,7 @@ impl FromIterator<(LineSlot, u64)> for LineCounts {
         for (slot, count) in pairs {
             match counts.counts.last_mut() {
                 Some(last) if counts.slots.last() == Some(&slot.0) => {
-                    *last = last.saturating_add(count)
+                    *last = last.saturating_add(count);
                 }
                 _ => {
                     counts.slots.push(slot.0);

@@ -68,7 +68,7 @@ impl FlowMap {
                     cache = %cache.display(),
                     %error,
                     "the cached map of branches is rebuilt"
-                )
+                );
             }
         }
         let flow = build::build(gcno_folder, map)?;

@@ -207,7 +207,7 @@ impl Reader {
             match tag {
                 TAG_FUNCTION => self.function(&mut body)?,
                 TAG_BLOCKS | TAG_ARCS | TAG_LINES if self.with_parts => {
-                    self.part(tag, length, &mut body)?
+                    self.part(tag, length, &mut body)?;
                 }
                 _ => {} // what is not wanted, and records of later minor versions
             }

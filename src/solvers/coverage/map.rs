@@ -94,7 +94,7 @@ impl CoverageMap {
                     cache = %cache.display(),
                     %error,
                     "the cached coverage map is rebuilt"
-                )
+                );
             }
         }
         let map = build::build(&notes, fingerprint, filter)?;

@@ -48,7 +48,7 @@ pub fn evaluate_batch(
         for (individual, result) in finished {
             match result {
                 Ok(observation) => {
-                    deliver(Evaluated::new(Arc::clone(individual), observation, evaluate.limit()))
+                    deliver(Evaluated::new(Arc::clone(individual), observation, evaluate.limit()));
                 }
                 Err(error) => first_error = first_error.and(Err(error)),
             }

@@ -39,7 +39,7 @@ pub(super) fn run_again(
     let add = |Input { file, script, .. }: &Input| -> anyhow::Result<()> {
         match evaluator.observe.counters(script, interrupt)? {
             Some(counters) => {
-                coverage.lock().unwrap_or_else(PoisonError::into_inner).add(&counters)
+                coverage.lock().unwrap_or_else(PoisonError::into_inner).add(&counters);
             }
             None => say!("no counters for {}: the totals exclude it", file.display()),
         }

@@ -136,7 +136,7 @@ impl Afterwards<'_> {
         if !suspects.is_empty() && !interrupt.is_set() {
             match time.for_hunt() {
                 Some(allowance) => {
-                    judge_suspects(root, &suspects, allowance, self.profiles, interrupt)?
+                    judge_suspects(root, &suspects, allowance, self.profiles, interrupt)?;
                 }
                 None => say!("hunt: skipped, because the budget is used up"),
             }

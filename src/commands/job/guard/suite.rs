@@ -7,7 +7,7 @@ use std::time::Duration;
 use anyhow::ensure;
 
 use crate::commands::job::folders::{Results, entries, has_any};
-use  crate::commands::job::input::{read, with_query};
+use crate::commands::job::input::{read, with_query};
 use crate::commands::job::instances::scripts_at;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;

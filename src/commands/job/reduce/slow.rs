@@ -170,7 +170,7 @@ impl Workshop<'_> {
                 reference.name()
             ),
             other => {
-                tracing::info!("{} cannot check its model of the input: {other}", reference.name())
+                tracing::info!("{} cannot check its model of the input: {other}", reference.name());
             }
         }
         Ok(())

@@ -67,7 +67,7 @@ fn scale_sorts(command: &mut Command, factor: Factor) -> Option<()> {
     };
     match command {
         Command::Declare(declared) => {
-            declared.parameters.iter_mut().chain([&mut declared.sort]).for_each(scale)
+            declared.parameters.iter_mut().chain([&mut declared.sort]).for_each(scale);
         }
         Command::Define(definition) => define(definition),
         Command::DefineRecursive(definitions) => definitions.iter_mut().for_each(define),

@@ -61,7 +61,7 @@ impl Study<'_> {
             let opened = self.with(&Spot::At(vec![position]), Filling::Variable);
             match opened {
                 Some(opened) if (self.is_slow)(&opened.0.compacted())? => {
-                    (self.core, self.root) = opened
+                    (self.core, self.root) = opened;
                 }
                 _ => needed.push(position),
             }

@@ -14,7 +14,9 @@ use serde::Serialize;
 
 use super::{Judgement, Meter, Property, Rigour};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::candidate::{MUCH_MEMORY, REFERENCE_SHARE, is_quick, takes_much_memory};
+use crate::defects::oracle::candidate::{
+    MUCH_MEMORY, REFERENCE_SHARE, is_quick, takes_much_memory,
+};
 use crate::defects::oracle::prover::{Prover, Question, screening};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;

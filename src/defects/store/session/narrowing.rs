@@ -171,7 +171,7 @@ impl Session {
             match masked(&narrowed, operator) {
                 Some(without) if is_slow(&without)? => narrowed = without,
                 Some(_) if without_needed.as_ref() == Some(&asserted) => {
-                    without_needed = masked(&asserted, operator)
+                    without_needed = masked(&asserted, operator);
                 }
                 _ => {}
             }
@@ -266,9 +266,9 @@ fn needed_assertions(
             let fewer = [&kept[..start], &kept[kept.len().min(start + chunk)..]].concat();
             checks += 1;
             if is_slow(&with(&|index| fewer.binary_search(index).is_ok()))? {
-                kept = fewer
+                kept = fewer;
             } else {
-                start += chunk
+                start += chunk;
             }
         }
     }

@@ -168,20 +168,7 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
     } = best.explained.as_deref().cloned().unwrap_or_default();
     let other_versions =
         versions.iter().flat_map(Matrix::releases).map(|it| Release::total(&it)).sum();
-    let learned = cause.witnesses.iter().filter_map(|&(id, _)| store.entries[id].pattern.as_ref());
-    let pattern = learned.into_iter().find(|(_, pattern)| pattern.occurs(best.script())).map(
-        |(learned, pattern)| {
-            let unreduced =
-                ids.iter().map(|&id| &store.entries[id]).filter(|entry| entry.reduced.is_none());
-            let explains = unreduced.filter(|entry| pattern.occurs(entry.script())).count();
-            PatternReport {
-                text: learned.text.clone(),
-                slow: learned.slow,
-                tried: learned.tried,
-                explains,
-            }
-        },
-    );
+
     let key = cause.key.clone().unwrap_or_default();
     let is_reported_as_reduced = best.reported().compacted() == best.script().compacted();
     let cause_report = CauseReport {
@@ -224,7 +211,7 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
         ),
         instance,
         members: ids.iter().map(|&id| member(store, &store.entries[id])).collect(),
-        pattern,
+        pattern: pattern_report(store, cause, &ids),
         cause: cause_report,
         like: (),
         confirmed: evidence.cloned(),
@@ -256,6 +243,25 @@ fn report(store: &Store, cause: &Cause) -> DefectReport {
         logic: certain_logic(best.reported()),
         ids,
     }
+}
+
+/// The learned pattern that the cause's best witness has, and how many of these members have it.
+fn pattern_report(store: &Store, cause: &Cause, members: &[usize]) -> Option<PatternReport> {
+    let best = &store.entries[cause.best];
+    let (learned, pattern) = cause
+        .witnesses
+        .iter()
+        .filter_map(|&(id, _)| store.entries[id].pattern.as_ref())
+        .find(|(_, pattern)| pattern.occurs(best.script()))?;
+
+    let unreduced = members.iter().map(|&id| &store.entries[id]).filter(|it| it.reduced.is_none());
+    let explains = unreduced.filter(|entry| pattern.occurs(entry.script())).count();
+    Some(PatternReport {
+        text: learned.text.clone(),
+        slow: learned.slow,
+        tried: learned.tried,
+        explains,
+    })
 }
 
 fn member(store: &Store, entry: &Entry) -> Member {

@@ -59,7 +59,7 @@ impl<'a> Applications<'a> {
         for command in &script.commands {
             match command {
                 Command::Declare(each) => {
-                    add(Head::Function(each.name), each.parameters.clone(), each.sort)
+                    add(Head::Function(each.name), each.parameters.clone(), each.sort);
                 }
                 Command::Define(each) => {
                     add(

@@ -34,7 +34,7 @@ pub(super) fn necessary(terms: &Terms, body: TermId, wanted: bool) -> Vec<Compar
             ("!", _) => stack.extend(arguments.iter().map(|&inner| (inner, wanted))),
             ("not", _) => stack.extend(arguments.iter().map(|&inner| (inner, !wanted))),
             ("and", true) | ("or", false) => {
-                stack.extend(arguments.iter().map(|&part| (part, wanted)))
+                stack.extend(arguments.iter().map(|&part| (part, wanted)));
             }
             ("=>", false) => {
                 let Some((&last, antecedents)) = arguments.split_last() else { continue };

@@ -47,7 +47,7 @@ impl Evaluator<'_> {
             }
             Ok(Value::Bool(_)) => {}
             Ok(_) => {
-                open = open.or(Some(Open::Unsupported(Symbol::new("a connective of no Booleans"))))
+                open = open.or(Some(Open::Unsupported(Symbol::new("a connective of no Booleans"))));
             }
             Err(why) => open = open.or(Some(why)),
         }

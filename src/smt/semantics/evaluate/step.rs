@@ -102,7 +102,7 @@ impl Evaluator<'_> {
                     self.found(term, place, Ok(Value::Bool(true)));
                 }
                 Rule::Distinct if has_twins(arguments) => {
-                    self.found(term, place, Ok(Value::Bool(false)))
+                    self.found(term, place, Ok(Value::Bool(false)));
                 }
                 Rule::Unsupported => {
                     self.found(term, place, Err(Open::Unsupported(Symbol::new(op.name()))));
@@ -110,7 +110,7 @@ impl Evaluator<'_> {
                 _ => self.arguments_first(term, Task::Finish { term, place }),
             },
             Head::Function(_) | Head::Verbatim(_) => {
-                self.arguments_first(term, Task::Finish { term, place })
+                self.arguments_first(term, Task::Finish { term, place });
             }
             Head::Let => {
                 self.tasks.push(Task::Bind { term, place });

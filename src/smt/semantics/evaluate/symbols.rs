@@ -45,7 +45,9 @@ impl<'a> Symbols<'a> {
                 }
                 Command::Define(definition) => symbols.define(definition),
                 Command::DefineRecursive(list) => {
-                    list.iter().for_each(|definition| symbols.define(definition))
+                    for definition in list {
+                        symbols.define(definition);
+                    }
                 }
                 _ => {}
             }

@@ -32,7 +32,9 @@ pub(super) fn interpretation(
             }
             Command::Define(definition) => define(&mut found, definition),
             Command::DefineRecursive(list) => {
-                list.into_iter().for_each(|each| define(&mut found, each))
+                for definition in list {
+                    define(&mut found, definition);
+                }
             }
             Command::GetValue(pair) => values.extend(<[TermId; 2]>::try_from(pair)),
             _ => {}
@@ -144,9 +146,9 @@ fn set_values(found: &mut Interpretation, pairs: &[[TermId; 2]], script: &Script
     }
     for (name, arguments, value) in said {
         if arguments.is_empty() {
-            found.set(name, value)
+            found.set(name, value);
         } else {
-            found.set_at(name, arguments, value)
+            found.set_at(name, arguments, value);
         }
     }
 }

@@ -130,7 +130,7 @@ impl<'a> Reader<'a> {
                     let next = self.peek()?;
                     match next.kind {
                         TokenKind::Symbol if COMMANDS.contains(&self.text(next)) => {
-                            self.command(token)?
+                            self.command(token)?;
                         }
                         // How many elements a sort has: the declarations of its elements say it
                         // too.

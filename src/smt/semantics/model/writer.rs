@@ -32,7 +32,7 @@ pub fn write(interpretation: &Interpretation, declarations: &[Declaration]) -> S
     for operation in Partial::ALL {
         match interpretation.free(operation) {
             Some(Function::Body { parameters, body }) => {
-                model.defined(operation.name(), parameters, *body)
+                model.defined(operation.name(), parameters, *body);
             }
             Some(Function::Table { entries, default }) => {
                 // It is said at these points; elsewhere nothing depends on it.
@@ -126,7 +126,7 @@ impl Writer<'_> {
                 );
             }
             (None, Some(Function::Body { parameters, body })) => {
-                self.defined(name.as_str(), parameters, *body)
+                self.defined(name.as_str(), parameters, *body);
             }
             (None, Some(Function::Table { entries, default })) => {
                 if let Some(default) = default.as_ref().or(entries.values().next()) {
@@ -185,7 +185,7 @@ fn elements_of(value: &Value, elements: &mut BTreeSet<(Symbol, Sort)>) {
             entries.chain([array.default()]).for_each(|value| elements_of(value, elements));
         }
         Value::Sequence(sequence) => {
-            sequence.items.iter().for_each(|value| elements_of(value, elements))
+            sequence.items.iter().for_each(|value| elements_of(value, elements));
         }
         _ => {}
     }

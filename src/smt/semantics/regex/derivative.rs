@@ -109,10 +109,10 @@ impl Regexes {
                 }
             }
             Node::Union(list) | Node::Intersection(list) => {
-                self.list(list).iter().copied().for_each(need)
+                self.list(list).iter().copied().for_each(need);
             }
             Node::Complement(inner) | Node::Star(inner) | Node::Loop { body: inner, .. } => {
-                need(inner)
+                need(inner);
             }
         }
     }

@@ -207,7 +207,7 @@ impl Regexes {
             match self.node(regex) {
                 Node::None | Node::Epsilon => {}
                 Node::Class(number) => {
-                    boundaries.extend(self.classes[number as usize].boundaries())
+                    boundaries.extend(self.classes[number as usize].boundaries());
                 }
                 Node::Concat(head, rest) => {
                     pending.push(head);
@@ -216,10 +216,10 @@ impl Regexes {
                     }
                 }
                 Node::Union(list) | Node::Intersection(list) => {
-                    pending.extend_from_slice(self.list(list))
+                    pending.extend_from_slice(self.list(list));
                 }
                 Node::Complement(inner) | Node::Star(inner) | Node::Loop { body: inner, .. } => {
-                    pending.push(inner)
+                    pending.push(inner);
                 }
             }
         }

@@ -243,7 +243,7 @@ impl Reader<'_> {
             }
             _ => match dialect_of(keyword) {
                 Some(dialect) => {
-                    signature.spellings[dialect as usize] = spelling(value, signature)?
+                    signature.spellings[dialect as usize] = spelling(value, signature)?;
                 }
                 None => return attribute.fault(format!("unknown attribute {keyword}")),
             },

@@ -184,7 +184,7 @@ impl Root {
             [Place::Memory, Place::Disk]
                 .map(Place::folder)
                 .iter()
-                .for_each(|it| sweep(it, SWEEP_AGE))
+                .for_each(|it| sweep(it, SWEEP_AGE));
         });
         // Where process numbers are of several containers, one of ours may be alive under our
         // number.

@@ -238,7 +238,7 @@ impl Build {
         let (core, work) = (folder.join("core"), build.work());
         match generator {
             Generator::MkMake => {
-                makefile::configure(setup, compiler, &core, &work, &folder.join("compat"))?
+                makefile::configure(setup, compiler, &core, &work, &folder.join("compat"))?;
             }
             Generator::CMake => cmake::configure(setup, compiler, &core, &work)?,
         }
