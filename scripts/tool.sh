@@ -3,6 +3,7 @@
 #
 #   scripts/tool.sh cargo-nextest | cargo-deny | cargo-semver-checks | cargo-mutants | ruff | mypy | maturin
 #   scripts/tool.sh g++-13 | g++-14 | g++-15 | actionlint      exit code 3 where neither the machine nor micromamba has it
+#   scripts/tool.sh mulstringfuzz-COMMIT                       our program as `cargo install` builds that commit, for comparisons
 set -euo pipefail
 tools=${MULSTRINGFUZZ_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/mulstringfuzz}/tools
 
@@ -12,6 +13,12 @@ conda() {
 }
 crate() {
     cargo install --locked --debug --config profile.dev.debug=false --root "$home" "$1"
+}
+own_commit() {
+    mkdir -p "$home/source" &&
+        git -C "$(dirname "$0")/.." archive "$1" | tar -x -C "$home/source" &&
+        env -u CARGO_TARGET_DIR cargo install --locked --path "$home/source" --root "$home" &&
+        rm -r "$home/source"
 }
 wheel() {
     python3 -m pip install --quiet --disable-pip-version-check --target "$home/lib" "$1" &&
@@ -33,9 +40,10 @@ actionlint) version=1.7.12 ;;
 mypy) version=2.5.0 ;;
 maturin) version=1.16.0 ;;
 g++-1[345]) version=${name#g++-} program=$(uname -m)-conda-linux-gnu-g++ ;;
+mulstringfuzz-?*) version=${name#mulstringfuzz-} program=mulstringfuzz name=mulstringfuzz ;;
 *) sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2 ;;
 esac
-if [[ $name != ruff && $name != mypy && $name != maturin ]] && command -v "$name"; then
+if [[ $name != ruff && $name != mypy && $name != maturin && $name != mulstringfuzz ]] && command -v "$name"; then
     exit 0
 fi
 
@@ -53,6 +61,7 @@ if [ ! -e "$home/installed" ]; then
     ruff | mypy) wheel "$name==$version" ;;
     # Its wheel holds a program, which pip puts into bin/.
     maturin) python3 -m pip install --quiet --disable-pip-version-check --target "$home" "$name==$version" ;;
+    mulstringfuzz) own_commit "$version" ;;
     actionlint) conda "$name=$version" || exit 3 ;;
     *) conda "gxx_linux-64=$version" || exit 3 ;;
     esac >&2

@@ -3,9 +3,9 @@
 # that such a program can depend on: help/, printed/, exit-codes.txt and the stored results.
 #
 # `scripts/record-release.sh` packs what a release leaves. The tests run the same commands on today's program, and compare.
-# Options here must stay those of the first release, but in the last part, which earlier releases skip.
+# Options here must stay those of the first release, but in the last parts, which earlier releases skip.
 #   --help-only   only help/
-#   --stored      also default/ and work/, runs of the default search that a budget ends; chance decides what they hold
+#   --stored      also default/, work/, general/ and niches/: runs whose contents chance decides
 set -euo pipefail
 
 mkdir help printed seeds wrong
@@ -126,3 +126,18 @@ mulstringfuzz fuzz "${plain[@]}" --variant diverse --pop 1 --generations 1 --no-
 use regress-fails regress confirmed --target z3str3 --json
 use regress-passes regress confirmed --target z3seq --limit 10s
 use export export confirmed --format z3 --out exported
+
+# What came with the fourth release.
+grep -q -e --perturb help/mulstringfuzz_matrix.txt || exit 0
+use matrix-perturb matrix quick.smt2 --solver z3seq --perturb 1 --limit 10s --out perturbed --json
+[ "${1:-}" = --stored ] || exit 0
+mulstringfuzz setup z3@5.5.0 >/dev/null
+# Z3 5.4.2 answers the first, and 5.5.0 does not. The second is slow for Z3str3, and has only the paper's operators.
+echo '(declare-const a Int)(declare-const b Int)(declare-const c String)(assert (not (str.prefixof (str.substr c b a) c)))(check-sat)' \
+    >regression.smt2
+echo '(declare-const a String)(declare-const b Int)(declare-const c String)(assert (> (str.len a) (str.indexof "a" c b)))(check-sat)' \
+    >substr.smt2
+mulstringfuzz fuzz --target z3@5.5.0 --reference z3@5.4.2 --generator all --seeds regression.smt2 --limit 1s --confirm-limit 1s \
+    --jobs 1 --pop 10 --solver-budget 15s --no-hunt --out general >/dev/null
+mulstringfuzz fuzz --variant niches --generator paper --instrumented none --seeds substr.smt2 "${limits[@]}" --pop 4 --generations 2 \
+    --no-triage --no-hunt --out niches >/dev/null

@@ -39,7 +39,7 @@ const MAPS: [&str; 9] = [
 ];
 
 /// The folders whose contents chance decides.
-const BY_CHANCE: [&str; 2] = ["default", "work"];
+const BY_CHANCE: [&str; 4] = ["default", "work", "general", "niches"];
 
 /// The interface that shows in a folder which the scenario left.
 fn interface(folder: &Path) -> Interface {
@@ -158,7 +158,9 @@ fn options(command: &str, help: &str, lines: &mut Interface) {
 fn keys(path: &str, value: &Value, lines: &mut Interface) {
     match value {
         Value::Array(items) => {
-            items.iter().for_each(|item| keys(&format!("{path}[]"), item, lines))
+            for item in items {
+                keys(&format!("{path}[]"), item, lines);
+            }
         }
         Value::Object(fields) => {
             let is_map = MAPS.iter().any(|map| path.ends_with(map));
