@@ -1,33 +1,15 @@
 #!/usr/bin/env bash
-# Installs what the tests need and runs them, on the real solvers. Solvers and tools stay in the user's cache folder.
+# Installs what the tests need and runs them. Solvers and tools stay in the user's cache folder.
 #
-#   scripts/test.sh                  all tests and the examples, then the fuzz targets for a fixed number of runs
-#   scripts/test.sh --quick          for everyday work: without the slow tests (.config/nextest.toml), Slurm, the browser and fuzzing
+#   scripts/test.sh --quick          the tests that need no solver: unit tests and tests/integration/solver_free/
+#   scripts/test.sh                  those, then all others on real solvers, the examples, and seeded runs of the fuzz targets
 #   scripts/test.sh [--quick] WORD…  only the tests that have a WORD in their names; other options go to `cargo nextest run`
 #
-# The time of each test is in target/nextest/PROFILE/times.xml.
+# Sweeps try a seeded sample of their cases, or all with MULSTRINGFUZZ_WHOLE_SWEEPS=1 (scripts/long-checks.sh).
+# The time of each test is in target/nextest/*/times.xml.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-
-profile=default
-if [ "${1:-}" = --quick ]; then
-    profile=quick
-    shift
-    scripts/requirements.sh
-else
-    scripts/requirements.sh --tests
-fi
-nextest=$(scripts/tool.sh cargo-nextest)
-
-# Coverage is checked against the machine's gcov and that of one other GCC.
-if [ -z "${MULSTRINGFUZZ_TEST_GCC:-}" ]; then
-    other=g++-15
-    [[ $(g++ -dumpversion) != 15* ]] || other=g++-13
-    if ! MULSTRINGFUZZ_TEST_GCC=$(scripts/tool.sh "$other"); then
-        skipped="test.sh: coverage was NOT checked with $other: install it or micromamba, or set MULSTRINGFUZZ_TEST_GCC"
-    fi
-    export MULSTRINGFUZZ_TEST_GCC
-fi
+programs=${CARGO_TARGET_DIR:-target}/debug
 
 # Many tests wait for a limit or for the disk: one more than there are cores keeps them busy, and memory is the quicker disk.
 export NEXTEST_TEST_THREADS=${NEXTEST_TEST_THREADS:-$(($(nproc) + 1))}
@@ -38,18 +20,55 @@ if [ -z "${TMPDIR:-}" ] && [ "$(df --output=avail /dev/shm 2>/dev/null | tail -n
     trap 'rm -rf "$TMPDIR"' EXIT
 fi
 
-cargo test --locked --no-run --quiet
-if [ "$profile" = default ]; then
-    "${CARGO_TARGET_DIR:-target}/debug/mulstringfuzz" setup z3str3 cvc4 z3@5.4.1 z3str3-gcov z3str3-libgcov boolector-gcov >/dev/null
-fi
-"$nextest" nextest run --locked --profile "$profile" "$@"
-if [ "$profile" = default ] && [ $# = 0 ]; then
+# run_tests PROFILE ARGUMENT…
+run_tests() {
+    "$nextest" nextest run --locked --lib --test integration --profile "$@"
+}
+
+run_solver_free_tests() {
+    # No solver can be found or installed below this path, so a test that needs one fails.
+    MULSTRINGFUZZ_CACHE=/dev/null/quick-tests-need-no-solver run_tests quick "$@"
+}
+
+run_examples() {
+    local runs
     runs=$(mktemp -d)
-    examples=${CARGO_TARGET_DIR:-target}/debug/examples
-    "$examples/reduce" | grep -F str.len
-    "$examples/campaign" "$runs/campaign" 4
-    "$examples/extend" "$runs/extend" 1
+    "$programs/examples/reduce" | grep -F str.len
+    "$programs/examples/campaign" "$runs/campaign" 4
+    "$programs/examples/extend" "$runs/extend" 1
     rm -r "$runs"
+}
+
+# Coverage is checked against the machine's gcov and that of one other GCC.
+find_other_gcc() {
+    local other=g++-15
+    [[ $(g++ -dumpversion) != 15* ]] || other=g++-13
+    if ! MULSTRINGFUZZ_TEST_GCC=$(scripts/tool.sh "$other"); then
+        skipped="test.sh: coverage was NOT checked with $other: install it or micromamba, or set MULSTRINGFUZZ_TEST_GCC"
+    fi
+    export MULSTRINGFUZZ_TEST_GCC
+}
+
+if [ "${1:-}" = --quick ]; then
+    shift
+    scripts/requirements.sh
+    nextest=$(scripts/tool.sh cargo-nextest)
+    run_solver_free_tests "$@"
+    exit
+fi
+
+scripts/requirements.sh --tests
+nextest=$(scripts/tool.sh cargo-nextest)
+[ -n "${MULSTRINGFUZZ_TEST_GCC:-}" ] || find_other_gcc
+cargo test --locked --no-run --quiet
+"$programs/mulstringfuzz" setup z3str3 cvc4 z3@5.4.1 z3str3-gcov z3str3-libgcov boolector-gcov >/dev/null
+
+if [ $# = 0 ]; then
+    run_solver_free_tests
+    run_tests solvers
+    run_examples
     scripts/fuzz.sh --ci
+else
+    run_tests default "$@"
 fi
 [ -z "${skipped:-}" ] || echo "$skipped" >&2

@@ -30,6 +30,7 @@ enum Read {
 use Read::{At, Well};
 
 use crate::support::shell_solver::solver_that;
+use crate::support::sweep::Sweep;
 
 /// An input: its name, its bytes, and what is made of it.
 struct Input {
@@ -284,9 +285,12 @@ fn small_inputs_are_read_or_refused_with_their_place_by_every_verb() {
     let inputs = small();
     let ground = Ground::with(&inputs);
     for input in &inputs {
+        assert_read(input, "check", &program(&ground.path(), &["check", &file(input)]));
+    }
+
+    for input in Sweep::one_in(4).draw(&inputs) {
         let name = file(input);
         let run = |arguments: &[&str]| program(&ground.path(), arguments);
-        assert_read(input, "check", &run(&["check", &name]));
         assert_read(input, "convert", &run(&["convert", "--dialect", "smtlib-2.6", &name]));
         // What cannot be made of a script that is read well is said, without a place.
         for arguments in [
@@ -324,7 +328,7 @@ fn small_inputs_are_read_or_refused_with_their_place_by_every_verb() {
 fn large_inputs_are_read_or_refused_with_their_place() {
     let inputs = large();
     let ground = Ground::with(&inputs);
-    for input in &inputs {
+    for input in Sweep::one_in(3).draw(&inputs) {
         let name = file(input);
         assert_read(input, "check", &program(&ground.path(), &["check", &name]));
         assert_read(
@@ -366,7 +370,7 @@ fn deep_scripts_end_no_verb_that_runs_solvers() {
         large().into_iter().filter(|it| ["nots", "lets"].contains(&it.name)).collect();
     let ground = Ground::with(&inputs);
     let pair = "--profiles own.toml --target mine --reference other --limit 5s";
-    for verb in [
+    let verbs = [
         format!(
             "fuzz {pair} --variant no-coverage --pop 4 --generations 1 --no-hunt --seeds scripts \
              --out run"
@@ -377,7 +381,8 @@ fn deep_scripts_end_no_verb_that_runs_solvers() {
         "mutate typefuzz -n 5 scripts/lets.smt2".to_owned(),
         "matrix --profiles own.toml --solver mine --out matrix scripts".to_owned(),
         "reduce --keep script:true scripts/lets.smt2".to_owned(),
-    ] {
+    ];
+    for verb in Sweep::one_in(3).draw(verbs) {
         let output = program(&ground.path(), &verb.split(' ').collect::<Vec<_>>());
         assert_eq!(output.status.code(), Some(0), "{verb}: {}", stderr(&output));
     }

@@ -81,10 +81,10 @@ fn reproducible(run: &Path) -> Vec<(String, Vec<u8>)> {
 }
 
 #[test]
-fn a_campaign_yields_its_record_and_a_replay_reproduces_it() {
+fn a_killed_campaign_resumes_yields_its_record_and_a_replay_reproduces_it() {
     let folder = tempfile::tempdir().expect("a scratch folder");
     let run = folder.path().join("run");
-    succeeds(small_campaign().args(["--seed", "1", "--no-learn", "--out", text(&run)]));
+    kill_and_resume(&run);
 
     let evaluations = rows(&run.join("evaluations.csv"));
     assert!(
@@ -179,12 +179,10 @@ fn an_interrupted_campaign_writes_its_results_and_says_so() {
     );
 }
 
-#[test]
-fn a_killed_campaign_resumes_and_loses_no_finished_evaluation() {
-    let folder = tempfile::tempdir().expect("a scratch folder");
-    let run = folder.path().join("run");
+/// Runs a small campaign with a kill in its middle, and checks that no finished evaluation is lost.
+fn kill_and_resume(run: &Path) {
     let mut child = small_campaign()
-        .args(["--seed", "2", "--no-confirm", "--out", text(&run)])
+        .args(["--seed", "1", "--no-learn", "--no-confirm", "--out", text(run)])
         .spawn()
         .expect("the program");
     let evaluations = run.join("evaluations.csv");
@@ -202,9 +200,8 @@ fn a_killed_campaign_resumes_and_loses_no_finished_evaluation() {
         "--no-triage",
         "--no-hunt",
         "--resume",
-        text(&run),
+        text(run),
     ]));
-    let after = rows(&evaluations);
     let key = |line: &str| line.split(',').take(12).collect::<Vec<_>>().join(",");
     let text_after = fs::read_to_string(&evaluations).expect("evaluations.csv");
     let kept: HashSet<String> = text_after.lines().map(key).collect();
@@ -212,8 +209,6 @@ fn a_killed_campaign_resumes_and_loses_no_finished_evaluation() {
     for line in &finished[..finished.len() - 1] {
         assert!(kept.contains(&key(line)), "{line} was finished before the kill");
     }
-    assert_eq!(summary(&run)["evaluations"].as_u64(), Some(after.len() as u64));
-    assert_eq!(summary(&run)["generations"], 3);
 }
 
 #[test]

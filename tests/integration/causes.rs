@@ -1,15 +1,11 @@
 //! One defect per cause, and where the solver is stuck: on copies of Z3 with planted causes.
 
-use std::fs;
-use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
 use serde_json::Value;
-use tempfile::TempDir;
 
 use crate::support::folder::{Folder, has};
-use crate::support::installed::solver;
 use crate::support::timing::{limit_for, option};
 
 const SPECIFICATION: &str = r#"title = "Two plants"
@@ -36,58 +32,41 @@ fn limit() -> String {
     option(limit_for("z3@5.4.2", &script(TO_INT), Duration::from_secs(1)))
 }
 
-fn printed(folder: &Path, words: &str) -> String {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-    let output = command
-        .current_dir(folder)
-        .args(words.split_whitespace())
-        .output()
-        .expect("the program starts");
-    assert!(output.status.success(), "{words}: {output:?}");
-    String::from_utf8_lossy(&output.stdout).into_owned()
-}
-
-fn json(folder: &Path, words: &str) -> Value {
-    serde_json::from_str(&printed(folder, &format!("{words} --json"))).expect("JSON")
-}
-
-/// A folder with the planted Z3, and with these scripts in `in/`.
-fn planted(scripts: &[&str]) -> TempDir {
-    let _installed = ["z3@5.4.2", "cvc5", "cvc4@1.8", "z3str3"].map(solver);
-    let folder = tempfile::tempdir().expect("a folder");
-    fs::write(folder.path().join("two.toml"), SPECIFICATION).expect("a file");
-    let table = printed(folder.path(), "experiment run two.toml --scale tiny --out planted");
-    assert!(table.contains("| `all-strings` | 0 | 0 |"), "{table}");
-    fs::create_dir(folder.path().join("in")).expect("a folder");
-    for (number, assertions) in scripts.iter().enumerate() {
-        fs::write(folder.path().join(format!("in/{number}.smt2")), script(assertions))
-            .expect("a file");
-    }
-    folder
-}
-
-/// A folder with this script, and the Z3 of another specification.
+/// A folder with this script, and the Z3 of this specification.
 fn planted_in(script: &str, specification: &str) -> Folder {
     let folder = Folder::new(script, &["z3@5.4.2", "cvc5", "cvc4@1.8", "z3str3"]);
     folder.write("plants.toml", specification);
-    folder.run("experiment run plants.toml --scale tiny --out planted");
+    let table = folder.run("experiment run plants.toml --scale tiny --out planted");
+    has(&table, &["| `all-strings` | 0 | 0 |"]);
+    folder
+}
+
+/// A folder with the two plants, and with scripts of these assertions in `in/`.
+fn planted(scripts: &[&str]) -> Folder {
+    let folder = planted_in("", SPECIFICATION);
+    for (number, assertions) in scripts.iter().enumerate() {
+        folder.write(&format!("in/{number}.smt2"), script(assertions));
+    }
     folder
 }
 
 #[test]
 fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
     let folder = planted(&[FROM_INT[1], &format!("{}{TO_INT}", FROM_INT[0])]);
-    let (at, limit) = (folder.path(), limit());
+    let limit = limit();
     let fuzz = format!(
         "fuzz {SOLVERS} --limit {limit} --confirm-limit {limit} --seeds in --pop 2 --generations \
          0 --no-hunt"
     );
-    let read = |name: &str| fs::read_to_string(at.join(name)).expect(name);
-    printed(at, &format!("{fuzz} --no-confirm --out run"));
-    printed(at, "triage run --out run/triage --no-explain --limit 900ms --budget 1ms");
-    let other = read("run/triage/defects.jsonl");
-    let triage = json(at, "triage run --out run/triage --no-explain");
-    assert_eq!(read("run/triage-1/defects.jsonl"), other, "a triage with other options is kept");
+    folder.run(&format!("{fuzz} --no-confirm --out run"));
+    folder.run("triage run --out run/triage --no-explain --limit 900ms --budget 1ms");
+    let other = folder.read("run/triage/defects.jsonl");
+    let triage = folder.json("triage run --out run/triage --no-explain");
+    assert_eq!(
+        folder.read("run/triage-1/defects.jsonl"),
+        other,
+        "a triage with other options is kept"
+    );
     let defects = triage["defects"].as_array().expect("a list");
     let mut causes: Vec<_> = defects
         .iter()
@@ -106,30 +85,30 @@ fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
         "002/flamegraph.svg",
     ] {
         assert_eq!(
-            read(&format!("run/defects/{file}")),
-            read(&format!("run/triage/clusters/{file}"))
+            folder.read(&format!("run/defects/{file}")),
+            folder.read(&format!("run/triage/clusters/{file}"))
         );
     }
-    let issues = read("run/defects/001/issue.md") + &read("run/defects/002/issue.md");
+    let issues = folder.read("run/defects/001/issue.md") + &folder.read("run/defects/002/issue.md");
     assert!(issues.contains("; the reference simplifies it to\n(- 1)"), "{issues}");
-    let summary: Value = serde_json::from_str(&read("run/summary.json")).expect("JSON");
-    let replayed = json(at, "fuzz --replay run --out again");
+    let summary: Value = serde_json::from_str(&folder.read("run/summary.json")).expect("JSON");
+    let replayed = folder.json("fuzz --replay run --out again");
     for count in [
         &summary["defects"],
         &summary["distinct_defects"],
-        &json(at, "status run")["runs"][0]["confirmed"],
+        &folder.json("status run")["runs"][0]["confirmed"],
         &replayed["defects"],
-        &json(at, "status run again")["confirmed"],
+        &folder.json("status run again")["confirmed"],
     ] {
         assert_eq!(count, 2);
     }
-    printed(at, "report run again --out page");
+    folder.run("report run again --out page");
     assert!(
-        read("page/report.html").contains("has 2 confirmed performance defects;"),
+        folder.read("page/report.html").contains("has 2 confirmed performance defects;"),
         "two runs have each cause once"
     );
     assert_eq!(
-        json(at, &format!("{fuzz} --known run/triage --fail-on-defect --out next"))["defects"],
+        folder.json(&format!("{fuzz} --known run/triage --fail-on-defect --out next"))["defects"],
         0
     );
 }
@@ -138,12 +117,10 @@ fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
 fn the_search_aims_at_the_rewrites_that_the_target_has_lost() {
     let folder = planted(&[]);
     let size = format!("--limit {} --pop 4 --generations 2", limit());
-    printed(folder.path(), &format!("fuzz {SOLVERS} {size} --no-confirm --no-hunt --out run"));
-    printed(folder.path(), "fuzz --resume run --generations 4 --no-hunt");
-    printed(folder.path(), "fuzz --replay run --out again");
-    let [run, again] = ["run", "again"].map(|run| {
-        fs::read_to_string(folder.path().join(run).join("evaluations.csv")).expect("rows")
-    });
+    folder.run(&format!("fuzz {SOLVERS} {size} --no-confirm --no-hunt --out run"));
+    folder.run("fuzz --resume run --generations 4 --no-triage --no-hunt");
+    folder.run("fuzz --replay run --out again");
+    let [run, again] = ["run", "again"].map(|run| folder.read(&format!("{run}/evaluations.csv")));
     let probes: Vec<&str> = run.lines().filter(|row| row.contains(",probe,")).collect();
     assert!(
         !probes.is_empty() && probes.iter().all(|row| !row.contains(",sat,")) && run == again,
@@ -211,8 +188,7 @@ fn a_build_that_gives_up_on_two_operators_because_of_one_function_has_one_defect
 fn a_binary_with_symbols_names_its_loop_and_a_stripped_one_has_counters() {
     let folder = planted(&[TO_INT]);
     let explain = || {
-        json(folder.path(), &format!("explain in/0.smt2 {SOLVERS} --limit 1s --budget 1s"))["stuck"]
-            .clone()
+        folder.json(&format!("explain in/0.smt2 {SOLVERS} --limit 1s --budget 1s"))["stuck"].clone()
     };
     let stuck = explain();
     assert!(
@@ -222,7 +198,7 @@ fn a_binary_with_symbols_names_its_loop_and_a_stripped_one_has_counters() {
     );
     assert!(
         Command::new("strip")
-            .arg(folder.path().join("planted/all-strings/z3"))
+            .arg(folder.path("planted/all-strings/z3"))
             .status()
             .expect("binutils")
             .success()

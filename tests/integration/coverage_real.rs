@@ -3,7 +3,7 @@
 //!
 //! gcov reads data files; a killed or crashed solver leaves none, so they are written from the
 //! counters that reached us through shared memory. That these counters are what libgcov would have
-//! written is what `coverage_equals_gcov` tests. Three runs are compared; with
+//! written is what `coverage_equals_gcov` tests. A sweep of three runs is compared; with
 //! `MULSTRINGFUZZ_COMPARE_ALL=1` (see `gcov-tools/compare-with-gcov.sh`) thirty are.
 
 use std::time::Duration;
@@ -21,6 +21,7 @@ use mulstringfuzz::solver::profile::CounterSource;
 use crate::support::gcov::flow::{assert_same_flow, gcov_flow_of};
 use crate::support::gcov::{assert_same, table};
 use crate::support::installed::{built, map_folder, random_scripts, script, solver, text};
+use crate::support::sweep::Sweep;
 
 /// CPU seconds of runs that do not end by themselves.
 const LIMIT: f64 = 0.5;
@@ -123,6 +124,13 @@ fn other_solvers_that_setup_builds_count_as_in_gcov() {
     }
 }
 
+/// How a run that gets no answer ends.
+#[derive(PartialEq)]
+enum End {
+    Stopped,
+    Crash,
+}
+
 #[test]
 fn a_real_run_counts_as_in_gcov_whatever_ended_it() {
     let all = std::env::var_os("MULSTRINGFUZZ_COMPARE_ALL").is_some();
@@ -131,13 +139,16 @@ fn a_real_run_counts_as_in_gcov_whatever_ended_it() {
     // Stopped by the guard on elapsed time, long before the limit of CPU time.
     let killed = Limits { wall_seconds: 0.2, ..Limits::cpu(AMPLE) };
     let per_kind = if all { 4 } else { 1 };
-    let mut runs: Vec<(String, Limits)> = Vec::new();
+    let mut cases = Vec::new();
     for number in 0..per_kind {
         let character = char::from(b'a' + number);
-        runs.push((slow(character), at_limit));
-        runs.push((slow(character), killed));
-        runs.push((crashing(20_000 + 1000 * usize::from(number)), Limits::cpu(AMPLE)));
+        let depth = 20_000 + 1000 * usize::from(number);
+        cases.push((End::Stopped, (slow(character), at_limit)));
+        cases.push((End::Stopped, (slow(character), killed)));
+        cases.push((End::Crash, (crashing(depth), Limits::cpu(AMPLE))));
     }
+    let sweep = Sweep::one_in(if all { 1 } else { 3 });
+    let (ends, mut runs): (Vec<End>, Vec<(String, Limits)>) = sweep.draw(cases).unzip();
     if all {
         let [target, reference] = ["z3str3", "cvc4"].map(solver);
         let scripts = random_scripts(&target, &reference);
@@ -147,13 +158,14 @@ fn a_real_run_counts_as_in_gcov_whatever_ended_it() {
     }
 
     let kinds = compared_with_gcov(&instrumented, runs, all);
+    let expected = |end: End| ends.iter().filter(|it| **it == end).count();
     let count = |kind: fn(&Answer) -> bool| kinds.iter().filter(|answer| kind(answer)).count();
     assert_eq!(
         count(|answer| matches!(answer, Answer::Crash(_))),
-        usize::from(per_kind),
+        expected(End::Crash),
         "{kinds:?}"
     );
-    assert!(count(|answer| *answer == Answer::Timeout) >= 2 * usize::from(per_kind), "{kinds:?}");
+    assert!(count(|answer| *answer == Answer::Timeout) >= expected(End::Stopped), "{kinds:?}");
     assert!(
         !all || count(|answer| *answer == Answer::Sat) > 0
             && count(|answer| *answer == Answer::Unsat) > 0

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use crate::support::shell_solver::{EXPERIMENT, solver_that};
+use crate::support::sweep::Sweep;
 
 /// Answers as a solver does to what it is asked besides.
 const READY: &str = "echo sat; if grep -q get-model \"$1\"; then echo '()'; fi";
@@ -108,7 +109,8 @@ fn damage_to_any_file_of_a_hunt_is_told_by_every_verb_that_reads_it() {
         "hunt --seeds seed.smt2 --strategy none --solver mine --solver other --profiles own.toml \
          --out whole",
     );
-    assert!(times_told(folder.path(), &["status run", "hunt --resume run --quiet"]) > 2);
+    let verbs = ["status run", "hunt --resume run --quiet"];
+    assert!(times_told(folder.path(), &verbs, Sweep::one_in(1)) > 2);
 }
 
 #[test]
@@ -119,7 +121,8 @@ fn damage_to_any_file_of_an_experiment_is_told_by_every_verb_that_reads_it() {
         "experiment tables run",
         "experiment run run --profiles own.toml --quiet",
     ];
-    assert!(times_told(folder.path(), &verbs) > 5);
+    let sweep = Sweep::one_in(3);
+    assert!(times_told(folder.path(), &verbs, sweep) > sweep.share_of(5));
 }
 
 #[test]
@@ -138,36 +141,40 @@ fn damage_to_any_file_of_a_run_is_told_by_every_verb_that_reads_it() {
         "triage run --target mine --reference other --profiles own.toml --limit 5s --budget 0s \
          --no-explain --out run/triage",
     ];
-    assert!(times_told(folder.path(), &verbs) > 20);
+    let sweep = Sweep::one_in(8);
+    assert!(times_told(folder.path(), &verbs, sweep) > sweep.share_of(20));
 }
 
 /// Runs the verbs on damaged copies of `whole`, which are named `run`. Returns how often one
 /// failed, naming the file.
-fn times_told(folder: &Path, verbs: &[&str]) -> u32 {
+fn times_told(folder: &Path, verbs: &[&str], sweep: Sweep) -> usize {
+    let files = files_by_kind(&folder.join("whole"));
+    // Two ways for each kind: all ways are met by some file of each folder.
+    let cases = files.iter().enumerate().flat_map(|file| [(file, 0), (file, 1)]);
+
     let mut told = 0;
-    for (number, (kind, file)) in files_by_kind(&folder.join("whole")).iter().enumerate() {
-        // Two ways for each kind: all ways are met by some file of each folder.
-        for how in [DAMAGE[number % 4], DAMAGE[(number + 1) % 4]] {
-            let root = folder.join("run");
-            copy(&folder.join("whole"), &root);
-            damage(&root.join(file), how);
-            // Drawing its plots takes the page most of the time of this test.
-            let is_drawn = how == DAMAGE[number % 4];
-            for verb in verbs.iter().filter(|verb| is_drawn || !verb.starts_with("report")) {
-                let output = program(folder, verb);
-                let said = String::from_utf8_lossy(&output.stderr);
-                let what = format!("{kind} {how}, `{verb}`: {:?}\n{said}", output.status.code());
-                assert!(output.status.code().is_some_and(|code| code != 101), "{what}");
-                assert!(!said.contains("panicked") && !said.contains("internal error"), "{what}");
-                if !output.status.success() {
-                    told += 1;
-                    let name = file.file_name().expect("a name").to_string_lossy();
-                    assert!(said.contains(&*name), "{what}");
-                }
+    for ((number, (kind, file)), way) in sweep.draw(cases) {
+        let how = DAMAGE[(number + way) % DAMAGE.len()];
+        let root = folder.join("run");
+        copy(&folder.join("whole"), &root);
+        damage(&root.join(file), how);
+
+        // Drawing its plots takes the page most of the time of this test.
+        for verb in verbs.iter().filter(|verb| way == 0 || !verb.starts_with("report")) {
+            let output = program(folder, verb);
+            let said = String::from_utf8_lossy(&output.stderr);
+            let what = format!("{kind} {how}, `{verb}`: {:?}\n{said}", output.status.code());
+            assert!(output.status.code().is_some_and(|code| code != 101), "{what}");
+            assert!(!said.contains("panicked") && !said.contains("internal error"), "{what}");
+            if !output.status.success() {
+                told += 1;
+                let name = file.file_name().expect("a name").to_string_lossy();
+                assert!(said.contains(&*name), "{what}");
             }
-            for left in ["run", "page", "again"] {
-                fs::remove_dir_all(folder.join(left)).ok();
-            }
+        }
+
+        for left in ["run", "page", "again"] {
+            fs::remove_dir_all(folder.join(left)).ok();
         }
     }
     told

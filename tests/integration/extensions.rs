@@ -2,6 +2,7 @@
 
 use std::num::NonZeroUsize;
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 use mulstringfuzz::{
     Command, FuzzRng, Fuzzer, Generator, MutationContext, MutationResult, Mutator, ParseOptions,
@@ -9,6 +10,9 @@ use mulstringfuzz::{
 };
 
 use crate::support::folder::{Folder, has};
+
+/// Scripts that neither solver answers would otherwise take most of the time.
+const LIMIT: Duration = Duration::from_millis(500);
 
 /// Scripts that assert this, with a random number in place of `N`.
 #[derive(Debug)]
@@ -49,6 +53,7 @@ impl Mutator for Negate {
 fn plain(folder: &Folder) -> Fuzzer {
     folder.link("same", "z3@5.4.2");
     Fuzzer::new(&folder.path("same").to_string_lossy(), "z3@5.4.2")
+        .limit(LIMIT)
         .generations(2)
         .jobs(NonZeroUsize::MIN)
 }
@@ -110,7 +115,7 @@ fn a_profile_of_the_callers_names_a_solver() {
         "mine.toml",
         "[[solver]]\nname = 'mine'\nlike = 'z3@5.4.2'\nsummary = 'Z3 by another name'\n",
     );
-    let fuzzer = Fuzzer::new("mine", "z3@5.4.2").generations(0);
+    let fuzzer = Fuzzer::new("mine", "z3@5.4.2").limit(LIMIT).generations(0);
     assert!(fuzzer.run(folder.path("run")).is_err());
     let outcome = fuzzer.profiles(folder.path("mine.toml")).run(folder.path("run")).expect("a run");
     assert!(outcome.summary.target.starts_with("mine") && outcome.summary.evaluations > 0);

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use crate::support::folder::{Folder, has};
+use crate::support::sweep::Sweep;
 use crate::support::timing::{limit_for, option};
 
 const ONLY_SEARCH: &str =
@@ -18,9 +19,8 @@ fn rows_and_refused(folder: &Folder) -> (String, usize) {
 
 #[test]
 fn solvers_of_any_age_refuse_few_scripts() {
-    for [target, reference] in
-        [["z3@5.5.0", "z3@4.8.10"], ["cvc5@1.4.2", "cvc5@1.4.2"], ["bitwuzla", "z3@5.5.0"]]
-    {
+    let pairs = [["z3@5.5.0", "z3@4.8.10"], ["cvc5@1.4.2", "cvc5@1.4.2"], ["bitwuzla", "z3@5.5.0"]];
+    for [target, reference] in Sweep::one_in(3).draw(pairs) {
         let folder = Folder::new("", &[target, reference]);
         folder.run(&format!(
             "fuzz --generator all --target {target} --reference {reference} --evaluations 300 \

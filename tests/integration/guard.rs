@@ -179,7 +179,7 @@ fn a_night_fails_only_for_a_new_cause_and_bisect_names_its_commit() {
     let limit = limit(&WITNESSES);
     let fuzz = format!(
         "fuzz --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} --seeds in --pop 2 \
-         --generations 0 --no-hunt --known nights --fail-on-regression"
+         --generations 0 --no-triage --no-hunt --known nights --fail-on-regression"
     );
     for (night, (target, code, summary)) in [
         ("z1", 1, "New defect 001: a missing rewrite of `str.from_int`"),

@@ -25,13 +25,13 @@ fn markup_in(page: &str, folder: &Path) -> Vec<String> {
     for event in Parser::new_ext(page, Options::ENABLE_TABLES) {
         match event {
             Event::Html(text) | Event::InlineHtml(text) if text.contains("<evil") => {
-                found.push(text.to_string())
+                found.push(text.to_string());
             }
             Event::Start(Tag::Link { dest_url, .. }) if &*dest_url == "evil" => {
-                found.push("a link".to_owned())
+                found.push("a link".to_owned());
             }
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) => {
-                is_shell = &*language == "sh"
+                is_shell = &*language == "sh";
             }
             Event::Text(commands) if is_shell => {
                 let script = format!("PATH=/nowhere; touch() {{ : >\"$1\"; }}\n{commands}");

@@ -2,7 +2,6 @@
 //! reducer beside ours, and its tables.
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
@@ -13,6 +12,7 @@ use nix::unistd::Pid;
 use tempfile::TempDir;
 
 use crate::support::installed::solver;
+use crate::support::shell_solver::write_executable;
 use crate::support::timing::{has_ended, in_one_attempt, wait_until};
 
 /// A reducer that knows one smaller form, and asks the test that it is given about that and about
@@ -34,8 +34,7 @@ impl Experiment {
         }
         let scratch = tempfile::tempdir().expect("a scratch folder");
         let reducer = scratch.path().join("reducer");
-        fs::write(&reducer, REDUCER).expect("a reducer");
-        fs::set_permissions(&reducer, fs::Permissions::from_mode(0o755)).expect("a reducer");
+        write_executable(&reducer, REDUCER);
         let seeds = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments/storm");
         let spec = format!(
             "title = \"Hunts, tiny\"\ncompute = [\"iterations\", \"sizes\"]\n[hunt]\n\

@@ -2,10 +2,9 @@
 //! solvers print; and `hunt --options FILE`.
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt;
 use std::process::{Command, Output};
 
-use crate::support::shell_solver::solver_that;
+use crate::support::shell_solver::{solver_that, write_executable};
 
 /// A hunt on one script with one solver that does this, by these lists, and what it came to.
 fn hunted(does: &str, lists: &str) -> (Output, serde_json::Value) {
@@ -121,33 +120,19 @@ fn one_configuration_is_drawn_for_each_instance_and_named_in_the_finding() {
          exec {}/honest \"$last\"\n",
         folder.path().display()
     );
-    write("mine", &wrapper);
-    fs::set_permissions(folder.path().join("mine"), fs::Permissions::from_mode(0o755))
-        .expect("an executable");
+    write_executable(&folder.path().join("mine"), &wrapper);
     write("own.toml", &honest.replace("honest", "mine"));
     write("options.toml", "mine = [\"\", \"--fast\", \"--bad --worse\"]\n");
+    let run = |line: &str| {
+        let mut program = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+        program.current_dir(folder.path()).args(shlex::split(line).expect("words"));
+        program.args(["--profiles", "own.toml"]).output().expect("the program starts")
+    };
     let hunt = |jobs: &str, out: &str| {
-        let mut hunt = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-        hunt.current_dir(folder.path()).args([
-            "hunt",
-            "--strategy",
-            "none",
-            "--seeds",
-            "seeds",
-            "--solver",
-            "mine",
-        ]);
-        hunt.args([
-            "--profiles",
-            "own.toml",
-            "--options",
-            "options.toml",
-            "--out",
-            out,
-            "--jobs",
-            jobs,
-        ]);
-        let output = hunt.output().expect("the program starts");
+        let output = run(&format!(
+            "hunt --strategy none --seeds seeds --solver mine --options options.toml --out {out} \
+             --jobs {jobs}"
+        ));
         let json = fs::read_to_string(folder.path().join(out).join("hunt.json"))
             .unwrap_or_else(|_| "null".to_owned());
         (said(&output), serde_json::from_str::<serde_json::Value>(&json).expect("JSON"))
@@ -189,25 +174,8 @@ fn one_configuration_is_drawn_for_each_instance_and_named_in_the_finding() {
         "{tables}"
     );
 
-    let mut both = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-    both.current_dir(folder.path()).args([
-        "hunt",
-        "--strategy",
-        "none",
-        "--seeds",
-        "seeds/00.smt2",
-        "--out",
-        "both",
-    ]);
-    both.args([
-        "--profiles",
-        "own.toml",
-        "--solver",
-        "mine --bad --worse",
-        "--solver",
-        "mine --bad",
-    ]);
-    both.output().expect("the program starts");
+    let solvers = "--solver 'mine --bad --worse' --solver 'mine --bad'";
+    run(&format!("hunt --strategy none --seeds seeds/00.smt2 --out both {solvers}"));
     let json = fs::read_to_string(folder.path().join("both/hunt.json")).expect("the hunt");
     let both: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     let defects: Vec<[&serde_json::Value; 2]> = both["defects"]
@@ -218,19 +186,7 @@ fn one_configuration_is_drawn_for_each_instance_and_named_in_the_finding() {
         .collect();
     assert_eq!(defects, [[1, 1]], "one instance, whoever shows it: {both}");
 
-    let mut matrix = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-    matrix.current_dir(folder.path()).args([
-        "matrix",
-        "fewer",
-        "--answers",
-        "--profiles",
-        "own.toml",
-        "--json",
-    ]);
-    let output = matrix
-        .args(["--solver", "mine", "--solver", "mine --bad"])
-        .output()
-        .expect("the program starts");
+    let output = run("matrix fewer --answers --json --solver mine --solver 'mine --bad'");
     let matrix: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
     let verdicts: Vec<&serde_json::Value> = matrix["rows"][0]["cells"]
         .as_array()

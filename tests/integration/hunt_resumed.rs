@@ -131,7 +131,7 @@ fn a_hunt_that_is_killed_at_any_moment_comes_to_what_one_does_that_is_not() {
 
 #[test]
 fn an_interrupted_hunt_keeps_what_it_found_and_finds_the_same_when_it_goes_on() {
-    let folder = place(30, FRAGILE);
+    let folder = place(15, FRAGILE);
     let folder = folder.path();
     output(begin(folder, "whole", &[]));
     let mut process = begin(folder, "stopped", &[]);

@@ -22,6 +22,7 @@ use tempfile::TempDir;
 
 use crate::support::faults::{Kind, at_change, with_jumping_calendar, with_sleeping_machine};
 use crate::support::shell_solver::{EXPERIMENT, solver_that};
+use crate::support::sweep::{self, Sweep};
 use crate::support::timing::{PATIENCE, has_ended, runs_after, wait_until};
 
 /// Answers as a solver does to what it is asked besides.
@@ -214,9 +215,9 @@ fn a_run_that_is_killed_at_its_changes_loses_nothing_and_counts_nothing_twice() 
     }
 }
 
-/// Whether to take the time for all cases, as `scripts/soak.sh --faults` does.
+/// Whether to take the time for all cases. `scripts/soak.sh --faults` asks for these sweeps alone.
 fn is_thorough() -> bool {
-    std::env::var_os("MULSTRINGFUZZ_ALL_FAULTS").is_some()
+    sweep::is_whole() || std::env::var_os("MULSTRINGFUZZ_ALL_FAULTS").is_some()
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -289,6 +290,11 @@ fn a_run_that_is_killed_at_random_moments_of_search_triage_and_hunt_ends_as_its_
 
 const KINDS: [Kind; 4] = [Kind::Full, Kind::Kill, Kind::Broken, Kind::Denied];
 
+/// Which of a test's faults are tried.
+fn fault_sweep() -> Sweep {
+    Sweep::one_in(if is_thorough() { 1 } else { 3 })
+}
+
 /// These changes with the kinds of faults in turn, so that each meets changes of each kind.
 fn in_turn(changes: impl Iterator<Item = u32>, kinds: &[Kind]) -> Vec<(u32, Kind)> {
     changes.zip(kinds.iter().copied().cycle()).take(10_000).collect()
@@ -311,9 +317,10 @@ fn with_faults(
     mine: &str,
     begun: impl Fn(&Path) -> String,
     goes_on: impl Fn(&Path, u32),
-) -> u32 {
+) -> usize {
+    let most_untold = if is_thorough() { 9 } else { 1 };
     let (mut faults, mut untold) = (0, 0);
-    for (at, kind) in changes {
+    for (at, kind) in fault_sweep().draw(changes) {
         let folder = place(mine);
         let mut command = program(folder.path(), &begun(folder.path()));
         at_change(&mut command, folder.path(), at, kind);
@@ -322,13 +329,13 @@ fn with_faults(
             || is_told(&ended, &format!("{kind:?} at change {at}"));
         // That a file was not removed in passing is told by nobody.
         untold = if is_met { 0 } else { untold + 1 };
-        if untold > if is_thorough() { 9 } else { 3 } {
+        if untold > most_untold {
             break;
         }
-        faults += u32::from(is_met);
+        faults += usize::from(is_met);
         goes_on(folder.path(), at);
     }
-    assert!(untold > 3, "the changes ran out before the program's did");
+    assert!(untold > most_untold, "the changes ran out before the program's did");
     eprintln!("{}: {faults} faults", std::thread::current().name().unwrap_or_default());
     faults
 }
@@ -362,7 +369,7 @@ fn a_run_ends_with_its_code_at_whatever_change_a_fault_comes_and_goes_on_without
         |_| begin.clone(),
         goes_on,
     );
-    assert!(faults > 5, "{faults}");
+    assert!(faults > fault_sweep().share_of(5), "{faults}");
 }
 
 /// Scripts on which [`CRASHING`] crashes.
@@ -403,7 +410,7 @@ fn a_hunt_ends_with_its_code_at_whatever_change_a_fault_comes_and_goes_on_withou
         );
     };
     let faults = with_faults(every_change_or(in_turn(1.., &KINDS)), CRASHING, begun, goes_on);
-    assert!(faults > 20, "{faults}");
+    assert!(faults > fault_sweep().share_of(20), "{faults}");
 }
 
 #[test]
@@ -436,7 +443,7 @@ fn a_triage_ends_with_its_code_at_whatever_change_a_fault_comes_and_is_completed
         begun,
         goes_on,
     );
-    assert!(faults > 5, "{faults}");
+    assert!(faults > fault_sweep().share_of(5), "{faults}");
 }
 
 #[test]
@@ -461,7 +468,7 @@ fn an_experiment_ends_with_its_code_at_whatever_change_a_fault_comes_and_is_comp
         &[Kind::Full, Kind::Broken, Kind::Denied],
     );
     let faults = with_faults(every_change_or(sample), "", begun, goes_on);
-    assert!(faults > 5, "{faults}");
+    assert!(faults > fault_sweep().share_of(5), "{faults}");
 }
 
 fn spawned(mut command: Command) -> Child {
@@ -596,7 +603,9 @@ fn a_signal_ends_a_run_with_its_results_and_a_second_one_at_once() {
             }
             let more = output(program(
                 folder,
-                &format!("fuzz --resume {name} --evaluations 3 --profiles own.toml --quiet"),
+                &format!(
+                    "fuzz --resume {name} --evaluations 3 --profiles own.toml --no-hunt --quiet"
+                ),
             ));
             assert_done(&more);
         }
@@ -693,7 +702,7 @@ fn a_run_whose_terminal_is_closed_ends_with_its_results() {
     assert_eq!(ended.status.code(), Some(130), "{}", said(&ended));
     assert_done(&output(program(
         folder,
-        "fuzz --resume run --generations 2 --profiles own.toml --quiet",
+        "fuzz --resume run --generations 2 --profiles own.toml --no-hunt --quiet",
     )));
 }
 
@@ -702,7 +711,7 @@ fn hours_in_which_the_machine_sleeps_are_no_timeouts_and_cost_no_budget() {
     // The machine sleeps for an hour in each run of the target.
     let folder = place("echo >>\"${0%/*}/hours\"; sleep 0.03");
     let folder = folder.path();
-    let mut command = program(folder, &format!("{SEARCH} --budget 30m --out run"));
+    let mut command = program(folder, &format!("{SEARCH} --budget 30m --no-hunt --out run"));
     with_sleeping_machine(&mut command, &folder.join("hours"));
     assert_done(&output(command));
     assert!(fs::read(folder.join("hours")).expect("it slept").len() >= 18);
@@ -721,7 +730,7 @@ fn hours_in_which_the_machine_sleeps_are_no_timeouts_and_cost_no_budget() {
 fn a_resumed_run_says_that_its_solver_was_built_again() {
     let folder = place("");
     let folder = folder.path();
-    let run = || said(&output(program(folder, &begun_or_resumed(folder))));
+    let run = || said(&output(program(folder, &format!("{} --no-hunt", begun_or_resumed(folder)))));
     run();
     assert!(!run().contains("has changed"));
     fs::File::open(folder.join("mine"))

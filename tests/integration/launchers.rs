@@ -26,6 +26,7 @@ use mulstringfuzz::solver::provision::{Setup, probe, provide};
 
 use crate::support::installed;
 use crate::support::installed::{cache, solver};
+use crate::support::sweep::Sweep;
 use crate::support::timing::{PATIENCE, ample_for};
 
 /// Generous: these scripts take hundredths of a second on an idle machine.
@@ -292,7 +293,7 @@ fn one_script_for_each_operator() -> BTreeMap<String, Script> {
 fn every_operator_that_a_profile_admits_is_read() {
     let scripts = one_script_for_each_operator();
     let mut refused = Vec::new();
-    for name in LAUNCHED.into_iter().chain(["cvc5@1.0.9", "z3@5.4.1", "yices"]) {
+    for (name, seed) in LAUNCHED.into_iter().chain(["cvc5@1.0.9", "z3@5.4.1", "yices"]).zip(0..) {
         let solver = solver(name);
         let fragment = readable_fragment(&[&solver.profile]).expect("known names");
         let has = |script: &Script, term| match script.terms.head(term) {
@@ -305,7 +306,7 @@ fn every_operator_that_a_profile_admits_is_read() {
         let admitted: Vec<_> = admitted.collect();
         eprintln!("{name}: {} of {} operators", admitted.len(), scripts.len());
         assert!(admitted.len() > 40, "{name}");
-        for (operator, script) in admitted {
+        for (operator, script) in Sweep::one_in(8).with_seed(seed).draw(admitted) {
             let (answer, _) =
                 run(&solver, &installed::text(script, &solver), RunOptions::default());
             if matches!(answer, Answer::Rejected(_) | Answer::Crash(_)) {

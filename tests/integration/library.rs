@@ -60,6 +60,7 @@ fn an_added_objective_is_asked_and_a_run_goes_on_only_with_it() {
     let folder = Folder::new("", &["z3@5.4.2"]);
     folder.link("same", "z3@5.4.2");
     let plain = Fuzzer::new(&folder.path("same").to_string_lossy(), "z3@5.4.2")
+        .limit(Duration::from_millis(500))
         .generations(1)
         .jobs(NonZeroUsize::MIN);
     let (fuzzer, run) = (plain.clone().objective("large", counted), folder.path("run"));

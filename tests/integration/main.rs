@@ -1,14 +1,13 @@
 //! All integration tests, in one program: linking one for each file took longer than most of the
 //! tests.
-//!
-//! `.config/nextest.toml` says which start first, and which `scripts/test.sh --quick` leaves out.
 
 mod support;
 
-mod architecture;
+mod solver_free;
+
 mod bad_input;
 mod blocks_real;
-mod campaign;
+mod browser;
 mod campaign_real;
 mod causes;
 mod command_line;
@@ -17,7 +16,6 @@ mod coverage_real;
 mod coverage_smoke;
 mod damaged_run;
 mod distinct_smoke;
-mod docs;
 mod evaluate_real;
 mod experiment_interrupted;
 mod experiment_task;
@@ -28,7 +26,6 @@ mod fuzzsmt_real;
 mod general_real;
 mod ground_terms;
 mod guard;
-mod variants;
 mod hostile_names;
 mod hostile_solver;
 mod hunt_experiment;
@@ -43,34 +40,29 @@ mod launchers;
 mod library;
 mod lost_stderr;
 mod nightly;
-mod operator_properties;
 mod overnight_real;
 mod papers_terms;
 mod planted_experiment;
 mod reduce_real;
 mod releases;
-mod report;
 mod reproduction;
 mod run_again;
 mod setup;
 mod slurm;
 mod slurm_script;
-mod smtlib_corpus;
-mod smtlib_properties;
 mod solver_process;
 mod solver_real;
-mod statistics;
 mod status;
 mod stopped_reports;
-mod users_files;
-mod users_queries;
-mod users_scripts;
-mod users_solvers;
 mod stringfuzz_real;
 mod table1_smoke;
 mod trying_solvers;
 mod tutorials_real;
-mod type_aware;
+mod users_files;
+mod users_queries;
+mod users_scripts;
+mod users_solvers;
+mod variants;
 mod verbs_alike;
 mod widening;
 mod written_real;

@@ -1,10 +1,10 @@
 //! What fails a nightly job, and that a disturbed run changes no verdict.
 
-use std::os::unix::fs::PermissionsExt;
 use std::time::Duration;
 
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
+use crate::support::shell_solver::write_executable;
 use crate::support::timing::{limit_for, option};
 
 /// Z3 5.4.2 answers both. 5.5.0 is slow on the first, and gives up on the second.
@@ -19,16 +19,14 @@ fn disturbed(folder: &Folder, release: &str, word: &str, disturbance: &str) {
     let (runs, z3) = (folder.path("runs"), solver(release).executable);
     let (runs, z3) = (runs.display(), z3.display());
     folder.write("runs", "");
-    folder.write(
-        "z3",
-        format!(
+    write_executable(
+        &folder.path("z3"),
+        &format!(
             "#!/bin/sh\nfor last; do :; done\n\
              if grep -qs {word} -- \"$last\"; then echo >>'{runs}'; runs=$(wc -l <'{runs}'); \
              {disturbance}; fi\nexec '{z3}' \"$@\"\n"
         ),
     );
-    std::fs::set_permissions(folder.path("z3"), PermissionsExt::from_mode(0o755))
-        .expect("an executable");
 }
 
 /// A folder with Z3 5.5.0 as `build/z3`, and the command of a night that runs little besides its
@@ -87,7 +85,7 @@ fn a_regression_that_one_night_did_not_confirm_fails_the_next() {
 #[test]
 fn fail_on_defect_fails_once_and_takes_every_earlier_candidate_as_known() {
     let (folder, fuzz) = nights();
-    let fuzz = format!("{fuzz} --fail-on-defect --seeds a.smt2");
+    let fuzz = format!("{fuzz} --fail-on-defect --no-triage --seeds a.smt2");
     folder.ends(1, &format!("{fuzz} --out nights/1"));
     folder.run(&format!("{fuzz} --out nights/2"));
 

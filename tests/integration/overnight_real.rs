@@ -5,6 +5,7 @@ use std::process::Command;
 
 use crate::support::experiment::SLOW;
 use crate::support::folder::{Folder, has};
+use crate::support::shell_solver::write_executable;
 
 const OUT: &str = "runs/overnight-workstation";
 const TINY: &str = r#"
@@ -20,6 +21,8 @@ arm = [{ name = "default" }]
 fn a_stored_run_gives_the_same_tables_and_can_be_reported_continued_and_triaged() {
     let folder = Folder::new("", &["z3str3", "cvc4"]);
     folder.write("scripts/overnight.sh", include_str!("../../scripts/overnight.sh"));
+    let arm_plots = include_str!("../../scripts/arm-plots.sh");
+    write_executable(&folder.path("scripts/arm-plots.sh"), arm_plots);
     folder.write("tiny.toml", TINY);
     let script = |step: &str| {
         let mut bash = Command::new("bash");

@@ -3,8 +3,8 @@
 //! `tests/releases/scenario.sh` left when it ran that release.
 
 mod format_4;
+mod format_5;
 mod interface;
-mod library;
 mod stored;
 
 use std::fs;
@@ -12,9 +12,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use crate::support::installed::cache;
+use crate::support::sweep::Sweep;
 
 /// The commits that are releases.
-const RELEASES: [&str; 3] = ["7ab8eb1", "6aea6c8", "cec9afd"];
+const RELEASES: [&str; 4] = ["7ab8eb1", "6aea6c8", "cec9afd", "df47eb4a"];
 
 fn fixtures() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/releases")
@@ -64,6 +65,12 @@ impl Left {
 
     fn by_every_release() -> impl Iterator<Item = Left> {
         RELEASES.into_iter().map(Left::by).inspect(|left| eprintln!("release {}", left.release))
+    }
+
+    /// For a check that takes minutes on all releases. Checks with other seeds draw other releases.
+    fn by_drawn_releases(seed: u64) -> impl Iterator<Item = Left> {
+        let drawn = Sweep::one_in(RELEASES.len()).with_seed(seed).draw(RELEASES);
+        drawn.map(Left::by).inspect(|left| eprintln!("release {}", left.release))
     }
 
     fn path(&self, name: &str) -> PathBuf {

@@ -9,10 +9,11 @@ use mulstringfuzz::solver::process::{Command, Interrupt, Limits, Run, Stopped, r
 
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
+use crate::support::markdown::Page;
+use crate::support::sweep::Sweep;
 use crate::support::timing::{limit_for, option};
 
-/// Every so many published defects are checked, and all with `MULSTRINGFUZZ_ALL_REPORTS`.
-const STRIDE: usize = 12;
+const PUBLISHED: Sweep = Sweep::one_in(24);
 /// A slow target must have no answer in this part of its reported time, because this machine may be
 /// faster.
 const SHARE_OF_TIME: f64 = 0.2;
@@ -24,15 +25,6 @@ const ATTEMPTS: usize = 3;
 /// What stands between the first `start` and the next `end`.
 fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<&'a str> {
     Some(text.split_once(start)?.1.split_once(end)?.0)
-}
-
-/// The contents of the blocks of code in a language.
-fn blocks<'a>(text: &'a str, language: &str) -> Vec<&'a str> {
-    text.split("```")
-        .skip(1)
-        .step_by(2)
-        .filter_map(|block| block.strip_prefix(language)?.strip_prefix('\n'))
-        .collect()
 }
 
 /// Runs shell commands in a folder that has only these files, with this solver and our program on
@@ -90,7 +82,8 @@ fn false_claims(defect: &Path) -> Vec<String> {
             (target.split('@').next().expect("a name"), rest.split(' ').next().expect("a version"));
         claims.push((format!("{name}@{version}"), command, AMPLE, answer));
     }
-    let files = [("instance.smt2", blocks(&issue, "smt2")[0])];
+    let page = Page::parse(&issue);
+    let files = [("instance.smt2", page.blocks_in("smt2")[0])];
     let check = |(name, command, seconds, expected): (String, &str, f64, &str)| {
         let mut said = String::new();
         let holds = (0..ATTEMPTS).any(|_| {
@@ -117,13 +110,12 @@ fn results() -> PathBuf {
 
 #[test]
 fn the_commands_of_published_defects_show_their_claims() {
-    let stride = if std::env::var_os("MULSTRINGFUZZ_ALL_REPORTS").is_some() { 1 } else { STRIDE };
     let lists = below(&results()).into_iter().flat_map(|result| below(&result));
     let of_list = |list: PathBuf| {
-        below(&list).into_iter().filter(|it| it.join("issue.md").is_file()).step_by(stride)
+        PUBLISHED.draw(below(&list).into_iter().filter(|it| it.join("issue.md").is_file()))
     };
     let defects: Vec<PathBuf> = lists.flat_map(of_list).collect();
-    assert!(defects.len() > 10, "{defects:?}");
+    assert!(defects.len() > PUBLISHED.share_of(120), "{defects:?}");
     let wrong: Vec<String> = defects.iter().flat_map(|defect| false_claims(defect)).collect();
     assert!(
         wrong.is_empty(),
@@ -142,10 +134,13 @@ fn the_commands_of_published_wrong_answers_show_them() {
     let pages: Vec<String> = pages.filter(|page| page.contains("## How to reproduce")).collect();
     assert!(!pages.is_empty());
     for page in &pages {
-        let files: Vec<_> =
-            ["instance.smt2", "assignment.smt2"].into_iter().zip(blocks(page, "smt2")).collect();
+        let parsed = Page::parse(page);
+        let files: Vec<_> = ["instance.smt2", "assignment.smt2"]
+            .into_iter()
+            .zip(parsed.blocks_in("smt2"))
+            .collect();
         let ended = shell(
-            &blocks(page, "sh").concat(),
+            &parsed.blocks_in("sh").concat(),
             between(page, "# ", " ").expect("a solver"),
             &files,
             AMPLE,

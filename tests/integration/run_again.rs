@@ -76,9 +76,18 @@ fn log_of(folder: &Path) -> PathBuf {
 fn damage_is_told_once_whether_progress_is_wanted_or_not() {
     for quiet in [&[][..], &["--quiet"]] {
         let folder = solvers(READY);
-        assert_done(&run(folder.path(), "mine", &[]));
+        assert_done(&run(folder.path(), "mine", &["--no-hunt"]));
         damage(&log_of(folder.path()));
-        let resume = ["fuzz", "--resume", "run", "--generations", "2", "--profiles", "own.toml"];
+        let resume = [
+            "fuzz",
+            "--resume",
+            "run",
+            "--generations",
+            "2",
+            "--profiles",
+            "own.toml",
+            "--no-hunt",
+        ];
         let output = program(folder.path(), &[&resume[..], quiet].concat());
         assert_done(&output);
         let said = stderr(&output);
@@ -132,7 +141,7 @@ fn the_triage_of_a_run_leaves_out_what_the_run_was_told_is_known() {
         solvers(&format!("if grep -q needle \"$1\"; then while :; do :; done; fi\n{READY}"));
     let write = |name: &str, text: &str| fs::write(folder.path().join(name), text).expect("a file");
     write("known.smt2", "(define-fun reported ((s String)) Bool (str.prefixof \"needle\" s))");
-    assert_done(&run(folder.path(), "mine", &["--known", "known.smt2"]));
+    assert_done(&run(folder.path(), "mine", &["--known", "known.smt2", "--no-hunt"]));
     let triage = |inputs: &[&str], out: &str| -> serde_json::Value {
         let options = ["--profiles", "own.toml", "--no-explain", "--json", "--out", out];
         let output = program(folder.path(), &[&["triage"], inputs, &options].concat());

@@ -1,9 +1,10 @@
 //! `setup` and built-in experiments on a machine that has nothing else of ours.
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::process::{Command, Output};
+
+use crate::support::shell_solver::write_executable;
 
 /// The program in `folder`, with an empty cache there, and with `folder/bin` as its whole `PATH`.
 fn run(folder: &Path, words: &str) -> Output {
@@ -16,8 +17,7 @@ fn run(folder: &Path, words: &str) -> Output {
 fn program(folder: &Path, name: &str, script: &str) {
     let path = folder.join("bin").join(name);
     fs::create_dir_all(folder.join("bin")).expect("a folder");
-    fs::write(&path, format!("#!/bin/sh\n{script}\n")).expect("a file");
-    fs::set_permissions(path, fs::Permissions::from_mode(0o755)).expect("an executable");
+    write_executable(&path, &format!("#!/bin/sh\n{script}\n"));
 }
 
 #[test]

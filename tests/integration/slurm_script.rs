@@ -3,7 +3,6 @@
 //! `tests/integration/slurm.rs` has the real ones.
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
@@ -11,6 +10,7 @@ use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
 use crate::support::experiment::{Experiment, text, until};
+use crate::support::shell_solver::write_executable;
 use crate::support::timing::PATIENCE;
 
 /// An experiment, and a folder with stand-ins for Slurm's commands, each a shell script that notes
@@ -40,8 +40,7 @@ impl Fake {
         let path = self.commands().join(name);
         let calls = self.commands().join("calls");
         let script = format!("#!/bin/sh\necho {name} \"$@\" >>'{}'\n{body}\n", calls.display());
-        fs::write(&path, script).expect("a stand-in");
-        fs::set_permissions(&path, fs::Permissions::from_mode(0o755)).expect("executable");
+        write_executable(&path, &script);
     }
 
     /// How the stand-ins were called since the last look.

@@ -13,6 +13,7 @@ use nix::unistd::Pid;
 
 use crate::support::folder::Folder;
 use crate::support::installed::solver;
+use crate::support::sweep::Sweep;
 use crate::support::timing::{has_ended, limit_for, option, runs_after, wait_until};
 
 /// How many reports to check, if more than a few.
@@ -124,8 +125,9 @@ fn reports_of_stopped_runs_and_hunts_agree_with_a_rerun() {
     let limit =
         option(limit_for("cvc4", &format!("(set-logic QF_S){SLOW}"), Duration::from_millis(500)));
     let mut has_defect = false;
-    let (wanted, mut checked) =
-        (std::env::var(REPORTS).map_or(10, |it| it.parse().expect("a number")), 0);
+    let usual = Sweep::one_in(3).share_of(10) as u32;
+    let wanted = std::env::var(REPORTS).map_or(usual, |it| it.parse().expect("a number"));
+    let mut checked = 0;
     for round in 0..10 * wanted {
         let (command, longest) = match round % 5 {
             2 => (format!("{RUN} --limit {limit} --confirm-limit {limit}"), 5000),

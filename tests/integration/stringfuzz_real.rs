@@ -15,6 +15,7 @@ use mulstringfuzz::solver::installed::Solver;
 use mulstringfuzz::solver::process::{Interrupt, Limits};
 
 use crate::support::installed::{fragment, solver, text};
+use crate::support::sweep::Sweep;
 
 /// Scripts of each kind.
 const SCRIPTS: u32 = 5;
@@ -95,7 +96,7 @@ fn both_solvers_accept_every_kind_and_all_that_transformers_make_of_it() {
             let mut script = Script::new();
             fresh.generate_into(&mut script, &mut rng_for(1, 0, slot));
             assert_accepted(kind.name(), &script, &solvers);
-            for transformer in &table {
+            for transformer in Sweep::one_in(7).with_seed(script.tokens()).draw(&table) {
                 let mut changed = script.clone();
                 let name = mutate_once(
                     &mut changed,

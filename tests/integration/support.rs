@@ -1,5 +1,7 @@
 //! What the tests share.
 
+#![allow(deprecated, reason = "scripts/mutants.py builds this into the library's unit tests")]
+
 pub(crate) mod coverage_program;
 pub(crate) mod experiment;
 pub(crate) mod faults;
@@ -8,7 +10,12 @@ pub(crate) mod fixture;
 pub(crate) mod folder;
 pub(crate) mod gcov;
 pub(crate) mod installed;
+pub(crate) mod markdown;
 pub(crate) mod own_process;
+pub(crate) mod program;
+pub(crate) mod recorded;
 pub(crate) mod scripted;
 pub(crate) mod shell_solver;
+pub(crate) mod sweep;
 pub(crate) mod timing;
+pub(crate) mod tutorial;

@@ -1,19 +1,32 @@
 //! The paper's Table I at the smallest scale, on the real solvers: run, tables, and that a second
-//! run finds nothing to do.
+//! run finds nothing to do. The tutorial for researchers then goes on with the same experiment.
 
 use std::path::Path;
-use std::process::Command;
 
-use crate::support::installed::{built, solver};
+use mulstringfuzz::record::read_lessons;
 
-fn mulstringfuzz(folder: &Path, arguments: &[&str]) -> (i32, String, String) {
-    let spec = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments/table1.toml");
-    let arguments =
-        arguments.iter().map(|argument| argument.replace("SPEC", &spec.display().to_string()));
-    let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-    let output = command.current_dir(folder).args(arguments).output().expect("the program runs");
-    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    (output.status.code().unwrap_or(-1), text(&output.stdout), text(&output.stderr))
+use crate::support::folder::{Folder, has};
+use crate::support::installed::built;
+use crate::support::sweep::Sweep;
+use crate::support::tutorial::{INSTALL, follow};
+
+/// The paper's search, which always runs, and the arms that the tutorial compares with it.
+const USUAL_ARMS: [&str; 3] = ["default", "stringfuzz", "random"];
+const OTHER_ARMS: [&str; 7] = [
+    "stringfuzz-runtime-difference",
+    "only-time",
+    "no-coverage",
+    "no-complexity",
+    "default-crowding",
+    "niches",
+    "niches-learn",
+];
+
+/// The standard output of a command that succeeds.
+fn printed(folder: &Folder, line: &str) -> String {
+    let output = folder.command(line).output().expect("the program runs");
+    assert!(output.status.success(), "{line}: {output:?}");
+    String::from_utf8_lossy(&output.stdout).into_owned()
 }
 
 /// The numbers of a column of a CSV text.
@@ -27,31 +40,50 @@ fn column(text: &str, name: &str) -> Vec<f64> {
         .collect()
 }
 
+/// What a run was charged when it last learned between two generations.
+fn last_learning_seconds(run: &Path) -> f64 {
+    let lessons = read_lessons(run).expect("the lessons");
+    let last = lessons.iter().map(|lesson| lesson.generation).max();
+    let of_last = lessons.iter().filter(|lesson| Some(lesson.generation) == last);
+    of_last.map(|lesson| lesson.solver_seconds).sum()
+}
+
 #[test]
-fn ten_rows_with_the_papers_columns() {
-    // Whatever is missing is named here, not by ten failed runs.
-    solver("z3str3");
-    solver("cvc4");
+fn a_researcher_gets_a_row_for_each_arm_with_the_papers_columns_and_its_figures() {
+    // Whatever is missing is named here, not by a failed run of each arm.
+    let folder = Folder::new("", &["z3str3", "cvc4"]);
     built("z3str3-gcov@4.8.10");
-    let folder = tempfile::tempdir().expect("a folder");
-    let run = [
-        "experiment",
-        "run",
-        "SPEC",
-        "--scale",
-        "smoke",
-        "--repeats",
-        "1",
-        "--solver-budget",
-        "3s",
-        "--quiet",
+    let all_arms = include_str!("../../experiments/table1.toml").matches("[[arm]]").count();
+    assert_eq!((USUAL_ARMS.len() + OTHER_ARMS.len(), all_arms), (10, 10));
+
+    let drawn = Sweep::one_in(OTHER_ARMS.len()).draw(OTHER_ARMS);
+    let arms: Vec<&str> = USUAL_ARMS.into_iter().chain(drawn).collect();
+    let small = format!("--scale smoke --arms {} --repeats 1 --solver-budget 3s", arms.join(","));
+
+    check_table(&folder, &format!("experiment run table1 {small} --quiet"), &arms);
+    check_tutorial(&folder, &small);
+}
+
+fn check_tutorial(folder: &Folder, small: &str) {
+    let smaller = [
+        INSTALL,
+        ("--scale smoke --arms stringfuzz,random --repeats 1", small),
+        ("--scale afternoon", small),
+        ("table1-afternoon", "table1-smoke"),
     ];
-    let (code, stdout, stderr) = mulstringfuzz(folder.path(), &run);
-    assert_eq!(code, 0, "{stdout}{stderr}");
+    follow("table-one.md", folder, &smaller);
+
+    for figure in ["cdf", "convergence-generations", "pareto-space"] {
+        let picture = folder.path(&format!("runs/table1-smoke/report/plots/{figure}.png"));
+        assert!(picture.is_file(), "{figure}");
+    }
+}
+
+fn check_table(folder: &Folder, run: &str, arms: &[&str]) {
+    let stdout = printed(folder, run);
 
     // No words: the experiment that was begun last.
-    let (code, markdown, stderr) = mulstringfuzz(folder.path(), &["experiment", "tables"]);
-    assert_eq!(code, 0, "{stderr}");
+    let markdown = printed(folder, "experiment tables");
     assert!(markdown.starts_with(&stdout), "`run` prints the first table");
     let first = markdown.split("###").nth(1).expect("a table");
     for title in [
@@ -67,34 +99,36 @@ fn ten_rows_with_the_papers_columns() {
         assert!(first.contains(title), "{title}: {first}");
     }
     let rows: Vec<&str> = first.lines().filter(|line| line.starts_with("| ")).skip(2).collect();
-    assert_eq!(rows.len(), 10, "{first}");
-    for paper in ["(15,332.1)", "(22.88)", "(8.98)", "(13)"] {
-        assert!(first.contains(paper), "the paper's {paper} stands beside ours: {first}");
-    }
+    assert_eq!(rows.len(), arms.len(), "{first}");
+    // The paper's numbers stand beside ours.
+    has(first, &["(15,332.1)", "(22.88)", "(13)"]);
+    assert_eq!(first.contains("(8.98)"), arms.contains(&"no-complexity"), "{first}");
     assert!(markdown.contains("A12") && markdown.contains("95 % interval"));
 
-    let tables = folder.path().join("runs/table1-smoke/tables");
+    let tables = folder.path("runs/table1-smoke/tables");
     let read = |name: &str| {
         std::fs::read_to_string(tables.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
     };
     let runs = read("runs.csv");
     assert!(column(&runs, "total_lines").iter().all(|&lines| lines > 10_000.0), "{runs}");
     let charged = column(&runs, "charged_seconds");
-    assert_eq!(charged.len(), 10, "{runs}");
+    assert_eq!(charged.len(), arms.len(), "{runs}");
     for (row, seconds) in runs.lines().skip(1).zip(charged) {
         let arm = row.split(',').next().expect("an arm");
         let each = column(&read(&format!("../runs/{arm}/001/evaluations.csv")), "charged_seconds");
         let last = each.last().expect("an evaluation");
+        // Learning is charged too, and its last step may begin just before the budget ends.
+        let learned = last_learning_seconds(&tables.join(format!("../runs/{arm}/001")));
+        assert!(learned == 0.0 || arm == "niches-learn", "{arm} learns nothing");
         // The thousandth is for the rounding of the sum.
         assert!(
-            seconds >= 3.0 && each.iter().sum::<f64>() - last < 3.001,
-            "only the last evaluation passes the budget: {arm}: {each:?}"
+            seconds >= 3.0 && seconds - learned - last < 3.001,
+            "only the last evaluation passes the budget: {arm}: {seconds}: {each:?}"
         );
     }
     assert!(read("results.tex").contains("\\toprule"));
     assert_eq!(read("tables.md"), markdown);
 
-    let (code, again, _) = mulstringfuzz(folder.path(), &run);
-    assert_eq!((code, again), (0, stdout), "a second run does nothing and says the same");
+    assert_eq!(printed(folder, run), stdout, "a second run does nothing and says the same");
     assert_eq!(read("runs.csv"), runs);
 }

@@ -1,6 +1,7 @@
 //! The variants that came after the release, and their comparison, on real solvers.
 
 use crate::support::folder::{Folder, has};
+use crate::support::sweep::Sweep;
 
 const ALONE: &str =
     "--limit 500ms --no-learn --no-confirm --no-triage --no-hunt --instrumented none";
@@ -86,7 +87,9 @@ fn options_that_steered_the_released_search_keep_it() {
         ("--executor process", "work"),
         ("--executor process --variant corpus", "corpus"),
     ];
-    for (out, (options, variant)) in cases.into_iter().enumerate() {
+    // The others read the first run.
+    let mut cases = cases.into_iter().enumerate();
+    for (out, (options, variant)) in cases.next().into_iter().chain(Sweep::one_in(3).draw(cases)) {
         assert_eq!(
             folder.json(&format!("{fuzz} {options} --out {out}"))["variant"],
             variant,
@@ -178,7 +181,7 @@ fn a_copy_of_a_runs_configuration_selects_the_same_search() {
         "--variant paper --ladder",
         "--generator all",
     ];
-    for (run, options) in searches.into_iter().enumerate() {
+    for (run, options) in Sweep::one_in(3).draw(searches.into_iter().enumerate()) {
         folder.run(&format!("{fuzz} {options} --out {run}"));
         folder.write("elsewhere/mine.toml", folder.read(&format!("{run}/config.toml")));
         folder.run(&format!(

@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use super::{Left, files};
 use crate::support::installed::{built, solver};
+use crate::support::sweep::Sweep;
 
 /// The runs that a release left.
 const RUNS: [&str; 4] =
@@ -245,10 +246,12 @@ fn a_replay_does_not_depend_on_what_is_bred_today() {
 #[test]
 fn a_resumed_run_keeps_all_that_it_had() {
     get_solvers();
-    for left in Left::by_every_release() {
-        RUNS[1..].iter().for_each(|run| left.assert_resumes(run));
+    for (left, seed) in Left::by_every_release().zip(0..) {
+        for run in Sweep::one_in(3).with_seed(seed).draw(&RUNS[1..]) {
+            left.assert_resumes(run);
+        }
     }
-    for left in Left::by_every_release() {
+    for left in Left::by_drawn_releases(0) {
         left.breed_others("default");
         left.assert_resumes("default");
     }
@@ -257,8 +260,10 @@ fn a_resumed_run_keeps_all_that_it_had() {
 #[test]
 fn a_run_that_was_killed_resumes_and_replays() {
     get_solvers();
-    for left in Left::by_every_release() {
-        for (number, run) in RUNS.into_iter().enumerate().skip(1) {
+    for (left, seed) in Left::by_every_release().zip(4..) {
+        for (number, run) in
+            Sweep::one_in(3).with_seed(seed).draw(RUNS.into_iter().enumerate().skip(1))
+        {
             left.kill(run);
             left.breed_others(run);
             let replayed = left.printed_json(&format!("fuzz --replay {run} --out replay-{number}"));
@@ -285,14 +290,15 @@ fn a_run_that_was_killed_resumes_and_replays() {
 fn damage_to_an_old_run_costs_no_evaluation() {
     get_solvers();
     let emptied = |file: &PathBuf| fs::write(file, "").expect("writable");
-    for release in super::RELEASES {
-        for damage in ["checkpoint", "member", "population", "row", "checkpoint after a resume"] {
+    let damages = ["checkpoint", "member", "population", "row", "checkpoint after a resume"];
+    for (release, seed) in super::RELEASES.into_iter().zip(0..) {
+        for damage in Sweep::one_in(damages.len()).with_seed(seed).draw(damages) {
             eprintln!("{release}: {damage}");
             let left = Left::by(release);
             left.breed_others("default");
             match damage {
                 "member" => {
-                    emptied(files(&left.path("default/population")).last().expect("a member"))
+                    emptied(files(&left.path("default/population")).last().expect("a member"));
                 }
                 "population" => files(&left.path("default/population")).iter().for_each(emptied),
                 "row" => {
@@ -336,7 +342,7 @@ fn a_run_with_coverage_resumes_on_a_new_build_of_the_same_lines() {
     // The stored runs counted the lines that GCC 12.2 compiles.
     let is_same_compiler =
         &fs::read(notes.join("shell/main.gcno")).expect("notes")[4..8] == b"*22B";
-    for left in Left::by_every_release() {
+    for left in Left::by_drawn_releases(1) {
         if is_same_compiler {
             let lines = left.json("paper/summary.json")["total_lines"].as_u64();
             left.assert_resumes("paper");
@@ -373,7 +379,7 @@ fn a_hunt_goes_on_or_says_why_it_cannot() {
 #[test]
 fn a_triage_reads_every_candidate_and_defect() {
     get_solvers();
-    for left in Left::by_every_release() {
+    for left in Left::by_drawn_releases(2) {
         for run in ["paper", "default"] {
             let triage = left
                 .printed_json(&format!("triage {run} {LIMITS} --budget 1ms --out {run}-triage"));
@@ -393,7 +399,7 @@ fn a_triage_reads_every_candidate_and_defect() {
 #[test]
 fn what_a_run_or_triage_found_is_known() {
     get_solvers();
-    for left in Left::by_every_release() {
+    for left in Left::by_drawn_releases(3) {
         for known in ["triage", "default"] {
             let triage = left.printed_json(&format!(
                 "triage seeds --known {known} {LIMITS} --out after-{known}"
@@ -523,4 +529,15 @@ fn a_newer_format_is_refused_and_left_as_it_is() {
         );
     }
     assert!(left.contents("") == before);
+}
+
+#[test]
+fn methods_of_the_first_release_read_its_results() {
+    let left = Left::by(super::RELEASES[0]);
+    assert!(mulstringfuzz::report::study::Run::is_at(&left.path("paper")));
+    let hunt: mulstringfuzz::hunt::outcome::Outcome =
+        serde_json::from_value(left.json("hunt/hunt.json")).expect("a hunt");
+    assert_eq!(hunt.distinct(), 1);
+    let defects = mulstringfuzz::record::open_defects(&left.path("paper")).expect("candidates");
+    assert!(defects.known_runs(1).expect("readable").is_empty(), "nobody began to confirm it");
 }

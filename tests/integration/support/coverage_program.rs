@@ -8,6 +8,7 @@ use std::process::{Command, Stdio};
 
 use super::fixture::built_once;
 use super::gcov::{Gcc, compiler, compilers};
+use super::sweep::Sweep;
 
 const SHAPES_H: &str = include_str!("../../coverage_program/shapes.h");
 const MAIN_CPP: &str = include_str!("../../coverage_program/main.cpp");
@@ -42,13 +43,15 @@ impl Program {
         at(built_once("program", inputs, |folder| at(folder.to_owned()).compile(gcc, optimisation)))
     }
 
-    /// The shared one of every GCC that is here, at each of these optimisations.
+    /// The shared one of every GCC that is here, at each of these optimisations or a drawn one.
     pub(crate) fn of_every_compiler(optimisations: &[&str]) -> impl Iterator<Item = Program> {
         compilers().into_iter().flat_map(move |gcc| {
-            optimisations.iter().map(move |optimisation| {
-                eprintln!("GCC {} {optimisation}", gcc.major);
-                Program::shared(&gcc, optimisation)
-            })
+            Sweep::one_in(optimisations.len()).with_seed(gcc.major.into()).draw(optimisations).map(
+                move |optimisation| {
+                    eprintln!("GCC {} {optimisation}", gcc.major);
+                    Program::shared(&gcc, optimisation)
+                },
+            )
         })
     }
 

@@ -12,13 +12,17 @@ const PROBED: &str = r#"if grep -q '^(assert (= x "a"))$' "$1"; then
   exit
 fi"#;
 
+pub(crate) fn write_executable(path: &Path, script: &str) {
+    fs::write(path, script).expect("a file");
+    fs::set_permissions(path, fs::Permissions::from_mode(0o755)).expect("an executable");
+}
+
 /// A solver of this name whose answers are lines of the shell, which have the script in `$1`, and
 /// its profile.
 pub(crate) fn solver_that(folder: &Path, name: &str, does: &str) -> String {
     let program = folder.join(name);
     let version = "if [ \"$1\" = --version ]; then echo Mine 1.2.3; exit; fi";
-    fs::write(&program, format!("#!/bin/sh\n{version}\n{PROBED}\n{does}\n")).expect("a file");
-    fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).expect("an executable");
+    write_executable(&program, &format!("#!/bin/sh\n{version}\n{PROBED}\n{does}\n"));
     format!(
         "[[solver]]\nname = \"{name}\"\nversion = \"1.2\"\n\
          source = {{ kind = \"path\", path = \"{}\" }}\nprobe = [\"--version\"]\n\

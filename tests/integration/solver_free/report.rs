@@ -8,10 +8,10 @@ use assert_cmd::Command;
 use mulstringfuzz::record::names;
 use mulstringfuzz::report::ReportError;
 
-use super::recorded::{
+use crate::support::folder::has;
+use crate::support::recorded::{
     experiment, make_run, make_run_with, make_sized_run, measure_result_set, report, unfinish,
 };
-use crate::support::folder::has;
 
 /// Every plot, with the titles of its axes.
 const FIGURES: [(&str, &[&str]); 15] = [
@@ -425,7 +425,8 @@ fn a_defect_links_to_the_files_that_it_has_and_shows_its_releases() {
     make_run(&root, "default", 1);
     add_triage(&root);
     let page = || report(&[&root], &root.join("report")).1;
-    assert!(!page().contains("flame graph") && page().contains("No other release was compared."));
+    let plain = page();
+    assert!(!plain.contains("flame graph") && plain.contains("No other release was compared."));
     let cell = |verdict| {
         serde_json::json!({
             "result": "sat", "detail": "", "seconds": 1.0, "verdict": verdict
@@ -456,8 +457,10 @@ fn a_defect_links_to_the_files_that_it_has_and_shows_its_releases() {
     });
     let json = serde_json::json!({ "versions": versions, "comparison": comparison }).to_string();
     fs::write(root.join("triage/clusters/001/report.json"), json).unwrap();
+    let compared = page();
     assert!(
-        page().contains("The difference to z3@1 may be luck.") && !page().contains("Not affected")
+        compared.contains("The difference to z3@1 may be luck.")
+            && !compared.contains("Not affected")
     );
 }
 

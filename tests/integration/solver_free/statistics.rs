@@ -19,8 +19,8 @@ struct Case {
 
 #[test]
 fn u_p_and_a12_agree_with_scipy() {
-    let recorded: Recorded =
-        serde_json::from_str(include_str!("../statistics/scipy.json")).expect("recorded samples");
+    let recorded: Recorded = serde_json::from_str(include_str!("../../statistics/scipy.json"))
+        .expect("recorded samples");
     let mut tied = 0;
     for (number, case) in recorded.cases.iter().enumerate() {
         let Case { x, y, u, p, a12: effect } = case;

@@ -200,7 +200,7 @@ fn lost_traces_are_made_again() {
             }
             "swapped" => {
                 fs::write(trace(living[0]), zstd::encode_all([0; 4096].as_slice(), 3).unwrap())
-                    .unwrap()
+                    .unwrap();
             }
             _ => {
                 fs::remove_dir_all(root.join("observations/traces")).unwrap();

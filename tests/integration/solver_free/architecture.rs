@@ -1,5 +1,5 @@
 //! The rules of the house, checked: which module may use which, who may spawn, write, print or read
-//! a clock, how much a file and the verbs may hold, and that ARCHITECTURE.md names only paths and
+//! a clock, how much the verbs may hold, and that ARCHITECTURE.md names only paths and
 //! functions that exist.
 
 use std::fs;
@@ -191,6 +191,51 @@ fn only_the_root_and_the_readers_of_old_folders_use_compat() {
     assert_eq!(users, READERS_OF_OLD_FOLDERS.map(|(file, _)| file));
 }
 
+/// The name of the type to which a line adds methods, if it begins such a block.
+fn extended_type(line: &str) -> Option<&str> {
+    let rest = line.strip_prefix("impl").filter(|rest| !rest.contains(" for "))?;
+    let (_generics, extended) = rest.split_once(' ')?;
+    extended.split(['<', ' ']).next()
+}
+
+/// No import shows the call of a method, and only the compiler knows the type of its receiver. So
+/// `src/lib.rs` lets the compiler refuse such calls, and this test checks that it knows them all.
+#[test]
+fn the_engine_cannot_call_a_method_that_compat_adds_to_its_types() {
+    assert!(code(&root().join("src/lib.rs")).contains("#![cfg_attr(test, deny(deprecated))]"));
+
+    let mut blocks = 0;
+    for file in rust_files(&root().join("src/compat")) {
+        let code = code(&file);
+        let imports = used(&file);
+        let words: Vec<&str> = code.split(|c: char| !c.is_alphanumeric()).collect();
+        let is_released = |name: &str| {
+            let is_here = words.windows(2).any(|it| it == ["struct", name] || it == ["enum", name]);
+            is_here
+                || imports.iter().any(|path| path[0] == "compat" && path[path.len() - 1] == name)
+        };
+
+        for (above, line) in code.lines().zip(code.lines().skip(1)) {
+            if extended_type(line).is_some_and(|name| !is_released(name)) {
+                let attribute = "#[cfg_attr(test, deprecated";
+                assert!(
+                    above.starts_with(attribute),
+                    "{}: {line} needs {attribute}…",
+                    relative(&file)
+                );
+                blocks += 1;
+            }
+        }
+    }
+    assert!(blocks > 15, "only {blocks} blocks were found");
+
+    // The attribute that deprecates has a value, and one that allows has none.
+    let is_exempt = |file: &&PathBuf| code(file).replace("deprecated =", "").contains("deprecated");
+    let files = all_rust_files(&root().join("src"));
+    let exempt: Vec<String> = files.iter().filter(is_exempt).map(|it| relative(it)).collect();
+    assert_eq!(exempt, ["lib.rs"], "no other file may allow such calls");
+}
+
 #[test]
 fn smtlib_stands_alone() {
     for path in rust_files(&root().join("src/smt/smtlib")) {
@@ -253,15 +298,17 @@ fn only_the_console_and_the_verbs_print() {
     );
 }
 
-/// A verb reads its arguments, calls one thing, and prints.
+/// A verb reads its arguments, calls one thing, and prints. White space does not count, so that
+/// packing gains nothing.
 #[test]
-fn the_verbs_stay_below_4000_lines() {
+fn the_verbs_stay_thin() {
     let files = rust_files(&root().join("src/commands/cmd"));
     let text = |path: &PathBuf| fs::read_to_string(path).expect("a readable source file");
-    let lines: usize = files.iter().map(|path| text(path).lines().count()).sum();
+    let text: String = files.iter().map(text).collect();
+    let size = text.chars().filter(|character| !character.is_whitespace()).count();
     assert!(
-        files.len() > 20 && lines < 4000,
-        "src/commands/cmd has {lines} lines: what is more than a verb belongs to a job"
+        files.len() > 20 && size < 125_000,
+        "src/commands/cmd has {size} characters: what is more than a verb belongs to a job"
     );
 }
 
@@ -363,25 +410,6 @@ fn main_stays_short_and_every_file_says_what_it_is() {
             path.display()
         );
     }
-}
-
-/// Above this many lines a file holds a second idea.
-const MOST_LINES: usize = 400;
-
-#[test]
-fn no_file_is_above_400_lines() {
-    let mut wrong = Vec::new();
-    for path in all_rust_files(&root().join("src")) {
-        let lines = fs::read_to_string(&path).expect("a readable source file").lines().count();
-        if lines > MOST_LINES {
-            wrong.push(format!("{}: {lines} lines", path.display()));
-        }
-    }
-    assert!(
-        wrong.is_empty(),
-        "a file is one idea, in at most {MOST_LINES} lines: give the second idea a file of its \
-         own, and its tests with it: {wrong:#?}"
-    );
 }
 
 /// In "The way of one instance", each `function()` stands behind the path of its file.

@@ -1,68 +1,19 @@
 //! The manual: every command parses, every script is well-sorted, and every link leads somewhere.
 
-use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use mulstringfuzz::args::CommandLine;
 use mulstringfuzz::{ParseOptions, parse};
-use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
+
+use crate::support::markdown::Page;
 
 const PROGRAM: &str = "mulstringfuzz";
 const DOCS: [&str; 3] = ["docs/tutorials", "docs/guides", "docs/reference"];
 
-#[derive(Default)]
-struct Page {
-    path: PathBuf,
-    /// The language and the text of each fenced block.
-    blocks: Vec<(String, String)>,
-    /// Code in running text and tables.
-    spans: Vec<String>,
-    links: Vec<String>,
-    anchors: BTreeSet<String>,
-}
-
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
-}
-
-/// The anchor that GitHub gives a heading.
-fn anchor(heading: &str) -> String {
-    heading
-        .to_lowercase()
-        .chars()
-        .filter(|c| c.is_alphanumeric() || " -_".contains(*c))
-        .collect::<String>()
-        .replace(' ', "-")
-}
-
-fn read(path: &Path) -> Page {
-    let markdown = fs::read_to_string(path).expect("a page");
-    let (mut page, mut text, mut language) =
-        (Page { path: path.to_owned(), ..Page::default() }, String::new(), None);
-    for event in Parser::new_ext(&markdown, Options::ENABLE_TABLES) {
-        match event {
-            Event::Start(Tag::Heading { .. }) => text.clear(),
-            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(name))) => {
-                (text, language) = (String::new(), Some(name))
-            }
-            Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
-                page.links.push(dest_url.to_string());
-            }
-            Event::Text(part) => text.push_str(&part),
-            Event::Code(part) => {
-                text.push_str(&part);
-                page.spans.push(part.to_string());
-            }
-            Event::End(TagEnd::Heading(_)) => drop(page.anchors.insert(anchor(&text))),
-            Event::End(TagEnd::CodeBlock) => {
-                page.blocks.extend(language.take().map(|it| (it.to_string(), text.clone())));
-            }
-            _ => {}
-        }
-    }
-    page
 }
 
 fn entries(folder: &str) -> impl Iterator<Item = PathBuf> {
@@ -79,7 +30,7 @@ fn pages() -> Vec<Page> {
         .flat_map(entries)
         .chain(results);
     all.filter(|path| path.is_file() && path.extension().is_some_and(|it| it == "md"))
-        .map(|path| read(&path))
+        .map(|path| Page::read(&path))
         .collect()
 }
 
@@ -228,7 +179,9 @@ fn every_link_of_the_manual_leads_somewhere() {
                 link.split_once('#').map_or((link.as_str(), None), |(file, it)| (file, Some(it)));
             let target =
                 if file.is_empty() { page.path.clone() } else { page.path.with_file_name(file) };
-            if !target.exists() || heading.is_some_and(|it| !read(&target).anchors.contains(it)) {
+            if !target.exists()
+                || heading.is_some_and(|it| !Page::read(&target).anchors.contains(it))
+            {
                 wrong.push(format!("{}: {link}", page.path.display()));
             }
         }
@@ -245,7 +198,7 @@ fn the_indexes_list_every_page_and_every_result() {
     let results = entries("results").filter(|path| path.is_dir());
     for (folder, listed) in [("docs", pages.collect::<Vec<_>>()), ("results", results.collect())] {
         let folder = root().join(folder);
-        let links = read(&folder.join("README.md")).links;
+        let links = Page::read(&folder.join("README.md")).links;
         for path in listed {
             let name = path.strip_prefix(&folder).expect("inside").display().to_string();
             assert!(
@@ -255,9 +208,4 @@ fn the_indexes_list_every_page_and_every_result() {
             );
         }
     }
-}
-
-/// The fenced blocks of a tutorial, each with its language.
-pub(crate) fn tutorial(name: &str) -> Vec<(String, String)> {
-    read(&root().join("docs/tutorials").join(name)).blocks
 }

@@ -44,8 +44,6 @@ use mulstringfuzz::{
     triage::cluster::SAME_TRACE,
 };
 
-use super::Left;
-
 fn read(text: &str) -> Script {
     parse(text, "test", &ParseOptions::default()).expect("a script")
 }
@@ -70,14 +68,17 @@ fn items_of_the_first_release_work_at_their_paths() {
 }
 
 #[test]
-fn methods_of_the_first_release_read_its_results() {
-    let left = Left::by(super::RELEASES[0]);
-    assert!(mulstringfuzz::report::study::Run::is_at(&left.path("paper")));
-    let hunt: mulstringfuzz::hunt::outcome::Outcome =
-        serde_json::from_value(left.json("hunt/hunt.json")).expect("a hunt");
-    assert_eq!(hunt.distinct(), 1);
-    let defects = mulstringfuzz::record::open_defects(&left.path("paper")).expect("candidates");
-    assert!(defects.known_runs(1).expect("readable").is_empty(), "nobody began to confirm it");
+fn methods_that_the_program_no_longer_calls_still_answer() {
+    let profiles = mulstringfuzz::solver::profile::Profiles::built_in();
+    let (z3str3, _) = profiles.get(&"z3str3".parse().expect("a name")).expect("a profile");
+    assert!(z3str3.rejects_operator("str.replace_all") && !z3str3.rejects_operator("str.replace"));
+
+    let text = r#"(define-fun long ((s String)) Bool (str.prefixof "aaaa" (str.++ s s)))"#;
+    let pattern = mulstringfuzz::known::read(text, "test").expect("a pattern").remove(0);
+    let with = |prefix| {
+        read(&format!("(declare-const a String)(assert (str.prefixof {prefix} (str.++ a a)))"))
+    };
+    assert!(pattern.is_resembled_in(&with("\"b\"")) && !pattern.is_resembled_in(&with("a")));
 }
 
 #[test]

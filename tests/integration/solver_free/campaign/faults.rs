@@ -4,6 +4,7 @@
 use super::learning::Teacher;
 use crate::support::faults::{Kind, at_change};
 use crate::support::scripted::{Options, assert_same_results, config, read, resume, run};
+use crate::support::sweep::Sweep;
 use mulstringfuzz::campaign::{CampaignError, Confirm, Report};
 use mulstringfuzz::evaluate::individual::Timed;
 use mulstringfuzz::oracle::OracleError;
@@ -126,12 +127,13 @@ fn each_change(kind: Kind, is_told: impl Fn(ExitStatus) -> bool) {
     // What changes nothing that counts, such as a file that is removed in passing, may fail untold:
     // a few in a row at most.
     let mut untold = 0;
-    for at in 1.. {
+    let sweep = Sweep::one_in(12).with_seed(kind as u64);
+    for at in sweep.draw(1..) {
         let home = folder_in_memory();
         let root = home.path().join("run");
         let status = with_fault(&root, at, kind);
         assert!(status.success() || is_told(status), "{kind:?} at change {at}: {status}");
-        faults += u32::from(!status.success());
+        faults += usize::from(!status.success());
         untold = if status.success() { untold + 1 } else { 0 };
         if untold > 5 {
             break;
@@ -149,7 +151,7 @@ fn each_change(kind: Kind, is_told: impl Fn(ExitStatus) -> bool) {
         assert_eq!(suspicions(&whole), suspicions(&root), "{kind:?} at change {at}");
     }
     eprintln!("{kind:?}: {faults} faults");
-    assert!(faults > 100, "{faults}");
+    assert!(faults > sweep.share_of(100), "{faults}");
 }
 
 fn is_write_error(status: ExitStatus) -> bool {
