@@ -3,8 +3,8 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::declarations::{
-    assertion_indices, assertion_point, fresh_name, renamed_words, symbols_under, tidy,
-    used_symbols,
+    assertion_indices, assertion_point, renamed_words, symbols_under, taken_names, tidy,
+    untaken_name, used_symbols,
 };
 use super::seed::{declares, insert_declarations, separate_bound_names};
 use crate::smt::smtlib::parser::NamesInText;
@@ -159,6 +159,7 @@ fn receive_declarations(
     let mut received: Vec<(Symbol, Meaning<'_>)> = Vec::new();
     let taken_by_guest = used_symbols(guest);
     let in_text = NamesInText::of(child);
+    let mut taken_by_child = None;
     for (name, meaning) in offered.iter().filter(|(name, _)| needed.contains(name)) {
         let own = meanings(child).into_iter().find(|(each, _)| each == name).map(|(_, own)| own);
         let is_shared = match (&own, meaning) {
@@ -171,12 +172,14 @@ fn receive_declarations(
         // A definition is received under another name even if the child has an equal one: comparing
         // bodies across arenas is not worth it for a duplicate that later crossovers prune.
         if own.is_some() || in_text.all.contains(name) || is_bound_name(child, *name) {
+            let taken_by_child = taken_by_child.get_or_insert_with(|| taken_names(child));
             let taken = |candidate: Symbol| {
-                taken_by_guest.contains(&candidate)
+                taken_by_child.contains(&candidate)
+                    || taken_by_guest.contains(&candidate)
                     || offered.iter().any(|(each, _)| *each == candidate)
                     || renamed.values().any(|each| *each == candidate)
             };
-            let new = fresh_name(child, taken);
+            let new = untaken_name(taken);
             renamed.insert(*name, new);
         }
         received.push((*name, meaning.clone()));
