@@ -410,9 +410,10 @@ fn what_a_run_or_triage_found_is_known() {
                 "{known}: {triage:#}"
             );
             let out = format!("without-{known}");
+            // The default search would begin with the known run's corpus, and not with the seed.
             left.printed(&format!(
-                "fuzz --known {known} --instrumented none --seeds seeds --pop 1 --generations 0 \
-                 --limit 400ms --no-hunt --out {out}"
+                "fuzz --known {known} --variant diverse --instrumented none --seeds seeds --pop 1 \
+                 --generations 0 --limit 400ms --no-hunt --out {out}"
             ));
             let rows = left.read(&format!("{out}/evaluations.csv"));
             assert!(
