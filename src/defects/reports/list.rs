@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::DefectReport;
 use super::expenses::{Expense, told};
-use super::severity::Severity;
+use super::severity::{Class, Severity};
 use crate::defects::oracle::machine::Machine;
 use crate::smt::smtlib::printer::assertions_in_brief;
 use crate::support::markdown::{cell, code, plain};
@@ -201,12 +201,22 @@ impl List {
 }
 
 fn row(defect: &DefectReport) -> String {
-    let (Severity { ratio, members, .. }, cause) = (&defect.severity, &defect.cause);
-    let times = if *ratio > 0.0 { format!("> {ratio:.0}") } else { "-".to_owned() };
+    let cause = &defect.cause;
+    let members = defect.severity.members;
+    let times = times_slower(&defect.severity);
     let (number, class, summary, function) =
         (defect.number, defect.label(), &cause.summary, cause.function_cell());
     let line = code(&cell(&assertions_in_brief(&defect.instance)));
     format!("| {number:03} | {class} | {times} | {members} | {summary} | {function} | {line} |\n")
+}
+
+/// A target that gives up may do so sooner than the reference answers, so its ratio says nothing.
+fn times_slower(severity: &Severity) -> String {
+    let gives_up = matches!(Class::of_number(severity.class), Some(Class::GivesUp));
+    if gives_up || severity.ratio <= 0.0 {
+        return "-".to_owned();
+    }
+    format!("> {:.0}", severity.ratio)
 }
 
 /// What follows the table.
@@ -279,6 +289,17 @@ fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Result {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_target_that_gives_up_is_not_called_slower() {
+        let times = |class: u8, ratio: f64| {
+            times_slower(&Severity { class, other_versions: 0, ratio, complexity: 1, members: 1 })
+        };
+
+        assert_eq!(times(Class::Stable as u8, 82.0), "> 82");
+        assert_eq!(times(Class::GivesUp as u8, 0.4), "-");
+        assert_eq!(times(0, 0.0), "-");
+    }
 
     #[test]
     fn many_dismissed_scripts_are_one_line_but_a_confirmed_one_keeps_its_own() {
