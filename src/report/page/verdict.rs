@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
+use std::time::Duration;
 
 use super::table::{Cell, table};
 use crate::experiments::statistics::median;
@@ -213,11 +214,20 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
 }
 
 fn limits(run: &Run) -> String {
-    format!(
-        "{} s of CPU time, {} scripts per generation",
-        short(run.limit_seconds()),
-        run.description.population
-    )
+    let config = &run.description;
+    describe_limits(config.limit, config.rungs().map(|rungs| rungs.last), config.population)
+}
+
+/// A ladder stops most solver runs before `limit`, and its generations exceed the population.
+fn describe_limits(limit: Duration, last_rung: Option<Duration>, population: u32) -> String {
+    let limit = short(limit.as_secs_f64());
+    match last_rung {
+        None => format!("{limit} s of CPU time, {population} scripts per generation"),
+        Some(last) => format!(
+            "{limit} s of CPU time (the ladder stops at {} s), a population of {population}",
+            short(last.as_secs_f64())
+        ),
+    }
 }
 
 fn warnings(study: &Study) -> Vec<String> {
@@ -406,4 +416,20 @@ fn arm_cells(label: &str, arm: &Arm, counts_lines: bool) -> Vec<Cell> {
         spread(&|run| Some(of_runs(std::slice::from_ref(run)).0.len() as f64), 0),
     ]);
     cells
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_last_step_of_a_ladder_is_not_given_as_the_limit() {
+        let limit = Duration::from_secs(5);
+
+        assert_eq!(describe_limits(limit, None, 40), "5 s of CPU time, 40 scripts per generation");
+        assert_eq!(
+            describe_limits(limit, Some(Duration::from_millis(625)), 40),
+            "5 s of CPU time (the ladder stops at 0.625 s), a population of 40"
+        );
+    }
 }
