@@ -66,7 +66,7 @@ pub(crate) struct Arguments {
     #[arg(long)]
     pub(crate) json: bool,
     /// Compare the sets of words in the traces, without digits, as `fuzz --variant niches` does.
-    /// Each word counts as a line
+    /// The result counts words as lines, but --max-lines counts the lines of the traces
     #[arg(long, conflicts_with = "diff")]
     pub(crate) names: bool,
 }
