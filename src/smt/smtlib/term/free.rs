@@ -80,7 +80,8 @@ pub fn pattern_binds(pattern: &str, name: &str) -> bool {
         if position % 2 == 1 {
             piece == name
         } else {
-            piece.split(['(', ')', ' ']).any(|word| word == name)
+            // The empty name needs bars, so an empty word here is only a gap.
+            !name.is_empty() && piece.split(['(', ')', ' ']).any(|word| word == name)
         }
     })
 }
@@ -152,5 +153,11 @@ mod tests {
     fn a_pattern_binds_its_words() {
         assert!(pattern_binds("(cons x |a b|)", "a b") && pattern_binds("(cons x y)", "y"));
         assert!(!pattern_binds("(cons x |a b|)", "a"));
+    }
+
+    #[test]
+    fn a_pattern_binds_the_empty_name_only_between_bars() {
+        assert!(pattern_binds("(cons x ||)", ""));
+        assert!(!pattern_binds("(cons x y)", ""));
     }
 }
