@@ -32,10 +32,12 @@ use super::sort::Sort;
 use super::symbol::Symbol;
 use super::term::{TermId, Terms};
 
+pub(crate) use apply::is_array;
 pub(crate) use declaration::NamesInText;
 pub use decode::decode;
 pub use detect::detect;
 pub use error::ParseError;
+pub(crate) use number::is_of_reals;
 #[doc(hidden)]
 pub use unchecked::parse_keeping;
 

@@ -1,13 +1,12 @@
 //! The expressions of a seed by their sorts: what replacements are made of.
 
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashMap;
 
 use super::scope::Scope;
 use crate::smt::operator::mutation::has_own_sort;
-use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, TermId, Terms};
+use crate::smt::smtlib::term::{TermId, Terms};
 use crate::support::random::{FuzzRng, below};
 
 /// The unique expressions of a seed's assertions (`GetTypedExpressions` and `GetUniqueExpressions`
@@ -31,17 +30,10 @@ struct Typed {
 }
 
 impl Expressions {
-    /// The expressions of the assertions of `script`, without those whose sort is not known or
-    /// depends on their place.
+    /// The expressions of the assertions of `script`, without those whose sort is not known.
     pub(super) fn of(script: &Script) -> Self {
         let mut expressions = Expressions::default();
-        let as_arrays = functions_as_arrays(script);
         for term in script.terms.subterms(script.assertions()) {
-            if let Head::Constant(name) | Head::Bound(name) = script.terms.head(term)
-                && as_arrays.contains(&(name, script.terms.sort(term)))
-            {
-                continue;
-            }
             expressions.add(&script.terms, term);
         }
         expressions
@@ -126,23 +118,4 @@ impl Expressions {
             },
         }
     }
-}
-
-/// The names of functions, each with the sort that it has where Z3 takes it as an array. In another
-/// place, such as both sides of an equation, the name would be read as a function again.
-fn functions_as_arrays(script: &Script) -> FxHashSet<(Symbol, Sort)> {
-    let sort_of = |parameters: &[Sort], result: Sort| {
-        if parameters.is_empty() { result } else { Sort::function(parameters, result) }
-    };
-    let mut names: Vec<(Symbol, Sort)> =
-        script.declarations().map(|it| (it.name, sort_of(&it.parameters, it.sort))).collect();
-    for definition in script.commands.iter().flat_map(Command::definitions) {
-        let parameters: Vec<Sort> = definition.parameters.iter().map(|(_, sort)| *sort).collect();
-        names.push((definition.name, sort_of(&parameters, definition.sort)));
-    }
-    for index in 0..script.terms.len() as u32 {
-        names.extend_from_slice(script.terms.parts(TermId(index)).binders);
-    }
-
-    names.into_iter().filter_map(|(name, sort)| Some((name, sort.function_as_array()?))).collect()
 }

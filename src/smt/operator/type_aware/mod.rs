@@ -6,6 +6,7 @@ mod expressions;
 mod neighbours;
 mod one_step;
 mod opfuzz;
+mod reading;
 mod scope;
 mod seed;
 mod typefuzz;
@@ -15,6 +16,7 @@ use classes::Classes;
 use expressions::Expressions;
 pub use one_step::OneStep;
 use opfuzz::Alternatives;
+use reading::{ReadBack, read_back};
 use scope::Scope;
 pub use seed::Seed;
 
@@ -95,12 +97,23 @@ pub struct Chain<'a> {
     /// What the seed's logic admits, while the script sets it.
     logic: Option<&'a Fragment>,
     has_binders: bool,
+    reading: ReadBack,
 }
 
 impl<'a> Chain<'a> {
     /// A chain that begins with `seed`, whose bound variables must have names of their own
     /// ([`Seed::of`]).
     pub fn new(seed: Script, fragment: &'a Fragment, settings: &'a Settings) -> Self {
+        let reading = ReadBack::of(&seed);
+        Chain::with_reading(seed, fragment, settings, reading)
+    }
+
+    fn with_reading(
+        seed: Script,
+        fragment: &'a Fragment,
+        settings: &'a Settings,
+        reading: ReadBack,
+    ) -> Self {
         let mut script = seed;
         let mut expressions = Expressions::of(&script);
         if settings.neighbours {
@@ -120,6 +133,7 @@ impl<'a> Chain<'a> {
             alternatives: Alternatives::new(settings),
             logic: None,
             has_binders,
+            reading,
         }
     }
 
@@ -140,6 +154,10 @@ impl<'a> Chain<'a> {
     /// neither what it was nor the seed afterwards; `false`, and the script as it was, if no try
     /// succeeds.
     pub fn step(&mut self, rng: &mut FuzzRng) -> bool {
+        if self.reading == ReadBack::Impossible {
+            return false;
+        }
+
         let way = match self.settings.way {
             Way::Mixed => {
                 *pick(rng, &[Way::Typefuzz, Way::Opfuzz, Way::Fuzzchick]).unwrap_or(&Way::Typefuzz)
@@ -220,18 +238,18 @@ impl<'a> Chain<'a> {
         is_accepted.then(|| self.script.terms.intern(parts))
     }
 
-    /// Puts `replacement` where `expr` is, unless that changes nothing or makes the seed again.
+    /// Puts `replacement` where `expr` is, unless that changes nothing, makes the seed again, or
+    /// makes a script that is not read back as it is.
     fn put(&mut self, position: &Position, expr: TermId, replacement: TermId) -> bool {
         if replacement == expr {
             return false;
         }
         position.replace(&mut self.script, replacement);
         // Equal terms are one, so that equal commands are equal scripts.
-        if self.script.commands == self.seed {
+        if self.script.commands == self.seed || !self.settle() {
             position.replace(&mut self.script, expr);
             return false;
         }
-        self.settle_logic();
         true
     }
 
@@ -240,18 +258,36 @@ impl<'a> Chain<'a> {
         let Some(term) = self.generated(Sort::BOOL, &Scope::default(), rng) else { return false };
         let after =
             self.script.commands.iter().rposition(|command| matches!(command, Command::Assert(_)));
-        self.script.commands.insert(after.map_or(0, |last| last + 1), Command::Assert(term));
-        self.settle_logic();
+        let place = after.map_or(0, |last| last + 1);
+        self.script.commands.insert(place, Command::Assert(term));
+        if !self.settle() {
+            self.script.commands.remove(place);
+            return false;
+        }
         true
     }
 
-    /// Sets the logic `ALL` if the script is outside that of the seed.
-    fn settle_logic(&mut self) {
-        if self.logic.is_some_and(|logic| logic.admits(&self.script).is_err()) {
+    /// Takes the changed script as the next mutant, with the logic `ALL` if it is outside that of
+    /// the seed. `false`, and nothing is changed, if it would not be read back as it is.
+    fn settle(&mut self) -> bool {
+        let leaves_logic = self.logic.is_some_and(|logic| logic.admits(&self.script).is_err());
+
+        if self.reading != ReadBack::Certain {
+            let mut mutant = self.script.compacted();
+            if leaves_logic {
+                widen_logic(&mut mutant.commands);
+            }
+            if read_back(&mutant) != Some(mutant) {
+                return false;
+            }
+        }
+
+        if leaves_logic {
             self.logic = None;
             widen_logic(&mut self.script.commands);
             widen_logic(&mut self.seed);
         }
+        true
     }
 }
 

@@ -6,6 +6,7 @@ use rustc_hash::FxHashMap;
 
 use super::applications::{Application, Ways};
 use super::opfuzz::Alternative;
+use super::reading::ReadBack;
 use super::scope::Scope;
 use super::{Chain, Way, is_mutable, may_enter};
 use crate::smt::operator::position::{Occurrences, Position};
@@ -71,6 +72,10 @@ impl<'a> OneStep<'a> {
         let way = chain.settings.way;
         let seed = chain.script.clone();
         let mut all = OneStep { chain, seed, groups: Vec::new(), starts: Vec::new(), count: 0 };
+        if all.chain.reading == ReadBack::Impossible {
+            return all;
+        }
+
         let ways: &[Way] = match way {
             Way::Mixed => &[Way::Opfuzz, Way::Fuzzchick, Way::Typefuzz],
             Way::Typefuzz => &[Way::Typefuzz],

@@ -1,5 +1,6 @@
 //! A seed of type-aware mutation: one question, and what its mutants may hold.
 
+use super::reading::{ReadBack, read_back};
 use super::{Chain, OneStep, Settings};
 use crate::smt::operator::seed::{SeedError, normalise_seed};
 use crate::smt::smtlib::fragment::Fragment;
@@ -19,6 +20,19 @@ fn within(logic: &str, fragment: &Fragment) -> Fragment {
     own.restricted_to(&others)
 }
 
+/// A normalised script as its text is read. That is another script if a declaration has moved
+/// before a use of its name as a solver's own.
+fn as_read(script: Script) -> (Script, ReadBack) {
+    match read_back(&script) {
+        Some(again) if again == script => {
+            let reading = ReadBack::of(&script);
+            (script, reading)
+        }
+        Some(again) => (again, ReadBack::Doubtful),
+        None => (script, ReadBack::Impossible),
+    }
+}
+
 /// A script that mutants are made of.
 #[derive(Clone, Debug)]
 pub struct Seed {
@@ -27,22 +41,23 @@ pub struct Seed {
     fragment: Fragment,
     /// What the script's logic admits, if it sets one.
     logic: Option<Fragment>,
+    reading: ReadBack,
 }
 
 impl Seed {
     /// The first question of `script`, whose mutants hold what `solvers` admits whatever the logic,
-    /// and what the script itself holds.
+    /// and what the script itself holds. Each mutant is read back from its text as the same script.
     ///
     /// # Errors
     /// As for [`normalise_seed`].
     pub fn of(script: &Script, solvers: &Fragment) -> Result<Self, SeedError> {
-        let script = normalise_seed(script)?;
+        let (script, reading) = as_read(normalise_seed(script)?);
         // What a seed holds beyond the common rules is no reason to make more of it.
         let mut fragment = solvers.admitting(&script);
         fragment.strict = true;
         let logic =
             script.logic().map(|logic| within(logic.as_str(), &fragment).admitting(&script));
-        Ok(Seed { script, fragment, logic })
+        Ok(Seed { script, fragment, logic, reading })
     }
 
     /// The script as it is mutated.
@@ -52,7 +67,8 @@ impl Seed {
 
     /// A chain of mutations of the seed.
     pub fn chain<'a>(&'a self, settings: &'a Settings) -> Chain<'a> {
-        let chain = Chain::new(self.script.clone(), &self.fragment, settings);
+        let chain =
+            Chain::with_reading(self.script.clone(), &self.fragment, settings, self.reading);
         match &self.logic {
             Some(logic) => chain.in_logic(logic),
             None => chain,

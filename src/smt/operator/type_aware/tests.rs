@@ -256,22 +256,25 @@ fn further_arguments_leave_the_sort_as_it_is() {
     assert!(concatenations > 400, "{concatenations} in 400 mutants of one");
 }
 
-/// Checks that each mutant of the text is read again as the same script.
+/// Checks that the text has mutants, and that each is read again as the same script.
 fn assert_mutants_read_back(text: &str) {
     let seed = seed(text);
+    let mut mutants = 0;
     for way in [Way::Typefuzz, Way::Opfuzz, Way::Fuzzchick] {
-        let settings = Settings::new(way);
+        let mut settings = Settings::new(way);
+        settings.new_assertions = 0.1;
         for number in 0..100 {
             let mut chain = seed.chain(&settings);
-            chain.step(&mut rng_for(0, 0, number));
+            mutants += u32::from(chain.step(&mut rng_for(0, 0, number)));
             let text = printed(chain.script());
             assert_eq!(&parsed(&text), chain.script(), "{text}");
         }
     }
+    assert!(mutants > 0, "{text}");
 }
 
 #[test]
-fn a_function_that_stands_for_an_array_stays_in_its_place() {
+fn a_function_that_stands_for_an_array_stays_an_array() {
     assert_mutants_read_back(
         "(declare-fun f (Int) Int)(declare-const a (Array Int Int))(assert (= f a))",
     );
@@ -285,4 +288,58 @@ fn an_unknown_command_does_not_redeclare_true() {
 #[test]
 fn a_moved_term_keeps_the_symbol_of_an_unknown_command() {
     assert_mutants_read_back("(declare-thing x Int)(assert (= x 1))(assert (let ((x 1)) (> x 0)))");
+}
+
+#[test]
+fn a_selector_constructor_or_tester_that_stands_for_an_array_stays_an_array() {
+    for (name, sorts) in [("fst", "P Int"), ("mk", "Int P"), ("is-mk", "P Bool")] {
+        assert_mutants_read_back(&format!(
+            "(declare-datatypes ((P 0)) (((mk (fst Int)))))(declare-const a (Array {sorts}))\
+             (assert (= {name} a))"
+        ));
+    }
+}
+
+#[test]
+fn a_variable_that_stands_for_an_array_stays_an_array() {
+    for term in ["(forall ((h (-> Int Int))) (= h a))", "(match p (((mk h) (= h a))))"] {
+        assert_mutants_read_back(&format!(
+            "(declare-datatypes ((P 0)) (((mk (fst (-> Int Int))))))(declare-const p P)\
+             (declare-const a (Array Int Int))(assert {term})"
+        ));
+    }
+}
+
+#[test]
+fn a_solver_s_name_that_is_declared_later_is_the_declared_one() {
+    assert_mutants_read_back("(assert (= @v 1))(declare-const @v Int)(assert (= @v 2))");
+}
+
+#[test]
+fn a_seed_whose_text_does_not_parse_has_no_mutants() {
+    for text in [
+        "(assert (= own.x 1))(declare-const own.x Bool)(assert (not own.x))",
+        "(assert (not true))(declare-const true Bool)(assert true)",
+        "(assert (! (< 1 2) :named n))(define-fun p () Bool n)(assert (not p))",
+    ] {
+        let (seed, settings) = (seed(text), Settings::new(Way::Mixed));
+        assert!(!seed.chain(&settings).step(&mut rng_for(0, 0, 0)), "{text}");
+        assert_eq!(seed.one_step(&settings).count(), 0, "{text}");
+    }
+}
+
+#[test]
+fn no_operator_stands_where_its_name_is_hidden() {
+    assert_mutants_read_back("(assert (not true))(assert (let ((true 1)) (> true 0)))");
+    assert_mutants_read_back("(declare-const abs Int)(assert (> abs 0))");
+}
+
+#[test]
+fn a_solver_s_name_stays_outside_a_variable_of_that_name() {
+    assert_mutants_read_back("(assert (= @v 1))(assert (let ((@v 1)) (not (> @v 0))))");
+}
+
+#[test]
+fn a_numeral_keeps_its_sort_in_a_logic_of_reals() {
+    assert_mutants_read_back("(set-logic QF_LRA)(assert (= 1 (abs 2)))");
 }

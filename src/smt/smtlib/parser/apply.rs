@@ -409,7 +409,7 @@ impl Parser<'_> {
     }
 }
 
-pub(super) fn is_array(sort: Sort) -> bool {
+pub(crate) fn is_array(sort: Sort) -> bool {
     sort.expression().name.as_str() == "Array"
 }
 
