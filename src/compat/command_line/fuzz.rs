@@ -7,8 +7,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::error::ErrorKind;
-use clap::{ArgMatches, Args, Command, FromArgMatches};
 
+use super::parse_as;
 use crate::commands::cmd::fuzz::Arguments;
 use crate::commands::exit::Status;
 use crate::compat::convert;
@@ -81,47 +81,24 @@ macro_rules! from_shared_fields {
     };
 }
 
-impl FromArgMatches for FuzzArgs {
-    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
-        let it = Arguments::from_arg_matches(matches)?;
-        if it.reference.len() > 1
-            || it.ladder
-            || it.no_ladder
-            || it.fail_on_regression
-            || it.variant.is_some_and(search::Variant::needs_ladder)
-        {
-            let why = "FuzzArgs cannot hold several references, --ladder, --no-ladder, \
-                       --fail-on-regression or this variant: use CommandLine\n";
-            return Err(clap::Error::raw(ErrorKind::InvalidValue, why));
-        }
-        let (reference, variant) =
-            (it.reference.first().cloned(), it.variant.map(Variant::nearest));
-        Ok(from_shared_fields!(FuzzArgs, it, reference, variant))
+fn released(it: Arguments) -> Result<FuzzArgs, clap::Error> {
+    if it.reference.len() > 1
+        || it.ladder
+        || it.no_ladder
+        || it.fail_on_regression
+        || it.variant.is_some_and(search::Variant::needs_ladder)
+    {
+        let why = "FuzzArgs cannot hold several references, --ladder, --no-ladder, \
+                   --fail-on-regression or this variant: use CommandLine\n";
+        return Err(clap::Error::raw(ErrorKind::InvalidValue, why));
     }
 
-    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
-        let mut it = Arguments::from(self.clone());
-        it.update_from_arg_matches(matches)?;
-        let (reference, variant) =
-            (it.reference.first().cloned(), it.variant.map(Variant::nearest));
-        *self = from_shared_fields!(FuzzArgs, it, reference, variant);
-        Ok(())
-    }
+    let reference = it.reference.first().cloned();
+    let variant = it.variant.map(Variant::nearest);
+    Ok(from_shared_fields!(FuzzArgs, it, reference, variant))
 }
 
-impl Args for FuzzArgs {
-    fn group_id() -> Option<clap::Id> {
-        Arguments::group_id()
-    }
-
-    fn augment_args(command: Command) -> Command {
-        Arguments::augment_args(command)
-    }
-
-    fn augment_args_for_update(command: Command) -> Command {
-        Arguments::augment_args_for_update(command)
-    }
-}
+parse_as!(FuzzArgs, Arguments, released);
 
 impl From<FuzzArgs> for Arguments {
     fn from(it: FuzzArgs) -> Self {

@@ -8,8 +8,8 @@ use std::str::FromStr;
 use std::time::Duration;
 
 use clap::error::ErrorKind;
-use clap::{ArgMatches, Args, Command, FromArgMatches};
 
+use super::parse_as;
 use crate::commands::cmd::reduce::{self as cmd, Arguments};
 use crate::commands::exit::Status;
 use crate::commands::job::reduce::{self as job, Goal, GoodVersion, Reduced, Request};
@@ -144,32 +144,7 @@ fn released(arguments: Arguments) -> Result<ReduceArgs, clap::Error> {
     Ok(from_shared_fields!(ReduceArgs, request, keep, json))
 }
 
-impl FromArgMatches for ReduceArgs {
-    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
-        released(Arguments::from_arg_matches(matches)?)
-    }
-
-    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
-        let mut arguments = Arguments::from(self.clone());
-        arguments.update_from_arg_matches(matches)?;
-        *self = released(arguments)?;
-        Ok(())
-    }
-}
-
-impl Args for ReduceArgs {
-    fn group_id() -> Option<clap::Id> {
-        Arguments::group_id()
-    }
-
-    fn augment_args(command: Command) -> Command {
-        Arguments::augment_args(command)
-    }
-
-    fn augment_args_for_update(command: Command) -> Command {
-        Arguments::augment_args_for_update(command)
-    }
-}
+parse_as!(ReduceArgs, Arguments, released);
 
 /// Reduces the file, and prints the result, unless it goes to a file.
 ///

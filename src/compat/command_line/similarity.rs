@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::error::ErrorKind;
-use clap::{ArgMatches, Args, Command, FromArgMatches};
 
+use super::parse_as;
 use crate::commands::cmd::similarity::Arguments;
 use crate::commands::exit::Status;
 use crate::compat::convert;
@@ -54,32 +54,7 @@ fn released(it: Arguments) -> Result<SimilarityArgs, clap::Error> {
     Ok(from_shared_fields!(SimilarityArgs, it,))
 }
 
-impl FromArgMatches for SimilarityArgs {
-    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
-        released(Arguments::from_arg_matches(matches)?)
-    }
-
-    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
-        let mut arguments = Arguments::from(self.clone());
-        arguments.update_from_arg_matches(matches)?;
-        *self = released(arguments)?;
-        Ok(())
-    }
-}
-
-impl Args for SimilarityArgs {
-    fn group_id() -> Option<clap::Id> {
-        Arguments::group_id()
-    }
-
-    fn augment_args(command: Command) -> Command {
-        Arguments::augment_args(command)
-    }
-
-    fn augment_args_for_update(command: Command) -> Command {
-        Arguments::augment_args_for_update(command)
-    }
-}
+parse_as!(SimilarityArgs, Arguments, released);
 
 /// Prints the similarity to `output`.
 ///
