@@ -213,10 +213,8 @@ fn row(defect: &DefectReport) -> String {
 /// A target that gives up may do so sooner than the reference answers, so its ratio says nothing.
 fn times_slower(severity: &Severity) -> String {
     let gives_up = matches!(Class::of_number(severity.class), Some(Class::GivesUp));
-    if gives_up || severity.ratio <= 0.0 {
-        return "-".to_owned();
-    }
-    format!("> {:.0}", severity.ratio)
+    let is_slower = !gives_up && severity.ratio > 0.0;
+    if is_slower { format!("> {:.0}", severity.ratio) } else { "-".to_owned() }
 }
 
 /// What follows the table.

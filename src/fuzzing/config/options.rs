@@ -144,7 +144,8 @@ impl RunOptions {
         }
         anyhow::ensure!(
             matches!(self.variant, None | Some(Variant::Smallest)),
-            "the generator {SMALL} is the variant smallest: leave out --variant and the key `variant`"
+            "the generator {SMALL} is the variant smallest: leave out --variant and the key \
+             `variant`"
         );
         Ok(RunOptions { variant: Some(Variant::Smallest), generator: None, ..self })
     }

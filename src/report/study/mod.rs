@@ -9,7 +9,6 @@ use std::path::Path;
 
 pub use arms::{Arm, Experiment, Study};
 pub use run::{Finding, Member, Run, disagree};
-
 pub use triaged::{Distinct, Triaged};
 
 /// The instance in a folder of a result that is listed; if it cannot be read, that is said, and the

@@ -81,7 +81,7 @@ pub fn pattern_binds(pattern: &str, name: &str) -> bool {
             piece == name
         } else {
             // The empty name needs bars, so an empty word here is only a gap.
-            !name.is_empty() && piece.split(['(', ')', ' ']).any(|word| word == name)
+            piece.split(['(', ')', ' ']).any(|word| !word.is_empty() && word == name)
         }
     })
 }
