@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what we distribute outside the checkout, and lets it set solvers up and confirm a defect there.
 #
-#   scripts/packages.sh [wheel] [crate]    default: both; each takes a release build
+#   scripts/packages.sh [wheel] [crate]    default: both, with one release build
 set -euo pipefail
 cd "$(dirname "$0")/.."
 [ $# != 0 ] || set -- wheel crate
@@ -9,9 +9,10 @@ for package in "$@"; do
     [[ $package == wheel || $package == crate ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' scripts/packages.sh >&2 && exit 2; }
 done
 
-checkout=$(pwd -P)
 version=$(sed -n '0,/^version = "\(.*\)"/s//\1/p' Cargo.toml)
 scratch=$(mktemp -d)
+source=$scratch/mulstringfuzz-$version
+export CARGO_TARGET_DIR=$scratch/target
 trap 'rm -rf "$scratch"' EXIT
 
 fail() {
@@ -27,29 +28,31 @@ at_most() {
     [ "$bytes" -le $(($1 * 1000000)) ] || fail "that is over $1 MB"
 }
 
+# Both packages are built from the files of the packaged crate, so that they share the build.
+unpack_crate() {
+    local crate=$CARGO_TARGET_DIR/package/${source##*/}.crate
+    cargo package --locked --allow-dirty --no-verify --package mulstringfuzz
+    at_most 3 "$crate"
+    tar -xzf "$crate" -C "$scratch"
+}
+
 # Each of these installs into $home.
 install_wheel() {
     local wheel
-    wheel=$(scripts/wheel.sh "$scratch")
+    wheel=$("$source/scripts/wheel.sh" "$scratch")
     at_most 15 "$wheel"
     # Debian's Python can put pip into an environment only with a further package.
     python3 -m venv --without-pip "$home"
     python3 -m pip --python "$home/bin/python" install --quiet --disable-pip-version-check --no-index "$wheel"
 }
 install_crate() {
-    local source=$scratch/mulstringfuzz-$version
-    cargo package --locked --allow-dirty --no-verify --package mulstringfuzz --target-dir "$scratch/target"
-    at_most 3 "$scratch/target/package/${source##*/}.crate"
-    tar -xzf "$scratch/target/package/${source##*/}.crate" -C "$scratch"
-    (cd "$source" && time cargo install --locked --path . --root "$home" --target-dir "$scratch/target")
-    rm -r "$source" "$scratch/target"
+    (cd "$source" && time cargo install --locked --path . --root "$home")
 }
 
 confirm_a_defect() (
     program=$home/bin/mulstringfuzz
     at_most 30 "$program"
-    # It runs elsewhere with an empty cache, so only a built-in path could lead it to the checkout.
-    ! grep -qaF "$checkout/" "$program" || fail "the program names $checkout"
+    ! grep -qaF "$scratch/" "$program" || fail "the program names the folder in which it was built"
     cd "$home"
     unset OLDPWD
     export MULSTRINGFUZZ_CACHE=$home/cache
@@ -61,12 +64,19 @@ confirm_a_defect() (
     grep -F ': 1 confirmed' triage/triage.md || fail "it confirms no defect"
 )
 
+package=crate
+unpack_crate
 for package in "$@"; do
     home=$scratch/$package
     case $package in
     wheel) install_wheel ;;
     crate) install_crate ;;
     esac
+done
+
+rm -r "$source" "$CARGO_TARGET_DIR"
+for package in "$@"; do
+    home=$scratch/$package
     confirm_a_defect
 done
 echo "packages.sh: passed: $*"
