@@ -1,23 +1,46 @@
 #!/usr/bin/env bash
 # The checks that take too long for every change; run them before a release. All run, whichever fails.
+#
+#   scripts/long-checks.sh [api] [fuzzing] [packages] [tests]    default: all
+#
+# The output of each check is in target/long-checks/.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+logs=${CARGO_TARGET_DIR:-target}/long-checks
 
-# One run of all tests serves the whole sweeps, the check of coverage with every GCC, and our own line coverage.
-run_whole_sweeps() {
+all=(api fuzzing packages tests)
+[ $# != 0 ] || set -- "${all[@]}"
+for name in "$@"; do
+    [[ " ${all[*]} " == *" $name "* ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' scripts/long-checks.sh >&2 && exit 2; }
+done
+
+run_whole_tests() {
     local version compilers=
     for version in 13 14 15; do
         compilers+=$(scripts/tool.sh "g++-$version"): || return
     done
-    MULSTRINGFUZZ_WHOLE_SWEEPS=1 MULSTRINGFUZZ_TEST_GCC=$compilers scripts/coverage.sh
+    MULSTRINGFUZZ_TEST_GCC=$compilers scripts/test.sh --whole
 }
 
-failed=()
-scripts/api.sh || failed+=("the library's API")
-scripts/packages.sh || failed+=("the wheel and the packaged crate")
-run_whole_sweeps || failed+=("the tests with whole sweeps and every GCC")
-scripts/fuzz.sh 60 || failed+=("timed fuzzing")
-for check in "${failed[@]}"; do
-    echo "long-checks.sh: failed: $check" >&2
+run_check() {
+    case $1 in
+    api) scripts/api.sh ;;
+    fuzzing) scripts/fuzz.sh 60 ;;
+    packages) scripts/packages.sh ;;
+    tests) run_whole_tests ;;
+    esac
+}
+
+mkdir -p "$logs"
+failed=0
+for name in "$@"; do
+    began=$SECONDS
+    if run_check "$name" >"$logs/$name.log" 2>&1; then
+        echo "long-checks.sh: $name passed in $((SECONDS - began)) s"
+    else
+        tail -n 40 "$logs/$name.log" >&2
+        echo "long-checks.sh: $name failed; see $logs/$name.log" >&2
+        failed=1
+    fi
 done
-[ ${#failed[@]} = 0 ]
+exit $failed

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Installs what the tests need and runs them. Solvers and tools stay in the user's cache folder.
 #
-#   scripts/test.sh --quick          the tests that need no solver: unit tests and tests/integration/solver_free/
-#   scripts/test.sh                  those, then all others on real solvers, the examples, and seeded runs of the fuzz targets
-#   scripts/test.sh [--quick] WORD…  only the tests that have a WORD in their names; other options go to `cargo nextest run`
+#   scripts/test.sh --quick   the tests that need no solver: unit tests and tests/integration/solver_free/
+#   scripts/test.sh           those, then the tests on real solvers, the examples, and seeded runs of the fuzz targets
+#   scripts/test.sh --whole   all tests, with the long ones and with every case of each sweep (scripts/long-checks.sh)
 #
-# Sweeps try a seeded sample of their cases, or all with MULSTRINGFUZZ_WHOLE_SWEEPS=1 (scripts/long-checks.sh).
+# With WORD… as further arguments, only the tests that have a WORD in their names run, long ones too.
+# Other options go to `cargo nextest run`.
 # The time of each test is in target/nextest/*/times.xml.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -25,9 +26,18 @@ run_tests() {
     "$nextest" nextest run --locked --lib --test integration --profile "$@"
 }
 
-run_solver_free_tests() {
-    # No solver can be found or installed below this path, so a test that needs one fails.
-    MULSTRINGFUZZ_CACHE=/dev/null/quick-tests-need-no-solver run_tests quick "$@"
+# No solver can be found or installed below this path, so a test that needs one fails.
+deny_solvers() {
+    export MULSTRINGFUZZ_CACHE=/dev/null/quick-tests-need-no-solver
+}
+
+# Most unit tests take less time than starting a process, so here they share one.
+run_quick_tests() {
+    local output
+    cargo test --locked --lib --test integration --no-run --quiet
+    output=$(cargo test --locked --lib --quiet 2>&1) || { echo "$output" >&2 && exit 101; }
+    echo "unit tests: ${output##*test result: }"
+    run_tests quick --filterset 'kind(test)'
 }
 
 run_examples() {
@@ -49,11 +59,20 @@ find_other_gcc() {
     export MULSTRINGFUZZ_TEST_GCC
 }
 
-if [ "${1:-}" = --quick ]; then
-    shift
+tier=usual
+case ${1:-} in
+--quick | --whole) tier=${1#--} && shift ;;
+esac
+
+if [ "$tier" = quick ]; then
     scripts/requirements.sh
     nextest=$(scripts/tool.sh cargo-nextest)
-    run_solver_free_tests "$@"
+    deny_solvers
+    if [ $# = 0 ]; then
+        run_quick_tests
+    else
+        run_tests quick "$@"
+    fi
     exit
 fi
 
@@ -63,12 +82,13 @@ nextest=$(scripts/tool.sh cargo-nextest)
 cargo test --locked --no-run --quiet
 "$programs/mulstringfuzz" setup z3str3 cvc4 z3@5.4.1 z3str3-gcov z3str3-libgcov boolector-gcov >/dev/null
 
-if [ $# = 0 ]; then
-    run_solver_free_tests
+[ "$tier" != whole ] || export MULSTRINGFUZZ_WHOLE_SWEEPS=1
+if [ "$tier" = usual ] && [ $# = 0 ]; then
+    (deny_solvers && run_tests quick)
     run_tests solvers
     run_examples
     scripts/fuzz.sh --ci
 else
-    run_tests default "$@"
+    run_tests default --run-ignored all "$@"
 fi
 [ -z "${skipped:-}" ] || echo "$skipped" >&2

@@ -19,5 +19,4 @@ jobs:
           fetch-depth: 0
       - uses: mamba-org/setup-micromamba@v2
       - run: sudo scripts/requirements.sh --tests
-      - run: rustup component add llvm-tools
       - run: scripts/long-checks.sh

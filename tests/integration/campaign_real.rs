@@ -212,6 +212,7 @@ fn kill_and_resume(run: &Path) {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn what_a_run_confirms_is_reduced_and_explained_after_it() {
     let folder = tempfile::tempdir().expect("a folder");
     let (seeds, run) = (folder.path().join("seeds"), folder.path().join("run"));

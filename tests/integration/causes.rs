@@ -114,6 +114,7 @@ fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn the_search_aims_at_the_rewrites_that_the_target_has_lost() {
     let folder = planted(&[]);
     let size = format!("--limit {} --pop 4 --generations 2", limit());

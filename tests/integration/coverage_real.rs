@@ -132,6 +132,7 @@ enum End {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_real_run_counts_as_in_gcov_whatever_ended_it() {
     let all = std::env::var_os("MULSTRINGFUZZ_COMPARE_ALL").is_some();
     let instrumented = built("z3str3-gcov");

@@ -78,6 +78,7 @@ fn evaluations(experiment: &Experiment) -> u64 {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn an_experiment_that_is_killed_again_and_again_ends_as_planned() {
     let experiment = Experiment::new();
 

@@ -173,6 +173,7 @@ fn bisect_marks_a_merge_and_refuses_a_clone_that_lacks_objects() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_night_fails_only_for_a_new_cause_and_bisect_names_its_commit() {
     let folder = planted();
     std::fs::create_dir(folder.path("nights")).expect("a folder");
@@ -238,6 +239,7 @@ fn a_night_fails_only_for_a_new_cause_and_bisect_names_its_commit() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn all_theories_get_their_turn_and_the_run_can_be_replayed() {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
     folder.run(

@@ -96,6 +96,7 @@ fn findings(folder: &Path, out: &str) -> Vec<(String, String)> {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_hunt_that_is_killed_at_any_moment_comes_to_what_one_does_that_is_not() {
     let folder = place(15, FRAGILE);
     let folder = folder.path();

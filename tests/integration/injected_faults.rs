@@ -22,7 +22,7 @@ use tempfile::TempDir;
 
 use crate::support::faults::{Kind, at_change, with_jumping_calendar, with_sleeping_machine};
 use crate::support::shell_solver::{EXPERIMENT, solver_that};
-use crate::support::sweep::{self, Sweep};
+use crate::support::sweep::Sweep;
 use crate::support::timing::{PATIENCE, has_ended, runs_after, wait_until};
 
 /// Answers as a solver does to what it is asked besides.
@@ -190,7 +190,7 @@ fn a_run_that_is_killed_at_its_changes_loses_nothing_and_counts_nothing_twice() 
     let mut moment = 30;
     loop {
         let mut command = program(folder, &begun_or_resumed(folder));
-        if kills < 25 {
+        if kills < Sweep::one_in(3).share_of(25) {
             at_change(&mut command, folder, moment, Kind::Kill);
         }
         let ended = output(command);
@@ -215,9 +215,9 @@ fn a_run_that_is_killed_at_its_changes_loses_nothing_and_counts_nothing_twice() 
     }
 }
 
-/// Whether to take the time for all cases. `scripts/soak.sh --faults` asks for these sweeps alone.
+/// Whether to try hundreds of faults, as `scripts/soak.sh --faults` does.
 fn is_thorough() -> bool {
-    sweep::is_whole() || std::env::var_os("MULSTRINGFUZZ_ALL_FAULTS").is_some()
+    std::env::var_os("MULSTRINGFUZZ_ALL_FAULTS").is_some()
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -292,7 +292,7 @@ const KINDS: [Kind; 4] = [Kind::Full, Kind::Kill, Kind::Broken, Kind::Denied];
 
 /// Which of a test's faults are tried.
 fn fault_sweep() -> Sweep {
-    Sweep::one_in(if is_thorough() { 1 } else { 3 })
+    Sweep::one_in(if is_thorough() { 1 } else { 5 })
 }
 
 /// These changes with the kinds of faults in turn, so that each meets changes of each kind.
@@ -318,7 +318,7 @@ fn with_faults(
     begun: impl Fn(&Path) -> String,
     goes_on: impl Fn(&Path, u32),
 ) -> usize {
-    let most_untold = if is_thorough() { 9 } else { 1 };
+    let most_untold = if is_thorough() { 9 } else { fault_sweep().share_of(3).max(1) };
     let (mut faults, mut untold) = (0, 0);
     for (at, kind) in fault_sweep().draw(changes) {
         let folder = place(mine);

@@ -51,6 +51,7 @@ fn a_triage_returns_each_cause_with_its_script_and_report() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn an_added_objective_is_asked_and_a_run_goes_on_only_with_it() {
     static ASKED: AtomicU32 = AtomicU32::new(0);
     fn counted(sample: &Sample<'_>) -> f64 {

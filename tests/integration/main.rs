@@ -45,6 +45,7 @@ mod papers_terms;
 mod planted_experiment;
 mod reduce_real;
 mod releases;
+mod report_page;
 mod reproduction;
 mod run_again;
 mod setup;

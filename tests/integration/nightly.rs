@@ -83,6 +83,7 @@ fn a_regression_that_one_night_did_not_confirm_fails_the_next() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn fail_on_defect_fails_once_and_takes_every_earlier_candidate_as_known() {
     let (folder, fuzz) = nights();
     let fuzz = format!("{fuzz} --fail-on-defect --no-triage --seeds a.smt2");

@@ -18,6 +18,7 @@ arm = [{ name = "default" }]
 "#;
 
 #[test]
+#[ignore = "a long check"]
 fn a_stored_run_gives_the_same_tables_and_can_be_reported_continued_and_triaged() {
     let folder = Folder::new("", &["z3str3", "cvc4"]);
     folder.write("scripts/overnight.sh", include_str!("../../scripts/overnight.sh"));

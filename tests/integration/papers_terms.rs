@@ -94,6 +94,7 @@ fn traces_that_differ_in_numbers_and_order_have_the_same_names() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_census_gives_each_script_its_causes_and_examines_no_copy() {
     let folder = Folder::new("", &["z3str3", "cvc4", "z3str3@4.8.9"]);
     let (substr, indexof) =

@@ -37,6 +37,7 @@ fn phases(folder: &Folder, out: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_search_finds_the_plant_and_its_defect_is_labelled_with_it() {
     let folder = folder();
     let trials = folder.json("experiment run two.toml --scale searches --out searches");

@@ -102,6 +102,7 @@ fn answer(name: &str, script: &Script, limit: Duration) -> Answer {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_slow_assertion_is_found_among_others_and_made_small() {
     solver("z3str3");
     solver("cvc4");
@@ -200,6 +201,7 @@ fn an_input_without_the_property_is_told() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn versions_are_compared_and_findings_become_few_defects() {
     for name in ["z3str3", "cvc4", "z3@5.4.1"] {
         solver(name);

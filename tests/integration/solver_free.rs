@@ -9,7 +9,6 @@ mod command_line;
 mod docs;
 mod operator_properties;
 mod releases;
-mod report;
 mod smtlib_corpus;
 mod smtlib_properties;
 mod statistics;

@@ -178,6 +178,7 @@ fn the_issue_of_a_users_script_says_only_what_is_true() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_script_that_takes_a_gigabyte_has_that_property_and_a_small_one_does_not() {
     // Z3 keeps every power of two below the width.
     let wide =
@@ -205,6 +206,7 @@ fn a_script_that_takes_a_gigabyte_has_that_property_and_a_small_one_does_not() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_reference_that_needs_more_than_a_tenth_of_the_limit_still_confirms_a_users_script() {
     let script = "(declare-const s String)(declare-const t String)(declare-const f Float32)\
                   (declare-const g Float32)(assert (< (str.to_int s) (str.to_int t)))\

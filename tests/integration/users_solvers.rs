@@ -82,6 +82,7 @@ fn cvc5_is_also_tried_in_safe_mode_without_expert_options_or_claims_about_seeds(
 }
 
 #[test]
+#[ignore = "a long check"]
 fn an_unsat_of_an_older_z3_alone_confirms_a_regression_of_a_users_build() {
     let script = "(declare-const x (_ BitVec 27))(declare-const n (_ BitVec 27))\
                   (assert (not (= x (ext_rotate_left (ext_rotate_right x n) n))))(check-sat)";

@@ -7,6 +7,7 @@ const ALONE: &str =
     "--limit 500ms --no-learn --no-confirm --no-triage --no-hunt --instrumented none";
 
 #[test]
+#[ignore = "a long check"]
 fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
     folder.run(&format!(
@@ -101,6 +102,7 @@ fn options_that_steered_the_released_search_keep_it() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn only_a_search_that_follows_work_compares_it() {
     let folder = Folder::new("", &["z3@5.4.2"]);
     folder.link("same", "z3@5.4.2");

@@ -1,11 +1,11 @@
 //! Sweeps: tests that try every case of a long list, such as a fault at every write.
 //!
-//! `scripts/test.sh` tries a seeded sample of the cases, and `scripts/long-checks.sh` tries all.
+//! `scripts/test.sh` tries a seeded sample of the cases, and `scripts/test.sh --whole` tries all.
 
 use mulstringfuzz::random::{below, rng_for};
 
 /// Whether sweeps try all their cases.
-pub(crate) fn is_whole() -> bool {
+fn is_whole() -> bool {
     std::env::var_os("MULSTRINGFUZZ_WHOLE_SWEEPS").is_some()
 }
 

@@ -127,7 +127,7 @@ fn each_change(kind: Kind, is_told: impl Fn(ExitStatus) -> bool) {
     // What changes nothing that counts, such as a file that is removed in passing, may fail untold:
     // a few in a row at most.
     let mut untold = 0;
-    let sweep = Sweep::one_in(12).with_seed(kind as u64);
+    let sweep = Sweep::one_in(20).with_seed(kind as u64);
     for at in sweep.draw(1..) {
         let home = folder_in_memory();
         let root = home.path().join("run");

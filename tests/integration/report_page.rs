@@ -1,4 +1,5 @@
-//! What is on the page and beside it.
+//! What is on the page and beside it. Each report draws dozens of pictures, which is too slow for
+//! the quick tests.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -12,6 +13,7 @@ use crate::support::folder::has;
 use crate::support::recorded::{
     experiment, make_run, make_run_with, make_sized_run, measure_result_set, report, unfinish,
 };
+use crate::support::sweep::Sweep;
 
 /// Every plot, with the titles of its axes.
 const FIGURES: [(&str, &[&str]); 15] = [
@@ -117,15 +119,16 @@ fn plots_show_an_arms_label_unless_it_would_not_tell_the_arm_apart_and_their_dat
     let path = folder.path().join("experiment.toml");
     let plan = fs::read_to_string(&path).expect("the plan") + "label = 'Other'\n";
     let (longest, long) = ("x".repeat(40), "x".repeat(41));
-    for (label, shown) in [
-        ("<i>A & B", "<i>A & B"),
+    let markup = ("<i>A & B", "<i>A & B");
+    let others = [
         ("Défaut", "Défaut"),
         ("随机", "stringfuzz"),
         ("Other", "stringfuzz"),
         (" ", "stringfuzz"),
-        (&longest, &longest),
-        (&long, "stringfuzz"),
-    ] {
+        (longest.as_str(), longest.as_str()),
+        (long.as_str(), "stringfuzz"),
+    ];
+    for (label, shown) in [markup].into_iter().chain(Sweep::one_in(3).draw(others)) {
         fs::write(&path, plan.replace("'StringFuzz'", &format!("'{label}'"))).expect("the plan");
         let (written, page) = report(&[folder.path()], &folder.path().join("report"));
         let escaped = shown.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
