@@ -5,8 +5,8 @@
 #   scripts/test.sh           those, then the tests on real solvers, the examples, and seeded runs of the fuzz targets
 #   scripts/test.sh --whole   all tests, with the long ones and with every case of each sweep (scripts/long-checks.sh)
 #
-# With WORD… as further arguments, only the tests that have a WORD in their names run, long ones too.
-# Other options go to `cargo nextest run`.
+# Further arguments go to `cargo nextest run`: a WORD selects the tests that have it in their names.
+# With any of them the long tests are not left out, and the examples and fuzz targets do not run.
 # The time of each test is in target/nextest/*/times.xml.
 set -euo pipefail
 cd "$(dirname "$0")/.."

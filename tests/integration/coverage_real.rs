@@ -1,10 +1,10 @@
-//! On the instrumented Z3, our line counts are gcov's for the same run, whatever ended it, and so
+//! On instrumented solvers, our line counts are gcov's for the same run, whatever ended it, and so
 //! are the functions that were entered and the branches that were taken.
 //!
 //! gcov reads data files; a killed or crashed solver leaves none, so they are written from the
 //! counters that reached us through shared memory. That these counters are what libgcov would have
-//! written is what `coverage_equals_gcov` tests. A sweep of three runs is compared; with
-//! `MULSTRINGFUZZ_COMPARE_ALL=1` (see `gcov-tools/compare-with-gcov.sh`) thirty are.
+//! written is what `coverage_equals_gcov` tests. Whole sweeps compare three runs of Z3, and
+//! `MULSTRINGFUZZ_COMPARE_ALL=1` (see `gcov-tools/compare-with-gcov.sh`) thirty.
 
 use std::time::Duration;
 
@@ -21,7 +21,7 @@ use mulstringfuzz::solver::profile::CounterSource;
 use crate::support::gcov::flow::{assert_same_flow, gcov_flow_of};
 use crate::support::gcov::{assert_same, table};
 use crate::support::installed::{built, map_folder, random_scripts, script, solver, text};
-use crate::support::sweep::Sweep;
+use crate::support::sweep;
 
 /// CPU seconds of runs that do not end by themselves.
 const LIMIT: f64 = 0.5;
@@ -88,10 +88,20 @@ fn compared_with_gcov(
     kinds
 }
 
+#[test]
+fn a_real_run_counts_as_in_gcov_whatever_ended_it() {
+    compare_other_solvers();
+
+    // gcov needs a minute for each run of Z3.
+    let all = std::env::var_os("MULSTRINGFUZZ_COMPARE_ALL").is_some();
+    if all || sweep::is_whole() {
+        compare_z3(all);
+    }
+}
+
 /// Boolector, which is built in a minute, or the solvers that `MULSTRINGFUZZ_COMPARE_SOLVERS`
 /// names.
-#[test]
-fn other_solvers_that_setup_builds_count_as_in_gcov() {
+fn compare_other_solvers() {
     let factors = |width: u32, product: u64| {
         let variable = |name| {
             format!(
@@ -131,10 +141,7 @@ enum End {
     Crash,
 }
 
-#[test]
-#[ignore = "a long check"]
-fn a_real_run_counts_as_in_gcov_whatever_ended_it() {
-    let all = std::env::var_os("MULSTRINGFUZZ_COMPARE_ALL").is_some();
+fn compare_z3(all: bool) {
     let instrumented = built("z3str3-gcov");
     let at_limit = Limits::cpu(LIMIT);
     // Stopped by the guard on elapsed time, long before the limit of CPU time.
@@ -148,8 +155,7 @@ fn a_real_run_counts_as_in_gcov_whatever_ended_it() {
         cases.push((End::Stopped, (slow(character), killed)));
         cases.push((End::Crash, (crashing(depth), Limits::cpu(AMPLE))));
     }
-    let sweep = Sweep::one_in(if all { 1 } else { 3 });
-    let (ends, mut runs): (Vec<End>, Vec<(String, Limits)>) = sweep.draw(cases).unzip();
+    let (ends, mut runs): (Vec<End>, Vec<(String, Limits)>) = cases.into_iter().unzip();
     if all {
         let [target, reference] = ["z3str3", "cvc4"].map(solver);
         let scripts = random_scripts(&target, &reference);

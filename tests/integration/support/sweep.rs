@@ -5,7 +5,7 @@
 use mulstringfuzz::random::{below, rng_for};
 
 /// Whether sweeps try all their cases.
-fn is_whole() -> bool {
+pub(crate) fn is_whole() -> bool {
     std::env::var_os("MULSTRINGFUZZ_WHOLE_SWEEPS").is_some()
 }
 
