@@ -1,7 +1,12 @@
 #!/usr/bin/env bash
 # The checks that take too long for every change; run them before a release. All run, whichever fails.
 #
-#   scripts/long-checks.sh [api] [fuzzing] [packages] [tests]    default: all
+#   scripts/long-checks.sh [CHECK…]    default: all
+#
+#   api        programs written against the last release still compile
+#   fuzzing    a minute for each fuzz target
+#   packages   the wheel and the crate install, and confirm a defect
+#   tests      scripts/test.sh --whole, with GCC 12 to 15
 #
 # The output of each check is in target/long-checks/.
 set -euo pipefail
@@ -11,7 +16,12 @@ logs=${CARGO_TARGET_DIR:-target}/long-checks
 all=(api fuzzing packages tests)
 [ $# != 0 ] || set -- "${all[@]}"
 for name in "$@"; do
-    [[ " ${all[*]} " == *" $name "* ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' scripts/long-checks.sh >&2 && exit 2; }
+    if [[ " ${all[*]} " != *" $name "* ]]; then
+        sed -n '2,/^set/s/^# \{0,1\}//p' scripts/long-checks.sh >&2
+        [[ $name == -h || $name == --help ]] && exit
+        echo "long-checks.sh: there is no check $name" >&2
+        exit 2
+    fi
 done
 
 run_whole_tests() {

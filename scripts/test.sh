@@ -12,6 +12,17 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 programs=${CARGO_TARGET_DIR:-target}/debug
 
+tier=usual
+further=()
+for argument in "$@"; do
+    case $argument in
+    -h | --help) sed -n '2,/^set/s/^# \{0,1\}//p' scripts/test.sh && exit ;;
+    --quick | --whole) tier=${argument#--} ;;
+    *) further+=("$argument") ;;
+    esac
+done
+set -- "${further[@]}"
+
 # Many tests wait for a limit or for the disk: one more than there are cores keeps them busy, and memory is the quicker disk.
 export NEXTEST_TEST_THREADS=${NEXTEST_TEST_THREADS:-$(($(nproc) + 1))}
 if [ -z "${TMPDIR:-}" ] && [ "$(df --output=avail /dev/shm 2>/dev/null | tail -n 1)" -gt 2000000 ] 2>/dev/null &&
@@ -34,7 +45,7 @@ deny_solvers() {
 # Most unit tests take less time than starting a process, so here they share one.
 run_quick_tests() {
     local output
-    cargo test --locked --lib --test integration --no-run --quiet
+    cargo test --locked --lib --test integration --no-run
     output=$(cargo test --locked --lib --quiet 2>&1) || { echo "$output" >&2 && exit 101; }
     echo "unit tests: ${output##*test result: }"
     run_tests quick --filterset 'kind(test)'
@@ -58,11 +69,6 @@ find_other_gcc() {
     fi
     export MULSTRINGFUZZ_TEST_GCC
 }
-
-tier=usual
-case ${1:-} in
---quick | --whole) tier=${1#--} && shift ;;
-esac
 
 if [ "$tier" = quick ]; then
     scripts/requirements.sh
