@@ -70,11 +70,28 @@ pub(in super::super) fn with_regex_sort(text: &str, dialect: Dialect) -> Cow<'_,
     for (start, _) in text.rmatch_indices(other) {
         let (before, end) = (&text[..start], start + other.len());
         let is_quoted = ['"', '|'].iter().any(|&quote| before.matches(quote).count() % 2 == 1);
+        // An unknown command may have this name.
+        let is_command = text.starts_with('(') && matches!(before.trim_end(), "" | "(");
         let mut neighbours =
             before.bytes().next_back().into_iter().chain(text[end..].bytes().next());
-        if !is_quoted && !neighbours.any(is_symbol_byte) {
+        if !is_quoted && !is_command && !neighbours.any(is_symbol_byte) {
             spelled.replace_range(start..end, own);
         }
     }
     Cow::Owned(spelled)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_command_that_is_named_like_the_sort_keeps_its_name() {
+        assert_eq!(with_regex_sort("(RegEx String)", Dialect::SmtLib26), "(RegEx String)");
+        assert_eq!(
+            with_regex_sort("(RegLan RegLan)", Dialect::SmtLib25),
+            "(RegLan (RegEx String))"
+        );
+        assert_eq!(with_regex_sort("RegLan", Dialect::SmtLib25), "(RegEx String)");
+    }
 }
