@@ -193,6 +193,10 @@ impl<'a> Reader<'a> {
                     if open.kind != TokenKind::LeftParenthesis {
                         return Err(self.fault(open, "the variables of the lambda"));
                     }
+                    let first = self.peek()?;
+                    if first.kind != TokenKind::LeftParenthesis {
+                        return Err(self.fault(first, "a variable such as (x Int)"));
+                    }
                     depth += 1;
                     self.out.keep_to(token.start as usize);
                     self.out.insert("exists ((");
@@ -327,6 +331,7 @@ mod tests {
         for (model, column, expected) in [
             ("(model ", 8, "')' after the model"),
             ("sat )", 5, "a model in parentheses"),
+            ("((s (lambda () 1)))", 14, "a variable such as (x Int)"),
             ("(forall ((x Int)) true)", 2, "a model: a list of define-fun, or of terms and values"),
             ("(model (echo))", 9, "a model: a list of define-fun, or of terms and values"),
             ("(model ((s \"a\")))", 9, "a model: a list of define-fun, or of terms and values"),
