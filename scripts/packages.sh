@@ -5,8 +5,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 [ $# != 0 ] || set -- wheel crate
-for package in "$@"; do
-    [[ $package == wheel || $package == crate ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' scripts/packages.sh >&2 && exit 2; }
+for asked in "$@"; do
+    [[ $asked == wheel || $asked == crate ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' scripts/packages.sh >&2 && exit 2; }
 done
 
 version=$(sed -n '0,/^version = "\(.*\)"/s//\1/p' Cargo.toml)
@@ -16,7 +16,7 @@ export CARGO_TARGET_DIR=$scratch/target
 trap 'rm -rf "$scratch"' EXIT
 
 fail() {
-    echo "packages.sh: $package: $*" >&2
+    echo "packages.sh: ${package:+$package: }$*" >&2
     exit 1
 }
 
@@ -64,7 +64,6 @@ confirm_a_defect() (
     grep -F ': 1 confirmed' triage/triage.md || fail "it confirms no defect"
 )
 
-package=crate
 unpack_crate
 for package in "$@"; do
     home=$scratch/$package

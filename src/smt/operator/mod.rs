@@ -9,6 +9,7 @@ pub(crate) mod objectives;
 pub mod offspring;
 pub(crate) mod perturbation;
 pub mod position;
+mod round_trip;
 pub mod seed;
 pub(crate) mod splice;
 pub mod storm;

@@ -5,11 +5,9 @@ use super::crossover::conjoined;
 use super::declarations::{assertion_point, tidy, widen_logic};
 use super::mutation::{has_own_sort, is_free_place, is_movable};
 use super::position::Occurrences;
+use super::round_trip::read_back;
 use super::seed::remove_annotations;
-use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{TermId, Terms};
 use crate::support::random::{FuzzRng, chance, pick};
@@ -52,15 +50,10 @@ fn with_terms(home: &Script, guest: &Script, rng: &mut FuzzRng) -> Option<Script
     if home.logic() != guest.logic() {
         widen_logic(&mut child.commands);
     }
-    reads_back(&child).then_some(child)
-}
 
-/// A grafted term may come before the declaration of its variable, and a received definition may
-/// need a sort that only the guest declares.
-fn reads_back(script: &Script) -> bool {
-    let dialect = Dialect::SmtLib26;
-    let text = print(script, dialect, &PrintOptions::default());
-    text.is_ok_and(|text| parse(&text, "", &ParseOptions { dialect: Some(dialect) }).is_ok())
+    // A grafted term may come before the declaration of its variable, and a received definition may
+    // need a sort that only the guest declares.
+    read_back(&child).map(|_| child)
 }
 
 fn is_option(command: &Command) -> bool {

@@ -16,7 +16,7 @@ use classes::Classes;
 use expressions::Expressions;
 pub use one_step::OneStep;
 use opfuzz::Alternatives;
-use reading::{ReadBack, read_back};
+use reading::ReadBack;
 use scope::Scope;
 pub use seed::Seed;
 
@@ -24,6 +24,7 @@ use super::Context;
 use super::declarations::widen_logic;
 use super::mutation::{MutationResult, Mutator, is_free_place};
 use super::position::{Occurrences, Position};
+use super::round_trip::read_back;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::operator_set::OperatorSet;
 use crate::smt::smtlib::script::{Command, Script};

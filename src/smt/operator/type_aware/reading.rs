@@ -7,9 +7,7 @@
 use rustc_hash::FxHashSet;
 
 use crate::smt::operator::declarations::{bound_names, declared_names, words_of};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{NamesInText, ParseOptions, is_array, is_of_reals, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
+use crate::smt::smtlib::parser::{NamesInText, is_array, is_of_reals};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::signature::table;
 use crate::smt::smtlib::sort::Sort;
@@ -32,12 +30,6 @@ impl ReadBack {
     pub(super) fn of(seed: &Script) -> Self {
         if is_plain(seed) { ReadBack::Certain } else { ReadBack::Doubtful }
     }
-}
-
-/// What the parser makes of the script's text, if it can be printed and parsed.
-pub(super) fn read_back(script: &Script) -> Option<Script> {
-    let text = print(script, Dialect::SmtLib26, &PrintOptions::default()).ok()?;
-    parse(&text, "", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).ok()
 }
 
 /// Whether each term of the script is read alike in every place of its sort. A wrong `false` costs
@@ -134,6 +126,7 @@ fn has_plain_head(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn mutants_of_ordinary_scripts_are_not_parsed() {

@@ -1,7 +1,8 @@
 //! A seed of type-aware mutation: one question, and what its mutants may hold.
 
-use super::reading::{ReadBack, read_back};
+use super::reading::ReadBack;
 use super::{Chain, OneStep, Settings};
+use crate::smt::operator::round_trip::read_back;
 use crate::smt::operator::seed::{SeedError, normalise_seed};
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::Script;

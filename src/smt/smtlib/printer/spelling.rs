@@ -70,11 +70,11 @@ pub(in super::super) fn with_regex_sort(text: &str, dialect: Dialect) -> Cow<'_,
     for (start, _) in text.rmatch_indices(other) {
         let (before, end) = (&text[..start], start + other.len());
         let is_quoted = ['"', '|'].iter().any(|&quote| before.matches(quote).count() % 2 == 1);
-        // An unknown command may have this name.
-        let is_command = text.starts_with('(') && matches!(before.trim_end(), "" | "(");
+        // The head of a command or of a term is no sort, whatever its name.
+        let is_head = text.starts_with('(') && matches!(before.trim_end(), "" | "(");
         let mut neighbours =
             before.bytes().next_back().into_iter().chain(text[end..].bytes().next());
-        if !is_quoted && !is_command && !neighbours.any(is_symbol_byte) {
+        if !is_quoted && !is_head && !neighbours.any(is_symbol_byte) {
             spelled.replace_range(start..end, own);
         }
     }
