@@ -6,9 +6,12 @@ pub(super) mod reduce;
 pub(super) mod similarity;
 
 /// Lets clap parse a released type as today's `$arguments`, which `$convert` turns into it or
-/// refuses.
+/// refuses. An update converts with `$update`, if one is given.
 macro_rules! parse_as {
     ($released:ty, $arguments:ty, $convert:path) => {
+        parse_as!($released, $arguments, $convert, $convert);
+    };
+    ($released:ty, $arguments:ty, $convert:path, $update:expr) => {
         impl clap::FromArgMatches for $released {
             fn from_arg_matches(matches: &clap::ArgMatches) -> Result<Self, clap::Error> {
                 $convert(<$arguments>::from_arg_matches(matches)?)
@@ -20,7 +23,8 @@ macro_rules! parse_as {
             ) -> Result<(), clap::Error> {
                 let mut arguments = <$arguments>::from(self.clone());
                 arguments.update_from_arg_matches(matches)?;
-                *self = $convert(arguments)?;
+                let update: fn($arguments) -> Result<Self, clap::Error> = $update;
+                *self = update(arguments)?;
                 Ok(())
             }
         }

@@ -93,12 +93,17 @@ fn released(it: Arguments) -> Result<FuzzArgs, clap::Error> {
         return Err(clap::Error::raw(ErrorKind::InvalidValue, why));
     }
 
-    let reference = it.reference.first().cloned();
-    let variant = it.variant.map(Variant::nearest);
-    Ok(from_shared_fields!(FuzzArgs, it, reference, variant))
+    Ok(nearest(it))
 }
 
-parse_as!(FuzzArgs, Arguments, released);
+/// Drops what the released type cannot hold, as an update of it does in every release.
+fn nearest(it: Arguments) -> FuzzArgs {
+    let reference = it.reference.first().cloned();
+    let variant = it.variant.map(Variant::nearest);
+    from_shared_fields!(FuzzArgs, it, reference, variant)
+}
+
+parse_as!(FuzzArgs, Arguments, released, |it| Ok(nearest(it)));
 
 impl From<FuzzArgs> for Arguments {
     fn from(it: FuzzArgs) -> Self {
@@ -120,4 +125,23 @@ pub fn run(
     output: &mut dyn Write,
 ) -> anyhow::Result<Status> {
     Arguments::from(args.clone()).run(interrupt, output)
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::{Args, Command, FromArgMatches};
+
+    use super::*;
+
+    #[test]
+    fn an_update_drops_the_flag_that_parsing_refuses() {
+        let command = FuzzArgs::augment_args(Command::new("fuzz"));
+        let plain = command.clone().get_matches_from(["fuzz"]);
+        let later = command.get_matches_from(["fuzz", "--ladder", "--seed", "7"]);
+        assert!(FuzzArgs::from_arg_matches(&later).is_err());
+
+        let mut arguments = FuzzArgs::from_arg_matches(&plain).expect("arguments");
+        arguments.update_from_arg_matches(&later).expect("an update");
+        assert_eq!(arguments.seed, Some(7));
+    }
 }
