@@ -4,6 +4,7 @@
 mod bounds;
 mod connective;
 mod equality;
+mod extensionality;
 mod literal;
 mod quantifier;
 mod scope;

@@ -149,23 +149,31 @@ impl Evaluator<'_> {
         (tried, false)
     }
 
-    /// Values of a sort that occur: in the body, in the interpretation, and next to them.
     fn candidates(&mut self, question: &mut Question<'_>, sort: Sort) -> Vec<Value> {
-        if let Some(known) = question.candidates.get(&sort) {
-            return known.clone();
-        }
+        let find = || self.occurring_values(&[question.body], question.binders, sort);
+        question.candidates.entry(sort).or_insert_with(find).clone()
+    }
+
+    /// Values of a sort that occur in these terms or in the interpretation, and their neighbours.
+    /// Terms that depend on `binders` are skipped.
+    pub(super) fn occurring_values(
+        &mut self,
+        roots: &[TermId],
+        binders: &[(Symbol, Sort)],
+        sort: Sort,
+    ) -> Vec<Value> {
         let terms = self.terms();
         let mut found = BTreeSet::new();
-        let (mut seen, mut stack) = (FxHashSet::default(), vec![question.body]);
+        let mut seen = FxHashSet::default();
+        let mut stack = roots.to_vec();
         while let Some(term) = stack.pop()
             && found.len() < MOST_CANDIDATES
         {
             if !seen.insert(term) {
                 continue;
             }
-            let bound_here = |(name, _): (Symbol, Sort)| {
-                question.binders.iter().any(|&(binder, _)| binder == name)
-            };
+            let bound_here =
+                |(name, _): (Symbol, Sort)| binders.iter().any(|&(binder, _)| binder == name);
             if terms.sort(term) == sort
                 && !terms.free(term).any(bound_here)
                 && let Ok(value) = self.run(term)
@@ -195,7 +203,6 @@ impl Evaluator<'_> {
             candidates.sort_unstable();
             candidates.dedup();
         }
-        question.candidates.insert(sort, candidates.clone());
         candidates
     }
 }

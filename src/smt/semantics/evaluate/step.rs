@@ -161,8 +161,18 @@ impl Evaluator<'_> {
         match terms.head(term) {
             Head::Operator(op) => {
                 let outcome = match rule(op) {
-                    Rule::Equal => all_equal(arguments, &outcomes, &self.languages),
-                    Rule::Distinct => all_distinct(&outcomes, &self.languages),
+                    Rule::Equal => match all_equal(arguments, &outcomes, &self.languages) {
+                        Err(Open::Unsupported(_)) if self.any_arrays_differ(arguments) => {
+                            Ok(Value::Bool(false))
+                        }
+                        outcome => outcome,
+                    },
+                    Rule::Distinct => match all_distinct(&outcomes, &self.languages) {
+                        Err(Open::Unsupported(_)) if self.all_arrays_differ(arguments) => {
+                            Ok(Value::Bool(true))
+                        }
+                        outcome => outcome,
+                    },
                     _ if op.name() == "select"
                         && matches!(outcomes[..], [Err(Open::Unsupported(_)), Ok(_)]) =>
                     {

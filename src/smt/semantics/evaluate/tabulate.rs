@@ -79,7 +79,7 @@ impl Evaluator<'_> {
     }
 
     /// The term's value where the variable has this one.
-    fn with(&mut self, name: Symbol, value: Value, term: TermId) -> Outcome {
+    pub(super) fn with(&mut self, name: Symbol, value: Value, term: TermId) -> Outcome {
         self.scopes().open(std::iter::once((name, Ok(value))));
         let outcome = self.run(term);
         self.scopes().close();

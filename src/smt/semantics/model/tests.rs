@@ -178,9 +178,8 @@ fn arrays_that_are_functions() {
     let found = values(script, model, Dialect::SmtLib26);
     let yes = vec![Ok(Value::Bool(true)); 5];
     assert_eq!(found[..5], yes);
-    // One of them is no constant but for finitely many indices, so that it has elements, but is no
-    // value.
-    assert_eq!(found[5], Err(Open::Unsupported(Symbol::new("lambda"))));
+    // `c` is no value, but it differs from `d` at index 0.
+    assert_eq!(found[5], Ok(Value::Bool(false)));
 }
 
 #[test]
