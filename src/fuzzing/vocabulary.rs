@@ -58,7 +58,11 @@ impl Answers {
             None => Settings::default(),
         };
         self.settings = Some(settings.clone());
-        let trials = [Trial::of(solvers[0], interrupt)?, Trial::of(solvers[1], interrupt)?];
+
+        // What a safe mode refuses is experimental. A user who names one theory gets all of it.
+        let safe = if parts.len() > 1 { solvers[0].in_safe_mode() } else { None };
+        let target = safe.as_ref().unwrap_or(solvers[0]);
+        let trials = [Trial::of(target, interrupt)?, Trial::of(solvers[1], interrupt)?];
         let (accepted, failure) = (RefCell::new(&mut self.accepted), RefCell::new(None));
         let ask = |script: &Script| {
             let by_both = trials.iter().try_fold(!interrupt.is_set(), |so_far, trial| {
