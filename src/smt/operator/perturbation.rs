@@ -1,4 +1,4 @@
-//! Changes that keep a script's meaning: other names, and another order of its assertions.
+//! Changes that keep a script's meaning: other names, and another order of its commands.
 
 use std::hash::BuildHasher;
 
@@ -84,8 +84,9 @@ fn names_of(command: &Command) -> Vec<Symbol> {
     }
 }
 
-/// The script with its assertions in another order. They move behind declarations, but past no
-/// other command.
+/// The script with its assertions and its declarations in another order. Assertions move behind
+/// declarations, but past no other command. Order 1 reverses the declarations, so that it differs
+/// even if there are only two.
 pub(crate) fn shuffled(script: &Script, number: u32) -> Script {
     let (mut rng, gives_name) = (rng_for(u64::from(number), 0, 0), giving_used_names(script));
     let (mut commands, mut waiting) = (Vec::with_capacity(script.commands.len()), Vec::new());
@@ -110,6 +111,14 @@ pub(crate) fn shuffled(script: &Script, number: u32) -> Script {
         commands.push(command);
     }
     add_waiting(&mut commands, &mut waiting);
+
+    for declarations in commands.split_mut(|it| !matches!(it, Command::Declare(_))) {
+        if number == 1 {
+            declarations.reverse();
+        } else {
+            choose_front(&mut rng, declarations, usize::MAX);
+        }
+    }
     Script { commands, terms: script.terms.clone() }
 }
 
@@ -173,5 +182,20 @@ mod tests {
             (1..20).map(|number| script(&printed(&shuffled(&before, number)))).collect();
         assert!(forms.iter().all(|form| parts(form) == parts(&before)));
         assert!(forms.iter().any(|form| *form != forms[0]));
+    }
+
+    #[test]
+    fn declarations_change_places_but_stay_behind_their_sorts() {
+        let before = script(
+            "(declare-const a Int)(assert (> a 0))(declare-const b Int)\
+             (declare-sort S 0)(declare-const c S)(declare-const d S)",
+        );
+        let names = |number| -> String {
+            shuffled(&before, number).declarations().map(|it| it.name.as_str()).collect()
+        };
+
+        assert_eq!(names(1), "badc");
+        let all: BTreeSet<String> = (1..30).map(names).collect();
+        assert_eq!(Vec::from_iter(all), ["abcd", "abdc", "bacd", "badc"]);
     }
 }
