@@ -3,6 +3,7 @@
 pub mod cluster;
 pub mod core;
 pub mod evidence;
+mod dropped;
 pub mod expenses;
 pub(crate) mod folders;
 pub(crate) mod import;

@@ -2,10 +2,11 @@
 //! one policy.
 //!
 //! The [`Store`] holds facts about candidates and is only appended to. Causes follow from those
-//! facts ([`grouping`]). [`advance`] does the most useful pending step, and [`views`] writes the
-//! folders and lists that users read.
+//! facts by the [`rules`]. [`advance`] does the most useful pending step, [`analysis`] has the
+//! steps that find a cause, and [`views`] writes the folders and lists that users read.
 
 mod across;
+pub(crate) mod analysis;
 mod candidates;
 mod census;
 mod entry;
@@ -14,16 +15,19 @@ mod examine;
 mod grouping;
 pub(crate) mod import;
 pub(crate) mod reuse;
+mod judging;
+mod link;
 mod masking;
 mod operators;
 mod pending;
 mod plan;
 mod probes;
+mod rules;
 pub(crate) mod session;
 mod signature;
+mod simplification;
 mod steps;
 mod state;
-mod theory;
 pub(crate) mod views;
 
 pub(crate) use across::{OfRun, across_runs};
@@ -31,18 +35,19 @@ pub(crate) use candidates::{Candidate, Folder};
 pub(crate) use census::{CountedCause, census};
 pub(crate) use entry::Entry;
 pub(crate) use event::{
-    Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Setting,
-    Stored,
+    Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Origin, Reduced,
+    Setting, Stored,
 };
-pub(crate) use examine::{Error, Examine, Runs, Work};
+pub(crate) use examine::{Depth, Error, Examine, Runs, Work};
 pub(crate) use masking::without_cause;
-pub(crate) use plan::{Plan, Searched};
-pub(crate) use probes::{MOST_PROBES, Prober, Probing};
+pub(crate) use operators::Operators;
+pub(crate) use plan::{Goal, Plan, Searched};
+pub(crate) use probes::{MOST_PROBES, PROBE, Prober, Probing};
+pub(crate) use rules::would_explain;
 pub(crate) use session::{Session, Solvers};
-pub(crate) use signature::{Operators, Signature};
+pub(crate) use signature::Signature;
 pub(crate) use state::Store;
 pub(crate) use steps::{Stage, Step, Told, advance, is_pending};
-pub(crate) use theory::is_nonlinear;
 
 /// The list of the store in a folder, or why it cannot be read. For the fuzz target of stored
 /// files.

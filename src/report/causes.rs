@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use super::study::{Distinct, Run, Study};
-use crate::defects::reports::CauseReport;
+use crate::defects::reports::{CauseReport, Fold};
 use crate::defects::store::{OfRun, Signature, across_runs};
 use crate::fuzzing::record::format::DefectState;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
@@ -23,9 +23,17 @@ pub(super) struct Reported<'a> {
     key: Option<Signature>,
 }
 
+impl Reported<'_> {
+    pub(super) fn fold(&self) -> Option<Fold> {
+        self.cause?.folded
+    }
+}
+
 /// Each cause, with the defects of all runs that found it.
 pub(super) fn of(study: &Study) -> Vec<Vec<Reported<'_>>> {
-    let defects: Vec<Reported<'_>> = study.runs().flat_map(of_run).collect();
+    let mut defects: Vec<Reported<'_>> = study.runs().flat_map(of_run).collect();
+    defects.sort_by_key(Reported::fold);
+
     let compared: Vec<_> = defects
         .iter()
         .map(|it| OfRun {
@@ -88,7 +96,9 @@ fn of_run(run: &Run) -> Vec<Reported<'_>> {
         })
         .collect();
     defects.sort_by_key(|defect| {
-        listed.iter().position(|it| it.number == defect.number).unwrap_or(usize::MAX)
+        // Before format 6, only the triage has the order.
+        let in_triage = listed.iter().position(|it| it.number == defect.number);
+        (defect.cause.map_or(0, |it| it.rank), in_triage.unwrap_or(usize::MAX))
     });
     defects
 }

@@ -29,7 +29,7 @@ impl Releases {
         let report = read_json::<Report>(&defect.folder.join(REPORT_JSON)).ok().flatten();
         let (versions, comparison) =
             report.map(|it| (it.versions, it.comparison)).unwrap_or_default();
-        let lucky = comparison.filter(|it| !it.significant).map(|it| it.other);
+        let lucky = comparison.filter(Comparison::may_be_luck).map(|it| it.other);
         let (run, mut releases) = (defect.run, Releases { lucky, ..Releases::default() });
         let label = |role: &str, named: &str| {
             let recorded = run.environment.as_ref().and_then(|it| it.label(named, role).ok());

@@ -10,6 +10,7 @@ mod blocks_real;
 mod browser;
 mod campaign_real;
 mod causes;
+mod changes;
 mod command_line;
 mod coverage_equals_gcov;
 mod coverage_real;

@@ -116,3 +116,24 @@ fn z3_does_not_pass_a_test_by_a_run_in_which_a_time_slice_went_by_without_work()
     disturbed(&folder, "z3@5.4.2", "str.prefixof", "[ $runs != 1 ] || sleep 2");
     has(&folder.run("regress a.smt2 --target ./z3"), &["passes 1 of 1"]);
 }
+
+#[test]
+#[ignore = "a long check"]
+fn a_script_that_a_fix_has_missed_becomes_a_defect_again() {
+    let (folder, fuzz) = nights();
+    let fuzz = fuzz.replace("--evaluations 1", "--evaluations 2") + " --fail-on-regression";
+    folder.write("in/slow.smt2", SLOW);
+    folder.write(
+        "in/missed.smt2",
+        "(declare-const a String)(declare-const b String)(assert (<= (str.len a) (str.len b)))\
+         (assert (str.contains a b))(assert (not (= b a)))(check-sat)",
+    );
+    folder.ends(1, &format!("{fuzz} --seeds in --no-triage --out nights/1"));
+    has(&folder.read("nights/1/summary.md"), &["# 1 new defect", "str.prefixof"]);
+
+    let good = solver("z3@5.4.2").executable;
+    disturbed(&folder, "z3@5.5.0", "str.prefixof", &format!("exec '{}' \"$@\"", good.display()));
+    std::fs::rename(folder.path("z3"), folder.path("build/z3")).expect("a build");
+    folder.ends(1, &format!("{fuzz} --seeds easy.smt2 --no-triage --out nights/2"));
+    has(&folder.read("nights/2/summary.md"), &["# 1 new defect", "str.contains", "**fixed**"]);
+}

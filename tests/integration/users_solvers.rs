@@ -83,7 +83,7 @@ fn cvc5_is_also_tried_in_safe_mode_without_expert_options_or_claims_about_seeds(
 
 #[test]
 #[ignore = "a long check"]
-fn an_unsat_of_an_older_z3_alone_confirms_a_regression_of_a_users_build() {
+fn an_unsat_of_an_older_z3_alone_confirms_a_defect_but_no_regression() {
     let script = "(declare-const x (_ BitVec 27))(declare-const n (_ BitVec 27))\
                   (assert (not (= x (ext_rotate_left (ext_rotate_right x n) n))))(check-sat)";
     let folder = Folder::new(script, &["z3@4.15.0"]);
@@ -91,10 +91,7 @@ fn an_unsat_of_an_older_z3_alone_confirms_a_regression_of_a_users_build() {
     let limit = limit_for("z3@4.15.0", script, Duration::from_secs(1));
     let said = folder.run(&format!("{} --target ./mine --reference z3@4.15.0", triage(limit, 4)));
     has(&said, &["--solver z3@4.15.0 --solver /"]);
-    has(
-        &folder.read("t/issue.md"),
-        &["| 001 | yes |", "regression? Yes. Last working version: 4.15.0", "unverified"],
-    );
+    has(&folder.read("t/issue.md"), &["| 001 | not known |", "Unverified answer: `unsat`"]);
     has(&folder.read("t/triage.json"), &["\"answer_verified\": false"]);
     let matrix = folder.json(&format!(
         "matrix a.smt2 --solver z3@4.15.0 --solver ./mine --limit {}",

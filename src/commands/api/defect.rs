@@ -28,7 +28,10 @@ pub(super) fn defects_in(root: &Path, folder: &str) -> anyhow::Result<Vec<Defect
     let mut defects: Vec<Defect> = numbered
         .map(|(number, cause)| Defect {
             number,
-            cause: cause.key.as_ref().map(ToString::to_string).unwrap_or_default(),
+            cause: cause
+                .reported_key(store.entries())
+                .map(|key| key.to_string())
+                .unwrap_or_default(),
             script: store.entries()[cause.best].reported().clone(),
             report: root.join(folder).join(format!("{number:03}")).join(REPORT),
         })

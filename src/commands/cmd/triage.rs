@@ -135,7 +135,7 @@ pub fn run(
 ) -> anyhow::Result<Status> {
     let request = args.request()?;
     let list = job::listed(&request, interrupt)?;
-    let printed = if args.json { list.json() + "\n" } else { list.markdown() };
+    let printed = if args.json { list.json() + "\n" } else { list.brief() };
 
     output.write_all(printed.as_bytes()).context("cannot print the list")?;
     see(pages(list.defects.iter().map(|defect| defect.number), &args.out));

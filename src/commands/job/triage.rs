@@ -16,8 +16,8 @@ use crate::commands::job::recorded::recorded;
 use crate::defects::reports::Stopped;
 use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
 use crate::defects::store::{
-    CountedCause, Dismissal, Examine, Plan, Session, Stage, Step, Store, Told, advance, census,
-    import, is_pending,
+    CountedCause, Dismissal, Examine, Goal, Plan, Session, Stage, Step, Store, Told, advance,
+    census, import, is_pending,
 };
 use crate::fuzzing::campaign::CampaignError;
 use crate::fuzzing::config::{RunConfig, RunOptions};
@@ -171,15 +171,16 @@ pub(super) fn triaged(
         };
         store.save()?;
         let taken_over = if run.is_some() { 0 } else { store.defects().count() };
-        let (further, steps) = match args.extent {
-            Extent::Reports => {
-                (&Plan::REPORTING[..], Plan::improving(run.is_some() || taken_over > 0))
-            }
-            Extent::Counts => (&[][..], Vec::new()),
+        let goal = match args.extent {
+            Extent::Counts => Goal::Counts,
+            Extent::Reports if run.is_some() || taken_over > 0 => Goal::Evidence,
+            Extent::Reports => Goal::Retries,
         };
         let mut triaging = Triaging { args, run, session: &session };
-        triaging.advance_all(&mut store, &steps, halt)?;
-        let is_cut = is_pending(&store, &session, &Plan::of_triage(&store, None, further));
+        triaging.advance_all(&mut store, goal, halt)?;
+
+        let required = Plan::of_triage(&store, &session, None, goal.min(Goal::Reports));
+        let is_cut = is_pending(&store, &session, &required);
         let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
         let list = triaging.write(&mut store, is_cut.then_some(stopped), taken_over)?;
         let internal = store
@@ -261,7 +262,7 @@ impl Triaging<'_> {
     fn advance_all(
         &mut self,
         store: &mut Store,
-        further: &[Step],
+        goal: Goal,
         halt: &Interrupt,
     ) -> anyhow::Result<()> {
         let free = if self.args.extent == Extent::Counts { 0.0 } else { store.seconds() };
@@ -274,7 +275,7 @@ impl Triaging<'_> {
         };
         loop {
             let left = self.args.budget.map(|budget| budget.as_secs_f64() + free - store.seconds());
-            let plan = Plan::of_triage(store, left, further);
+            let plan = Plan::of_triage(store, self.session, left, goal);
             match advance(store, self.session, &plan, &tell, halt)
                 .map_err(|error| CampaignError::from(error).into_cause())?
             {

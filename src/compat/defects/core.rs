@@ -3,7 +3,7 @@
 use crate::defects::known::{Modulo, Pattern, Trial};
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::{Reduction, reduce};
-pub use crate::defects::store::session::cores::Cores;
+pub use crate::defects::store::analysis::cores::Cores;
 use crate::smt::smtlib::script::Script;
 
 #[cfg_attr(test, deprecated = "only for users of a release")]

@@ -4,12 +4,13 @@ use std::fmt::{self, Write};
 
 use serde::Serialize;
 
+pub use super::dropped::{Dropped, Reason};
 use super::report::{Defect, Like};
 use crate::defects::reports::List;
 use crate::defects::reports::expenses::Expense;
 use crate::defects::reports::list::write_ending;
 use crate::defects::reports::severity::Severity;
-pub use crate::defects::reports::{Conditions, Dropped, Reason, Stopped};
+pub use crate::defects::reports::{Conditions, Stopped};
 use crate::smt::smtlib::printer::assertions_in_brief;
 use crate::support::markdown::{cell, code};
 
@@ -52,7 +53,7 @@ impl From<List> for Triage {
         Triage {
             instances,
             defects,
-            dropped,
+            dropped: dropped.into_iter().map(Dropped::from_engine).collect(),
             stopped,
             conditions,
             solver_seconds,
@@ -123,7 +124,8 @@ impl Triage {
                 writeln!(out, "\n{number:03} is probably the same as {other:03} ({because}).")?;
             }
         }
-        write_ending(out, self.taken_over, &self.dropped, &self.spent, self.stopped)
+        let dropped: Vec<_> = self.dropped.iter().map(Dropped::to_engine).collect();
+        write_ending(out, self.taken_over, &dropped, &self.spent, self.stopped)
     }
 
     /// `2 distinct defects in 3 instances: 1 confirmed, 1 probably the same as an earlier one`.

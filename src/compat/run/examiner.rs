@@ -6,7 +6,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
 use crate::defects::reports::Evidence;
 use crate::defects::store::{
-    Dismissal, Entry, Error, Examine, Fact, Form, Reduced, Runs, Setting, Stored, Work,
+    Depth, Dismissal, Entry, Error, Examine, Fact, Form, Reduced, Runs, Setting, Stored, Work,
 };
 use crate::fuzzing::config::RunConfig;
 use crate::smt::smtlib::dialect::Dialect;
@@ -134,7 +134,7 @@ impl Examine for Released<'_> {
     fn verdict(
         &self,
         script: &Script,
-        _: bool,
+        _: Depth,
         runs: Runs<'_>,
         interrupt: &Interrupt,
     ) -> Result<Verdict, OracleError> {

@@ -57,7 +57,8 @@ impl Contrast {
         };
         let (only_in_slow, only_in_fast) =
             (only(&slow_text, &fast_text), only(&fast_text, &slow_text));
-        let sampled = sampler.sample(target, &fast_text, limit, &Meter::default(), interrupt)?.ok();
+        let sampled =
+            sampler.sample(target, &fast_text, limit, &Meter::default(), interrupt)?.stacks.ok();
         let functions =
             location.stacks().zip(sampled.as_ref()).map(hot_functions).unwrap_or_default();
         let same_meaning = canonical_hash(slow) == canonical_hash(fast);

@@ -57,7 +57,7 @@ impl Location {
     ) -> Result<Self, OracleError> {
         let sample = |solver| {
             let text = text_for(script, solver).unwrap_or_default();
-            sampler.sample(solver, &text, limit, meter, interrupt)
+            sampler.sample(solver, &text, limit, meter, interrupt).map(|it| it.stacks)
         };
         let is_other_version =
             target.is_version_of(reference) && target.label() != reference.label();

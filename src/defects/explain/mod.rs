@@ -8,6 +8,7 @@ pub mod growth;
 pub(crate) mod variants;
 
 mod changes;
+mod component;
 mod contrast;
 mod counters;
 pub(crate) mod explainer;
@@ -22,6 +23,7 @@ mod rank;
 mod scaling;
 
 pub(crate) use changes::{Change, Changes};
+pub(crate) use component::Component;
 pub(crate) use contrast::Contrast;
 #[doc(hidden)]
 pub use counters::statistics;
@@ -34,9 +36,9 @@ pub(crate) use quantifiers::Instantiations;
 #[doc(hidden)]
 pub use quantifiers::quantifier_instances;
 pub use rank::{HotFunction, HotLine, Ranking};
-pub(crate) use sampler::Sampler;
 #[doc(hidden)]
 pub use sampler::sampled_frames;
+pub(crate) use sampler::{Sampled, Sampler};
 pub use scaling::{Dimension, Scaled, scaled};
 
 use serde::{Deserialize, Serialize};

@@ -17,6 +17,7 @@ use super::names::function_of;
 use super::stacks::Stacks;
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::Meter;
+use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::{RunOptions, Solver};
 use crate::solvers::solver::process::{Interrupt, Limits, is_sanitized};
@@ -33,9 +34,23 @@ pub(crate) struct Sampler {
     files: Mutex<HashMap<String, Functions>>,
 }
 
+/// A run under the sampler.
+#[derive(Debug)]
+pub(crate) struct Sampled {
+    /// `None` if the solver was not run, because it cannot take the sampler.
+    pub(crate) run: Option<Timed>,
+    /// `Err` says why there are none.
+    pub(crate) stacks: Result<Stacks, String>,
+}
+
+impl Sampled {
+    pub(crate) fn not_run(why: String) -> Self {
+        Sampled { run: None, stacks: Err(why) }
+    }
+}
+
 impl Sampler {
-    /// The stacks of a new process of `solver` on a script in its dialect. `Err` inside says why
-    /// there are none.
+    /// Samples a new process of `solver` on a script in its dialect.
     pub(crate) fn sample(
         &self,
         solver: &Solver,
@@ -43,25 +58,31 @@ impl Sampler {
         limit: Duration,
         meter: &Meter,
         interrupt: &Interrupt,
-    ) -> Result<Result<Stacks, String>, OracleError> {
+    ) -> Result<Sampled, OracleError> {
         if is_sanitized(&solver.executable) {
-            return Ok(Err("it is built with a sanitizer, which refuses the sampler".to_owned()));
+            let why = "it is built with a sanitizer, which refuses the sampler";
+            return Ok(Sampled::not_run(why.to_owned()));
         }
         let (mut samples, options) = match preloading() {
             Ok(prepared) => prepared,
-            Err(error) => return Ok(Err(format!("the sampler cannot be loaded: {error}"))),
+            Err(error) => {
+                return Ok(Sampled::not_run(format!("the sampler cannot be loaded: {error}")));
+            }
         };
+
         let (answer, run) =
             solver.solve_with(text, &Limits::cpu(limit.as_secs_f64()), interrupt, options)?;
         meter.charge(run.cpu_seconds);
         if answer == Answer::Interrupted {
             return Err(OracleError::Interrupted);
         }
+
         let mut bytes = Vec::new();
         let read = samples.rewind().and_then(|()| samples.take(MOST_BYTES).read_to_end(&mut bytes));
-        Ok(read
+        let stacks = read
             .map_err(|error| error.to_string())
-            .and_then(|_| self.named(&String::from_utf8_lossy(&bytes))))
+            .and_then(|_| self.named(&String::from_utf8_lossy(&bytes)));
+        Ok(Sampled { run: Some(Timed::of(answer, &run)), stacks })
     }
 
     fn named(&self, samples: &str) -> Result<Stacks, String> {

@@ -63,7 +63,8 @@ impl Stacks {
         self.counts.iter().map(|(_, count)| u64::from(*count)).sum()
     }
 
-    fn named(&self) -> impl Iterator<Item = (Vec<&str>, f64)> {
+    /// Each stack by the names of its functions, with its share of the samples.
+    pub(super) fn named(&self) -> impl Iterator<Item = (Vec<&str>, f64)> {
         let (all, name) = (self.samples().max(1) as f64, |&index: &usize| {
             self.functions.get(index).map(String::as_str)
         });
@@ -166,7 +167,7 @@ fn is_general(function: &str) -> bool {
 
 /// The class or namespace of the theory solver that a function belongs to: `smt::theory_str`,
 /// `cvc5::internal::theory::strings`.
-fn theory_of(function: &str) -> Option<&str> {
+pub(super) fn theory_of(function: &str) -> Option<&str> {
     let (_, rest) =
         function.split_once("::theory_").or_else(|| function.split_once("::theory::"))?;
     let name = rest

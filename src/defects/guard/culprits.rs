@@ -37,7 +37,7 @@ pub(crate) fn note(store: &mut Store, culprits: &Culprits) {
     let new = |entry: &Entry| {
         let culprit = culprits
             .get(&store.setting().text(entry.witness()))
-            .filter(|_| !entry.found.is_known)?;
+            .filter(|_| !entry.found.is_known())?;
         // A commit says more than a release.
         let is_news = entry
             .culprit

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::test::{self, Test};
 use crate::defects::oracle::prover::{Prover, Question};
-use crate::defects::store::{Dismissal, Fact, Session, Store};
+use crate::defects::store::{Dismissal, Fact, Origin, Session, Store};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 
@@ -47,7 +47,7 @@ pub(crate) fn recheck(
 ) -> anyhow::Result<BTreeMap<String, KnownDefect>> {
     let mut witnesses = BTreeMap::<String, Vec<usize>>::new();
     for (id, entry) in
-        store.entries().iter().enumerate().filter(|(_, it)| it.found.name.starts_with("defect "))
+        store.entries().iter().enumerate().filter(|(_, it)| it.found.origin == Origin::KnownDefect)
     {
         witnesses.entry(entry.found.name.clone()).or_default().push(id);
     }

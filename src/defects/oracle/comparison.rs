@@ -1,6 +1,7 @@
 //! Whether a slow script is a regression. One run of each version may be luck, so both get the same
 //! forms of it.
 
+use std::collections::HashSet;
 use std::fmt;
 use std::time::Duration;
 
@@ -9,12 +10,15 @@ use statrs::distribution::{DiscreteCDF, Hypergeometric};
 
 use super::OracleError;
 use super::candidate::failing;
-use super::forms::{Change, Form};
-use super::performance::{Confirmed, Step};
+use super::forms::Form;
+use super::performance::{Confirmed, RunRow, Step};
 use super::prover::Prover;
-use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::symbol::Symbol;
+use crate::solvers::evaluate::behaviour::work_in;
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::statistics::statistics;
 
 /// The counts are tested after so many forms. Most scripts are settled by the first test.
 const STAGES: [u32; 2] = [4, 10];
@@ -23,12 +27,15 @@ const LEVEL: f64 = 0.025;
 
 /// On how many of the same forms each version gives no answer. The script as it is does not count,
 /// because it was chosen for its difference.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Comparison {
     /// The other version.
     pub(crate) other: String,
     pub(crate) forms: u32,
-    /// Whether they are random seeds, and not renamings and orders.
+    /// Further forms that only repeated a run, and so do not count.
+    #[serde(default)]
+    pub(crate) repeated: u32,
+    /// Whether the forms are random seeds, and not renamings and orders.
     pub(crate) are_seeds: bool,
     pub(crate) limit_seconds: f64,
     pub(crate) target_fails: u32,
@@ -37,61 +44,132 @@ pub(crate) struct Comparison {
     pub(crate) significant: bool,
 }
 
-impl Comparison {
-    /// The target's runs in the seed profile of `confirmed` are not made again. Each run gets their
-    /// limit, or `limit` if that is more.
-    pub(crate) fn of(
-        (script, confirmed): (&Script, Option<&Confirmed>),
-        [target, other]: [&dyn Prover; 2],
-        limit: Duration,
-        on_run: &dyn Fn(&Timed),
-        interrupt: &Interrupt,
-    ) -> Result<Self, OracleError> {
-        let are_seeds = target.reacts_to_seed();
-        let profiled = confirmed.map_or(0, |it| it.profile.seeds);
-        let profile = || {
-            confirmed
-                .into_iter()
-                .flat_map(|it| &it.runs)
-                .filter(|row| matches!(row.step, Step::Profile(_)))
+/// Two versions that are to be compared on a script.
+pub(crate) struct Versions<'a> {
+    pub(crate) target: &'a dyn Prover,
+    pub(crate) other: &'a dyn Prover,
+    /// CPU time of each run.
+    pub(crate) limit: Duration,
+    pub(crate) on_run: &'a dyn Fn(&Timed),
+    pub(crate) interrupt: &'a Interrupt,
+}
+
+/// What both versions did on one form.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Trial {
+    target_fails: bool,
+    other_fails: bool,
+    /// The counts of work of the target and the other version. A run that we stop prints none.
+    work: [Option<u64>; 2],
+}
+
+impl Versions<'_> {
+    /// The seed profile of `confirmed` is not run again. If its limit is higher, all runs get that.
+    pub(crate) fn compare(
+        mut self,
+        script: &Script,
+        confirmed: Option<&Confirmed>,
+    ) -> Result<Comparison, OracleError> {
+        let runs = confirmed.into_iter().flat_map(|it| &it.runs);
+        let mut profile: Vec<&RunRow> =
+            runs.filter(|row| matches!(row.step, Step::Profile(_))).collect();
+        let least_forms = profile.len() as u32;
+        let limit_of = |row: &&RunRow| Duration::from_secs_f64(row.limit_seconds);
+        self.limit = self.limit.max(profile.last().map(limit_of).unwrap_or_default());
+        profile.retain(|row| limit_of(row) == self.limit);
+
+        let mut comparison = Comparison {
+            other: self.other.name().to_owned(),
+            are_seeds: self.target.reacts_to_seed(),
+            limit_seconds: self.limit.as_secs_f64(),
+            ..Comparison::default()
         };
-        let of_profile =
-            profile().next_back().map(|row| Duration::from_secs_f64(row.limit_seconds));
-        let limit = limit.max(of_profile.unwrap_or_default());
-        let reusable = || profile().filter(|_| of_profile == Some(limit));
-        let known =
-            |number| reusable().find(|row| row.seed == Some(number)).map(|row| row.timed.clone());
-        let run = |form: Form, prover| -> Result<Timed, OracleError> {
-            Ok(form.run(script, prover, limit, interrupt)?.timed).inspect(on_run)
-        };
-        let mut all = Comparison {
-            other: other.name().to_owned(),
-            forms: 0,
-            are_seeds,
-            limit_seconds: limit.as_secs_f64(),
-            target_fails: 0,
-            other_fails: 0,
-            significant: false,
-        };
-        for stage in STAGES.into_iter().filter(|&stage| stage as usize >= profiled.min(10)) {
-            for number in all.forms + 1..=stage {
-                let change = if are_seeds {
-                    Change::Seed
-                } else {
-                    [Change::Renaming, Change::Order][number as usize % 2]
-                };
-                let form = Form { change, number };
-                let of_target = known(number).map_or_else(|| run(form, target), Ok)?;
-                all.target_fails += u32::from(failing(&of_target, limit).is_some());
-                all.other_fails += u32::from(!run(form, other)?.answer.is_solved());
-            }
-            (all.forms, all.significant) =
-                (stage, chance(all.target_fails, all.other_fails, stage) < LEVEL);
-            if all.significant {
+        let script = self.asking_for_work(script);
+        let mut scripts = vec![script.clone()];
+        let mut trials = HashSet::new();
+        if !comparison.are_seeds {
+            trials.insert(self.run(&script, Form::ORIGINAL, None)?);
+        }
+
+        for number in 1..=STAGES[1] {
+            let form = Form::testing_luck(number, self.target);
+            let changed = form.script(&script).into_owned();
+            let trial = if comparison.are_seeds {
+                let known = profile.iter().find(|row| row.seed == Some(number));
+                Some(self.run(&script, form, known.map(|row| &row.timed))?)
+            } else if scripts.contains(&changed) {
+                None
+            } else {
+                scripts.push(changed);
+                let trial = self.run(&script, form, None)?;
+                (trial.work == [None, None] || trials.insert(trial)).then_some(trial)
+            };
+            comparison.count(trial);
+
+            let is_due = STAGES.contains(&number) && number >= least_forms.min(STAGES[1]);
+            if is_due && comparison.chance() < LEVEL {
+                comparison.significant = true;
                 break;
             }
         }
-        Ok(all)
+        Ok(comparison)
+    }
+
+    /// CVC4 and cvc5 do the same work on many forms, and their statistics show that.
+    fn asking_for_work(&self, script: &Script) -> Script {
+        let mut asking = script.clone();
+        if self.target.family().starts_with("cvc") {
+            asking.commands.push(Command::Other(Symbol::new("(get-info :all-statistics)")));
+        }
+        asking
+    }
+
+    /// Runs both versions on a form; the target only if its run is not `known`.
+    fn run(
+        &self,
+        script: &Script,
+        form: Form,
+        known: Option<&Timed>,
+    ) -> Result<Trial, OracleError> {
+        let run = |prover| -> Result<_, OracleError> {
+            let reply = form.run(script, prover, self.limit, self.interrupt)?;
+            (self.on_run)(&reply.timed);
+            Ok((reply.timed, work_in(&statistics(&reply.output))))
+        };
+
+        let (target, target_work) = match known {
+            Some(timed) => (timed.clone(), None),
+            None => run(self.target)?,
+        };
+        let (other, other_work) = run(self.other)?;
+        Ok(Trial {
+            target_fails: failing(&target, self.limit).is_some(),
+            other_fails: !other.answer.is_solved(),
+            work: [target_work, other_work],
+        })
+    }
+}
+
+impl Comparison {
+    /// `None` stands for a form that repeated a run.
+    fn count(&mut self, trial: Option<Trial>) {
+        let Some(trial) = trial else {
+            self.repeated += 1;
+            return;
+        };
+        self.forms += 1;
+        self.target_fails += u32::from(trial.target_fails);
+        self.other_fails += u32::from(trial.other_fails);
+    }
+
+    fn chance(&self) -> f64 {
+        chance(self.target_fails, self.other_fails, self.forms)
+    }
+
+    /// Whether the difference is not significant, and some form removes it. A script can have too
+    /// few different forms for a test, although all of them show the difference.
+    pub(crate) fn may_be_luck(&self) -> bool {
+        !self.significant && (self.target_fails < self.forms || self.other_fails > 0)
     }
 
     pub(crate) fn is_unstable_in_both(&self) -> bool {
@@ -106,17 +184,30 @@ fn chance(target_fails: u32, other_fails: u32, forms: u32) -> f64 {
     distribution.zip(target_fails.checked_sub(1)).map_or(1.0, |(it, fewer)| it.sf(u64::from(fewer)))
 }
 
-/// A sentence with the counts.
+/// Sentences with the counts.
 impl fmt::Display for Comparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Comparison { other, forms, limit_seconds, target_fails, other_fails, .. } = self;
-        let changes =
-            if self.are_seeds { "random seeds" } else { "renamings and orders of assertions" };
+        let Comparison { other, forms, repeated, limit_seconds, target_fails, other_fails, .. } =
+            self;
+        if *forms == 0 {
+            return write!(
+                f,
+                "All {repeated} renamings and orders gave the same results as the script, with the \
+                 same work in {other}."
+            );
+        }
+
+        let changes = if self.are_seeds { "random seeds" } else { "renamings and orders" };
+        let tried = forms + repeated;
+        write!(f, "With the same {tried} {changes} and {limit_seconds} s each, ")?;
+        if *repeated > 0 {
+            write!(f, "of which {repeated} repeat another run's work and do not count, ")?;
+        }
         write!(
             f,
-            "With the same {forms} {changes} and {limit_seconds} s each, this version fails on \
-             {target_fails} and {other} on {other_fails} (Fisher's exact test: p = {:.3}).",
-            chance(*target_fails, *other_fails, *forms)
+            "this version fails on {target_fails} and {other} on {other_fails} (Fisher's exact \
+             test: p = {:.3}).",
+            self.chance()
         )
     }
 }
@@ -124,6 +215,44 @@ impl fmt::Display for Comparison {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::defects::oracle::scripted::Scripted;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::solvers::solver::answer::Answer;
+
+    /// Compares a target without seeds to a version that does the same work on every form.
+    fn compare(target: fn(&str) -> Answer) -> Comparison {
+        let text = "(declare-const a Int)(declare-const p Bool)(assert (= p (> a 0)))(check-sat)";
+        let other = Scripted::new("cvc5@1", |_| Answer::Sat)
+            .printing("sat\n((\"resource::resourceUnitsUsed\" 9))");
+        let versions = Versions {
+            target: &Scripted::new("cvc5@2", target).ignoring_seeds(),
+            other: &other,
+            limit: Duration::from_secs(1),
+            on_run: &|_| {},
+            interrupt: &Interrupt::new(),
+        };
+        let script = parse(text, "", &ParseOptions::default()).expect("a script");
+        versions.compare(&script, None).expect("a comparison")
+    }
+
+    #[test]
+    fn forms_that_repeat_one_run_give_no_p_value() {
+        let comparison = compare(|_| Answer::Timeout);
+
+        assert_eq!((comparison.forms, comparison.repeated), (0, 10));
+        assert!(!comparison.significant && !comparison.may_be_luck());
+        assert!(!comparison.to_string().contains("p ="));
+    }
+
+    #[test]
+    fn a_failure_that_needs_one_order_of_declarations_is_luck() {
+        let comparison = compare(|text| {
+            if text.find("Int") < text.find("Bool") { Answer::Timeout } else { Answer::Sat }
+        });
+
+        assert_eq!((comparison.forms, comparison.target_fails), (1, 0));
+        assert!(comparison.may_be_luck());
+    }
 
     #[test]
     fn the_chances_are_those_of_fishers_tea_tasting() {

@@ -1,5 +1,5 @@
 //! The forms of a script that mean the same: with another random seed, other names, or another
-//! order of assertions.
+//! order of assertions and declarations.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -47,7 +47,18 @@ impl Form {
         (1..=count).flat_map(of_number).filter(|form| form.change.applies_to(prover)).collect()
     }
 
-    fn script(self, script: &Script) -> Cow<'_, Script> {
+    /// The form of this number, from 1, in a test for luck. It is a random seed if the solver
+    /// reacts to one; otherwise orders and renamings take turns.
+    pub(crate) fn testing_luck(number: u32, prover: &dyn Prover) -> Form {
+        let change = match number % 2 {
+            _ if prover.reacts_to_seed() => Change::Seed,
+            1 => Change::Order,
+            _ => Change::Renaming,
+        };
+        Form { change, number }
+    }
+
+    pub(super) fn script(self, script: &Script) -> Cow<'_, Script> {
         match self.change {
             Change::None => Cow::Borrowed(script),
             Change::Seed => Cow::Owned(unseeded(script)),

@@ -20,8 +20,10 @@ pub(crate) mod each_query;
 pub(crate) mod references;
 #[cfg(test)]
 pub(crate) mod scripted;
+pub(crate) mod support;
 pub mod suspicion;
 pub(crate) mod testimony;
+pub(crate) mod theory;
 pub(crate) mod unsat_core;
 pub mod verification;
 pub mod worth;

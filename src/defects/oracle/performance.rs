@@ -252,12 +252,14 @@ impl Confirmation<'_> {
             others: self.verifiers,
             limit: self.settings.verify_limit,
         };
-        let believes_sat = is_users || self.target.family() == self.reference.family();
+        let may_stay_unverified = claim.timed.answer == Answer::Unsat
+            || is_users
+            || self.target.family() == self.reference.family();
         let verification = match verifiers.verify(script, &claim, ledger, interrupt)? {
             Verified::Yes(verification) => verification,
             Verified::Contradicted(found) => return Ok(Err((Reason::Contradicted, vec![*found]))),
             Verified::Undecided
-                if verifiers.is_plausible(script, &claim, believes_sat, interrupt)? =>
+                if may_stay_unverified && !verifiers.is_refuted(script, &claim, interrupt)? =>
             {
                 Verification::nobody()
             }

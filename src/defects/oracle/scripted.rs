@@ -15,12 +15,18 @@ pub(crate) struct Scripted {
     rule: fn(&str) -> Answer,
     prints: Option<&'static str>,
     seconds: f64,
+    reacts_to_seed: bool,
 }
 
 impl Scripted {
     /// A prover of this name that prints its answers, after a tenth of a second.
     pub(crate) const fn new(name: &'static str, rule: fn(&str) -> Answer) -> Self {
-        Scripted { name, rule, prints: None, seconds: 0.1 }
+        Scripted { name, rule, prints: None, seconds: 0.1, reacts_to_seed: true }
+    }
+
+    /// The same, which is tested for luck by renamings and orders.
+    pub(crate) const fn ignoring_seeds(self) -> Self {
+        Scripted { reacts_to_seed: false, ..self }
     }
 
     /// The same, which prints this, whatever it is asked.
@@ -49,6 +55,10 @@ impl Prover for Scripted {
 
     fn checks_models(&self) -> bool {
         false
+    }
+
+    fn reacts_to_seed(&self) -> bool {
+        self.reacts_to_seed
     }
 
     fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {

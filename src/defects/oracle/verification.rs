@@ -85,6 +85,18 @@ pub enum Verified {
     Undecided,
 }
 
+/// How far a reference's answer can be trusted, without the evidence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Trust {
+    Verified,
+    Unverified,
+    /// Another solver gives the opposite answer.
+    Contradicted,
+    /// The model of a `sat` is wrong, or an `unsat` has a small model.
+    Refuted,
+}
+
 /// Who is asked, and for how long.
 #[derive(Clone, Copy, Debug)]
 pub struct Verifiers<'a> {
@@ -130,6 +142,28 @@ fn share_authors(one: &str, other: &str) -> bool {
 }
 
 impl Verifiers<'_> {
+    /// Runs the reference and checks its answer.
+    pub(crate) fn check_answer(
+        &self,
+        script: &Script,
+        on_run: &(dyn Fn(&RunRow) + Sync),
+        interrupt: &Interrupt,
+    ) -> Result<Trust, OracleError> {
+        let ledger = Ledger::new(&[], on_run);
+        let question = Question { script, seed: None, limit: self.limit, check_model: false };
+        let claim = ledger.run(Step::Reference(0), self.reference, &question, interrupt)?;
+        if !claim.timed.answer.is_solved() {
+            return Ok(Trust::Unverified);
+        }
+
+        Ok(match self.verify(script, &claim, &ledger, interrupt)? {
+            Verified::Yes(_) => Trust::Verified,
+            Verified::Contradicted(_) => Trust::Contradicted,
+            Verified::Undecided if self.is_refuted(script, &claim, interrupt)? => Trust::Refuted,
+            Verified::Undecided => Trust::Unverified,
+        })
+    }
+
     /// Verifies `claim`, a run in which the reference solved `script`.
     ///
     /// # Errors
@@ -150,22 +184,19 @@ impl Verifiers<'_> {
         self.verify_by_agreement(script, claim, ledger, interrupt)
     }
 
-    /// Whether an answer that nobody has verified is enough to call the target slow. An `unsat` is,
-    /// unless small values satisfy the script. A `sat` is if the caller `believes_sat`, and nothing
-    /// refutes its model.
-    pub(super) fn is_plausible(
+    /// Whether small values satisfy a script that the reference calls `unsat`, or the model of its
+    /// `sat` is wrong.
+    pub(super) fn is_refuted(
         &self,
         script: &Script,
         claim: &RunRow,
-        believes_sat: bool,
         interrupt: &Interrupt,
     ) -> Result<bool, OracleError> {
         if claim.timed.answer == Answer::Unsat {
             let question = Question { script, seed: None, limit: self.limit, check_model: false };
-            return Ok(ModelSearch.ask(&question, interrupt)?.timed.answer != Answer::Sat);
+            return Ok(ModelSearch.ask(&question, interrupt)?.timed.answer == Answer::Sat);
         }
-        Ok(believes_sat
-            && !Testimony::of(self.reference, script, self.limit, interrupt)?.model_is_wrong())
+        Ok(Testimony::of(self.reference, script, self.limit, interrupt)?.model_is_wrong())
     }
 
     fn verify_model(
@@ -188,7 +219,7 @@ impl Verifiers<'_> {
         let with_model = match model.asserted(script, self.reference.dialect()) {
             Ok(with_model) => with_model,
             Err(reason) => {
-                tracing::warn!(solver = self.reference.name(), reason, "a model cannot be read");
+                tracing::info!(solver = self.reference.name(), reason, "a model cannot be read");
                 return Ok(Verified::Undecided);
             }
         };

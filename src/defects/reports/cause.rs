@@ -5,8 +5,11 @@ use std::fmt::{self, Write};
 
 use serde::{Deserialize, Serialize};
 
+use super::{Diagnosis, Fold};
 use crate::defects::explain::Location;
 use crate::defects::oracle::needs::Need;
+use crate::defects::oracle::support::Support;
+use crate::defects::oracle::theory::Theory;
 use crate::solvers::solver::profile::Version;
 use crate::support::markdown::{cell, code, fenced, plain};
 
@@ -27,7 +30,13 @@ pub(crate) struct CauseReport {
     /// Whether the reference is slow too where it cannot apply that rewrite.
     pub(crate) sufficient: bool,
     pub(crate) known_limit: bool,
-    pub(crate) theory: String,
+    pub(crate) theory: Theory,
+    pub(crate) support: Support,
+    /// The defect's place in the list, from 1. It is 0 in a report from before format 6.
+    pub(crate) rank: usize,
+    pub(crate) folded: Option<Fold>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) diagnosis: Option<Diagnosis>,
     /// Options with which the target answers.
     pub(crate) cures: Vec<String>,
     pub(crate) culprit: Option<Culprit>,
@@ -51,6 +60,18 @@ pub(crate) struct CauseReport {
 }
 
 impl CauseReport {
+    /// The cause in a line of Markdown: the change in the solver, and what the example needs.
+    pub(crate) fn headline(&self) -> String {
+        let summary = &self.summary;
+        let Some(diagnosis) = &self.diagnosis else { return summary.clone() };
+
+        let component = if self.sufficient { None } else { diagnosis.component.as_ref() };
+        match diagnosis.describe_cure().or_else(|| component.map(ToString::to_string)) {
+            Some(change) => format!("{change} ({}): {summary}", diagnosis.range()),
+            None => format!("{summary} ({})", diagnosis.range()),
+        }
+    }
+
     /// The sections on the cause and on where the solver is stuck.
     pub(super) fn markdown(&self) -> String {
         let stuck = self.location.as_ref().map(|location| format!("\n{}", location.markdown(true)));
@@ -86,6 +107,12 @@ impl CauseReport {
             ),
             () => format!("The failure needs {summary}."),
         };
+        if let Some(change) = self.diagnosis.as_ref().and_then(Diagnosis::describe_cure) {
+            let _ = write!(cause, " It depends on {change}.");
+        }
+        if let Some(fold) = self.folded {
+            let _ = write!(cause, "\n\nThis defect is ranked last, because {}.", fold.reason());
+        }
         if let Some(function) = &self.changed_function {
             let run = if self.missing_rewrite {
                 "simplifying that term runs"

@@ -23,6 +23,8 @@ pub(crate) struct DefectReport {
     pub(crate) instance: String,
     /// The scripts with this cause, the reported one first.
     pub(crate) members: Vec<Member>,
+    /// Up to four further members, each with another symptom.
+    pub(crate) examples: Vec<Example>,
     pub(crate) cause: CauseReport,
     pub(crate) pattern: Option<PatternReport>,
     /// Always null, because the scripts of one cause are one defect.
@@ -59,6 +61,18 @@ pub(crate) struct DefectReport {
     /// The members' entries in the store.
     #[serde(skip)]
     pub(crate) ids: Vec<usize>,
+}
+
+/// A script of a defect beside the reported one. It was run briefly, but not confirmed.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct Example {
+    /// The name of the member.
+    pub(crate) name: String,
+    /// How the target fails, in a few words of Markdown.
+    pub(crate) symptom: String,
+    pub(crate) reduced: bool,
+    /// The script as the target reads it.
+    pub(crate) text: String,
 }
 
 /// What a report shows of a confirmation, beside its runs.

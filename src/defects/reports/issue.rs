@@ -126,6 +126,7 @@ impl Issue<'_> {
         )
     }
 
+    /// The line with the reference's answer. Only a verified one is expected of the target.
     fn expected(&self) -> String {
         let Confirmed { reference, answer, runs, .. } = self.confirmed;
         let took = runs
@@ -141,7 +142,9 @@ impl Issue<'_> {
         let memory = memory
             .map(|row| format!(" and {} MB", row.timed.peak_memory_bytes.div_ceil(1_000_000)));
         let (seconds, memory) = (took.fold(0.0, f64::max), memory.unwrap_or_default());
-        format!("`{}`, for which {reference} takes {seconds:.3} s{memory}", answer.name())
+        let is_verified = self.confirmed.verification.is_verified();
+        let label = if is_verified { "Expected" } else { "Unverified answer" };
+        format!("{label}: `{}`, for which {reference} takes {seconds:.3} s{memory}", answer.name())
     }
 
     /// What it was reduced from, and what other versions make of it.
@@ -187,13 +190,13 @@ impl Issue<'_> {
 }
 
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use serde_json::json;
 
     use super::*;
     use crate::defects::matrix::{Measure, Row, Verdict};
 
-    fn confirmed(target: &str) -> Confirmed {
+    pub(crate) fn confirmed(target: &str) -> Confirmed {
         let run = |step: serde_json::Value, solver: &str, result: &str, seconds: f64| {
             let version = solver.split('@').nth(1);
             json!({

@@ -6,7 +6,9 @@ use std::fmt::{self, Write};
 use serde::{Deserialize, Serialize};
 
 use super::DefectReport;
+use super::dropped::{Dropped, write_dropped};
 use super::expenses::{Expense, told};
+use super::rank::{count_folded, split_folded};
 use super::severity::{Class, Severity};
 use crate::defects::oracle::machine::Machine;
 use crate::smt::smtlib::printer::assertions_in_brief;
@@ -62,30 +64,6 @@ pub struct Conditions {
     pub known: Vec<String>,
 }
 
-/// An instance that is in no defect.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-pub struct Dropped {
-    /// Its name.
-    pub instance: String,
-    /// Why.
-    pub reason: Reason,
-    /// Whether a run has confirmed it.
-    pub confirmed_by_run: bool,
-}
-
-/// Why an instance is in no defect.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Reason {
-    /// The triage was stopped before its turn.
-    NotTried(Stopped),
-    /// It is the same script as the instance of this name.
-    SameAs(String),
-    /// It cannot be read, or is not slow.
-    Unfit(String),
-    /// The program itself failed on it.
-    Internal(String),
-}
-
 /// What stopped a triage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -98,7 +76,7 @@ pub enum Stopped {
 
 impl Stopped {
     /// What happened, as the end of a sentence.
-    fn told(self) -> &'static str {
+    pub(super) fn told(self) -> &'static str {
         match self {
             Stopped::Interrupted => "the triage was interrupted",
             Stopped::Budget => "the budget was used up",
@@ -120,40 +98,6 @@ impl Stopped {
     }
 }
 
-impl Reason {
-    /// What the text of one begins with that was not tried.
-    pub const NOT_TRIED: &str = "not tried";
-}
-
-impl Reason {
-    /// Its words without the details of one instance.
-    fn kind(&self) -> String {
-        let words = self.to_string();
-        match self {
-            Reason::SameAs(_) => "the same as another".to_owned(),
-            _ if words.contains(" the known ") => "known".to_owned(),
-            _ => words.split(':').next().unwrap_or_default().to_owned(),
-        }
-    }
-}
-
-impl fmt::Display for Reason {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Reason::NotTried(stopped) => write!(f, "{}: {}", Self::NOT_TRIED, stopped.told()),
-            Reason::SameAs(other) => write!(f, "the same as {other}"),
-            Reason::Unfit(reason) => f.write_str(reason),
-            Reason::Internal(message) => write!(f, "internal error: {message}"),
-        }
-    }
-}
-
-impl Serialize for Reason {
-    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
-    }
-}
-
 impl List {
     /// How many defects are confirmed, by this triage or by the runs that found them.
     pub(crate) fn confirmed(&self) -> usize {
@@ -164,15 +108,38 @@ impl List {
         serde_json::to_string_pretty(self).unwrap_or_default()
     }
 
+    /// The text of `triage.md`.
     pub(crate) fn markdown(&self) -> String {
+        let (_, folded) = split_folded(&self.defects, |it| it.cause.folded);
+        let mut out = self.brief();
+        if !folded.is_empty() {
+            let count = counted(folded.len(), "defect");
+            let table = table(&folded);
+            let _ = write!(
+                out,
+                "\n<details><summary>{count} ranked last</summary>\n\n{table}\n</details>\n"
+            );
+        }
+        out
+    }
+
+    /// One item of Markdown for each reason for which defects are folded away.
+    pub(super) fn folded_items(&self) -> String {
+        let lines = count_folded(self.defects.iter().map(|it| (it.number, it.cause.folded)));
+        if lines.is_empty() { String::new() } else { format!("\n- {}\n", lines.join("\n- ")) }
+    }
+
+    /// The list for a terminal, which only counts the folded defects.
+    pub(crate) fn brief(&self) -> String {
         let unfinished = if self.stopped.is_some() { " (not finished)" } else { "" };
         let mut out = format!("# {}{unfinished}\n\n", self.heading());
-        if !self.defects.is_empty() {
-            out +=
-                "| defect | class | times slower | instances | cause | stuck in | assertions |\n";
-            out += "| ---: | --- | ---: | ---: | --- | --- | --- |\n";
+
+        let (shown, _) = split_folded(&self.defects, |it| it.cause.folded);
+        if !shown.is_empty() {
+            out += &table(&shown);
         }
-        out.extend(self.defects.iter().map(row));
+        out += &self.folded_items();
+
         out.extend(
             self.withdrawn.iter().map(|(number, why)| {
                 format!("\nDefect {number:03} is withdrawn: {}.\n", plain(why))
@@ -200,12 +167,23 @@ impl List {
     }
 }
 
+fn table(defects: &[&DefectReport]) -> String {
+    let mut out = String::from(
+        "| defect | class | times slower | instances | cause | stuck in | assertions |\n\
+         | ---: | --- | ---: | ---: | --- | --- | --- |\n",
+    );
+    out.extend(defects.iter().map(|defect| row(defect)));
+    out
+}
+
 fn row(defect: &DefectReport) -> String {
     let cause = &defect.cause;
     let members = defect.severity.members;
     let times = times_slower(&defect.severity);
-    let (number, class, summary, function) =
-        (defect.number, defect.label(), &cause.summary, cause.function_cell());
+    let number = defect.number;
+    let class = defect.label();
+    let summary = cell(&cause.headline());
+    let function = cause.function_cell();
     let line = code(&cell(&assertions_in_brief(&defect.instance)));
     format!("| {number:03} | {class} | {times} | {members} | {summary} | {function} | {line} |\n")
 }
@@ -239,51 +217,6 @@ pub(crate) fn write_ending(
     Ok(())
 }
 
-/// With more dismissed instances than this, the list only counts them.
-const MOST_DROPPED: usize = 10;
-
-/// One line for each that a run has confirmed. The others are counted if they are many, or were not
-/// tried.
-fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Result {
-    let (untried, others): (Vec<&Dropped>, Vec<&Dropped>) = dropped.iter().partition(|dropped| {
-        matches!(dropped.reason, Reason::NotTried(_)) && !dropped.confirmed_by_run
-    });
-    if !dropped.is_empty() {
-        writeln!(out, "\nNot listed above:\n")?;
-    }
-    let are_many = others.len() > MOST_DROPPED;
-    let (many, others): (Vec<&Dropped>, Vec<&Dropped>) = others.into_iter().partition(|it| {
-        are_many && !it.confirmed_by_run && !matches!(it.reason, Reason::Internal(_))
-    });
-    let mut counts = BTreeMap::<String, usize>::new();
-    for dropped in &many {
-        *counts.entry(dropped.reason.kind()).or_default() += 1;
-    }
-    if !many.is_empty() {
-        let counts: Vec<String> =
-            counts.iter().map(|(kind, count)| format!("{} ({count})", plain(kind))).collect();
-        writeln!(
-            out,
-            "- {} were dismissed, and `triage.json` names each: {}",
-            many.len(),
-            counts.join(", ")
-        )?;
-    }
-    for Dropped { instance, reason, confirmed_by_run } in others {
-        let confirmed = if *confirmed_by_run { "confirmed by the run, but here " } else { "" };
-        writeln!(out, "- {}: {confirmed}{}", plain(instance), plain(&reason.to_string()))?;
-    }
-    for stopped in [Stopped::Interrupted, Stopped::Budget] {
-        let count =
-            untried.iter().filter(|dropped| dropped.reason == Reason::NotTried(stopped)).count();
-        let verb = if count == 1 { "was" } else { "were" };
-        if count > 0 {
-            writeln!(out, "- {count} more {verb} not tried: {}", stopped.told())?;
-        }
-    }
-    Ok(())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -297,26 +230,5 @@ mod tests {
         assert_eq!(times(Class::Stable as u8, 82.0), "> 82");
         assert_eq!(times(Class::GivesUp as u8, 0.4), "-");
         assert_eq!(times(0, 0.0), "-");
-    }
-
-    #[test]
-    fn many_dismissed_scripts_are_one_line_but_a_confirmed_one_keeps_its_own() {
-        let dropped = |number: usize| Dropped {
-            instance: number.to_string(),
-            reason: if number < 20 {
-                Reason::Unfit(format!("z3 is not slow: {number}"))
-            } else {
-                Reason::SameAs("0".into())
-            },
-            confirmed_by_run: number == 0,
-        };
-        let mut out = String::new();
-        write_dropped(&mut out, &(0..23).map(dropped).collect::<Vec<_>>()).expect("a string");
-        insta::assert_snapshot!(out.trim(), @r"
-        Not listed above:
-
-        - 22 were dismissed, and `triage.json` names each: the same as another (3), z3 is not slow (19)
-        - 0: confirmed by the run, but here z3 is not slow: 0
-        ");
     }
 }

@@ -33,6 +33,7 @@ impl DefectReport {
                 format!("{head}\n{cause}")
             }
         };
+        out += &self.examples_section("##");
         out.extend(self.comparison.as_ref().map(compared));
         out.extend(self.pattern.as_ref().map(pattern));
         out.extend(
@@ -47,6 +48,27 @@ impl DefectReport {
         let _ = self.write_members(&mut out);
         if self.as_found.text != self.instance && self.as_found.text.len() <= MOST_SHOWN {
             out += &evidence::as_found(&self.as_found);
+        }
+        out
+    }
+
+    /// The further examples under a heading of this level; nothing if there are none.
+    pub(super) fn examples_section(&self, level: &str) -> String {
+        if self.examples.is_empty() {
+            return String::new();
+        }
+
+        let mut out = format!(
+            "\n{level} Further examples\n\n{} scripts seem to have this cause. These fail in other \
+             places, and had only short runs.\n",
+            self.members.len()
+        );
+        for example in &self.examples {
+            let state = if example.reduced { "" } else { " (not reduced)" };
+            let _ = writeln!(out, "\n{}{state}: {}.", plain(&example.name), example.symptom);
+            if example.text.len() <= MOST_SHOWN {
+                let _ = write!(out, "\n{}", fenced("smt2", example.text.trim_end()));
+            }
         }
         out
     }
@@ -78,6 +100,9 @@ fn compared(comparison: &Comparison) -> String {
     let verdict = match () {
         () if comparison.significant => "The difference is significant.",
         () if comparison.is_unstable_in_both() => "The script is **unstable in both**.",
+        () if !comparison.may_be_luck() => {
+            "Every form shows the difference, but too few differ for a test."
+        }
         () => "The difference is not significant.",
     };
     format!("\n## Is it luck?\n\n{} {verdict}\n", plain(&comparison.to_string()))

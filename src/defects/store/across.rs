@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use super::rules::is_same_across_runs;
 use super::signature::Signature;
 use crate::defects::reports::CauseReport;
 
@@ -20,18 +21,12 @@ impl From<&CauseReport> for Signature {
             needs: cause.needs.clone(),
             known_limit: cause.known_limit,
             onset: cause.onset.clone(),
-            theory: cause.theory.clone(),
+            theory: cause.theory,
+            // The component of a script that only lacks a rewrite says nothing.
+            diagnosis: if cause.sufficient { None } else { cause.diagnosis.clone() },
             ..Signature::default()
         }
     }
-}
-
-/// The rule that a run has between releases, in either direction. Keys without operators say too
-/// little for it.
-fn is_same_cause(one: &Signature, other: &Signature) -> bool {
-    let is_cured_alike =
-        !one.operators.is_empty() && (one.is_cured_like(other) || other.is_cured_like(one));
-    (is_cured_alike && !one.begins_elsewhere(other)) || (one.known_limit && other.known_limit)
 }
 
 /// The positions of each cause's defects, in the order given. Defects of one run are never joined:
@@ -40,7 +35,15 @@ pub(crate) fn across_runs(defects: &[OfRun<'_>]) -> Vec<Vec<usize>> {
     // The most exact keys start the causes, so that the count does not depend on the caller's
     // order.
     let mut ordered: Vec<(usize, &OfRun<'_>)> = defects.iter().enumerate().collect();
-    ordered.sort_by_key(|(_, it)| (it.key.as_ref().map(|key| (key.operators.len(), key)), it.run));
+    ordered.sort_by_key(|(_, it)| {
+        (
+            it.key
+                .as_ref()
+                .map(|key| (key.operators.len(), &key.operators, &key.needs, key.theory)),
+            it.run,
+        )
+    });
+
     let mut causes: Vec<Vec<usize>> = Vec::new();
     for (position, defect) in ordered {
         let is_same = |cause: &&mut Vec<usize>| {
@@ -48,13 +51,14 @@ pub(crate) fn across_runs(defects: &[OfRun<'_>]) -> Vec<Vec<usize>> {
             cause
                 .iter()
                 .all(|&it| defects[it].run != defect.run && defects[it].target == defect.target)
-                && keys.is_some_and(|(one, other)| is_same_cause(one, other))
+                && keys.is_some_and(|(one, other)| is_same_across_runs(one, other))
         };
         match causes.iter_mut().find(is_same) {
             Some(cause) => cause.push(position),
             None => causes.push(vec![position]),
         }
     }
+
     for cause in &mut causes {
         cause.sort_unstable();
     }

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 
 use super::entry::Entry;
-use super::event::{Event, Fact, Found, Stored};
+use super::event::{Event, Fact, Found, Origin, Stored};
 use super::state::Store;
 use super::views::INSTANCE;
 use crate::defects::reports::candidate::SearchResult;
@@ -23,6 +23,8 @@ pub(crate) struct Candidate {
     /// The script as the target reads it.
     pub(crate) text: String,
     pub(crate) search: SearchResult,
+    #[serde(default)]
+    pub(crate) origin: Origin,
 }
 
 /// A numbered folder of a run.
@@ -53,8 +55,8 @@ impl Folder {
     }
 
     fn give_name(self, found: &mut Found, root: &Path) {
-        (found.name, found.path) =
-            (self.name(), self.path(root).join(INSTANCE).display().to_string());
+        found.name = self.name();
+        found.path = self.path(root).join(INSTANCE).display().to_string();
     }
 }
 
@@ -66,18 +68,23 @@ impl Store {
         }
         let folder = Folder::Candidate(self.last_folder + 1);
         self.append(Event::Candidate(folder.number(), Box::new(candidate)));
-        self.entries.iter().rposition(|entry| entry.folder == Some(folder))
+
+        let id = self.entries.iter().rposition(|entry| entry.folder == Some(folder))?;
+        self.dismiss_if_unprintable(id);
+        Some(id)
     }
 
     /// Evaluations end in any order, so the candidates that arrive between two steps are sorted by
     /// individual. The order of the entries breaks ties, and must not depend on the number of jobs.
     pub(super) fn insert_candidate(&mut self, number: u32, candidate: Candidate) {
-        let Candidate { individual, script, text, search } = candidate;
+        let Candidate { individual, script, text, search, origin } = candidate;
         self.individuals.insert(individual.clone());
-        let mut found = Found { text, script, individual: Some(individual), ..Found::default() };
+        let mut found =
+            Found { text, script, origin, individual: Some(individual), ..Found::default() };
         let folder = Folder::Candidate(number);
         folder.give_name(&mut found, &self.root);
         self.last_folder = self.last_folder.max(number);
+
         let arrived = &self.entries[self.fixed_entries..];
         let id = self.fixed_entries
             + arrived.partition_point(|it| it.found.individual < found.individual);
@@ -116,6 +123,7 @@ impl Store {
             of_run.filter_map(|cause| Some((cause.best, cause.number?))).collect();
         let shown: BTreeSet<usize> = defects.keys().map(|&id| self.whole(id)).collect();
         let taken: BTreeSet<u32> = defects.values().copied().collect();
+
         let mut last = self.last_folder.max(self.last_number());
         for id in 0..self.entries.len() {
             let entry = &self.entries[id];

@@ -12,9 +12,9 @@ use super::event::Found;
 use super::examine::{Error, Examine, Work};
 use super::grouping::Cause;
 use super::masking::without_causes;
-use super::operators::has_all;
-use super::signature::{Operators, Signature, is_predicate};
-use super::{Plan, Store, advance};
+use super::operators::{Operators, has_all, is_predicate};
+use super::signature::Signature;
+use super::{Goal, Plan, Store, advance};
 use crate::defects::oracle::OracleError;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
@@ -62,7 +62,7 @@ pub(crate) fn census(
     }
 
     loop {
-        let causes = counted(store, &copies, &mut is_slow)?;
+        let causes = count_causes(store, &copies, &mut is_slow)?;
         // Masking also removes an operator's arguments, so it cannot tell the cause of every copy.
         let has_cause = |id: &u32| causes.iter().any(|cause| cause.individuals.contains(id));
         let unclear: Vec<_> = copies
@@ -80,7 +80,7 @@ pub(crate) fn census(
 
 /// Each defect with its candidates, and with the copies that have its operators and are slow
 /// without the other defects.
-fn counted(
+fn count_causes(
     store: &Store,
     copies: &[&Found],
     is_slow: &mut dyn FnMut(&Script) -> Result<bool, OracleError>,
@@ -114,8 +114,12 @@ fn counted(
 
 /// Does all steps that count defects.
 fn settle(store: &mut Store, examiner: &dyn Examine, interrupt: &Interrupt) -> Result<(), Error> {
-    let plan = Plan::of_triage(store, None, &[]);
-    while advance(store, examiner, &plan, &|_| {}, interrupt)?.is_some() {}
+    loop {
+        let plan = Plan::of_triage(store, examiner, None, Goal::Counts);
+        if advance(store, examiner, &plan, &|_| {}, interrupt)?.is_none() {
+            break;
+        }
+    }
     if interrupt.is_set() { Err(OracleError::Interrupted.into()) } else { Ok(()) }
 }
 

@@ -7,11 +7,14 @@ use super::event::{
 use super::signature::Signature;
 use crate::defects::explain::Location;
 use crate::defects::known::{self, Pattern};
-use crate::defects::oracle::performance::RunRow;
+use crate::defects::oracle::performance::{Confirmed, RunRow};
+use crate::defects::oracle::support::Support;
+use crate::defects::oracle::theory::Theory;
+use crate::defects::oracle::verification::Trust;
 use crate::defects::reduce::property::Symptom;
 use crate::defects::reduce::size::Size;
-use crate::defects::reports::Culprit;
 use crate::defects::reports::candidate::SearchResult;
+use crate::defects::reports::{Culprit, Diagnosis, Fold, Robustness};
 use crate::defects::shape::shape;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::script::Script;
@@ -20,12 +23,13 @@ use crate::smt::smtlib::script::Script;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Entry {
     pub(crate) found: Found,
-    /// `None` of a part, and outside a run.
+    /// What the search measured; `None` for a part of a script, and outside a run.
     pub(crate) search: Option<Box<SearchResult>>,
     pub(crate) folder: Option<Folder>,
     /// The folders that it and its parts have had before, the latest last.
     pub(super) former_folders: Vec<Folder>,
     pub(crate) dismissed: Option<Dismissal>,
+    pub(super) diagnosed: Option<Box<Signature>>,
     pub(crate) narrowed: Option<Box<Form>>,
     pub(crate) reduced: Option<Box<Reduced>>,
     pub(crate) is_generalised: bool,
@@ -38,14 +42,28 @@ pub(crate) struct Entry {
     pub(crate) location: Option<Box<Location>>,
     pub(crate) explained: Option<Box<Explained>>,
     pub(crate) culprit: Option<Culprit>,
-    /// Of its smallest form.
+    /// The theory of the script as it was found.
+    pub(super) theory: Theory,
+    /// The size of its smallest form.
     pub(super) tokens: u64,
+    /// A hash of its smallest form that ignores names and literals.
     pub(super) shape: u128,
+}
+
+/// How well a diagnosed script serves as the example of its defect. The best is the least.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Merit {
+    fold: Option<Fold>,
+    support: Support,
+    robustness: Robustness,
+    symptom: Symptom,
+    tokens: u64,
 }
 
 impl Entry {
     pub(super) fn of(found: Found) -> Self {
-        Entry { tokens: found.script.0.tokens(), found, ..Entry::default() }
+        let script = &found.script.0;
+        Entry { tokens: script.tokens(), theory: Theory::of(script), found, ..Entry::default() }
     }
 
     fn form(&self) -> Option<&Form> {
@@ -67,31 +85,72 @@ impl Entry {
         if self.reduced.is_some() { self.reported() } else { &self.found.script.0 }
     }
 
-    pub(crate) fn signature(&self) -> Option<&Signature> {
-        self.form()?.signature.as_ref()
+    /// Whether its report shows its smallest form, which its signature describes.
+    pub(super) fn reports_smallest_form(&self) -> bool {
+        self.reported().compacted() == self.script().compacted()
     }
 
-    /// Whether it can start a cause. A script from `--known` is not reported, so it needs no
-    /// reduction.
+    pub(crate) fn signature(&self) -> Option<&Signature> {
+        self.form().map_or(self.diagnosed.as_deref(), |form| form.signature.as_ref())
+    }
+
+    pub(super) fn diagnosis(&self) -> Option<&Diagnosis> {
+        self.signature()?.diagnosis.as_ref()
+    }
+
+    pub(super) fn merit(&self) -> Option<Merit> {
+        let signature = self.signature()?;
+        Some(Merit {
+            fold: signature.expected_fold(),
+            support: signature.support,
+            robustness: self.diagnosis()?.robustness,
+            symptom: signature.symptom,
+            tokens: self.tokens,
+        })
+    }
+
+    /// Whether it can start a cause. A script from `--known` needs no reduction for that, but once
+    /// it is fixed it must hide no script that is still slow.
     pub(super) fn is_witness(&self) -> bool {
-        self.reduced.is_some() || (self.found.is_known && self.narrowed.is_some())
+        if self.found.is_known() {
+            self.is_narrowed() && self.dismissed.is_none()
+        } else {
+            self.reduced.is_some()
+        }
     }
 
     pub(super) fn symptom(&self) -> Symptom {
-        match self.signature() {
-            Some(signature) if signature.takes_memory => Symptom::Memory,
-            Some(signature) if signature.gives_up => Symptom::GivesUp,
-            _ => Symptom::Time,
-        }
+        self.signature().map_or(Symptom::Time, |signature| signature.symptom)
+    }
+
+    /// Whether it is narrowed, or even reduced.
+    pub(super) fn is_narrowed(&self) -> bool {
+        self.form().is_some()
+    }
+
+    /// Whether its reduction was paused, or ended early.
+    pub(super) fn is_partly_reduced(&self) -> bool {
+        self.reduced.as_ref().is_some_and(|reduced| reduced.unfinished || reduced.ended_early)
+    }
+
+    /// Whether enough is known to look for its cause.
+    pub(super) fn has_evidence(&self) -> bool {
+        self.is_narrowed() || self.diagnosed.is_some()
     }
 
     /// Whether no step has touched it.
     pub(super) fn is_new(&self) -> bool {
-        self.form().is_none() && self.dismissed.is_none()
+        !self.has_evidence() && self.dismissed.is_none()
     }
 
-    pub(super) fn is_sufficient(&self) -> bool {
-        self.signature().is_some_and(|signature| signature.sufficient)
+    /// Whether one missing rewrite is all that it needs.
+    pub(super) fn has_sufficient_rewrite(&self) -> bool {
+        self.signature().is_some_and(|signature| signature.rewrites.sufficient)
+    }
+
+    /// The runs that have confirmed it. An imported defect is confirmed without them.
+    pub(super) fn confirmation(&self) -> Option<&Confirmed> {
+        self.judged.as_ref()?.evidence()
     }
 
     pub(crate) fn is_confirmed(&self) -> bool {
@@ -103,10 +162,11 @@ impl Entry {
         self.dismissed.is_some() || self.judged.as_ref().is_some_and(|judged| judged.refutes())
     }
 
-    pub(super) fn take(&mut self, fact: Fact) {
-        let is_form = matches!(fact, Fact::Narrowed(_) | Fact::Reduced(_));
+    pub(super) fn apply(&mut self, fact: Fact) {
+        let is_form = matches!(fact, Fact::Diagnosed(_) | Fact::Narrowed(_) | Fact::Reduced(_));
         match fact {
             Fact::Dismissed(why) => self.dismissed = Some(why),
+            Fact::Diagnosed(signature) => self.diagnosed = Some(signature),
             Fact::Narrowed(form) => self.narrowed = Some(form),
             Fact::Reduced(reduced) => {
                 let size = |script| Size::of(script, Dialect::SmtLib26);
@@ -118,14 +178,18 @@ impl Entry {
                 let read = |learned: LearnedPattern| {
                     Some((learned.clone(), known::read(&learned.text, "").ok()?.pop()?))
                 };
-                (self.is_generalised, self.pattern) = (true, learned.and_then(read));
+                self.is_generalised = true;
+                self.pattern = learned.and_then(read);
             }
             Fact::Ran(runs) => self.ran = Some(runs),
             Fact::Judged(judged) => {
                 if judged.script.0.compacted() != self.reported().compacted() {
-                    (self.location, self.explained) = (None, None);
+                    self.location = None;
+                    self.explained = None;
                 }
-                (self.judged, self.ran, self.is_judgement_old) = (Some(judged), None, false);
+                self.judged = Some(judged);
+                self.ran = None;
+                self.is_judgement_old = false;
             }
             Fact::Searched(search) => self.search = Some(search),
             Fact::Folder(folder) => self.folder = folder,
@@ -134,18 +198,35 @@ impl Entry {
             Fact::Located(location) => self.location = Some(location),
             Fact::Explained(explained) => self.explained = Some(explained),
         }
-        if let Some(signature) =
-            self.reduced.as_mut().and_then(|reduced| reduced.form.signature.as_mut())
-        {
-            if let Some((learned, _)) = &self.pattern {
-                signature.restrict_to(&learned.text);
-            }
-            if let Some(judged) = &self.judged {
-                signature.is_luck = judged.is_luck() && !signature.changes.is_empty();
-            }
-        }
+
+        self.refine_signature();
         if is_form {
-            (self.tokens, self.shape) = (self.script().tokens(), shape(self.script()));
+            self.tokens = self.script().tokens();
+            self.shape = shape(self.script());
+        }
+    }
+
+    /// A pattern and a confirmation know better than the short runs behind a witness's signature.
+    fn refine_signature(&mut self) {
+        let Some(signature) = self.reduced.as_mut().and_then(|it| it.form.signature.as_mut())
+        else {
+            return;
+        };
+        if let Some((learned, _)) = &self.pattern {
+            signature.restrict_to(&learned.text);
+        }
+
+        let Some(judged) = &self.judged else { return };
+        signature.is_luck = judged.is_luck() && !signature.changes.is_empty();
+
+        if let Some((diagnosis, confirmed)) = signature.diagnosis.as_mut().zip(judged.evidence()) {
+            let is_verified = confirmed.verification.is_verified();
+            diagnosis.answer = if is_verified { Trust::Verified } else { Trust::Unverified };
+            diagnosis.robustness = match diagnosis.robustness {
+                _ if judged.is_luck() => Robustness::Luck,
+                Robustness::Stable if confirmed.profile.answered == 0 => Robustness::Stable,
+                _ => Robustness::Sensitive,
+            };
         }
     }
 }

@@ -21,7 +21,7 @@ use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::expenses::Expense;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse, parse_keeping, parse_lenient};
-use crate::smt::smtlib::printer::{PrintOptions, print};
+use crate::smt::smtlib::printer::{PrintError, PrintOptions, print};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::answer::Answer;
 
@@ -29,10 +29,10 @@ use crate::solvers::solver::answer::Answer;
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Event {
     Setting(Box<Setting>),
-    Found(Box<Found>),
-    /// Of a search, with the number of its first folder.
+    Found(#[serde(deserialize_with = "with_origin")] Box<Found>),
+    /// A search's candidate, with the number of its first folder.
     Candidate(u32, Box<Candidate>),
-    /// About the candidate with this id. A later fact replaces an earlier one of its kind.
+    /// A fact about the candidate with this id. A later fact replaces an earlier one of its kind.
     Fact(usize, Fact),
     Spent(Expense),
     /// Ends the lines of one step, which count together or not at all.
@@ -45,7 +45,7 @@ pub(crate) struct Setting {
     pub(crate) conditions: Conditions,
     /// Tells builds of one name and version apart; `None` where it was not recorded.
     pub(crate) builds: Option<String>,
-    /// The target's.
+    /// The target's dialect.
     pub(crate) dialect: Dialect,
     pub(crate) family: String,
     /// Whether the reference is another version or build of the target.
@@ -55,7 +55,7 @@ pub(crate) struct Setting {
 }
 
 impl Setting {
-    /// On this machine, where nothing more is known of the solvers.
+    /// A setting on this machine, for solvers of which only the names are known.
     pub(crate) fn of(conditions: Conditions, dialect: Dialect) -> Self {
         Setting {
             conditions,
@@ -72,6 +72,11 @@ impl Setting {
         self.builds.as_ref().zip(other.builds.as_ref()).is_none_or(|(ours, theirs)| ours == theirs)
     }
 
+    /// Whether the reference is another version of the target, and both can simplify terms.
+    pub(super) fn compares_rewrites(&self) -> bool {
+        self.has_versions && ["z3", "cvc5"].iter().any(|family| self.family.starts_with(family))
+    }
+
     /// A script as the target reads it.
     pub(crate) fn text(&self, script: &Script) -> String {
         print(script, self.dialect, &PrintOptions::default()).unwrap_or_default()
@@ -82,18 +87,25 @@ impl Setting {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Stored(pub(crate) Script);
 
+impl Stored {
+    /// Fails if the script declares the name of an operator that it also uses.
+    pub(super) fn print(&self) -> Result<String, PrintError> {
+        print(&self.0, Dialect::SmtLib26, &PrintOptions::default())
+    }
+}
+
+/// The store dismisses a candidate that cannot be printed, and keeps the text of its file.
 impl Serialize for Stored {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        print(&self.0, Dialect::SmtLib26, &PrintOptions::default())
-            .unwrap_or_default()
-            .serialize(serializer)
+        self.print().unwrap_or_default().serialize(serializer)
     }
 }
 
 impl<'de> Deserialize<'de> for Stored {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let (text, options) =
-            (String::deserialize(deserializer)?, ParseOptions { dialect: Some(Dialect::SmtLib26) });
+        let text = String::deserialize(deserializer)?;
+        let options = ParseOptions { dialect: Some(Dialect::SmtLib26) };
+
         let script = parse(&text, "its script", &options)
             .or_else(|_| parse_lenient(&text, "its script", &options));
         let script = script
@@ -114,13 +126,56 @@ pub(crate) struct Found {
     pub(crate) individual: Option<(u32, String)>,
     /// The candidate of which this is the part that stays slow without that one's cause.
     pub(crate) part_of: Option<usize>,
-    /// Whether it comes from `--known`. Its cause is not reported.
-    pub(crate) is_known: bool,
+    #[serde(default)]
+    pub(crate) origin: Origin,
     /// Whether the run that it comes from has confirmed it.
     pub(crate) confirmed_by_run: bool,
 }
 
+/// Where a candidate comes from.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Origin {
+    /// A user's file, or a search.
+    #[default]
+    Input,
+    /// A search has put a lost rewrite into a costly context.
+    Probe,
+    /// A file that `--known` names.
+    KnownScript,
+    /// A numbered defect of a run that `--known` names.
+    KnownDefect,
+    /// A candidate that such a run has not reported.
+    KnownCandidate,
+}
+
+/// Before format 6 a candidate had only the flag `is_known`, and its name told the rest.
+fn with_origin<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Box<Found>, D::Error> {
+    #[derive(Deserialize)]
+    struct Flagged {
+        #[serde(flatten)]
+        found: Found,
+        #[serde(default)]
+        is_known: bool,
+    }
+
+    let Flagged { mut found, is_known } = Flagged::deserialize(deserializer)?;
+    if is_known {
+        found.origin = match found.name.split_once(' ') {
+            Some(("defect", _)) => Origin::KnownDefect,
+            Some(("candidate", _)) => Origin::KnownCandidate,
+            _ => Origin::KnownScript,
+        };
+    }
+    Ok(Box::new(found))
+}
+
 impl Found {
+    /// Whether it comes from `--known`. Its cause is then not reported.
+    pub(crate) fn is_known(&self) -> bool {
+        !matches!(self.origin, Origin::Input | Origin::Probe)
+    }
+
     pub(crate) fn pattern_name(&self) -> String {
         self.individual
             .as_ref()
@@ -132,6 +187,8 @@ impl Found {
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Fact {
     Dismissed(Dismissal),
+    /// What short runs show of the script as it was found.
+    Diagnosed(Box<Signature>),
     /// Only the assertions and operators that it needs to be slow.
     Narrowed(Box<Form>),
     /// This makes it a witness.
@@ -157,6 +214,10 @@ pub(crate) enum Fact {
 pub(crate) enum Dismissal {
     /// The target answers it within the limit.
     Answered,
+    /// With other seeds, the target does no worse than the reference.
+    Luck,
+    /// The reference's answer or model is wrong.
+    WrongReference,
     /// It is quick without the known pattern of this name.
     Known(String),
     /// It is the same script as the candidate of this name.
@@ -185,7 +246,7 @@ pub(crate) struct Reduced {
     pub(crate) ended_early: bool,
     /// The nearest relative that the target answers.
     pub(crate) nearest: Option<Stored>,
-    /// The same with wider bit-vectors, to be confirmed in its place.
+    /// A copy with wider bit-vectors, which is confirmed in place of the reduced script.
     pub(crate) widened: Option<Stored>,
     pub(crate) stacks: Shares,
 }
@@ -222,7 +283,7 @@ pub(crate) struct Judgement {
     pub(crate) verdict: Option<Verdict>,
     /// Empty unless it is confirmed.
     pub(crate) report: Evidence,
-    /// With the reference, if that is another version.
+    /// The test for luck, if the reference is another version.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) comparison: Option<Comparison>,
 }
@@ -238,7 +299,7 @@ impl Judgement {
 
     /// Whether the reference does no better on other seeds or names.
     pub(super) fn is_luck(&self) -> bool {
-        self.comparison.as_ref().is_some_and(|it| !it.significant)
+        self.comparison.as_ref().is_some_and(Comparison::may_be_luck)
     }
 
     /// Whether it is no defect. An unverified answer leaves that open, and so does a run that was
@@ -265,8 +326,8 @@ pub(crate) struct Explained {
     /// Whether the target fails in its safe mode too, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) fails_in_safe_mode: Option<bool>,
-    /// With the last version of `--also` that answers, if the reference is no version of the
-    /// target.
+    /// The test for luck against the last version of `--also` that answers, if the reference is
+    /// another solver.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) comparison: Option<Comparison>,
     /// The limit of the variants' runs.

@@ -1,52 +1,26 @@
-//! Which candidates share a cause. This is a function of the stored facts: it runs no solver, and a
-//! new witness can correct it.
+//! Sorts the candidates into causes by the [rules](super::rules). The result is a function of the
+//! stored facts, so a new witness can correct it.
 
-mod guess;
-
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::entry::Entry;
-use super::signature::{Signature, listed};
-use crate::defects::explain::Change;
-use crate::defects::reports::{Certainty, Culprit, Joined};
-use guess::{ALIKE, Pair};
+use super::link::Link;
+use super::rules::Pair;
+use super::signature::Signature;
 
-/// Why a candidate belongs to a cause, from the weakest reason to the strongest.
-#[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
-pub(super) enum Link {
-    /// Each changed function that it runs is that of a cause, and this is one of those.
-    Changes,
-    /// It needs the operators of a witness that was joined by its stacks.
-    Witness,
-    /// Both are of one theory, and neither operators nor stacks can tell more.
-    Theory,
-    /// Its stacks are so alike.
-    Stacks(f64),
-    /// The pattern of a witness occurs in it.
-    Pattern,
-    /// It needs the cause's operators. With the likeness of the stacks, if both were sampled.
-    Operators(Option<f64>),
-    KnownLimit,
-    /// It runs the same changed function as a witness, and neither runs another.
-    Change,
-    Rewrite,
-    /// It equals a witness up to names and literals.
-    Shape,
-    /// It fails from the same commit on as a witness.
-    Culprit,
-    First,
-}
+/// The scripts that a defect's report shows.
+const MOST_EXAMPLES: usize = 5;
 
 /// One cause and its candidates.
 #[derive(Clone, Debug)]
 pub(crate) struct Cause {
-    /// What its candidates share.
+    /// The signature that candidates are compared with. It comes from the most exact witness.
     pub(crate) key: Option<Signature>,
     /// The reduced candidates, the most exact first.
     pub(super) witnesses: Vec<(usize, Link)>,
     /// The candidates that were not reduced.
     pub(super) attributed: Vec<(usize, Link)>,
-    /// The witness that is reported: the first confirmed one, else the first that is not refuted.
+    /// The witness that is reported: a confirmed one, else one that is not refuted.
     pub(crate) best: usize,
     /// The lowest number of its witnesses.
     pub(crate) number: Option<u32>,
@@ -55,101 +29,68 @@ pub(crate) struct Cause {
 }
 
 impl Cause {
+    fn starting_with(id: usize, entry: &Entry) -> Self {
+        Cause {
+            key: entry.signature().map(Signature::key),
+            witnesses: Vec::new(),
+            attributed: Vec::new(),
+            best: id,
+            number: None,
+            known: None,
+        }
+    }
+
     pub(super) fn members(&self) -> impl Iterator<Item = (usize, Link)> {
         self.witnesses.iter().chain(&self.attributed).copied()
     }
 
-    /// The change that is known to be this cause.
-    pub(super) fn change(&self) -> Option<&Change> {
-        self.key.as_ref()?.only_change()
+    pub(super) fn witness_ids(&self) -> impl Iterator<Item = usize> {
+        self.witnesses.iter().map(|&(id, _)| id)
     }
 
-    /// Two scripts share a cause if the same intervention cures both: a commit or a function, else
-    /// a release and a rewrite, else a release and the removal of commands and operators.
-    /// `rewrites` is the number of causes that are missing rewrites.
-    fn link(&self, entry: &Entry, entries: &[Entry], rewrites: usize) -> Option<Link> {
-        let pair = Pair { cause: self, entry, entries };
-        let same_commit = |ours: &Culprit| {
-            pair.witnesses().find_map(|it| ours.is_same_cause(it.culprit.as_ref()?))
-        };
-        if let Some(is_same) = entry.culprit.as_ref().and_then(same_commit) {
-            return is_same.then_some(Link::Culprit);
-        }
-        if pair.witnesses().any(|witness| witness.shape == entry.shape) {
-            return Some(Link::Shape);
-        }
-        let (Some(key), Some(signature)) = (&self.key, entry.signature()) else {
-            return pair.by_pattern();
-        };
-        if self.change().is_some() && self.change() == signature.only_change() {
-            return Some(if signature.shares_rewrite(key) { Link::Rewrite } else { Link::Change });
-        }
-        // Short runs are too weak a reason to report a known cause again.
-        let begins_elsewhere = self.known.is_none()
-            && pair
-                .witnesses()
-                .filter_map(Entry::signature)
-                .any(|witness| witness.begins_elsewhere(signature));
-        if begins_elsewhere
-            || key.runs_other_changes(signature)
-            || (key.is_apart_from(signature) && !key.known_limit)
-        {
-            None
-        } else if (key.known_limit || signature.known_limit)
-            && !key.regression
-            && !signature.regression
-        {
-            (key.known_limit == signature.known_limit).then_some(Link::KnownLimit)
-        } else if !signature.missing_rewrites.is_empty() {
-            signature.shares_rewrite(key).then_some(Link::Rewrite)
-        } else if signature.across_releases {
-            // Guesses would join the many changes between two releases.
-            key.is_cured_like(signature).then(|| Link::Operators(pair.stacks()))
-        } else {
-            pair.guess(key, signature, rewrites)
-        }
+    pub(super) fn unreduced_ids(&self) -> impl Iterator<Item = usize> {
+        self.attributed.iter().map(|&(id, _)| id)
     }
 
-    /// A link in words.
-    pub(super) fn joined(&self, link: Link) -> Joined {
-        let operators = self.key.as_ref().map(|key| listed(&key.operators)).unwrap_or_default();
-        let (certainty, because) = match link {
-            Link::First => (Certainty::High, "the others are compared with it".to_owned()),
-            Link::Culprit => (Certainty::High, "it has the same first bad commit".to_owned()),
-            Link::Change => {
-                (Certainty::High, "it runs the same changed function, and no other".to_owned())
-            }
-            Link::Changes => (
-                Certainty::Low,
-                "it runs only the changed functions of this and other causes".to_owned(),
-            ),
-            Link::Theory => {
-                (Certainty::Low, "it fails in the same way in the same theory".to_owned())
-            }
-            Link::Shape => {
-                (Certainty::High, "it equals a witness up to names and literals".to_owned())
-            }
-            Link::Rewrite => {
-                let rewrites = self.key.as_ref().map(|key| listed(key.named())).unwrap_or_default();
-                (Certainty::High, format!("the reference's rewrite of {rewrites} makes it quick"))
-            }
-            Link::KnownLimit => {
-                (Certainty::Medium, "it needs a wide multiplication or division".to_owned())
-            }
-            Link::Pattern => (Certainty::Medium, "the learned pattern occurs in it".to_owned()),
-            Link::Operators(None) => (Certainty::Low, format!("it needs {operators}")),
-            Link::Operators(Some(alike)) => (
-                if alike >= ALIKE { Certainty::Medium } else { Certainty::Low },
-                format!("it needs {operators}; its stacks agree to {:.0} %", 100.0 * alike),
-            ),
-            Link::Witness => {
-                (Certainty::Low, "it needs the operators of another witness".to_owned())
-            }
-            Link::Stacks(alike) => {
-                (Certainty::Low, format!("its stacks agree to {:.0} %", 100.0 * alike))
-            }
-        };
-        Joined { because, certainty }
+    /// The signature by which the cause is described. Diagnosed scripts need not share operators,
+    /// so the reported one speaks for them.
+    pub(crate) fn reported_key(&self, entries: &[Entry]) -> Option<Signature> {
+        let diagnosed = entries[self.best].signature().filter(|it| it.diagnosis.is_some());
+        diagnosed.map(Signature::key).or_else(|| self.key.clone())
+    }
+
+    /// The examples after the reported one: the best script of each further symptom.
+    pub(super) fn further_examples(&self, entries: &[Entry]) -> Vec<usize> {
+        let symptom = |id: usize| Some((entries[id].symptom(), &entries[id].diagnosis()?.place));
+
+        let mut ids: Vec<usize> = self.members().map(|(id, _)| id).collect();
+        ids.sort_by_key(|&id| (entries[id].merit(), id));
+
+        let mut shown = BTreeSet::from([None, symptom(self.best)]);
+        ids.retain(|&id| !entries[id].is_refuted() && shown.insert(symptom(id)));
+        ids.truncate(MOST_EXAMPLES - 1);
+        ids
+    }
+
+    fn add_witness(&mut self, id: usize, link: Link, entries: &[Entry]) {
+        let entry = &entries[id];
+        // Two scripts with the same stacks need only the operators that they share.
+        if let (Link::Stacks(_), Some(key), Some(signature)) =
+            (link, &mut self.key, entry.signature())
+            && !key.operators.is_disjoint(&signature.operators)
+        {
+            key.operators.retain(|operator| signature.operators.contains(operator));
+        }
+
+        let rank = |entry: &Entry| (!entry.is_confirmed(), entry.is_refuted(), entry.merit());
+        if rank(entry) < rank(&entries[self.best]) {
+            self.best = id;
+        }
+        if entry.found.is_known() {
+            self.known.get_or_insert(id);
+        }
+        self.number = self.number.into_iter().chain(entry.number).min();
+        self.witnesses.push((id, link));
     }
 }
 
@@ -184,40 +125,23 @@ impl Grouping {
         let mut witnesses: Vec<usize> =
             (0..entries.len()).filter(|&id| entries[id].is_witness()).collect();
         witnesses.sort_by_key(|&id| {
-            let (entry, signature) = (&entries[id], entries[id].signature());
-            let runs_several =
-                !entry.found.is_known && signature.is_some_and(|it| it.changes.len() > 1);
-            (runs_several, signature.map(Signature::vagueness), entry.tokens, id)
+            let entry = &entries[id];
+            let signature = entry.signature();
+            let runs_several_changes =
+                !entry.found.is_known() && signature.is_some_and(|it| it.changes.len() > 1);
+            // A known script that joined a diagnosed cause would hide all of that cause's scripts.
+            let is_newly_diagnosed = !entry.found.is_known() && entry.diagnosis().is_some();
+            let vagueness = signature.map(Signature::vagueness);
+            (is_newly_diagnosed, runs_several_changes, vagueness, entry.tokens, id)
         });
+
         let mut grouping = Grouping::default();
         for id in witnesses {
-            let signature = entries[id].signature();
             let (index, link) = grouping.nearest(&entries[id], entries).unwrap_or_else(|| {
-                let (key, witnesses, attributed) =
-                    (signature.map(Signature::key), Vec::new(), Vec::new());
-                grouping.causes.push(Cause {
-                    key,
-                    witnesses,
-                    attributed,
-                    best: id,
-                    number: None,
-                    known: None,
-                });
+                grouping.causes.push(Cause::starting_with(id, &entries[id]));
                 (grouping.causes.len() - 1, Link::First)
             });
-            let cause = &mut grouping.causes[index];
-            if let (Link::Stacks(_), Some(key), Some(signature)) = (link, &mut cause.key, signature)
-                && !key.operators.is_disjoint(&signature.operators)
-            {
-                key.operators.retain(|operator| signature.operators.contains(operator));
-            }
-            let doubt = |entry: &Entry| (!entry.is_confirmed(), entry.is_refuted());
-            if doubt(&entries[id]) < doubt(&entries[cause.best]) {
-                cause.best = id;
-            }
-            cause.number = cause.number.into_iter().chain(entries[id].number).min();
-            cause.known = cause.known.or(entries[id].found.is_known.then_some(id));
-            cause.witnesses.push((id, link));
+            grouping.causes[index].add_witness(id, link, entries);
             grouping.cause_of.insert(id, index);
         }
         grouping
@@ -225,7 +149,7 @@ impl Grouping {
 
     fn attribute(&mut self, id: usize, entries: &[Entry]) {
         let entry = &entries[id];
-        if entry.narrowed.is_some()
+        if entry.has_evidence()
             && entry.dismissed.is_none()
             && !self.cause_of.contains_key(&id)
             && let Some((index, link)) = self.nearest(entry, entries)
@@ -235,37 +159,38 @@ impl Grouping {
         }
     }
 
-    /// The cause with the strongest link; among equals a known one, then one of a function, else
-    /// the first.
-    fn nearest(&self, entry: &Entry, entries: &[Entry]) -> Option<(usize, Link)> {
+    /// The cause with the strongest link. Among equals it is a known one, then one of a function,
+    /// else the first.
+    fn nearest(&self, candidate: &Entry, entries: &[Entry]) -> Option<(usize, Link)> {
         let standing = self.causes.iter().filter(|cause| !entries[cause.best].is_refuted());
-        let rewrites =
-            standing.flat_map(|it| &it.key).filter(|it| !it.missing_rewrites.is_empty()).count();
-        let links = self
-            .causes
-            .iter()
-            .enumerate()
-            .filter_map(|(index, cause)| Some((index, cause.link(entry, entries, rewrites)?)));
+        let rewrite_causes =
+            standing.flat_map(|it| &it.key).filter(|it| !it.rewrites.is_empty()).count();
+        let links = self.causes.iter().enumerate().filter_map(|(index, cause)| {
+            let witnesses = cause.witness_ids().map(|id| &entries[id]).collect();
+            let pair = Pair { key: cause.key.as_ref(), witnesses, candidate, rewrite_causes };
+            Some((index, pair.link()?))
+        });
+
         let strength = |(index, link): (usize, Link)| {
-            (
-                link,
-                self.causes[index].known.is_some(),
-                self.causes[index].key.iter().any(Signature::has_function),
-            )
+            let cause = &self.causes[index];
+            (link, cause.known.is_some(), cause.key.iter().any(Signature::has_function))
         };
         let strongest =
             links.reduce(|best, next| if strength(next) > strength(best) { next } else { best });
-        strongest.or_else(|| Some((self.of_changes(entry.signature()?, entries)?, Link::Changes)))
+        strongest.or_else(|| {
+            Some((self.cause_of_changes(candidate.signature()?, entries)?, Link::Changes))
+        })
     }
 
-    /// One of the causes that the changes of a signature are, if all are. It then shows nothing
-    /// further to fix.
-    fn of_changes(&self, signature: &Signature, entries: &[Entry]) -> Option<usize> {
-        let cause = |change| {
-            self.causes
-                .iter()
-                .position(|it| it.change() == Some(change) && !entries[it.best].is_refuted())
+    /// If each changed function that a script runs is a cause already, the script shows nothing
+    /// further to fix. It then goes to the first of those causes.
+    fn cause_of_changes(&self, signature: &Signature, entries: &[Entry]) -> Option<usize> {
+        let cause_of = |change| {
+            self.causes.iter().position(|cause| {
+                cause.key.as_ref().and_then(Signature::only_change) == Some(change)
+                    && !entries[cause.best].is_refuted()
+            })
         };
-        signature.changes.iter().map(cause).collect::<Option<Vec<usize>>>()?.into_iter().min()
+        signature.changes.iter().map(cause_of).collect::<Option<Vec<usize>>>()?.into_iter().min()
     }
 }

@@ -6,7 +6,8 @@ use std::path::Path;
 use serde::{Deserialize, Serialize};
 
 use super::entry::Entry;
-use super::event::{Dismissal, Fact, Found, Reduced, Setting, Stored};
+use super::event::{Dismissal, Fact, Found, Origin, Reduced, Setting, Stored};
+use super::grouping::Cause;
 use super::state::Store;
 use crate::compat::defects::import::from_folders;
 pub(crate) use crate::compat::defects::import::from_list;
@@ -15,15 +16,12 @@ use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
 use crate::support::storage::RecordError;
 
-/// What the name of a known script begins with if it was in no numbered defect.
-const UNCONFIRMED: &str = "candidate ";
-
 /// The store of a run; a new one with this setting if the run has none. Nothing is written.
 pub(crate) fn of_run(root: &Path, setting: &Setting) -> Result<Store, RecordError> {
     completed(root, Store::read(root)?, setting)
 }
 
-/// The same from what the run has `stored`. Before format 5, only the folders had all candidates.
+/// Completes what a run has `stored`. Before format 5, only the folders had all candidates.
 pub(crate) fn completed(
     root: &Path,
     stored: Option<Store>,
@@ -38,25 +36,28 @@ pub(crate) fn completed(
 /// Copies what `other` found out about the same scripts, as far as it holds under our limits. The
 /// caller has checked that the solvers have the same names. `known` are our known patterns.
 pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
-    let (ours, theirs) = (store.setting().conditions.clone(), &other.setting().conditions);
+    let ours = store.setting().conditions.clone();
+    let theirs = &other.setting().conditions;
     if !store.setting().has_builds_of(other.setting()) || theirs.limit_seconds < ours.limit_seconds
     {
         return;
     }
+
     let has_limit = theirs.limit_seconds == ours.limit_seconds;
     let has_limits = has_limit && theirs.confirm_limit_seconds == ours.confirm_limit_seconds;
     let has_known = theirs.known == ours.known;
     let keeps_numbers = store.last_number() == 0;
+
     let new = store
         .entries
         .iter()
         .enumerate()
-        .filter(|(_, it)| it.is_new() && !it.found.is_known && it.found.part_of.is_none());
+        .filter(|(_, it)| it.is_new() && !it.found.is_known() && it.found.part_of.is_none());
     let mut by_text: HashMap<String, usize> =
         new.map(|(id, entry)| (entry.found.text.clone(), id)).collect();
     let mut wholes: BTreeMap<usize, usize> = BTreeMap::new();
     for (their_id, entry) in
-        other.entries.iter().enumerate().filter(|(_, entry)| !entry.found.is_known)
+        other.entries.iter().enumerate().filter(|(_, entry)| !entry.found.is_known())
     {
         let id = match entry.found.part_of {
             None => by_text.remove(&entry.found.text),
@@ -69,18 +70,20 @@ pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
                 })
             }),
         };
+
         // Known patterns decide what is left of a script.
-        let Some(id) =
-            id.filter(|_| has_known || !known.iter().any(|it| it.occurs(&entry.found.script.0)))
-        else {
+        let Some(id) = id else { continue };
+        if !has_known && known.iter().any(|it| it.occurs(&entry.found.script.0)) {
             continue;
-        };
+        }
         wholes.insert(their_id, id);
+
         let holds = |fact: &Fact| match fact {
             Fact::Dismissed(Dismissal::Answered | Dismissal::Unfit(_)) => has_limit,
             Fact::Dismissed(Dismissal::Known(_)) => has_known,
             Fact::Dismissed(_) | Fact::Searched(_) | Fact::Folder(_) => false,
-            Fact::Narrowed(_)
+            Fact::Diagnosed(_)
+            | Fact::Narrowed(_)
             | Fact::Reduced(_)
             | Fact::Generalised(_)
             | Fact::Ran(_)
@@ -109,24 +112,24 @@ pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path, scope: S
     let mut seen: HashSet<u128> = store
         .entries
         .iter()
-        .filter(|it| it.found.is_known)
+        .filter(|it| it.found.is_known())
         .map(|it| canonical_hash(it.script()))
         .collect();
     for (id, entry) in
         met(other).filter(|&(id, _)| scope == Scope::Unrefuted || is_reported(other, id))
     {
         if seen.insert(canonical_hash(entry.script())) || entry.is_confirmed() {
-            let name = match other.grouping.cause_of(id).and_then(|cause| cause.number) {
-                _ if entry.found.is_known => entry.found.name.clone(),
-                Some(number) => format!("defect {number:03} of {}", source.display()),
-                None => format!("{UNCONFIRMED}{} of {}", entry.found.name, source.display()),
+            let source = source.display();
+            let (origin, name) = match other.grouping.cause_of(id).and_then(|cause| cause.number) {
+                _ if entry.found.is_known() => (entry.found.origin, entry.found.name.clone()),
+                Some(number) => (Origin::KnownDefect, format!("defect {number:03} of {source}")),
+                None => {
+                    (Origin::KnownCandidate, format!("candidate {} of {source}", entry.found.name))
+                }
             };
-            let id = store.add(Found {
-                name,
-                script: Stored(entry.script().clone()),
-                is_known: true,
-                ..Found::default()
-            });
+            let script = Stored(entry.script().clone());
+            let id = store.add(Found { name, script, origin, ..Found::default() });
+
             let forms =
                 facts(entry).filter(|fact| matches!(fact, Fact::Narrowed(_) | Fact::Reduced(_)));
             forms.for_each(|fact| store.note(id, fact));
@@ -140,6 +143,16 @@ pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
         met(store).filter(|&(id, _)| !is_reported(store, id)).map(|(_, it)| it).collect();
     open.sort_by_key(|entry| !entry.is_witness());
     open.into_iter().map(|entry| entry.script().clone()).collect()
+}
+
+/// The unreduced scripts of each cause that has one of these witnesses. A fix may have missed them.
+pub(crate) fn unreduced_beside(store: &Store, witnesses: &[&Script]) -> Vec<Script> {
+    let hashes: HashSet<u128> = witnesses.iter().map(|it| canonical_hash(it)).collect();
+    let is_named = |id: usize| hashes.contains(&canonical_hash(store.entries[id].script()));
+
+    let causes = store.grouping.causes.iter().filter(|cause| cause.witness_ids().any(is_named));
+    let ids = causes.flat_map(Cause::unreduced_ids);
+    ids.map(|id| store.entries[id].found.script.0.compacted()).collect()
 }
 
 /// The witnesses, and the candidates that none of those covers. What is refuted is not slow, and
@@ -157,8 +170,7 @@ fn met(store: &Store) -> impl Iterator<Item = (usize, &Entry)> {
 /// it.
 fn is_reported(store: &Store, id: usize) -> bool {
     let was_told = |id: usize| {
-        let found = &store.entries[id].found;
-        found.is_known && !found.name.starts_with(UNCONFIRMED)
+        matches!(store.entries[id].found.origin, Origin::KnownDefect | Origin::KnownScript)
     };
     match store.grouping.cause_of(id) {
         Some(cause) if cause.known.is_some() => cause.members().any(|(member, _)| was_told(member)),
@@ -173,7 +185,7 @@ pub(crate) fn known_script(store: &mut Store, file: &Path, script: Script, is_re
     let id = store.add(Found {
         name,
         script: Stored(script.clone()),
-        is_known: true,
+        origin: Origin::KnownScript,
         ..Found::default()
     });
     if is_reduced {
@@ -183,7 +195,7 @@ pub(crate) fn known_script(store: &mut Store, file: &Path, script: Script, is_re
 
 /// Copies only what `other` was told is known.
 pub(crate) fn known_to(store: &mut Store, other: &Store) {
-    for entry in other.entries.iter().filter(|entry| entry.found.is_known) {
+    for entry in other.entries.iter().filter(|entry| entry.found.is_known()) {
         let id = store.add(Found { part_of: None, ..entry.found.clone() });
         facts(entry).for_each(|fact| store.note(id, fact));
     }
@@ -192,6 +204,7 @@ pub(crate) fn known_to(store: &mut Store, other: &Store) {
 fn facts(entry: &Entry) -> impl Iterator<Item = Fact> + use<> {
     let Entry {
         dismissed,
+        diagnosed,
         narrowed,
         reduced,
         is_generalised,
@@ -204,6 +217,7 @@ fn facts(entry: &Entry) -> impl Iterator<Item = Fact> + use<> {
         ..
     } = entry.clone();
     [
+        diagnosed.map(Fact::Diagnosed),
         narrowed.map(Fact::Narrowed),
         reduced.map(Fact::Reduced),
         is_generalised.then(|| Fact::Generalised(pattern.map(|(learned, _)| learned))),

@@ -3,8 +3,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::operators::{MEMBERSHIP, applications, has_all, is_named};
-use super::signature::Operators;
+use super::operators::{MEMBERSHIP, OPEN_RANGE, Operators, applications, has_all, is_named};
 use crate::smt::operator::declarations::{
     assertion_indices, assertion_point, fresh_variable, taken_names, tidy,
 };
@@ -27,8 +26,9 @@ pub(super) fn replaced(mut script: Script, by: &FxHashMap<TermId, TermId>) -> Sc
 /// The script with a fresh variable for each application of `operator` that it asserts; `None` if
 /// there is none.
 pub(super) fn masked(script: &Script, operator: &str) -> Option<Script> {
-    let (mut masked, mut taken, mut variables) =
-        (script.clone(), taken_names(script), FxHashMap::default());
+    let mut masked = script.clone();
+    let mut taken = taken_names(script);
+    let mut variables = FxHashMap::default();
     for term in script.terms.subterms(script.assertions()) {
         if is_named(&script.terms, term, operator) && script.terms.is_closed(term) {
             let by = match script.terms.sort(term) {
@@ -49,13 +49,24 @@ pub(super) fn masked(script: &Script, operator: &str) -> Option<Script> {
 /// variable, and only the search finds out that this equals the argument: the equation is asserted
 /// once for each value of a fresh Boolean.
 pub(super) fn hidden(script: &Script, operator: &str) -> Option<Script> {
-    let (mut out, mut taken) = (script.clone(), taken_names(script));
+    let mut out = script.clone();
+    let mut taken = taken_names(script);
     let mut fresh = |out: &mut Script, sort| fresh_variable(out, &mut taken, sort);
-    let (mut by, switch) = (FxHashMap::default(), fresh(&mut out, Sort::BOOL));
+    let switch = fresh(&mut out, Sort::BOOL);
     let cases = [switch, out.terms.applied("not", &[switch])?];
-    for (term, _) in applications(script).filter(|&(term, _)| {
-        is_named(&script.terms, term, operator) && script.terms.is_closed(term)
-    }) {
+
+    let mut by = FxHashMap::default();
+    for (term, name) in applications(script) {
+        // Variables as its bounds would make a range hard for another reason.
+        let is_literal_range = name != OPEN_RANGE
+            && matches!(script.terms.head(term), Head::Operator(op) if op.name() == OPEN_RANGE);
+        if is_literal_range
+            || !is_named(&script.terms, term, operator)
+            || !script.terms.is_closed(term)
+        {
+            continue;
+        }
+
         let mut arguments = script.terms.arguments(term).to_vec();
         for argument in
             arguments.iter_mut().filter(|argument| script.terms.sort(**argument) != Sort::REGLAN)
@@ -64,8 +75,8 @@ pub(super) fn hidden(script: &Script, operator: &str) -> Option<Script> {
             let equation =
                 out.terms.applied("=", &[variable, std::mem::replace(argument, variable)])?;
             for case in cases {
-                let (clause, place) =
-                    (out.terms.applied("or", &[case, equation])?, assertion_point(&out));
+                let clause = out.terms.applied("or", &[case, equation])?;
+                let place = assertion_point(&out);
                 out.commands.insert(place, Command::Assert(clause));
             }
         }
@@ -76,7 +87,8 @@ pub(super) fn hidden(script: &Script, operator: &str) -> Option<Script> {
 
 /// The script with only some of its assertions, by their positions among the commands.
 pub(super) fn with_assertions(script: &Script, is_kept: &dyn Fn(&usize) -> bool) -> Script {
-    let (mut part, mut indices) = (script.clone(), 0..);
+    let mut part = script.clone();
+    let mut indices = 0..;
     part.commands.retain(|it| {
         indices.next().is_some_and(|index| is_kept(&index)) || !matches!(it, Command::Assert(_))
     });
@@ -87,9 +99,12 @@ pub(super) fn with_assertions(script: &Script, is_kept: &dyn Fn(&usize) -> bool)
 /// The groups of assertions that share no variable; else the two halves. A single assertion has no
 /// pieces.
 pub(super) fn pieces(script: &Script) -> Vec<Script> {
-    let (all, terms) = (assertion_indices(script), &script.terms);
+    let all = assertion_indices(script);
+    let terms = &script.terms;
+    let grouped = if all.len() <= MOST_GROUPED { &all[..] } else { &[] };
+
     let mut groups: Vec<(Vec<usize>, FxHashSet<TermId>)> = Vec::new();
-    for &index in all.iter().filter(|_| all.len() <= MOST_GROUPED) {
+    for &index in grouped {
         let own: FxHashSet<TermId> = terms
             .subterms(script.commands[index].terms().into_iter())
             .filter(|&it| matches!(terms.head(it), Head::Constant(_)))
@@ -103,6 +118,7 @@ pub(super) fn pieces(script: &Script) -> Vec<Script> {
         }
         groups.push(joined);
     }
+
     let chosen: Vec<&[usize]> = match (all.len(), groups.len()) {
         (..2, _) => Vec::new(),
         (count, ..2) => all.chunks(count.div_ceil(2)).collect(),
@@ -132,7 +148,7 @@ pub(crate) fn without_cause(script: &Script, avoided: &[Operators]) -> Option<Sc
     without_causes(script, avoided, |operators| operators.first().cloned())
 }
 
-/// The same, where `chosen` says which operator of a set is masked, if any.
+/// Masks the `chosen` operator of each set that the script has whole; `None` if nothing changes.
 pub(super) fn without_causes(
     script: &Script,
     causes: &[Operators],

@@ -6,11 +6,51 @@ use std::collections::BTreeSet;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{Head, TermId, Terms};
 
+pub(crate) type Operators = BTreeSet<String>;
+
+/// Operators that nearly every script of a theory has. They name a cause only where it needs no
+/// other.
+pub(super) const BASIC: [&str; 19] = [
+    "str.++",
+    "str.len",
+    "seq.++",
+    "seq.len",
+    "seq.unit",
+    "select",
+    "store",
+    "bvadd",
+    "bvsub",
+    "bvneg",
+    "bvnot",
+    "concat",
+    "extract",
+    "zero_extend",
+    "sign_extend",
+    "bvult",
+    "+",
+    "-",
+    "<",
+];
+const CONNECTIVES: [&str; 11] =
+    ["not", "and", "or", "=>", "xor", "ite", "=", "distinct", "true", "false", "bvcomp"];
+/// A script needs some predicate, so one of these may be in it only to hold the function that is
+/// the cause.
+const PREDICATES: [&str; 5] =
+    ["str.contains", "str.prefixof", "str.suffixof", "str.<", "str.in_re"];
 /// The name of a range with an argument that is not a literal. Solvers handle that apart from all
 /// other regular expressions.
 pub(super) const OPEN_RANGE: &str = "re.range";
 /// The name of all other operators of regular expressions.
 pub(super) const MEMBERSHIP: &str = "str.in_re";
+
+/// Whether an operator tells something about a cause.
+pub(super) fn is_specific(operator: &str) -> bool {
+    !BASIC.contains(&operator) && !CONNECTIVES.contains(&operator)
+}
+
+pub(super) fn is_predicate(operator: &str) -> bool {
+    PREDICATES.contains(&operator)
+}
 
 /// The operator of a term, as a solver's search sees it.
 pub(super) fn operator_of(terms: &Terms, term: TermId) -> Option<&'static str> {
@@ -59,7 +99,7 @@ pub(super) fn has_named(script: &Script, name: &str) -> bool {
     applications(script).any(|(term, _)| is_named(&script.terms, term, name))
 }
 
-pub(super) fn has_all(script: &Script, names: &BTreeSet<String>) -> bool {
+pub(super) fn has_all(script: &Script, names: &Operators) -> bool {
     names.iter().all(|name| has_named(script, name))
 }
 

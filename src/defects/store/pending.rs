@@ -1,156 +1,149 @@
 //! Which candidates wait for each step.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::entry::Entry;
 use super::examine::Examine;
-use super::grouping::{Cause, Link};
+use super::grouping::Cause;
+use super::link::Link;
 use super::operators::applications;
+use super::rules::may_share_cause;
 use super::signature::Signature;
 use super::state::Store;
-use super::steps::Step;
+use super::steps::{Occasion, Step};
 
 /// Scripts from `--known` that are narrowed for each cause before it is confirmed. A night leaves
 /// thousands.
 const MOST_KNOWN: usize = 16;
 /// Witnesses of a cause that are tried for a confirmation before it is left to spare time.
 const CONFIRM_TRIES: usize = 3;
+/// Witnesses of a cause after which no further one is reduced to get a better report.
+const MOST_WITNESSES: usize = 5;
 
 pub(super) struct Pending<'a> {
     pub(super) store: &'a Store,
     pub(super) examiner: &'a dyn Examine,
     /// Only candidates before this generation are examined.
     pub(super) generation: u32,
-    /// Only candidates that resemble at most so many causes are reduced.
-    pub(super) most_alike: usize,
 }
 
 impl Pending<'_> {
     /// The candidates that wait for a step and can take it at the same time, the most useful first.
-    pub(super) fn of(&self, step: Step) -> Vec<usize> {
-        let Pending { store, examiner, generation, .. } = *self;
-        let is_open = |id: &usize| {
-            store.entries[*id].dismissed.is_none() && !store.done.contains(&(step, *id))
-        };
-        let ours = || {
-            (0..store.entries.len()).filter(|&id| !store.entries[id].found.is_known).filter(is_open)
-        };
-        let waiting = || {
-            ours().filter(|&id| {
-                store.entries[id].narrowed.is_some() && store.grouping.cause_of(id).is_none()
-            })
-        };
-        let unreduced = |cause: &Cause| -> Vec<usize> {
-            cause.attributed.iter().map(|&(id, _)| id).filter(is_open).collect()
-        };
-        let reported = |wants: &dyn Fn(&Entry) -> bool| -> Vec<usize> {
-            store
-                .causes()
-                .map(|cause| cause.best)
-                .filter(is_open)
-                .filter(|&id| wants(&store.entries[id]))
-                .collect()
-        };
-        match step {
-            Step::Confirm => {
-                store.causes().filter_map(|cause| self.to_confirm(cause, is_open)).collect()
+    pub(super) fn waiting_for(&self, step: Step) -> Vec<usize> {
+        let Pending { store, examiner, .. } = self;
+        let mut ids = match step {
+            Step::Attribute => self.new_candidates(),
+            // It only precedes other steps: see `to_narrow_before`.
+            Step::Narrow => Vec::new(),
+            Step::Reduce(occasion) => self.to_reduce(occasion),
+            Step::Confirm => store.causes().filter_map(|cause| self.to_confirm(cause)).collect(),
+            Step::Repeat => {
+                self.reported(|it| it.confirmation().is_some_and(|it| it.settings.runs == 1))
             }
             Step::Locate => {
-                reported(&|it| it.is_confirmed() && it.location.is_none() && examiner.locates())
-            }
-            Step::Narrow => {
-                let mut ids: Vec<usize> = (0..store.entries.len())
-                    .filter(|&id| store.entries[id].is_new() && !store.entries[id].found.is_known)
-                    .filter(|&id| {
-                        store.entries[id]
-                            .search
-                            .as_ref()
-                            .is_none_or(|it| it.generation < generation)
-                    })
-                    .collect();
-                ids.sort_by_key(|&id| store.entries[id].tokens);
-                ids
-            }
-            Step::Reduce | Step::ReduceVague => {
-                let untried =
-                    store.causes().filter(|cause| self.needs_witness(cause)).flat_map(unreduced);
-                let is_due = |&id: &usize| {
-                    step == Step::ReduceVague
-                        || !store.entries[id].signature().is_some_and(Signature::is_vague)
-                };
-                self.unrelated(waiting().chain(untried).filter(is_due).collect())
-            }
-            Step::Check => {
-                let causes = store.grouping.causes.iter();
-                self.unrelated(
-                    causes.flat_map(|cause| self.doubtful(cause)).filter(is_open).collect(),
-                )
-            }
-            Step::Finish => {
-                reported(&|it| it.reduced.as_ref().is_some_and(|reduced| reduced.unfinished))
-            }
-            Step::FinishSmall => {
-                reported(&|it| it.reduced.as_ref().is_some_and(|reduced| reduced.ended_early))
+                self.reported(|it| it.is_confirmed() && it.location.is_none() && examiner.locates())
             }
             Step::Generalise => {
-                let is_new = |cause: &&Cause| {
-                    cause.witnesses.iter().all(|&(id, _)| !store.entries[id].is_generalised)
-                };
-                // A missing rewrite says more than a pattern would.
-                let is_vague = |cause: &&Cause| {
-                    cause.key.as_ref().is_none_or(|key| key.missing_rewrites.is_empty())
-                };
-                store
-                    .causes()
-                    .filter(is_new)
-                    .filter(is_vague)
-                    .map(|cause| cause.best)
-                    .filter(is_open)
-                    .collect()
+                store.causes().filter(|it| self.needs_pattern(it)).map(|it| it.best).collect()
             }
-            Step::Explain => reported(&|it| it.is_confirmed() && examiner.can_explain_more(it)),
-            Step::Retry => self.unrelated(
-                store
-                    .causes()
-                    .filter(|it| store.entries[it.best].is_refuted())
-                    .flat_map(unreduced)
-                    .collect(),
-            ),
-            Step::Repeat => reported(&|it| {
-                it.judged
-                    .as_ref()
-                    .and_then(|judged| judged.evidence())
-                    .is_some_and(|it| it.settings.runs == 1)
-            }),
-            Step::CheckAny => {
+            Step::Explain => self.reported(|it| it.is_confirmed() && examiner.can_explain_more(it)),
+        };
+        ids.retain(|&id| self.is_open(step, id));
+
+        match step {
+            Step::Reduce(Occasion::Unfinished | Occasion::Example | Occasion::Spare) => ids,
+            Step::Reduce(_) => self.pick_unrelated(ids),
+            _ => ids,
+        }
+    }
+
+    /// The scripts that must be narrowed before these candidates can take this step.
+    pub(super) fn to_narrow_before(&self, step: Step, ids: &[usize]) -> Vec<usize> {
+        match step {
+            Step::Confirm => self.known_like(ids),
+            Step::Reduce(_) => {
+                let next = ids.iter().copied().take(self.examiner.jobs());
+                next.filter(|&id| !self.entry(id).is_narrowed()).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    fn entry(&self, id: usize) -> &Entry {
+        &self.store.entries[id]
+    }
+
+    /// The candidates that do not come from `--known`.
+    fn own_ids(&self) -> impl Iterator<Item = usize> {
+        (0..self.store.entries.len()).filter(|&id| !self.entry(id).found.is_known())
+    }
+
+    fn is_open(&self, step: Step, id: usize) -> bool {
+        self.entry(id).dismissed.is_none() && !self.store.done.contains(&(step, id))
+    }
+
+    /// The reported witnesses that meet a condition.
+    fn reported(&self, is_wanted: impl Fn(&Entry) -> bool) -> Vec<usize> {
+        self.store.causes().map(|it| it.best).filter(|&id| is_wanted(self.entry(id))).collect()
+    }
+
+    /// The theory with the fewest diagnoses comes first, because one change can fill the queue with
+    /// scripts of one theory. Then the smallest script does.
+    fn new_candidates(&self) -> Vec<usize> {
+        let mut diagnoses = BTreeMap::<_, usize>::new();
+        for entry in self.store.entries.iter().filter(|it| it.diagnosed.is_some()) {
+            *diagnoses.entry(entry.theory).or_default() += 1;
+        }
+
+        let is_due = |entry: &Entry| {
+            entry.is_new() && entry.search.as_ref().is_none_or(|it| it.generation < self.generation)
+        };
+        let mut ids: Vec<usize> = self.own_ids().filter(|&id| is_due(self.entry(id))).collect();
+        ids.sort_by_key(|&id| (diagnoses.get(&self.entry(id).theory), self.entry(id).tokens));
+        ids
+    }
+
+    fn to_reduce(&self, occasion: Occasion) -> Vec<usize> {
+        let store = self.store;
+        let is_vague = |id: usize| self.entry(id).signature().is_some_and(Signature::is_vague);
+
+        match occasion {
+            Occasion::New => self.without_witness().filter(|&id| !is_vague(id)).collect(),
+            Occasion::Vague => self.without_witness().collect(),
+            Occasion::Doubtful => {
+                store.grouping.causes.iter().flat_map(|it| self.doubtful(it)).collect()
+            }
+            Occasion::Promising => {
+                store.defects().filter_map(|it| self.most_promising(it)).collect()
+            }
+            Occasion::Unfinished => self.reported(Entry::is_partly_reduced),
+            Occasion::Retry => {
+                let refuted = store.causes().filter(|it| self.entry(it.best).is_refuted());
+                refuted.flat_map(Cause::unreduced_ids).collect()
+            }
+            Occasion::Example => {
+                let open = store.defects().filter(|it| it.witnesses.len() < 2 * MOST_WITNESSES);
+                let examples = open.flat_map(|it| it.further_examples(&store.entries));
+                examples.filter(|&id| self.entry(id).reduced.is_none()).collect()
+            }
+            Occasion::Spare => {
                 let mut causes: Vec<&Cause> =
                     store.grouping.causes.iter().filter(|it| it.key.is_some()).collect();
                 causes.sort_by_key(|cause| cause.witnesses.len());
-                causes.into_iter().filter_map(|cause| unreduced(cause).pop()).collect()
+                causes.into_iter().filter_map(|cause| cause.unreduced_ids().last()).collect()
             }
         }
     }
 
-    /// A cause is confirmed once, and again only by a witness that shows it more exactly.
-    fn to_confirm(&self, cause: &Cause, is_open: impl Fn(&usize) -> bool) -> Option<usize> {
-        let (entries, best) = (&self.store.entries, &self.store.entries[cause.best]);
-        if best.is_judgement_old
-            || best.judged.as_ref().is_some_and(|judged| judged.verdict.is_none())
-        {
-            return Some(cause.best).filter(is_open);
-        }
-        let exactness =
-            |entry: &Entry| entry.signature().map(|signature| signature.key().vagueness());
-        let is_better =
-            |&id: &usize| !best.is_confirmed() || exactness(&entries[id]) < exactness(best);
-        cause
-            .witnesses
-            .iter()
-            .map(|&(id, _)| id)
-            .filter(|&id| entries[id].judged.is_none())
-            .filter(is_open)
-            .find(is_better)
+    /// The candidates that have no cause, or one whose witnesses have all failed.
+    fn without_witness(&self) -> impl Iterator<Item = usize> {
+        let has_no_cause = |&id: &usize| {
+            self.entry(id).has_evidence() && self.store.grouping.cause_of(id).is_none()
+        };
+        let failed = self.store.causes().filter(|cause| self.needs_witness(cause));
+
+        self.own_ids().filter(has_no_cause).chain(failed.flat_map(Cause::unreduced_ids))
     }
 
     /// Whether all witnesses of a cause failed their confirmation, and another is worth a try.
@@ -160,77 +153,98 @@ impl Pending<'_> {
         };
         cause.key.is_some()
             && cause.witnesses.len() < CONFIRM_TRIES
-            && cause.witnesses.iter().all(|&(id, _)| has_failed(&self.store.entries[id]))
+            && cause.witness_ids().all(|id| has_failed(self.entry(id)))
     }
 
-    /// The candidates that need an operator beside the cause's which no reduction for this cause
-    /// began with, and those that need nothing but its missing rewrite while the reported witness
-    /// needs more.
+    /// A missing rewrite says more than a pattern would.
+    fn needs_pattern(&self, cause: &Cause) -> bool {
+        cause.key.as_ref().is_none_or(|key| key.rewrites.is_empty())
+            && cause.witness_ids().all(|id| !self.entry(id).is_generalised)
+    }
+
+    /// A cause is confirmed once, and again only by a witness that shows it better.
+    fn to_confirm(&self, cause: &Cause) -> Option<usize> {
+        let best = self.entry(cause.best);
+        let is_imported = best.judged.as_ref().is_some_and(|judged| judged.verdict.is_none());
+        if best.is_judgement_old || is_imported {
+            return Some(cause.best);
+        }
+
+        let rank =
+            |entry: &Entry| (entry.merit(), entry.signature().map(|it| it.key().vagueness()));
+        cause
+            .witness_ids()
+            .filter(|&id| self.entry(id).judged.is_none() && self.is_open(Step::Confirm, id))
+            .find(|&id| !best.is_confirmed() || rank(self.entry(id)) < rank(best))
+    }
+
+    /// The unreduced script whose diagnosis promises a better report than the defect has.
+    fn most_promising(&self, cause: &Cause) -> Option<usize> {
+        let reported = self.entry(cause.best).merit()?;
+        let merits = cause.unreduced_ids().filter_map(|id| Some((self.entry(id).merit()?, id)));
+        let (merit, id) = merits.min()?;
+
+        (merit < reported && cause.witnesses.len() < MOST_WITNESSES).then_some(id)
+    }
+
+    /// The candidates that need an operator which no reduction for this cause began with. Also
+    /// those that need only its missing rewrite, while the reported witness needs more.
     fn doubtful(&self, cause: &Cause) -> Vec<usize> {
-        let entries = &self.store.entries;
         let operators = |id: usize| {
-            entries[id].narrowed.iter().flat_map(|it| &it.signature).flat_map(|it| &it.operators)
+            self.entry(id).narrowed.iter().flat_map(|it| &it.signature).flat_map(|it| &it.operators)
         };
-        let mut seen: BTreeSet<&String> =
-            cause.witnesses.iter().flat_map(|&(id, _)| operators(id)).collect();
+        let mut seen: BTreeSet<&String> = cause.witness_ids().flat_map(operators).collect();
         seen.extend(cause.key.iter().flat_map(|key| &key.operators));
-        let lacks_sufficient = cause.known.is_none()
-            && cause.witnesses.len() < CONFIRM_TRIES + 2
-            && !entries[cause.best].is_sufficient();
+
+        let wants_sufficient = cause.known.is_none()
+            && cause.witnesses.len() < MOST_WITNESSES
+            && !self.entry(cause.best).has_sufficient_rewrite();
         let is_doubtful = |&&(id, link): &&(usize, Link)| match link {
             Link::Operators(_) => operators(id).any(|it| !seen.contains(it)),
-            _ => lacks_sufficient && entries[id].is_sufficient(),
+            _ => wants_sufficient && self.entry(id).has_sufficient_rewrite(),
         };
         cause.attributed.iter().filter(is_doubtful).map(|&(id, _)| id).collect()
     }
 
-    /// Those among these that share no operator: the reduction of one may attribute the others. The
-    /// first ones resemble the fewest causes, and then are the most exact and smallest. One change
-    /// often shows in many forms, and would take all the time.
-    fn unrelated(&self, ids: Vec<usize>) -> Vec<usize> {
-        let entries = &self.store.entries;
-        let exactness =
-            |id: usize| entries[id].signature().map(|it| (it.vagueness(), entries[id].tokens));
-        let rank = |id: usize| (self.store.causes_like(id), exactness(id), id);
-        let mut ranked: Vec<_> =
-            ids.into_iter().map(rank).filter(|(alike, ..)| *alike <= self.most_alike).collect();
-        ranked.sort_unstable();
-        let mut ids: Vec<usize> = ranked.into_iter().map(|(.., id)| id).collect();
-        let mut taken = BTreeSet::new();
-        ids.retain(|&id| {
-            entries[id]
-                .signature()
-                .iter()
-                .flat_map(|it| &it.operators)
-                .all(|name| taken.insert(name))
+    /// The best of these candidates for each job. No two may share a cause, because the reduction
+    /// of one would then attribute the other.
+    fn pick_unrelated(&self, mut ids: Vec<usize>) -> Vec<usize> {
+        ids.sort_by_key(|&id| {
+            let entry = self.entry(id);
+            (entry.merit(), entry.signature().map(|it| (it.vagueness(), entry.tokens)), id)
         });
-        ids
+
+        let mut picked: Vec<&Signature> = Vec::new();
+        let is_unrelated = |&id: &usize| {
+            let Some(signature) = self.entry(id).signature() else { return true };
+            if picked.iter().any(|other| may_share_cause(signature, other)) {
+                return false;
+            }
+            picked.push(signature);
+            true
+        };
+        ids.into_iter().filter(is_unrelated).take(self.examiner.jobs()).collect()
     }
 
     /// The smallest scripts from `--known` that nobody has examined, and that share most operators
     /// with these witnesses.
-    pub(super) fn known_like(&self, witnesses: &[usize]) -> Vec<usize> {
-        let entries = &self.store.entries;
-        let ours: BTreeSet<&String> = witnesses
-            .iter()
-            .filter_map(|&id| entries[id].signature())
-            .flat_map(|it| &it.operators)
-            .collect();
-        let shared = |entry: &Entry| {
-            ours.iter()
-                .filter(|ours| applications(entry.script()).any(|(_, it)| it == **ours))
-                .count()
-        };
-        let new = entries.iter().enumerate().filter(|(_, it)| it.found.is_known && it.is_new());
-        let mut like: Vec<_> = new
-            .map(|(id, it)| (Reverse(shared(it)), it.tokens, id))
-            .filter(|it| it.0.0 > 0)
-            .collect();
-        like.sort_unstable();
-        let done = self.store.done.iter().filter(|(_, id)| entries[*id].found.is_known).count();
-        like.into_iter()
-            .map(|(.., id)| id)
-            .take((MOST_KNOWN * self.store.causes().count()).saturating_sub(done))
-            .collect()
+    fn known_like(&self, witnesses: &[usize]) -> Vec<usize> {
+        let signatures = witnesses.iter().filter_map(|&id| self.entry(id).signature());
+        let operators: BTreeSet<&String> = signatures.flat_map(|it| &it.operators).collect();
+
+        let mut ranked = Vec::new();
+        for (id, entry) in self.store.entries.iter().enumerate() {
+            if entry.found.is_known() && entry.is_new() {
+                let has = |name: &str| applications(entry.script()).any(|(_, it)| it == name);
+                let shared = operators.iter().filter(|name| has(name)).count();
+                ranked.extend((shared > 0).then_some((Reverse(shared), entry.tokens, id)));
+            }
+        }
+        ranked.sort_unstable();
+
+        let done =
+            self.store.done.iter().filter(|(_, id)| self.entry(*id).found.is_known()).count();
+        let allowed = (MOST_KNOWN * self.store.causes().count()).saturating_sub(done);
+        ranked.into_iter().map(|(.., id)| id).take(allowed).collect()
     }
 }

@@ -1,40 +1,57 @@
-//! How the budget is divided: which steps may begin now.
+//! How the budget is divided: which steps may begin now, and in which order.
 
+use super::examine::Examine;
 use super::state::Store;
-use super::steps::Step;
+use super::steps::{Occasion, Step};
 use crate::defects::reports::expenses::Purpose;
 
 /// While a search runs, candidates of new causes may take this share of the solver time.
 const NEW_CAUSES: f64 = 0.75;
-/// A candidate that resembles k causes is reduced while reductions take less than this share,
-/// divided by the root of 1 + k. Between two releases, one change shows in many forms, which would
-/// otherwise take all the time.
-const ALIKE: f64 = 0.5;
-/// Doubtful attributions are checked while learning takes less than this share, and all others
-/// below the second.
+/// Diagnoses may take this share. Most of them only add a script to a defect.
+const DIAGNOSES: f64 = 0.3;
+/// Attributed candidates that are worth a reduction get one while learning takes less than this.
 const DOUBTFUL: f64 = 0.6;
+/// Any attributed candidate is reduced while learning takes less than this share.
 const SPARE: f64 = 0.1;
 /// A reduction pauses after so many limits, or this share of what is left of the budget.
 /// It continues once the other causes are confirmed, so that one hard script does not keep them
 /// waiting.
 const REDUCTION_LIMITS: f64 = 15.0;
 const REDUCTION_SHARE: f64 = 0.6;
+/// A triage diagnoses for so many CPU seconds before it reduces a script. The more it has seen, the
+/// better is the example that it chooses.
+const DIAGNOSIS_SECONDS: f64 = 300.0;
+/// A full confirmation costs about so many first ones.
+const REPEAT_COST: f64 = 5.0;
+
+/// The steps of a plan, the most useful first.
+const PRIORITY: [Step; 14] = [
+    Step::Confirm,
+    Step::Locate,
+    Step::Attribute,
+    Step::Reduce(Occasion::New),
+    Step::Reduce(Occasion::Vague),
+    Step::Reduce(Occasion::Doubtful),
+    Step::Reduce(Occasion::Promising),
+    Step::Reduce(Occasion::Unfinished),
+    Step::Generalise,
+    Step::Explain,
+    Step::Reduce(Occasion::Retry),
+    Step::Reduce(Occasion::Example),
+    Step::Repeat,
+    Step::Reduce(Occasion::Spare),
+];
 
 /// What may be done now.
 #[derive(Clone, Debug)]
 pub(crate) struct Plan {
+    /// The most useful comes first.
     pub(super) steps: Vec<Step>,
-    /// CPU seconds after which a reduction ends.
-    pub(super) most_seconds: f64,
     /// CPU seconds that are left of the budget.
-    pub(super) left: f64,
-    /// CPU seconds of narrowing after which a reduction comes first.
-    pub(super) narrowing: f64,
+    left: f64,
     /// Candidates of this generation and later ones wait. A store has such after a power cut has
     /// shortened the run's log.
     pub(super) generation: u32,
-    /// Candidates that resemble more causes than this wait.
-    pub(super) most_alike: usize,
 }
 
 /// Where a run stands.
@@ -50,97 +67,136 @@ pub(crate) struct Searched {
     pub(crate) generation: Option<u32>,
 }
 
+/// How far a triage goes. Each goal includes those before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Goal {
+    /// The number of defects.
+    Counts,
+    /// A finished report of each.
+    Reports,
+    /// Further witnesses for the causes that are refuted.
+    Retries,
+    /// Full confirmations and reduced examples. A run or a second triage has time for these.
+    Evidence,
+}
+
+/// How much of a step the budget pays for at once.
+pub(super) struct Batch {
+    pub(super) candidates: usize,
+    /// CPU seconds after which the reduction of each pauses.
+    pub(super) seconds_each: f64,
+}
+
 impl Plan {
-    /// Between two generations.
-    pub(crate) fn of_search(store: &Store, searched: Searched) -> Self {
+    /// The plan between two generations of a search.
+    pub(crate) fn of_search(store: &Store, examiner: &dyn Examine, searched: Searched) -> Self {
         let Searched { seconds, learns, confirms, generation } = searched;
         let all = (store.learning_seconds() + seconds).max(f64::MIN_POSITIVE);
-        let (share, of_reductions) =
-            (store.learning_seconds() / all, store.seconds_for(Purpose::Reductions) / all);
+        let share = store.learning_seconds() / all;
+        let longest = longest_reduction(store);
+
         let is_first = store.causes().next().is_none();
         let reduces = if learns { is_first || share < NEW_CAUSES } else { confirms };
-        let has_spare = if learns {
-            share < DOUBTFUL && seconds > longest_reduction(store)
-        } else {
-            is_first && confirms
+        let has_spare =
+            if learns { share < DOUBTFUL && seconds > longest } else { is_first && confirms };
+        let diagnoses_wait = learns
+            && !is_first
+            && examiner.diagnoses()
+            && store.seconds_for(Purpose::Attribution) / all > DIAGNOSES;
+
+        let is_allowed = |step: &Step| match step {
+            Step::Confirm => confirms,
+            Step::Locate => true,
+            Step::Generalise => learns,
+            Step::Attribute => reduces && !diagnoses_wait,
+            Step::Reduce(Occasion::New) => reduces,
+            Step::Reduce(Occasion::Vague) => {
+                has_spare || (is_first && reduces && seconds > longest / 3.0)
+            }
+            Step::Reduce(Occasion::Doubtful | Occasion::Promising) => learns && has_spare,
+            Step::Reduce(Occasion::Spare) => learns && share < SPARE,
+            _ => false,
         };
-        let allowed = [
-            (Step::Confirm, confirms),
-            (Step::Locate, true),
-            (Step::Generalise, learns),
-            (Step::Narrow, reduces),
-            (Step::Reduce, reduces),
-            (
-                Step::ReduceVague,
-                has_spare || (is_first && reduces && seconds > longest_reduction(store) / 3.0),
-            ),
-            (Step::Check, learns && has_spare),
-            (Step::CheckAny, learns && share < SPARE),
-        ];
-        let steps = allowed
-            .into_iter()
-            .filter_map(|(step, is_allowed)| is_allowed.then_some(step))
-            .collect();
         Plan {
-            steps,
-            most_seconds: longest_reduction(store),
+            steps: order_steps(store, longest / 5.0).into_iter().filter(is_allowed).collect(),
             left: f64::INFINITY,
-            narrowing: longest_reduction(store) / 5.0,
             generation: generation.unwrap_or(u32::MAX),
-            most_alike: if learns {
-                ((ALIKE / of_reductions).powi(2) - 1.0) as usize
-            } else {
-                usize::MAX
-            },
         }
     }
 
-    /// The steps beyond counting the defects without which their reports are unfinished.
-    pub(crate) const REPORTING: [Step; 4] =
-        [Step::Locate, Step::Finish, Step::Generalise, Step::Explain];
-
-    /// All steps that make reports better. A first triage answers quickly, but a run, or a triage
-    /// that `goes_on`, has time for more evidence.
-    pub(crate) fn improving(goes_on: bool) -> Vec<Step> {
-        let repeated = [Step::FinishSmall, Step::Repeat].into_iter().filter(|_| goes_on);
-        Plan::REPORTING.into_iter().chain([Step::Retry]).chain(repeated).collect()
-    }
-
-    /// In a triage that has `left` CPU seconds, if it has a budget. `further` are the steps beyond
-    /// counting the defects.
-    pub(crate) fn of_triage(store: &Store, left: Option<f64>, further: &[Step]) -> Self {
+    /// The plan of a triage that has `left` CPU seconds, if it has a budget.
+    pub(crate) fn of_triage(
+        store: &Store,
+        examiner: &dyn Examine,
+        left: Option<f64>,
+        goal: Goal,
+    ) -> Self {
+        let left = left.unwrap_or(f64::INFINITY);
         let confirmation = store.setting().conditions.confirm_limit_seconds;
         // A report without any confirmation is of no use, so the first one may exceed the budget.
         let is_first =
-            !further.is_empty() && store.entries().iter().all(|entry| entry.judged.is_none());
-        let is_affordable = |step: &Step| match (step, left) {
-            (_, None) => true,
-            (Step::Confirm, Some(left)) => is_first || left >= confirmation,
-            (Step::Repeat | Step::FinishSmall, Some(left)) => left >= 5.0 * confirmation,
-            (_, Some(left)) => left > 0.0,
+            goal > Goal::Counts && store.entries().iter().all(|entry| entry.judged.is_none());
+        let is_affordable = |step: &Step| match step {
+            Step::Confirm => is_first || left >= confirmation,
+            Step::Repeat => left >= REPEAT_COST * confirmation,
+            _ => left > 0.0,
         };
-        let all = [Step::Confirm, Step::Narrow, Step::Reduce, Step::ReduceVague, Step::Check]
-            .into_iter()
-            .chain(further.iter().copied());
-        let (most_seconds, steps) = (longest_reduction(store), all.filter(is_affordable).collect());
-        let left = left.unwrap_or(f64::INFINITY);
-        let narrowing = most_seconds.min(left / 4.0);
-        Plan { steps, most_seconds, left, narrowing, generation: u32::MAX, most_alike: usize::MAX }
+
+        let attribution =
+            if examiner.diagnoses() { DIAGNOSIS_SECONDS } else { longest_reduction(store) };
+        let mut steps = order_steps(store, attribution.min(left / 4.0));
+        steps.retain(|step| goal.needs(*step) && is_affordable(step));
+        Plan { steps, left, generation: u32::MAX }
     }
 
-    /// For how many candidates the budget pays a step at once, and the CPU seconds after which the
-    /// reduction of each ends.
-    pub(super) fn batch(&self, store: &Store, step: Step, wanted: usize) -> (usize, f64) {
+    pub(super) fn batch(&self, store: &Store, step: Step, wanted: usize) -> Batch {
         let confirmation = store.setting().conditions.confirm_limit_seconds;
-        let cost = if step == Step::Repeat { 5.0 * confirmation } else { confirmation };
-        let count = wanted.min((self.left / cost) as usize).max(1);
-        let most = match step {
-            Step::Finish => f64::INFINITY,
-            Step::Check => self.most_seconds / 5.0,
-            _ => self.most_seconds,
+        let cost = if step == Step::Repeat { REPEAT_COST * confirmation } else { confirmation };
+        let candidates = wanted.min((self.left / cost) as usize).max(1);
+
+        let longest = match step {
+            Step::Reduce(Occasion::Unfinished) => f64::INFINITY,
+            Step::Reduce(Occasion::Doubtful) => longest_reduction(store) / 5.0,
+            _ => longest_reduction(store),
         };
-        (count, most.min(REDUCTION_SHARE * self.left / count as f64))
+        Batch {
+            candidates,
+            seconds_each: longest.min(REDUCTION_SHARE * self.left / candidates as f64),
+        }
     }
+}
+
+impl Goal {
+    fn needs(self, step: Step) -> bool {
+        match step {
+            Step::Attribute
+            | Step::Narrow
+            | Step::Confirm
+            | Step::Reduce(Occasion::New | Occasion::Vague | Occasion::Doubtful) => true,
+            Step::Locate
+            | Step::Generalise
+            | Step::Explain
+            | Step::Reduce(Occasion::Promising | Occasion::Unfinished) => self >= Goal::Reports,
+            Step::Reduce(Occasion::Retry) => self >= Goal::Retries,
+            Step::Repeat | Step::Reduce(Occasion::Example) => self >= Goal::Evidence,
+            Step::Reduce(Occasion::Spare) => false,
+        }
+    }
+}
+
+/// A long queue of scripts with one cause must not keep a new cause waiting. So after so many CPU
+/// seconds of attribution, the reductions of new causes come first.
+fn order_steps(store: &Store, most_attribution: f64) -> Vec<Step> {
+    let mut steps = PRIORITY.to_vec();
+    if store.attribution_seconds > most_attribution {
+        steps.sort_by_key(|step| {
+            !matches!(
+                step,
+                Step::Confirm | Step::Locate | Step::Reduce(Occasion::New | Occasion::Vague)
+            )
+        });
+    }
+    steps
 }
 
 fn longest_reduction(store: &Store) -> f64 {

@@ -9,8 +9,7 @@ use std::collections::{BTreeMap, VecDeque};
 use super::event::Event;
 use super::examine::{Examine, Work};
 use super::masking::{declarations, without_cause};
-use super::operators::MEMBERSHIP;
-use super::signature::is_specific;
+use super::operators::{MEMBERSHIP, is_specific};
 use super::state::Store;
 use crate::defects::oracle::OracleError;
 use crate::defects::reports::expenses::{Expense, Purpose};
@@ -22,6 +21,8 @@ use crate::smt::smtlib::term::TermId;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::random::{FuzzRng, choose_front};
 
+/// The operator under which a run records a probe.
+pub(crate) const PROBE: &str = "probe";
 /// Questions before one generation. Between these numbers, their time decides.
 const LEAST_QUESTIONS: usize = 6;
 const MOST_QUESTIONS: usize = 400;
@@ -38,11 +39,11 @@ const MOST_WAITING: usize = 48;
 /// The time for the listed scripts counts towards both.
 const FIRST_SECONDS: f64 = 20.0;
 const SHARE: f64 = 0.03;
-/// It takes these before any share applies.
+/// CPU seconds for comparing before any share applies.
 const AT_ONCE_SECONDS: f64 = 1.0;
 /// The search waits for the questions, with all its jobs.
 const MOST_SECONDS_AT_A_TIME: f64 = 2.0;
-/// Listed scripts get that time, or this share of the search if that is more.
+/// Listed scripts get [`MOST_SECONDS_AT_A_TIME`], or this share of the search if that is more.
 const LISTED_SHARE: f64 = 0.5;
 
 /// The search that asks for probes.
@@ -124,9 +125,11 @@ impl Prober {
             }
             let script = self.next_question(probing);
             let script = without_cause(&script, &avoided).unwrap_or(script);
-            for rewrite in
-                examiner.rewrites(&script, &|operator| !is_settled(store, operator), work)?
-            {
+            for rewrite in examiner.find_lost_rewrites(
+                &script,
+                &|operator| !is_settled(store, operator),
+                work,
+            )? {
                 self.waiting.entry(rewrite.operator).or_default().extend(rewrite.probes());
             }
         }
@@ -166,7 +169,9 @@ impl Prober {
             queue.truncate(MOST_WAITING);
         }
         choose_front(rng, &mut queues, usize::MAX);
-        let (mut turns, mut probes) = (VecDeque::from(queues), Vec::new());
+
+        let mut turns = VecDeque::from(queues);
+        let mut probes = Vec::new();
         let end = work.meter.spent().solver_seconds + MOST_SECONDS_AT_A_TIME;
         while probes.len() < MOST_PROBES as usize
             && work.meter.spent().solver_seconds < end
@@ -191,7 +196,7 @@ impl Prober {
 fn is_settled(store: &Store, operator: &str) -> bool {
     let mut causes = store
         .settled()
-        .filter(|key| key.missing_rewrites.len() == 1 && key.lacks_rewrite(operator));
+        .filter(|key| key.rewrites.operators.len() == 1 && key.rewrites.includes(operator));
     causes.any(|key| is_specific(operator) || key.only_change().is_none())
 }
 

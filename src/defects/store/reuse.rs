@@ -49,7 +49,11 @@ impl Inputs {
     }
 
     /// Adds a script. One that equals an earlier one is dismissed.
-    pub(crate) fn add(&mut self, found: Found) {
+    pub(crate) fn add(&mut self, mut found: Found) {
+        if let Some(&(run, id)) = self.of_runs.get(&found.path) {
+            found.origin = self.runs[run].entries[id].found.origin;
+        }
+
         let hash = canonical_hash(&found.script.0);
         let same = self.first.get(&hash).cloned().map(Dismissal::SameAs);
         self.first.entry(hash).or_insert_with(|| found.name.clone());

@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 
 use super::candidates::Folder;
 use super::entry::Entry;
-use super::event::{Event, Fact, Found, Setting};
+use super::event::{Dismissal, Event, Fact, Found, Setting};
 use super::grouping::{Cause, Grouping};
-use super::signature::{Operators, Signature};
+use super::operators::Operators;
+use super::signature::Signature;
 use crate::defects::known::Pattern;
 use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::support::storage::{RecordError, json_lines, names};
@@ -32,8 +33,8 @@ pub(crate) struct Store {
     changed: Vec<usize>,
     /// The steps that this process has ended, so that none is repeated whatever came of it.
     pub(super) done: BTreeSet<(super::Step, usize)>,
-    /// CPU seconds of narrowing since the last reduction.
-    pub(super) narrowing: f64,
+    /// CPU seconds of attribution since the last reduction.
+    pub(super) attribution_seconds: f64,
     /// The entries before this position have their final ids.
     pub(super) fixed_entries: usize,
     /// The highest number that a folder has had.
@@ -55,7 +56,7 @@ impl Store {
             saved: 0,
             changed: Vec::new(),
             done: BTreeSet::new(),
-            narrowing: 0.0,
+            attribution_seconds: 0.0,
             fixed_entries: 0,
             last_folder: 0,
             individuals: BTreeSet::new(),
@@ -70,6 +71,7 @@ impl Store {
         let damaged = |line: usize, why: &str| {
             RecordError::damaged(&path, format!("line {line}: {why}; {advice}"))
         };
+
         let mut store = match events.first() {
             None => return Ok(None),
             Some(Event::Setting(setting)) => {
@@ -77,6 +79,7 @@ impl Store {
             }
             Some(_) => return Err(damaged(1, "expected the solvers and limits")),
         };
+
         for (event, line) in events.into_iter().zip(1..) {
             let named = match &event {
                 Event::Fact(id, _) => Some(*id),
@@ -88,6 +91,7 @@ impl Store {
             }
             store.apply(event);
         }
+
         store.name_by_folders();
         store.group();
         Ok(Some(store))
@@ -106,14 +110,15 @@ impl Store {
             Event::Fact(id, fact) => {
                 match fact {
                     Fact::Folder(folder) => {
-                        let (whole, former) = (self.whole(id), self.entries[id].folder);
+                        let whole = self.whole(id);
+                        let former = self.entries[id].folder;
                         self.entries[whole].former_folders.extend(former);
                         self.last_folder = self.last_folder.max(folder.map_or(0, Folder::number));
                     }
                     Fact::Searched(_) | Fact::Ran(_) | Fact::Located(_) | Fact::Explained(_) => {}
                     _ => self.changed.push(id),
                 }
-                self.entries[id].take(fact);
+                self.entries[id].apply(fact);
             }
             Event::Spent(expense) => {
                 match self.spent.iter_mut().find(|each| each.purpose == expense.purpose) {
@@ -139,7 +144,17 @@ impl Store {
     /// Adds a candidate, and returns its id.
     pub(crate) fn add(&mut self, found: Found) -> usize {
         self.append(Event::Found(Box::new(found)));
-        self.entries.len() - 1
+        let id = self.entries.len() - 1;
+        self.dismiss_if_unprintable(id);
+        id
+    }
+
+    /// The next process would read such a script as an empty one, and examine that.
+    pub(super) fn dismiss_if_unprintable(&mut self, id: usize) {
+        if let Err(error) = self.entries[id].found.script.print() {
+            let why = format!("{error}: rename that symbol");
+            self.note(id, Fact::Dismissed(Dismissal::Unfit(why)));
+        }
     }
 
     pub(crate) fn note(&mut self, id: usize, fact: Fact) {
@@ -194,7 +209,7 @@ impl Store {
                     (
                         it.name.clone(),
                         it.path.clone(),
-                        it.is_known,
+                        it.is_known(),
                         store.setting.text(&it.script.0),
                     )
                 })
@@ -216,14 +231,7 @@ impl Store {
         self.grouping.causes.iter().filter(|cause| cause.known.is_none())
     }
 
-    /// How many unrefuted ones of those a candidate resembles.
-    pub(super) fn causes_like(&self, id: usize) -> usize {
-        let Some(signature) = self.entries[id].signature() else { return 0 };
-        let standing = self.causes().filter(|cause| !self.entries[cause.best].is_refuted());
-        standing.flat_map(|cause| &cause.key).filter(|key| signature.resembles(key)).count()
-    }
-
-    /// The causes that it covers, in words.
+    /// The causes that `--known` covers, in words.
     pub(crate) fn known(&self) -> Vec<String> {
         let known = self.grouping.causes.iter().filter(|cause| cause.known.is_some());
         known.flat_map(|cause| &cause.key).map(ToString::to_string).collect()
@@ -236,11 +244,7 @@ impl Store {
 
     /// For each new cause that is not refuted, the individual that showed it first.
     pub(crate) fn first_individuals(&self) -> impl Iterator<Item = u32> {
-        let standing = self
-            .grouping
-            .causes
-            .iter()
-            .filter(|it| it.known.is_none() && !self.entries[it.best].is_refuted());
+        let standing = self.causes().filter(|it| !self.entries[it.best].is_refuted());
         standing.filter_map(|cause| {
             cause
                 .members()
@@ -251,23 +255,10 @@ impl Store {
 
     /// For each defect, the individuals of its confirmed witnesses.
     pub(crate) fn confirmed_individuals(&self) -> Vec<Vec<u32>> {
-        let individual = |entry: &Entry| {
-            entry
-                .found
-                .part_of
-                .map_or(entry, |whole| &self.entries[whole])
-                .found
-                .individual
-                .as_ref()
-                .map(|it| it.0)
-        };
+        let individual = |id| Some(self.entries[self.whole(id)].found.individual.as_ref()?.0);
         let of = |cause: &Cause| {
-            cause
-                .members()
-                .map(|(id, _)| &self.entries[id])
-                .filter(|it| it.is_confirmed())
-                .filter_map(individual)
-                .collect()
+            let ids = cause.members().map(|(id, _)| id);
+            ids.filter(|&id| self.entries[id].is_confirmed()).filter_map(individual).collect()
         };
         self.defects().map(of).collect()
     }
@@ -275,8 +266,8 @@ impl Store {
     /// The causes that a search need not find again.
     pub(super) fn settled(&self) -> impl Iterator<Item = &Signature> {
         let often = |cause: &Cause| {
-            let is_exact = cause.key.iter().all(|key| key.missing_rewrites.is_empty())
-                || cause.members().any(|(id, _)| self.entries[id].is_sufficient());
+            let is_exact = cause.key.iter().all(|key| key.rewrites.is_empty())
+                || cause.members().any(|(id, _)| self.entries[id].has_sufficient_rewrite());
             if is_exact && self.entries[cause.best].is_confirmed() { OFTEN } else { 3 * OFTEN }
         };
         let causes = self
@@ -322,7 +313,7 @@ impl Store {
         self.spent.iter().fold(0.0, |sum, expense| sum + expense.spent.solver_seconds)
     }
 
-    /// Those of the steps that a search learns from.
+    /// CPU seconds of solvers for the steps that a search learns from.
     pub(crate) fn learning_seconds(&self) -> f64 {
         let learning = self
             .spent

@@ -6,27 +6,30 @@ use std::path::Path;
 use proptest::prelude::*;
 
 use super::masking::hidden;
+use super::signature::Pairing;
 use super::views::List;
 use super::*;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::machine::Machine;
+use crate::defects::reduce::property::Symptom;
 use crate::defects::reports::{Conditions, Culprit, Evidence, Onset};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
 
 mod changes;
+mod diagnoses;
 mod folders;
 mod rewrites;
 
-const AT: &str = r#"(= (str.at a n) "x")"#;
-const NUMBER: &str = "(= (str.from_int n) a)";
+pub(super) const AT: &str = r#"(= (str.at a n) "x")"#;
+pub(super) const NUMBER: &str = "(= (str.from_int n) a)";
 const BOTH: &str = "(= (str.at a n) (str.from_int n))";
 const PRODUCT: &str = "(= (bvmul v v) v)";
 const ATOMS: [&str; 7] =
     [AT, NUMBER, BOTH, PRODUCT, "(bvult (bvurem v v) v)", "(str.< a a)", r#"(str.<= "b" a)"#];
 
-fn script(atom: &str) -> Script {
+pub(super) fn script(atom: &str) -> Script {
     let text = format!(
         "(declare-const a String)(declare-const n Int)(declare-const v (_ BitVec 64))\
          (assert {atom})(check-sat)"
@@ -34,7 +37,7 @@ fn script(atom: &str) -> Script {
     parse(&text, "test", &ParseOptions::default()).expect("a script")
 }
 
-fn empty(folder: &Path) -> Store {
+pub(super) fn empty(folder: &Path) -> Store {
     let conditions = Conditions {
         target: "slow".into(),
         reference: "quick".into(),
@@ -161,7 +164,7 @@ fn a_missing_rewrite_decides_before_the_operators() {
     let mut store = empty(Path::new(""));
     let lacking = |name: &'static str| {
         move |it: &mut Reduced| {
-            it.form.signature.as_mut().expect("one").missing_rewrites.extend([name.into()]);
+            it.form.signature.as_mut().expect("one").rewrites.operators.extend([name.into()]);
         }
     };
     witness(&mut store, NUMBER, lacking("str.from_int"));
@@ -177,27 +180,25 @@ fn a_missing_rewrite_decides_before_the_operators() {
 }
 
 #[test]
-fn between_releases_only_the_same_cure_joins_scripts() {
+fn between_releases_scripts_without_a_diagnosis_must_need_the_same() {
     let mut store = empty(Path::new(""));
     let mut add = |atom, change: &dyn Fn(&mut Signature)| {
         witness(&mut store, atom, |it| {
             it.stacks = [("split".into(), 60)].into();
             let signature = it.form.signature.as_mut().expect("one");
-            (signature.regression, signature.across_releases) = (true, true);
+            signature.pairing = Pairing::Releases;
             change(signature);
         });
     };
-    add(NUMBER, &|it| it.missing_rewrites.extend(["=".into()]));
+    add(NUMBER, &|it| it.rewrites.operators.extend(["=".into()]));
     add(AT, &|_| {});
     add(BOTH, &|_| {});
     add(ATOMS[5], &|_| {});
-    add("(= (str.at a 1) a)", &|it| it.gives_up = true);
+    add("(= (str.at a 1) a)", &|it| it.symptom = Symptom::GivesUp);
     add("(= (str.at a n) a)", &|it| {
         it.needs.extend([crate::defects::oracle::needs::Need::Objective]);
     });
     assert_eq!(groups(&store), [vec![0], vec![1, 2], vec![3], vec![4], vec![5]]);
-    // Three causes need `str.at`, and one `str.<`.
-    assert_eq!([1, 2, 3].map(|id| store.causes_like(id)), [3, 3, 1]);
 }
 
 #[test]
@@ -214,8 +215,8 @@ fn scripts_that_turn_slow_at_different_releases_have_different_causes() {
             let [also_good, also_bad] =
                 earlier.map(|it| it.iter().map(|it| it.parse().expect("a version")).collect());
             let signature = it.form.signature.as_mut().expect("one");
-            (signature.across_releases, signature.onset) =
-                (true, Some(Onset { good, bad, also_good, also_bad }));
+            signature.pairing = Pairing::Releases;
+            signature.onset = Some(Onset { good, bad, also_good, also_bad });
         });
     }
     assert_eq!(groups(&store), [vec![0], vec![1, 2], vec![3]]);
@@ -225,7 +226,7 @@ fn scripts_that_turn_slow_at_different_releases_have_different_causes() {
 fn the_two_parts_of_a_single_script_are_not_joined_by_a_guess() {
     let mut store = empty(Path::new(""));
     witness(&mut store, NUMBER, |it| {
-        it.form.signature.as_mut().expect("one").missing_rewrites.extend(["str.from_int".into()]);
+        it.form.signature.as_mut().expect("one").rewrites.operators.extend(["str.from_int".into()]);
     });
     let part = store.add(Found { part_of: Some(0), ..store.entries[0].found.clone() });
     store.note(part, Fact::Reduced(Box::new(Reduced::imported(script(BOTH)))));
@@ -288,6 +289,7 @@ fn a_smaller_script_that_is_no_regression_does_not_replace_one_that_is() {
         comparison: Some(Comparison {
             other: "quick".into(),
             forms: 10,
+            repeated: 0,
             are_seeds: true,
             limit_seconds: 1.0,
             target_fails,
@@ -297,11 +299,11 @@ fn a_smaller_script_that_is_no_regression_does_not_replace_one_that_is() {
     };
     let (clear, doubtful) = (judged(7, true), judged(3, false));
     let reduced_further = Entry { is_judgement_old: true, ..Entry::default() };
-    assert!(examine::stands(&clear, &reduced_further, &doubtful));
-    assert!(!examine::stands(&clear, &reduced_further, &clear));
-    assert!(!examine::stands(&doubtful, &reduced_further, &doubtful));
+    assert!(judging::stands(&clear, &reduced_further, &doubtful));
+    assert!(!judging::stands(&clear, &reduced_further, &clear));
+    assert!(!judging::stands(&doubtful, &reduced_further, &doubtful));
     assert!(
-        !examine::stands(&clear, &Entry::default(), &doubtful),
+        !judging::stands(&clear, &Entry::default(), &doubtful),
         "more runs of the same script count"
     );
 }
@@ -355,4 +357,45 @@ fn a_hidden_operator_has_only_fresh_arguments() {
     {
         assert!(text.contains(part), "{text}");
     }
+}
+
+#[test]
+fn hiding_a_membership_leaves_the_literal_bounds_of_a_range() {
+    let hidden = hidden(&script(r#"(str.in_re a (re.range "a" "c"))"#), "str.in_re");
+    let text = Stored(hidden.expect("a script")).print().expect("text");
+
+    assert!(text.contains(r#"(str.in_re var1 (re.range "a" "c"))"#), "{text}");
+    assert!(!text.contains("var2"), "{text}");
+}
+
+#[test]
+fn a_script_that_cannot_be_stored_is_dismissed_and_keeps_its_text() {
+    let text = "(declare-const str.to_int String)(assert (= 1 (str.to.int str.to_int)))";
+    let options = ParseOptions { dialect: Some(Dialect::SmtLib25) };
+    let script = Stored(parse(text, "", &options).expect("a script"));
+    let folder = tempfile::tempdir().expect("a folder");
+    let mut store = empty(folder.path());
+    store.add(Found { text: text.into(), script, ..Found::default() });
+    store.save().expect("writable");
+
+    let store = Store::read(folder.path()).expect("sound").expect("there");
+    let reason = List::of(&store, None).dropped[0].reason.to_string();
+    assert!(reason.starts_with("the script declares str.to_int"), "{reason}");
+    assert_eq!(store.entries[0].found.text, text);
+}
+
+#[test]
+fn the_name_of_a_known_script_tells_its_origin_only_in_an_old_store() {
+    let origin = |key: &str| {
+        let line = format!(
+            r#"{{"found":{{"name":"candidate 7","path":"","text":"","script":"",
+            "individual":[1,""],"part_of":null,"confirmed_by_run":false,{key}}}}}"#
+        );
+        let Ok(Event::Found(found)) = serde_json::from_str(&line) else { panic!("{line}") };
+        found.origin
+    };
+
+    assert_eq!(origin(r#""is_known":true"#), Origin::KnownCandidate);
+    assert_eq!(origin(r#""is_known":false"#), Origin::Input);
+    assert_eq!(origin(r#""origin":"known-script""#), Origin::KnownScript);
 }

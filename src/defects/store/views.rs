@@ -2,12 +2,13 @@
 //! written again at any time.
 
 mod candidate;
+mod defect;
 mod files;
-
 mod list;
 mod run;
 
 pub(crate) use crate::defects::reports::List;
+pub(crate) use candidate::count_with_cause;
 pub(crate) use files::{causes_in, pages, withdrawn_in, write_triage};
 
 pub(crate) use run::{RunFolders, Tally};
@@ -31,7 +32,3 @@ pub(crate) const RUNS: &str = "runs.csv";
 /// The runs of a confirmation, one JSON object per line, and the script that they are of.
 pub(crate) const CONFIRMATION: &str = "confirmation.jsonl";
 pub(crate) const CONFIRMED: &str = "confirmation.script";
-/// The start of the `reason` of a candidate that is a witness of a defect.
-pub(crate) const HAS_CAUSE: &str = "it has the cause of defect";
-/// The reason of a candidate with a known cause has these words.
-pub(crate) const THE_KNOWN: &str = "the known";

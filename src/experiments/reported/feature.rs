@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::defects::store::is_nonlinear;
+use crate::defects::oracle::theory::is_nonlinear;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::{Command, Script};

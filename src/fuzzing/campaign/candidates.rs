@@ -4,7 +4,7 @@ use super::error::CampaignError;
 use super::run::Campaign;
 use super::setup::Source;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
-use crate::defects::store::{Candidate, Setting, Store, Stored, import};
+use crate::defects::store::{Candidate, Origin, PROBE, Setting, Store, Stored, import};
 use crate::fuzzing::record::copy_candidates;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Evaluated;
@@ -77,6 +77,7 @@ impl Campaign<'_> {
             script,
             text,
             search,
+            origin: if individual.operator == PROBE { Origin::Probe } else { Origin::Input },
         };
         Ok(self.folders.add(&mut self.store, candidate)?)
     }

@@ -92,7 +92,7 @@ impl Campaign<'_> {
                 _ => monitor.learning(number, result.as_deref()),
             }
         };
-        while let Some((plan, deadline)) = self.plan(examining) {
+        while let Some((plan, deadline)) = self.plan(examiner, examining) {
             if !is_pending(&self.store, examiner, &plan) {
                 break;
             }
@@ -132,7 +132,11 @@ impl Campaign<'_> {
     }
 
     /// What may be done now, and until when. A run without a defect may go past its budget for one.
-    fn plan(&self, examining: Examining) -> Option<(Plan, Option<Instant>)> {
+    fn plan(
+        &self,
+        examiner: &dyn Examine,
+        examining: Examining,
+    ) -> Option<(Plan, Option<Instant>)> {
         let Examining { learns, confirms, ending } = examining;
         let (config, spent, store) = (self.setup.config, self.clock.spent(), &self.store);
         let seconds = self.state.totals.charged_seconds - self.state.knowledge.seconds;
@@ -162,7 +166,7 @@ impl Campaign<'_> {
             confirms,
             generation: ending.is_none().then(|| self.state.next_generation()),
         };
-        has_time.then(|| (Plan::of_search(store, searched), self.clock.deadline(budget)))
+        has_time.then(|| (Plan::of_search(store, examiner, searched), self.clock.deadline(budget)))
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::setup::Setup;
 use crate::defects::known::{self, Numbers, Pattern, PatternError, neutralised};
-use crate::defects::store::{Operators, Prober, Signature, without_cause};
+use crate::defects::store::{Operators, Prober, Signature, without_cause, would_explain};
 use crate::fuzzing::record::Lesson;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
@@ -79,7 +79,7 @@ impl Knowledge {
     /// same operators.
     pub(super) fn worth(&self, script: &Script) -> f64 {
         let signature = Signature::of(script);
-        let explaining = self.met.iter().filter(|(key, _)| key.would_explain(&signature));
+        let explaining = self.met.iter().filter(|(key, _)| would_explain(key, &signature));
         let needing = signature
             .needs
             .iter()

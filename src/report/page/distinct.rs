@@ -8,6 +8,8 @@ use super::defects::copyable;
 use super::rerun::link_to;
 use super::smt;
 use crate::defects::explain::FLAME_GRAPH;
+use crate::defects::reports::Fold;
+use crate::defects::reports::rank::split_folded;
 use crate::defects::reports::severity::Class;
 use crate::defects::store::views::{ISSUE, REPORT};
 use crate::report::causes::{self, Reported};
@@ -46,7 +48,9 @@ pub(super) fn write(out: &mut String, study: &Study, found: &[Vec<Reported<'_>>]
         articles(out, &causes[..causes.len().min(SHOWN)]);
         out.push_str("</details>\n");
     };
-    let (worst, rest) = found.split_at(found.len().min(UNFOLDED));
+    let (shown, _) = split_folded(found, |cause| cause[0].fold());
+    let (shown, last) = found.split_at(shown.len());
+    let (worst, rest) = shown.split_at(shown.len().min(UNFOLDED));
     if found.is_empty() {
         out.push_str(
             "<p>No slow script is confirmed. <a href=\"#candidates\">Candidates</a> lists those \
@@ -56,6 +60,10 @@ pub(super) fn write(out: &mut String, study: &Study, found: &[Vec<Reported<'_>>]
         articles(out, worst);
     }
     folded(out, &format!("<b>{}</b>", count(rest.len(), "more defect")), rest);
+    for causes in last.chunk_by(|one, other| one[0].fold() == other[0].fold()) {
+        let reason = escape(causes[0][0].fold().map_or("", Fold::reason));
+        folded(out, &format!("{} ranked last, because {reason}", causes.len()), causes);
+    }
     let open: Vec<_> = causes::unconfirmed(study).map(|it| vec![it]).collect();
     folded(
         out,
@@ -82,7 +90,7 @@ fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &
         1 => format!("{:03}", it.number),
         _ => format!("{:03} of {}", it.number, escape(&it.run.name)),
     };
-    let summary = defect.cause.map(|it| format!(": {}", prose(&it.summary))).unwrap_or_default();
+    let summary = defect.cause.map(|it| format!(": {}", prose(&it.headline()))).unwrap_or_default();
     let _ = write!(out, "<article><h3>{}{summary}</h3>", name(defect));
     copyable(out, "smt", &smt::highlight(defect.script));
     let _ = write!(out, "<p>{}</p>", facts(cause).join(" "));
@@ -121,6 +129,7 @@ fn facts(cause: &[Reported<'_>]) -> Vec<String> {
     [
         stuck.map(|name| format!("The target is stuck in <code>{}</code>.", escape(name))),
         triaged.map(behaviour),
+        cause[0].fold().map(|it| format!("It is ranked last, because {}.", escape(it.reason()))),
         Some(format!("Seen in {}.", count(scripts, "script"))),
         like.map(|like| {
             format!("Probably the same as {:03}: {}.", like.number, prose(&like.because))

@@ -155,7 +155,6 @@ pub(crate) fn begin(
     let seeds =
         config.seeds.as_ref().map(|folder| seeds::read(folder, &accepted, console)).transpose()?;
     let mut seeds = seeds.unwrap_or_default();
-    seeds.splice(0..0, seeds::of_earlier(&earlier, &config, &accepted, console)?);
     let (notes, lines, environment) =
         (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
     let mut bench = roles.into_bench(&config, jobs)?;
@@ -174,6 +173,7 @@ pub(crate) fn begin(
         .transpose()?;
     let bench = bench.screening(&config, interrupt);
     earlier.recheck(&mut store, &bench.session, interrupt)?;
+    seeds.splice(0..0, seeds::of_earlier(&earlier, &config, &accepted, console)?);
     let directory = RunDirectory::create(out)?;
     for note in &notes {
         console.say(note);

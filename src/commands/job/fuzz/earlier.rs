@@ -13,7 +13,7 @@ use crate::commands::job::recorded::recorded;
 use crate::defects::guard::recheck::{KnownDefect, recheck};
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::store::import::{self, Scope};
-use crate::defects::store::{Session, Store};
+use crate::defects::store::{Entry, Session, Store};
 use crate::fuzzing::record::blocks::read_corpus;
 use crate::fuzzing::record::format::{BlocksRow, Environment, Summary};
 use crate::fuzzing::record::read_summary;
@@ -35,6 +35,9 @@ pub(super) struct Earlier {
     pub(super) small_scripts: u16,
     #[serde(skip)]
     runs: Vec<Run>,
+    /// The unreduced scripts of the defects that this build has fixed.
+    #[serde(skip)]
+    pub(super) beside_fixed: Vec<Script>,
     /// Whether the run has begun with what they left unconfirmed.
     takes_over: bool,
     /// Which of their causes are known. With the confirmed ones only, nothing but a regression
@@ -57,6 +60,12 @@ struct Run {
     blocks: Option<u64>,
     /// Whether it has tried what the runs before it left unconfirmed.
     has_taken_over: bool,
+}
+
+impl Run {
+    fn store(&self) -> anyhow::Result<Store> {
+        Ok(import::of_run(&self.root, &recorded(&self.root)?.0.store_setting())?)
+    }
 }
 
 impl Earlier {
@@ -140,9 +149,8 @@ impl Earlier {
         }
         let first = self.runs.iter().rposition(|run| run.has_taken_over).unwrap_or(0);
         let mut scripts = Vec::new();
-        for Run { root, .. } in self.runs[first..].iter().rev() {
-            let store = import::of_run(root, &recorded(root)?.0.store_setting())?;
-            scripts.extend(import::unconfirmed(&store).iter().map(Script::compacted));
+        for run in self.runs[first..].iter().rev() {
+            scripts.extend(import::unconfirmed(&run.store()?).iter().map(Script::compacted));
         }
         Ok(scripts)
     }
@@ -153,7 +161,20 @@ impl Earlier {
         session: &Session,
         interrupt: &Interrupt,
     ) -> anyhow::Result<()> {
-        self.defects = recheck(&self.defects, store, session, interrupt)?;
+        let before = std::mem::take(&mut self.defects);
+        self.defects = recheck(&before, store, session, interrupt)?;
+
+        let is_newly_fixed = |name: &String| {
+            self.defects.get(name).is_some_and(|it| it.fixed)
+                && !before.get(name).is_some_and(|it| it.fixed)
+        };
+        let fixed = store.entries().iter().filter(|it| is_newly_fixed(&it.found.name));
+        let witnesses: Vec<&Script> = fixed.map(Entry::script).collect();
+        if !witnesses.is_empty() {
+            for run in &self.runs {
+                self.beside_fixed.extend(import::unreduced_beside(&run.store()?, &witnesses));
+            }
+        }
         Ok(())
     }
 

@@ -13,10 +13,11 @@ use crate::defects::hunt::outcome::names::FINDING_JSON;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::correctness::Kind;
 use crate::defects::oracle::performance::Confirmed;
+use crate::defects::oracle::support::Support;
 use crate::defects::oracle::testimony::Testimony;
-use crate::defects::reports::CauseReport;
-use crate::defects::reports::severity::Severity;
+use crate::defects::reports::{CauseReport, Fold};
 use crate::defects::store::views::REPORT_JSON;
+use crate::smt::smtlib::parser::{ParseOptions, parse_lenient};
 use crate::support::markdown::{code, plain};
 use crate::support::storage::{RunDirectory, names, read_json};
 
@@ -47,28 +48,31 @@ struct Report {
     cause: Option<CauseReport>,
     comparison: Option<Comparison>,
     confirmed: Option<Confirmed>,
-    severity: Option<Severity>,
 }
 
-/// The confirmed defects, the slowest first.
+impl Report {
+    fn why_no_regression(&self, pair: Pair<'_>) -> Option<&'static str> {
+        let confirmed = self.confirmed.as_ref()?;
+        let support = self.cause.as_ref().map_or(Support::Standard, |it| it.support);
+        if let Some(fold) = Fold::of(confirmed, self.comparison.as_ref(), support) {
+            return Some(fold.reason());
+        }
+
+        let is_of_further = self.comparison.is_none() && confirmed.reference != pair.reference;
+        is_of_further.then_some("only a further reference answers it")
+    }
+}
+
+/// The confirmed defects, in the order of their list.
 pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<New>> {
     let mut all = Vec::new();
     for defect in instances_in(run.root(), false)? {
         let file = run.path(names::DEFECTS).join(&defect.name).join(REPORT_JSON);
-        let Report { title, cause, comparison, confirmed, severity } =
-            read_json(&file).ok().flatten().unwrap_or_default();
-        let no_regression = match (comparison, confirmed) {
-            (Some(it), _) if it.is_unstable_in_both() => {
-                Some("it is unstable in the reference too")
-            }
-            (Some(it), _) if !it.significant => {
-                Some("the target answers it with other seeds or names")
-            }
-            (None, Some(it)) if it.reference != pair.reference => {
-                Some("only a further reference answers it")
-            }
-            _ => None,
-        };
+        let report: Report = read_json(&file).ok().flatten().unwrap_or_default();
+        let no_regression = report.why_no_regression(pair);
+        let Report { title, cause, .. } = report;
+        let rank = cause.as_ref().map(|it| it.rank);
+
         let why = cause.map_or_else(|| "slow".to_owned(), |it| in_brief(&it));
         let symptom = title.map(|it| plain(&it));
         let new = New {
@@ -78,19 +82,21 @@ pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<
             script: defect.best(),
             no_regression,
         };
-        all.push((severity.map_or(0.0, |it| it.ratio), new));
+        all.push((rank, new));
     }
-    all.sort_by(|one, other| other.0.total_cmp(&one.0));
+    all.sort_by_key(|(rank, _)| *rank);
     Ok(all.into_iter().map(|(_, new)| new).collect())
 }
 
 fn in_brief(cause: &CauseReport) -> String {
     let stuck = cause.function.as_ref().map(|_| format!("stuck in {}", cause.function_cell()));
-    let onset =
-        cause.onset.as_ref().map(|it| format!("{} answers and {} does not", it.good, it.bad));
+    // The headline of a diagnosed cause has its releases.
+    let onset = if cause.diagnosis.is_none() { cause.onset.as_ref() } else { None };
+    let onset = onset.map(|it| format!("{} answers and {} does not", it.good, it.bad));
     let since = cause.culprit.as_ref().map(ToString::to_string).or(onset).map(|it| plain(&it));
     let change = cause.changed_function.as_ref().map(|it| format!("the change is in {}", code(it)));
-    [Some(cause.summary.clone()), change, stuck, since]
+    let probe = (cause.folded == Some(Fold::Probe)).then(|| Fold::Probe.reason().to_owned());
+    [Some(cause.headline()), change, stuck, since, probe]
         .into_iter()
         .flatten()
         .collect::<Vec<_>>()
@@ -118,6 +124,7 @@ pub(super) fn findings(
         let is_in = |finding: &Defect, solver: &str| finding.solvers.iter().any(|it| it == solver);
         let own = group.iter().find(|it| is_in(it, pair.target));
         let first = own.unwrap_or(&group[0]);
+        let script = first.folder(hunt).join(names::REDUCED);
         let no_regression = match own {
             None => Some("only the reference has it"),
             Some(own)
@@ -127,9 +134,11 @@ pub(super) fn findings(
                 Some("the reference has it too")
             }
             Some(_) if group.iter().all(|it| it.once) => Some("it did not show a second time"),
+            Some(_) if group.iter().all(|it| is_unsupported(it, hunt)) => {
+                Some(Fold::Experimental.reason())
+            }
             Some(_) => None,
         };
-        let script = first.folder(hunt).join(names::REDUCED);
         New {
             name: format!("finding {}", first.number),
             why: plain(&first.because),
@@ -139,6 +148,12 @@ pub(super) fn findings(
         }
     };
     groups.iter().map(new).collect()
+}
+
+fn is_unsupported(finding: &Defect, hunt: &Path) -> bool {
+    let text = std::fs::read_to_string(finding.folder(hunt).join(names::REDUCED));
+    let script = parse_lenient(&text.unwrap_or_default(), "", &ParseOptions::default());
+    script.is_ok_and(|script| Support::of(&script) == Support::Experimental)
 }
 
 /// Whether the reference did the same wrong thing as the target when all solvers were asked about

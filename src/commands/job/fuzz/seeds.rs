@@ -142,7 +142,10 @@ pub(super) fn of_earlier(
         (1..).map(|number| format!("unconfirmed-{number:03}.smt2")).zip(earlier.unconfirmed()?);
     let corpus =
         if config.wants_blocks() { earlier.corpus(&config.generator)? } else { Vec::new() };
-    let parts: [(Vec<_>, _); 2] = [
+    let beside_fixed =
+        (1..).map(|number| format!("fixed-{number:03}.smt2")).zip(earlier.beside_fixed.clone());
+    let parts: [(Vec<_>, _); 3] = [
+        (beside_fixed.collect(), "of fixed defects, which may still be slow"),
         (unconfirmed.collect(), "that the runs of --known left unconfirmed"),
         (corpus.iter().flat_map(recorded).collect(), "from the corpus of --known"),
     ];

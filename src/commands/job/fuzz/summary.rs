@@ -8,7 +8,9 @@ use super::earlier::Earlier;
 use crate::commands::job::instances::instances_in;
 use crate::defects::hunt::outcome::names::HELPERS;
 use crate::defects::reports::names::short_name;
-use crate::defects::store::views::{HAS_CAUSE, REPORT, THE_KNOWN, causes_in, withdrawn_in};
+use crate::defects::reports::rank::{count_folded, split_folded};
+use crate::defects::store::Store;
+use crate::defects::store::views::{REPORT, causes_in, count_with_cause, withdrawn_in};
 use crate::fuzzing::campaign::StopReason;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::blocks::Reached;
@@ -122,17 +124,14 @@ impl Fuzzed {
         let Summary { candidates, refuted, .. } = self.summary;
         let records =
             if candidates > 0 { read_records(&self.root).unwrap_or_default() } else { Vec::new() };
-        let open = records
-            .iter()
-            .filter(|(_, it)| it.state == DefectState::Candidate)
-            .map(|(_, it)| it.reason.as_str());
-        let count =
-            |is_one: fn(&str) -> bool| open.clone().filter(|reason| is_one(reason)).count() as u64;
-        let explained = count(|reason| reason.starts_with(HAS_CAUSE) || reason.contains(THE_KNOWN));
-        let examined = count(|reason| !reason.is_empty());
+        let open = records.iter().filter(|(_, it)| it.state == DefectState::Candidate);
+        let examined = open.filter(|(_, it)| !it.reason.is_empty()).count() as u64;
+
+        let store = if examined > 0 { Store::read(&self.root).ok().flatten() } else { None };
+        let explained = store.map_or(0, |store| count_with_cause(&store)) as u64;
         Others {
             explained,
-            unconfirmed: examined - explained + refuted,
+            unconfirmed: (examined + refuted).saturating_sub(explained),
             unexamined: candidates.saturating_sub(examined),
         }
     }
@@ -186,21 +185,25 @@ impl Fuzzed {
     /// Three lines for each defect: its number and assertions, its cause, and its report.
     fn each_defect(&self) -> Vec<String> {
         let folder = self.root.join(names::DEFECTS);
-        let (causes, defects) =
-            (causes_in(&folder), instances_in(&self.root, false).unwrap_or_default());
+        let causes = causes_in(&folder);
+        let cause_of = |name: &str| causes.get(&name.parse().ok()?);
+        let mut all = instances_in(&self.root, false).unwrap_or_default();
+        all.sort_by_key(|defect| cause_of(&defect.name).map(|cause| cause.rank));
+        let (defects, _) = split_folded(&all, |defect| cause_of(&defect.name)?.folded);
+
         let mut lines = Vec::new();
         for defect in defects.iter().take(MOST_LISTED) {
             let assertions =
                 assertions_in_brief(&std::fs::read_to_string(defect.best()).unwrap_or_default());
             lines.push(format!("  {} {assertions}", defect.name));
-            if let Some(cause) = defect.name.parse().ok().and_then(|number| causes.get(&number)) {
+            if let Some(cause) = cause_of(&defect.name) {
                 let stuck = cause
                     .function
                     .as_ref()
                     .map(|name| format!("; stuck in {name}"))
                     .unwrap_or_default();
                 let scripts = counted(cause.joined.len(), "script");
-                lines.push(format!("      cause: {}{stuck}; seen in {scripts}", cause.summary));
+                lines.push(format!("      cause: {}{stuck}; seen in {scripts}", cause.headline()));
             }
             lines.push(format!(
                 "      report: {}",
@@ -209,6 +212,10 @@ impl Fuzzed {
         }
         let more = defects.len().saturating_sub(MOST_LISTED);
         lines.extend((more > 0).then(|| format!("  {more} more in {}", folder.display())));
+
+        let folds =
+            all.iter().filter_map(|it| Some((it.name.parse().ok()?, cause_of(&it.name)?.folded)));
+        lines.extend(count_folded(folds).iter().map(|line| format!("  {line}")));
         lines
     }
 

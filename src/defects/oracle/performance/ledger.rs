@@ -101,7 +101,10 @@ pub(in crate::defects::oracle) struct Ledger<'a> {
 }
 
 impl<'a> Ledger<'a> {
-    pub(super) fn new(known: &[RunRow], on_run: &'a (dyn Fn(&RunRow) + Sync)) -> Self {
+    pub(in crate::defects::oracle) fn new(
+        known: &[RunRow],
+        on_run: &'a (dyn Fn(&RunRow) + Sync),
+    ) -> Self {
         let runs = known.iter().map(|row| (row.step, row.clone())).collect();
         Ledger { runs: Mutex::new(runs), on_run }
     }

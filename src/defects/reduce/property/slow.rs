@@ -82,9 +82,10 @@ impl SlowSettings {
 }
 
 /// How the target must fail.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(crate) enum Symptom {
     /// It uses up the limit.
+    #[default]
     Time,
     /// It says `unknown` within the limit.
     GivesUp,

@@ -4,6 +4,7 @@
 use std::fmt::Write;
 
 use super::Issue;
+use crate::defects::reports::rank::split_folded;
 use crate::defects::reports::{DefectReport, Evidence, List, Member};
 use crate::support::markdown::{cell, plain};
 use crate::support::number::counted;
@@ -25,13 +26,14 @@ impl List {
         Some(self.text(defect)?.markdown + &stuck.unwrap_or_default())
     }
 
-    /// One issue with each cause once, regressions first. Known limits are left out. What an issue
-    /// has no room for follows as comments. There is no text if no defect remains.
+    /// One issue with each cause once. Known limits are left out, and folded defects are counted.
+    /// What an issue has no room for follows as comments. There is no text if no defect remains.
     pub(crate) fn combined_issue(&self) -> Vec<String> {
         let reportable = self.defects.iter().filter(|defect| !defect.cause.known_limit);
-        let mut texts: Vec<_> =
+        let all: Vec<_> =
             reportable.filter_map(|defect| Some((defect, self.text(defect)?))).collect();
-        texts.sort_by_key(|(_, text)| !text.is_regression);
+        let (texts, _) = split_folded(&all, |(defect, _)| defect.cause.folded);
+
         let is_slowness = texts.iter().all(|(defect, _)| defect.kind != Some("gives-up"));
         let defects =
             counted(texts.len(), if is_slowness { "performance defect" } else { "defect" });
@@ -52,7 +54,7 @@ impl List {
             let _ = writeln!(
                 table,
                 "| {number:03} | {regression} | {} | {} |",
-                cell(&cause.summary),
+                cell(&cause.headline()),
                 cause.function_cell()
             );
             sections.push(format!("\n## {number:03}: {}\n", markdown.trim_end()));
@@ -60,6 +62,7 @@ impl List {
         if texts.is_empty() {
             return Vec::new();
         }
+        table += &self.folded_items();
         split(table.split_inclusive('\n').chain(sections.iter().map(String::as_str)))
     }
 
@@ -97,11 +100,19 @@ impl List {
             }
             _ => String::new(),
         };
-        let markdown =
-            issue.markdown(&history) + &spelling + "\n### Cause\n\n" + &defect.cause.explanation();
+        let markdown = issue.markdown(&history)
+            + &spelling
+            + "\n### Cause\n\n"
+            + &defect.cause.explanation()
+            + &defect.examples_section("###");
+
         let is_bisected = defect.cause.culprit.is_some()
-            && defect.comparison.as_ref().is_none_or(|it| it.significant);
-        Some(Text { markdown, is_regression: history.is_regression() || is_bisected })
+            && defect.comparison.as_ref().is_none_or(|it| !it.may_be_luck());
+        let is_verified = issue.confirmed.verification.is_verified();
+        Some(Text {
+            markdown,
+            is_regression: is_verified && (history.is_regression() || is_bisected),
+        })
     }
 }
 

@@ -21,6 +21,7 @@ pub(crate) struct History {
     /// The target's version, if its name has one.
     newest: Option<Version>,
     comparison: Option<Comparison>,
+    is_answer_verified: bool,
 }
 
 impl Issue<'_> {
@@ -58,6 +59,7 @@ impl Issue<'_> {
         History {
             older,
             comparison: comparison.cloned(),
+            is_answer_verified: self.confirmed.verification.is_verified(),
             name: target
                 .as_ref()
                 .filter(|it| !it.is_path())
@@ -89,12 +91,18 @@ impl History {
     }
 
     pub(crate) fn is_regression(&self) -> bool {
-        self.last_good().is_some() && self.comparison.as_ref().is_some_and(|it| it.significant)
+        self.last_good().is_some() && self.comparison.as_ref().is_some_and(|it| !it.may_be_luck())
     }
 }
 
 impl fmt::Display for History {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if !self.is_answer_verified {
+            return f.write_str(
+                "Did an older version do better? I don't know: a quick answer may be a wrong one.",
+            );
+        }
+
         f.write_str("Is this a regression? ")?;
         let Some(last_good) = self.last_good() else {
             return match self
@@ -124,6 +132,7 @@ impl fmt::Display for History {
         let verdict = match &self.comparison {
             None => "Perhaps, by single runs",
             Some(it) if it.significant => "Yes",
+            Some(it) if !it.may_be_luck() => "Yes, in every form that was tried",
             Some(it) if it.is_unstable_in_both() => {
                 return write!(f, "Not shown: the script is unstable in both versions.{counts}");
             }

@@ -27,7 +27,7 @@ impl Issue<'_> {
     fn as_cvc5_asks(&self, out: &mut String, history: &History) -> fmt::Result {
         writeln!(out, "{}\n\n**Describe the bug**\n{}\n", self.title(), self.description())?;
         writeln!(out, "{}\n\n{}\n", self.input(), self.measurements())?;
-        writeln!(out, "Expected: {}\n\n{history}\n\n{}\n", self.expected(), self.context())?;
+        writeln!(out, "{}\n\n{history}\n\n{}\n", self.expected(), self.context())?;
         if self.is_fuzzed {
             writeln!(out, "A fuzzer found this ([guidelines]({FUZZING_CVC5})).\n")?;
         }
@@ -59,7 +59,7 @@ impl Issue<'_> {
         writeln!(out, "{}\n- Version: {}", self.measurements(), self.version())?;
         writeln!(
             out,
-            "- System: {}\n\nExpected: {}\n\n{history}\n\n{}",
+            "- System: {}\n\n{}\n\n{history}\n\n{}",
             self.machine,
             self.expected(),
             self.context()

@@ -1,88 +1,153 @@
-//! What makes a report better: other forms, other versions, hot lines and growth.
+//! What makes a report better: stacks, other forms, other versions, hot lines and growth.
 
 use super::Session;
-use crate::defects::explain::{WhereTime, variants};
+use crate::defects::explain::explainer::Explainer;
+use crate::defects::explain::{Growth, Location, WhereTime, variants};
 use crate::defects::matrix::{Matrix, Measure, Subject, Verdict};
-use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::oracle::comparison::Comparison;
+use crate::defects::oracle::prover::Prover;
+use crate::defects::reduce::property::Symptom;
+use crate::defects::store::analysis::SAMPLED;
 use crate::defects::store::entry::Entry;
 use crate::defects::store::event::Explained;
 use crate::defects::store::examine::{Error, Work};
 use crate::solvers::solver::installed::Solver;
 
 impl Session {
-    /// Safe mode takes other procedures, so all other runs are made without it.
-    fn fails_in_safe_mode(&self, entry: &Entry, work: &Work<'_>) -> Result<Option<bool>, Error> {
-        let Some(safe) = self.target.in_safe_mode() else { return Ok(None) };
-        let (limit, script) = (self.limits.search_limit, entry.reported());
-        let timed = safe
-            .ask(&Question { script, seed: None, limit, check_model: false }, work.interrupt)?
-            .timed;
-        work.meter.add(&timed, false);
-        Ok(Some(work.symptom.shows_in(&timed, None, limit)))
+    pub(super) fn find_location(&self, entry: &Entry, work: &Work<'_>) -> Result<Location, Error> {
+        let Work { meter, interrupt, .. } = work;
+        let script = entry.reported();
+        let target = self.target.solver();
+
+        let mut location = if entry.symptom() == Symptom::GivesUp {
+            Location::of_giving_up(script, target, meter, interrupt)?
+        } else {
+            let reference = self.references.first().unwrap_or(target);
+            let limit = self.short_limit().max(SAMPLED);
+            Location::of(script, target, reference, &self.sampler, limit, meter, interrupt)?
+        };
+
+        if let Some(signature) = entry.signature().filter(|it| !it.rewrites.is_empty()) {
+            location.rewrites =
+                self.analysis(work).show_rewrites(script, &signature.rewrites.operators)?;
+        }
+        Ok(location)
     }
 
-    pub(super) fn explain(&self, entry: &Entry, work: &Work<'_>) -> Result<Explained, Error> {
-        let (Session { target, pool, .. }, Work { meter, interrupt, .. }) = (self, work);
-        let (script, limit) = (entry.reported(), self.limits.search_limit);
+    /// Adds to a witness's explanation what this session can measure.
+    pub(super) fn complete_explanation(
+        &self,
+        entry: &Entry,
+        work: &Work<'_>,
+    ) -> Result<Explained, Error> {
+        let script = entry.reported();
         let mut explained = entry.explained.as_deref().cloned().unwrap_or_default();
+
         if explained.variants.is_empty() {
+            let limit = self.short_limit();
+            explained.limit_seconds = limit.as_secs_f64();
             explained.variants =
-                variants::run(script, target, self.short_limit(), pool, interrupt)?;
-            explained.cures = self.cures(entry, work)?;
-            explained.fails_in_safe_mode = self.fails_in_safe_mode(entry, work)?;
-            explained.limit_seconds = self.short_limit().as_secs_f64();
-            explained.variants.iter().for_each(|variant| meter.add(&variant.timed, false));
-        }
-        if !self.also.is_empty() {
-            let provers: Vec<&dyn Prover> =
-                self.also.iter().map(|prover| prover as &dyn Prover).collect();
-            let subject =
-                Subject { name: "reduced".to_owned(), script: script.clone(), assignment: None };
-            let matrix = Matrix::of(
-                &[subject],
-                &provers,
-                (Measure::Time, limit),
-                pool,
-                &|_, _, _| {},
-                interrupt,
-            );
-            matrix
-                .rows
-                .iter()
-                .flat_map(|row| &row.cells)
-                .for_each(|cell| meter.charge(cell.seconds));
-            let cells = matrix.rows.iter().flat_map(|row| &row.cells);
-            let is_older = |it: &Solver| {
-                it.is_version_of(target.solver()) && it.version <= target.solver().version
-            };
-            let good = self
-                .also
-                .iter()
-                .zip(cells)
-                .filter(|(it, cell)| cell.verdict == Verdict::Answers && is_older(it.solver()));
-            let last =
-                good.max_by_key(|(it, _)| &it.solver().version).filter(|_| !self.has_versions());
-            if let Some(((last, cell), confirmed)) =
-                last.zip(entry.judged.as_ref().and_then(|it| it.evidence()))
-            {
-                explained.comparison =
-                    self.compared(script, confirmed, (last, cell.seconds), work)?;
+                variants::run(script, &self.target, limit, &self.pool, work.interrupt)?;
+            for variant in &explained.variants {
+                work.meter.add(&variant.timed, false);
             }
+
+            explained.cures = self.analysis_of(entry, work).find_cures(entry)?;
+            explained.fails_in_safe_mode = self.fails_in_safe_mode(entry, work)?;
+        }
+
+        if !self.also.is_empty() {
+            let matrix = self.run_other_versions(entry, work);
+            explained.comparison = self.compare_with_last_good(&matrix, entry, work)?;
             explained.versions = Some(matrix).filter(|matrix| !matrix.rows.is_empty());
         }
+
         if let Some(explainer) = &self.explainer {
-            let nearest = entry.reduced.as_ref().and_then(|reduced| reduced.nearest.as_ref());
-            let place =
-                explainer.where_time_goes(script, nearest.map(|nearest| &nearest.0), interrupt)?;
-            if let WhereTime::Counted(hot) = &place {
-                meter.charge(hot.slow.cpu_seconds + hot.fast.map_or(0.0, |run| run.cpu_seconds));
-            }
-            let reference = self.references.answering(script, limit, interrupt)?.prover();
-            let growth = explainer.growth(script, target, reference, pool, interrupt)?;
-            let points = growth.dimensions.iter().flat_map(|along| &along.points);
-            points.for_each(|point| meter.charge(point.target.seconds + point.reference.seconds));
-            (explained.where_time_goes, explained.growth) = (Some(place), Some(growth));
+            explained.where_time_goes = Some(find_hot_lines(explainer, entry, work)?);
+            explained.growth = Some(self.measure_growth(explainer, entry, work)?);
         }
         Ok(explained)
     }
+
+    /// `None` if the target has no safe mode, or that refuses the script. Safe mode takes other
+    /// procedures, so all other runs are made without it.
+    fn fails_in_safe_mode(&self, entry: &Entry, work: &Work<'_>) -> Result<Option<bool>, Error> {
+        let Some(safe) = self.target.in_safe_mode() else { return Ok(None) };
+        let timed = self.analysis(work).run(safe.as_ref(), entry.reported(), self.limit())?;
+        if timed.answer.is_refusal() {
+            return Ok(None);
+        }
+        Ok(Some(entry.symptom().shows_in(&timed, None, self.limit())))
+    }
+
+    fn run_other_versions(&self, entry: &Entry, work: &Work<'_>) -> Matrix {
+        let provers: Vec<&dyn Prover> = self.also.iter().map(|it| it as &dyn Prover).collect();
+        let script = entry.reported().clone();
+        let subject = Subject { name: "reduced".to_owned(), script, assignment: None };
+
+        let measure = (Measure::Time, self.limit());
+        let matrix =
+            Matrix::of(&[subject], &provers, measure, &self.pool, &|_, _, _| {}, work.interrupt);
+        for cell in matrix.rows.iter().flat_map(|row| &row.cells) {
+            work.meter.charge(cell.seconds);
+        }
+        matrix
+    }
+
+    /// Tests for luck against the last version of `--also` that answers, unless the reference has
+    /// served for that.
+    fn compare_with_last_good(
+        &self,
+        matrix: &Matrix,
+        entry: &Entry,
+        work: &Work<'_>,
+    ) -> Result<Option<Comparison>, Error> {
+        if self.setting.has_versions {
+            return Ok(None);
+        }
+
+        let target = self.target.solver();
+        let is_older = |it: &Solver| it.is_version_of(target) && it.version <= target.version;
+        let results = self.also.iter().zip(matrix.rows.iter().flat_map(|row| &row.cells));
+        let last_good = results
+            .filter(|(it, cell)| cell.verdict == Verdict::Answers && is_older(it.solver()))
+            .max_by_key(|(it, _)| &it.solver().version);
+
+        let Some(((version, cell), confirmed)) = last_good.zip(entry.confirmation()) else {
+            return Ok(None);
+        };
+        Ok(self.compare_with(version, cell.seconds, entry.reported(), confirmed, work)?)
+    }
+
+    fn measure_growth(
+        &self,
+        explainer: &Explainer,
+        entry: &Entry,
+        work: &Work<'_>,
+    ) -> Result<Growth, Error> {
+        let script = entry.reported();
+        let reference = self.references.answering(script, self.limit(), work.interrupt)?.prover();
+
+        let growth =
+            explainer.growth(script, &self.target, reference, &self.pool, work.interrupt)?;
+        for point in growth.dimensions.iter().flat_map(|along| &along.points) {
+            work.meter.charge(point.target.seconds + point.reference.seconds);
+        }
+        Ok(growth)
+    }
+}
+
+fn find_hot_lines(
+    explainer: &Explainer,
+    entry: &Entry,
+    work: &Work<'_>,
+) -> Result<WhereTime, Error> {
+    let nearest = entry.reduced.as_ref().and_then(|reduced| reduced.nearest.as_ref());
+
+    let place =
+        explainer.where_time_goes(entry.reported(), nearest.map(|it| &it.0), work.interrupt)?;
+    if let WhereTime::Counted(hot) = &place {
+        work.meter.charge(hot.slow.cpu_seconds + hot.fast.map_or(0.0, |run| run.cpu_seconds));
+    }
+    Ok(place)
 }

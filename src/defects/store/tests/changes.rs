@@ -3,8 +3,8 @@
 use super::*;
 use crate::defects::explain::Change;
 
-/// The groups of these atoms. Each runs the functions with these names and hashes.
-fn grouped(atoms: &[(&str, &[(&str, u64)])]) -> Vec<Vec<usize>> {
+/// A store of these atoms. Each runs the functions with these names and hashes.
+fn running(atoms: &[(&str, &[(&str, u64)])]) -> Store {
     let mut store = empty(Path::new(""));
     for (atom, changes) in atoms {
         witness(&mut store, atom, |it| {
@@ -13,7 +13,11 @@ fn grouped(atoms: &[(&str, &[(&str, u64)])]) -> Vec<Vec<usize>> {
             it.form.signature.as_mut().expect("one").changes = changes.collect();
         });
     }
-    groups(&store)
+    store
+}
+
+fn grouped(atoms: &[(&str, &[(&str, u64)])]) -> Vec<Vec<usize>> {
+    groups(&running(atoms))
 }
 
 #[test]
@@ -35,4 +39,17 @@ fn a_script_that_runs_several_changes_is_new_only_if_one_of_them_is_no_cause_yet
     let both = ("(str.< a a)", &[("f", 1), ("g", 2)][..]);
     assert_eq!(grouped(&[both, (AT, &[("f", 1)])]).len(), 2);
     assert_eq!(grouped(&[both, (AT, &[("f", 1)]), (NUMBER, &[("g", 2)])]).len(), 2);
+}
+
+#[test]
+fn a_report_names_a_changed_function_only_if_its_own_script_runs_no_other() {
+    let mut store = running(&[(AT, &[("f", 1)]), (BOTH, &[("f", 1), ("g", 2)])]);
+    let named = |store: &Store| List::of(store, None).defects[0].cause.changed_function.clone();
+
+    confirm(&mut store, 1);
+    assert_eq!(groups(&store), [[0, 1]]);
+    assert_eq!(named(&store), None);
+
+    confirm(&mut store, 0);
+    assert_eq!(named(&store).as_deref(), Some("f"));
 }

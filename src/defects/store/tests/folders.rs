@@ -19,6 +19,7 @@ fn candidate(store: &Store, individual: u32, atom: &str) -> Candidate {
         script: Stored(script(atom)),
         text,
         search,
+        origin: Origin::Input,
     }
 }
 

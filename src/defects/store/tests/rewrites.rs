@@ -79,8 +79,8 @@ fn each_operator_of_regular_expressions_has_its_own_rewrites_except_in_the_store
         ] {
             witness(&mut store, &format!("(str.in_re a {regex})"), |it| {
                 let signature = it.form.signature.as_mut().expect("one");
-                (signature.missing_rewrites, signature.membership_only) =
-                    ([rewrite.into()].into(), membership_only);
+                signature.rewrites.operators = [rewrite.into()].into();
+                signature.rewrites.membership_only = membership_only;
             });
         }
         groups(&store)
@@ -91,7 +91,10 @@ fn each_operator_of_regular_expressions_has_its_own_rewrites_except_in_the_store
 
 #[test]
 fn a_search_that_avoids_one_rewrite_of_regular_expressions_keeps_the_others() {
-    let signature = Signature { missing_rewrites: ["re.*".into()].into(), ..Signature::default() };
+    let signature = Signature {
+        rewrites: signature::MissingRewrites::of(["re.*".into()].into()),
+        ..Signature::default()
+    };
     let without =
         without_cause(&script("(str.in_re a (re.comp (re.* re.all)))"), &signature.key().avoided());
     let text = empty(Path::new("")).setting().text(&without.expect("it has the operator"));

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::list::why_dropped;
-use super::{CONFIRMATION, CONFIRMED, HAS_CAUSE, INSTANCE, REPORT, RUNS};
+use super::{CONFIRMATION, CONFIRMED, INSTANCE, REPORT, RUNS};
 use crate::defects::oracle::performance::RunRow;
+use crate::defects::reports::Reason;
 use crate::defects::reports::candidate::{
     DefectRecord, DefectState, SearchResult, candidate_report, confirmation_lines, runs_table,
 };
@@ -21,8 +22,8 @@ pub(super) struct Shown<'a> {
 impl<'a> Shown<'a> {
     /// `None` if no search found the entry's script.
     pub(super) fn of(store: &'a Store, id: usize, folder: Folder) -> Option<Self> {
-        let (entry, search) =
-            (&store.entries[id], store.entries[store.whole(id)].search.as_deref()?);
+        let entry = &store.entries[id];
+        let search = store.entries[store.whole(id)].search.as_deref()?;
         let (state, reason) = match folder {
             Folder::Defect(_) => (DefectState::Confirmed, "confirmed".to_owned()),
             Folder::Candidate(_) => standing(store, id, search),
@@ -83,24 +84,45 @@ impl<'a> Shown<'a> {
 /// The state of a candidate that has no folder in `defects/`, and the reason. The reason is empty
 /// until that is settled.
 fn standing(store: &Store, id: usize, search: &SearchResult) -> (DefectState, String) {
-    let defect = store
-        .grouping
-        .cause_of(id)
-        .filter(|it| it.known.is_none() && store.entries[it.best].is_confirmed());
-    if let Some(number) = defect.and_then(|cause| cause.number) {
-        return (DefectState::Candidate, format!("{HAS_CAUSE} {number:03}"));
+    if let Some(number) = defect_of(store, id) {
+        return (DefectState::Candidate, format!("it has the cause of defect {number:03}"));
     }
-    let (entry, reason) = (&store.entries[id], why_dropped(store, id).map(|why| why.to_string()));
+
+    let entry = &store.entries[id];
+    let reason = why_dropped(store, id).map(|why| why.to_string());
     let imported = search.imported.as_ref().filter(|it| it.state != DefectState::Confirmed);
     if let Some(imported) =
         imported.filter(|it| reason.as_ref().is_none_or(|reason| *reason == it.reason))
     {
         return (imported.state, imported.reason.clone());
     }
-    let is_refuted = entry.dismissed == Some(Dismissal::Answered)
-        || entry.judged.as_ref().is_some_and(|it| it.refutes());
+
+    let is_refuted = matches!(
+        entry.dismissed,
+        Some(Dismissal::Answered | Dismissal::Luck | Dismissal::WrongReference)
+    ) || entry.judged.as_ref().is_some_and(|it| it.refutes());
     (
         if is_refuted { DefectState::Refuted } else { DefectState::Candidate },
         reason.unwrap_or_default(),
     )
+}
+
+/// The number of the confirmed defect that a candidate belongs to.
+fn defect_of(store: &Store, id: usize) -> Option<u32> {
+    let cause = store.grouping.cause_of(id)?;
+    let is_defect = cause.known.is_none() && store.entries[cause.best].is_confirmed();
+    if is_defect { cause.number } else { None }
+}
+
+/// How many scripts in a run's `candidates/` have the cause of a defect, or a known one.
+pub(crate) fn count_with_cause(store: &Store) -> usize {
+    let has_cause = |id: usize| {
+        defect_of(store, id).is_some()
+            || matches!(
+                why_dropped(store, id),
+                Some(Reason::KnownPattern(_) | Reason::KnownCause(_))
+            )
+    };
+    let folders = store.folders().into_iter();
+    folders.filter(|&(folder, id)| matches!(folder, Folder::Candidate(_)) && has_cause(id)).count()
 }

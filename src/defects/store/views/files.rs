@@ -39,7 +39,9 @@ pub(super) fn of_defect(
     list: &List,
     defect: &DefectReport,
 ) -> BTreeMap<String, String> {
-    let (setting, ids) = (store.setting(), &defect.ids);
+    let setting = store.setting();
+    let ids = &defect.ids;
+
     let mut files = vec![
         (INSTANCE, defect.as_found.text.clone()),
         (REDUCED, defect.instance.clone()),

@@ -27,6 +27,13 @@ pub(crate) struct Tally {
     pub(crate) refuted: u64,
 }
 
+/// Which folders are written.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Extent {
+    Candidates,
+    All,
+}
+
 /// Writes the folders of a run whose lock the caller holds.
 #[derive(Debug)]
 pub(crate) struct RunFolders {
@@ -74,10 +81,10 @@ impl RunFolders {
     /// Saves the store and brings all folders up to date.
     pub(crate) fn update(&mut self, store: &mut Store) -> Result<(), RecordError> {
         store.assign_defect_folders();
-        self.write(store, true)
+        self.write(store, Extent::All)
     }
 
-    /// The same, but `defects/` stays as it is unless a folder is missing there.
+    /// Saves the store and updates `candidates/`. `defects/` stays unless a folder is missing.
     pub(crate) fn update_candidates(&mut self, store: &mut Store) -> Result<(), RecordError> {
         let is_missing = |folder: Folder| {
             matches!(folder, Folder::Defect(_)) && !folder.path(&self.root).is_dir()
@@ -85,18 +92,18 @@ impl RunFolders {
         if store.folders().into_keys().any(is_missing) {
             self.update(store)
         } else {
-            self.write(store, false)
+            self.write(store, Extent::Candidates)
         }
     }
 
-    fn write(&mut self, store: &mut Store, with_defects: bool) -> Result<(), RecordError> {
+    fn write(&mut self, store: &mut Store, extent: Extent) -> Result<(), RecordError> {
         if !store.has_candidates() {
             return Ok(());
         }
         store.save()?;
         let folders = store.folders();
         let has_changed = !self.written.keys().eq(folders.keys());
-        let list = with_defects.then(|| List::of(store, None));
+        let list = (extent == Extent::All).then(|| List::of(store, None));
         // Candidates come first, so a replaced witness has left the folder of its defect before the
         // next one moves in.
         for (&folder, &id) in &folders {
@@ -133,9 +140,8 @@ impl RunFolders {
         id: usize,
         folder: Folder,
     ) -> Result<(), RecordError> {
-        let (entry, Some(shown)) = (&store.entries[id], Shown::of(store, id, folder)) else {
-            return Ok(());
-        };
+        let entry = &store.entries[id];
+        let Some(shown) = Shown::of(store, id, folder) else { return Ok(()) };
         // The store lacks the evidence of an imported defect, so its folder stays until it is
         // confirmed again.
         let is_imported = entry.judged.as_ref().is_some_and(|judged| judged.verdict.is_none());
@@ -159,7 +165,8 @@ impl RunFolders {
     /// The folder that still shows an entry's script, although the store has given the script
     /// another one.
     fn left_behind(&self, store: &Store, id: usize) -> Option<Folder> {
-        let (whole, text) = (store.whole(id), &store.entries[id].found.text);
+        let whole = store.whole(id);
+        let text = &store.entries[id].found.text;
         let is_kept = |folder: Folder| {
             store.folders().get(&folder).is_some_and(|&other| store.whole(other) == whole)
         };

@@ -4,6 +4,7 @@ use std::ops::Range;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use super::{Bred, Generation, REDRAWS, ScriptSource};
+use crate::defects::store::PROBE;
 use crate::fuzzing::campaign::setup::Setup;
 use crate::fuzzing::campaign::state::State;
 use crate::smt::generator::general::parts::{LOGIC, SEEDS};
@@ -123,7 +124,7 @@ impl ScriptSource for Probes {
             // No fragment has a solver's own operators, but a search without a logic tests those
             // too.
             if fragment.logic.as_str() == LOGIC || fragment.admits(script).is_ok() {
-                generation.add(Bred::new(slot, script.clone(), "probe"));
+                generation.add(Bred::new(slot, script.clone(), PROBE));
             }
         }
     }

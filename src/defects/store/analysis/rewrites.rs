@@ -6,16 +6,12 @@ use std::collections::BTreeMap;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::narrowing::IsSlow;
-use super::simplification::{read_result, words};
-use super::{SHORTEST_SHORT, Session};
-use crate::defects::oracle::OracleError;
-use crate::defects::oracle::prover::{Prover, Question};
-use crate::defects::store::examine::{Examine, Work};
+use super::{Analysis, IsSlow, Result, SHORTEST_RUN, short_limit};
+use crate::defects::oracle::prover::screening;
 use crate::defects::store::masking::{hidden, replaced};
-use crate::defects::store::operators::rewrite_of;
+use crate::defects::store::operators::{Operators, rewrite_of};
 use crate::defects::store::probes::{MOST_TOKENS, Rewrite};
-use crate::defects::store::signature::Operators;
+use crate::defects::store::simplification::{read_result, words};
 use crate::smt::smtlib::printer::print_term;
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::{TermId, Terms};
@@ -35,22 +31,24 @@ struct Difference {
 /// By operator.
 type Differences = BTreeMap<&'static str, Vec<Difference>>;
 
-impl Session {
+impl Analysis<'_> {
     /// The operators whose rewrite makes the script quick, and the script with the reference's
     /// other rewrites applied.
-    pub(super) fn missing_rewrites(
+    pub(super) fn find_missing_rewrites(
         &self,
         mut script: Script,
         is_slow: IsSlow<'_>,
-        work: &Work<'_>,
-    ) -> Result<(Script, Operators), OracleError> {
-        let dialect = self.references.dialect();
-        let (mut differences, mut missing) = (self.differences(&script, work)?, Operators::new());
-        if let Some(unfolded) = self.unfolded(&script, &differences, work)?
+    ) -> Result<(Script, Operators)> {
+        let dialect = self.solvers.reference().dialect();
+        let mut differences = self.find_differences(&script)?;
+        if let Some(unfolded) = self.unfold(&script, &differences)?
             && is_slow(&unfolded)?
         {
-            (differences, script) = (self.differences(&unfolded, work)?, unfolded);
+            differences = self.find_differences(&unfolded)?;
+            script = unfolded;
         }
+
+        let mut missing = Operators::new();
         for _ in 0..MOST_TESTS {
             let Some((operator, terms)) = differences.pop_first() else { break };
             let mut both = script.clone();
@@ -63,8 +61,10 @@ impl Session {
             else {
                 continue;
             };
+
             if is_slow(&rewritten)? {
-                (differences, missing) = (self.differences(&rewritten, work)?, Operators::new());
+                differences = self.find_differences(&rewritten)?;
+                missing.clear();
                 script = rewritten;
             } else {
                 missing.insert(operator.to_owned());
@@ -75,54 +75,48 @@ impl Session {
 
     /// Whether the reference is slow too if it cannot apply this one rewrite. If it stays quick,
     /// the script also needs something else that the target lacks.
-    pub(super) fn is_sufficient(
+    pub(super) fn is_rewrite_sufficient(
         &self,
         script: &Script,
         missing: &Operators,
-        work: &Work<'_>,
-    ) -> Result<bool, OracleError> {
-        let only = missing.first().filter(|_| missing.len() == 1);
-        let Some(script) = only.and_then(|operator| hidden(script, operator)) else {
+    ) -> Result<bool> {
+        if missing.len() != 1 {
+            return Ok(false);
+        }
+        let Some(script) = missing.first().and_then(|operator| hidden(script, operator)) else {
             return Ok(false);
         };
-        let question = Question {
-            script: &script,
-            seed: None,
-            limit: (self.short_limit() / 2).max(SHORTEST_SHORT),
-            check_model: false,
-        };
-        let timed = self
-            .references
-            .screening(work.interrupt)
-            .named(self.references.name())
-            .prover()
-            .ask(&question, work.interrupt)?
-            .timed;
-        work.meter.add(&timed, false);
-        Ok(ran_out(&timed, question.limit))
+
+        let reference = screening(self.solvers.reference(), self.work.interrupt);
+        let limit = (short_limit(self.limit) / 2).max(SHORTEST_RUN);
+        Ok(ran_out(&self.run(reference, &script, limit)?, limit))
     }
 
     /// The reference's rewrites in a script that the target does not make, as far as their
     /// operators are wanted.
-    pub(super) fn lost_rewrites(
+    pub(in crate::defects::store) fn find_lost_rewrites(
         &self,
         script: &Script,
         is_wanted: &dyn Fn(&str) -> bool,
-        work: &Work<'_>,
-    ) -> Result<Vec<Rewrite>, OracleError> {
-        let mut differences = self.differences(script, work)?;
+    ) -> Result<Vec<Rewrite>> {
+        let mut differences = self.find_differences(script)?;
         differences.retain(|operator, _| is_wanted(operator));
-        let unfolded = self.unfolded(script, &differences, work)?;
+        let unfolded = self.unfold(script, &differences)?;
         if let Some(unfolded) = &unfolded {
-            differences = self.differences_in(unfolded, unfolded.assertions(), work)?;
+            differences = self.find_differences_in(unfolded, unfolded.assertions())?;
         }
+
         let mut rewrites = Vec::new();
         for (operator, terms) in differences.into_iter().filter(|(operator, _)| is_wanted(operator))
         {
             for Difference { term, of_reference, .. } in terms {
                 let mut script = unfolded.as_ref().unwrap_or(script).clone();
-                let result =
-                    read_result(&mut script, term, &of_reference, self.references.dialect());
+                let result = read_result(
+                    &mut script,
+                    term,
+                    &of_reference,
+                    self.solvers.reference().dialect(),
+                );
                 rewrites.extend(result.map(|result| Rewrite { operator, script, term, result }));
             }
         }
@@ -132,13 +126,9 @@ impl Session {
     /// The script with the target's own result for each term whose difference is that of another
     /// operator; `None` if it has no such term. A solver rewrites some operators into others, and
     /// one lost rewrite must not become a cause for each of them.
-    fn unfolded(
-        &self,
-        script: &Script,
-        outer: &Differences,
-        work: &Work<'_>,
-    ) -> Result<Option<Script>, OracleError> {
-        let (mut script, mut results) = (script.clone(), FxHashMap::default());
+    fn unfold(&self, script: &Script, outer: &Differences) -> Result<Option<Script>> {
+        let mut script = script.clone();
+        let mut results = FxHashMap::default();
         for Difference { term, of_target, .. } in outer.values().flatten() {
             if words(of_target).len() as u64 <= MOST_TOKENS
                 && let Some(result) =
@@ -148,22 +138,22 @@ impl Session {
                 results.insert(*term, result);
             }
         }
-        let inner = self.differences_in(&script, results.values().copied(), work)?;
+
+        let inner = self.find_differences_in(&script, results.values().copied())?;
         results.retain(|&term, &mut result| differs_elsewhere(&script.terms, term, result, &inner));
         Ok((!results.is_empty()).then(|| replaced(script, &results)))
     }
 
     /// One term for each of these missing rewrites, with what the target and the reference simplify
     /// it to.
-    pub(super) fn examples(
+    pub(in crate::defects::store) fn show_rewrites(
         &self,
         script: &Script,
         missing: &Operators,
-        work: &Work<'_>,
-    ) -> Result<Vec<[String; 3]>, OracleError> {
+    ) -> Result<Vec<[String; 3]>> {
         let mut examples = Vec::new();
         for (_, mut terms) in
-            self.differences(script, work)?.into_iter().filter(|(it, _)| missing.contains(*it))
+            self.find_differences(script)?.into_iter().filter(|(it, _)| missing.contains(*it))
         {
             let Difference { term, of_target, of_reference } = terms.swap_remove(0);
             let text = print_term(&script.terms, term, self.setting.dialect).ok();
@@ -177,56 +167,50 @@ impl Session {
         &self,
         script: &Script,
         missing: &Operators,
-        work: &Work<'_>,
-    ) -> Result<Vec<TermId>, OracleError> {
+    ) -> Result<Vec<TermId>> {
         let differences =
-            self.differences(script, work)?.into_iter().filter(|(it, _)| missing.contains(*it));
+            self.find_differences(script)?.into_iter().filter(|(it, _)| missing.contains(*it));
         Ok(differences.flat_map(|(_, terms)| terms).map(|it| it.term).collect())
     }
 
-    pub(super) fn differing_operators(
-        &self,
-        script: &Script,
-        work: &Work<'_>,
-    ) -> Result<Operators, OracleError> {
-        Ok(self.differences(script, work)?.into_keys().map(str::to_owned).collect())
+    pub(super) fn differing_operators(&self, script: &Script) -> Result<Operators> {
+        Ok(self.find_differences(script)?.into_keys().map(str::to_owned).collect())
     }
 
-    fn differences(&self, script: &Script, work: &Work<'_>) -> Result<Differences, OracleError> {
+    fn find_differences(&self, script: &Script) -> Result<Differences> {
         if script.tokens() > MOST_TOKENS {
             return Ok(Differences::new());
         }
-        self.differences_in(script, script.assertions(), work)
+        self.find_differences_in(script, script.assertions())
     }
 
-    fn differences_in(
+    fn find_differences_in(
         &self,
         script: &Script,
         roots: impl Iterator<Item = TermId>,
-        work: &Work<'_>,
-    ) -> Result<Differences, OracleError> {
+    ) -> Result<Differences> {
         let mut differences = Differences::new();
-        let target = self.target.screening(work.interrupt).solver();
-        let reference =
-            self.references.screening(work.interrupt).first().filter(|_| self.compares_rewrites());
-        let Some(reference) = reference else { return Ok(differences) };
+        if !self.setting.compares_rewrites() {
+            return Ok(differences);
+        }
+
         let terms = &script.terms;
         let is_application =
             |&term: &TermId| terms.is_closed(term) && !terms.arguments(term).is_empty();
         let asked: Vec<TermId> = terms.subterms(roots).filter(is_application).collect();
-        let [ours, theirs] =
-            [target, reference].map(|solver| self.simplified(solver, script, &asked, work));
+        let results = self.solvers.simplify(script, &asked, self.work)?;
+
         let mut differing = FxHashSet::default();
-        for ((&term, ours), theirs) in asked.iter().zip(ours?).zip(theirs?) {
+        for (&term, result) in asked.iter().zip(results) {
             let has_equal_arguments =
                 !terms.arguments(term).iter().any(|argument| differing.contains(argument));
-            let Some((of_target, of_reference)) = ours.zip(theirs).filter(|_| has_equal_arguments)
-            else {
+            let (Some([of_target, of_reference]), true) = (result, has_equal_arguments) else {
                 differing.insert(term);
                 continue;
             };
-            if let Some(operator) =
-                rewrite_of(terms, term).filter(|_| words(&of_target) != words(&of_reference))
+
+            if words(&of_target) != words(&of_reference)
+                && let Some(operator) = rewrite_of(terms, term)
             {
                 differing.insert(term);
                 differences.entry(operator).or_default().push(Difference {

@@ -1,12 +1,12 @@
 //! Asks a solver to `simplify` terms, and reads its results.
 
 use std::fmt::Write;
+use std::time::Duration;
 
-use super::Session;
+use super::examine::Work;
+use super::masking::declarations;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::caveats::Caveat;
-use crate::defects::store::examine::Work;
-use crate::defects::store::masking::declarations;
 use crate::smt::operator::normal::{Opening, opened};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
@@ -22,28 +22,26 @@ use crate::solvers::solver::process::Limits;
 /// Printed behind each result.
 const END: &str = "end-of-term";
 
-impl Session {
-    /// What a solver makes of each term; `None` of one that it refuses. The list ends where the
-    /// solver has stopped.
-    pub(super) fn simplified(
-        &self,
-        solver: &Solver,
-        script: &Script,
-        terms: &[TermId],
-        work: &Work<'_>,
-    ) -> Result<Vec<Option<String>>, OracleError> {
-        let Some(text) = question(solver, script, terms) else { return Ok(Vec::new()) };
-        let (answer, run) =
-            solver.solve(&text, &Limits::cpu(self.short_limit().as_secs_f64()), work.interrupt)?;
-        work.meter.charge(run.cpu_seconds);
-        if answer == Answer::Interrupted {
-            return Err(OracleError::Interrupted);
-        }
-        // cvc5 echoes the quotes too.
-        let output = run.stdout_text().replace(&format!("\"{END}\""), END);
-        let results = output.split_inclusive(END).filter_map(|it| it.strip_suffix(END));
-        Ok(results.map(|it| (!it.contains("(error ")).then(|| it.trim().to_owned())).collect())
+/// What a solver makes of each term; `None` of one that it refuses. The list ends where the
+/// solver has stopped.
+pub(super) fn simplify(
+    solver: &Solver,
+    script: &Script,
+    terms: &[TermId],
+    limit: Duration,
+    work: &Work<'_>,
+) -> Result<Vec<Option<String>>, OracleError> {
+    let Some(text) = question(solver, script, terms) else { return Ok(Vec::new()) };
+    let (answer, run) = solver.solve(&text, &Limits::cpu(limit.as_secs_f64()), work.interrupt)?;
+    work.meter.charge(run.cpu_seconds);
+    if answer == Answer::Interrupted {
+        return Err(OracleError::Interrupted);
     }
+
+    // cvc5 echoes the quotes too.
+    let output = run.stdout_text().replace(&format!("\"{END}\""), END);
+    let results = output.split_inclusive(END).filter_map(|it| it.strip_suffix(END));
+    Ok(results.map(|it| (!it.contains("(error ")).then(|| it.trim().to_owned())).collect())
 }
 
 /// The commands that ask a solver to simplify these terms; `None` if there are none, or its dialect
@@ -90,13 +88,15 @@ pub(super) fn read_result(
     dialect: Dialect,
 ) -> Option<TermId> {
     let declared = print(&declarations(script), dialect, &PrintOptions::default()).ok()?;
-    let (result, is_total) = (with_public_names(result), result.contains("_total "));
+    let is_total = result.contains("_total ");
+    let result = with_public_names(result);
     let text = format!("{declared}(assert (= {result} {result}))");
     let read = opened(
         &parse(&text, "simplify", &ParseOptions { dialect: Some(dialect) }).ok()?,
         &[Opening::Lets],
     )?;
     let result = *read.terms.arguments(read.assertions().next()?).first()?;
+
     let is_plain = |term| {
         matches!(read.terms.head(term), Head::Literal(_) | Head::Operator(_) | Head::Constant(_))
     };

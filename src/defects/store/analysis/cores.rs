@@ -1,15 +1,17 @@
-//! The core of a slow script, and the pattern of that: what a triage and a run find out of a defect
-//! in the same way.
+//! The settings under which a slow script is reduced to its core, and the pattern of that core.
 
 use std::cell::OnceCell;
 use std::time::Duration;
 
+use super::Analysis;
 use crate::defects::known::{Lesson, Trial, learn};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reduce::Plan;
-use crate::defects::reduce::property::{Meter, Slow, SlowSettings};
+use crate::defects::reduce::property::{Meter, Slow, SlowSettings, Symptom};
 use crate::defects::reduce::strategy::{Freedom, Strategy};
+use crate::defects::store::signature::{Pairing, Signature};
+use crate::defects::store::{Entry, Fact};
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
@@ -25,7 +27,7 @@ const SEEDS: u32 = 3;
 /// it, and the result of a reduction is made sure of under the whole.
 const LOOK_SHARE: u32 = 8;
 
-/// Who is asked, and what they accept.
+/// The solvers and limits of a reduction.
 #[derive(Clone, Copy)]
 #[expect(missing_debug_implementations, reason = "a closure has none")]
 pub struct Cores<'a> {
@@ -51,9 +53,9 @@ pub struct Cores<'a> {
     pub interrupt: &'a Interrupt,
 }
 
-impl Cores<'_> {
-    /// What every instance is to be.
-    pub fn slow(&self) -> Slow<'_> {
+impl<'a> Cores<'a> {
+    /// The property that the target is slow and the reference is quick.
+    pub fn slow(&self) -> Slow<'a> {
         let mut settings = SlowSettings::new(self.limit);
         settings.check_models = self.check_models;
         settings.look_share = LOOK_SHARE;
@@ -89,7 +91,7 @@ impl Cores<'_> {
             }
             Ok(ran_out(&slow.screen_target(script, seed, look, self.interrupt)?, look))
         };
-        // Seeds are asked when the first question is.
+        // The seeds are run only once their result is needed.
         let stable = OnceCell::new();
         let is_stable = || -> Result<bool, OracleError> {
             if let Some(&stable) = stable.get() {
@@ -114,5 +116,29 @@ impl Cores<'_> {
             tracing::info!(%pattern, slow, tried, "too general");
         }
         Ok(pattern)
+    }
+}
+
+impl Analysis<'_> {
+    /// Learns the pattern of a witness. There is no fact if the step's time ran out.
+    pub(in crate::defects::store) fn learn_pattern(
+        &self,
+        entry: &Entry,
+    ) -> Result<Option<Fact>, OracleError> {
+        // Patterns are tested by the time of fresh scripts without quantifiers and commands.
+        let is_untestable = |it: &Signature| {
+            !it.needs.is_empty() || (it.pairing != Pairing::Solvers && it.theory.names_cause())
+        };
+        if self.symptom != Symptom::Time || entry.signature().is_some_and(is_untestable) {
+            return Ok(Some(Fact::Generalised(None)));
+        }
+
+        let is_over = || self.work.is_over() || self.has_spent_enough();
+        let slow = self.quick_property()?;
+        let name = entry.found.pattern_name();
+        match self.cores(&is_over).learned_by(&slow, entry.script(), &name, None) {
+            Err(OracleError::Interrupted) if !self.work.interrupt.is_set() => Ok(None),
+            trial => Ok(Some(Fact::Generalised(trial?.map(Into::into)))),
+        }
     }
 }

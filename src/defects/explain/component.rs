@@ -1,0 +1,131 @@
+//! The part of a solver in which it is stuck or gives up. One change in a solver makes it loop in
+//! many functions, but mostly in one component.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use super::stacks::{Stacks, theory_of};
+use crate::support::markdown::code;
+
+/// A theory solver with less than this share of the samples is not where the solver is stuck.
+const LEAST_SHARE: f64 = 0.2;
+/// Z3 handles quantifiers in these classes, which are no theory solvers.
+const Z3_QUANTIFIERS: [&str; 4] =
+    ["quantifier_manager::", "qm_plugin::", "model_checker::", "qi_queue::"];
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Component {
+    Strings,
+    Arithmetic,
+    Arrays,
+    BitVectors,
+    FloatingPoint,
+    Quantifiers,
+    /// Another theory, a class, or a reason for `unknown`, in the solver's own words.
+    #[serde(untagged)]
+    Other(String),
+}
+
+impl Component {
+    /// The theory solver with the most samples, or else the class of the looping function.
+    pub(crate) fn stuck_in(stacks: &Stacks) -> Option<Component> {
+        let mut shares = BTreeMap::<Component, f64>::new();
+        for (stack, share) in stacks.named() {
+            if let Some(component) = Component::of_stack(&stack) {
+                *shares.entry(component).or_default() += share;
+            }
+        }
+
+        let busiest = shares.into_iter().max_by(|one, other| one.1.total_cmp(&other.1));
+        if let Some((component, LEAST_SHARE..)) = busiest {
+            return Some(component);
+        }
+
+        let function = stacks.looping_function()?;
+        let class = function.rsplit_once("::").map_or(function, |(class, _)| class);
+        Some(Component::Other(class.to_owned()))
+    }
+
+    /// `None` if the solver's reason for `unknown` points at nothing.
+    pub(crate) fn giving_up(reason: &str) -> Option<Component> {
+        let words: Vec<&str> = reason.split(['(', ')', ' ']).filter(|it| !it.is_empty()).collect();
+        match words[..] {
+            [] | ["unknown" | "incomplete"] => None,
+            [.., "incomplete", "theory", name] | [.., "incomplete", name] => {
+                Some(Component::named(name))
+            }
+            _ => Some(Component::Other(reason.to_owned())),
+        }
+    }
+
+    /// The outermost theory counts, because it may start a solver of its own.
+    fn of_stack(stack: &[&str]) -> Option<Component> {
+        let Some(theory) = stack.iter().find_map(|function| theory_of(function)) else {
+            let has_quantifiers =
+                stack.iter().any(|it| Z3_QUANTIFIERS.iter().any(|class| it.contains(class)));
+            return has_quantifiers.then_some(Component::Quantifiers);
+        };
+
+        let (_, name) = theory.split_once("::theory")?;
+        name.split([':', '_', '<']).find(|word| !word.is_empty()).map(Component::named)
+    }
+
+    /// The theory that Z3 or cvc5 calls so in its code or in a reason.
+    fn named(theory: &str) -> Component {
+        match theory {
+            "seq" | "nseq" | "str" | "char" | "strings" => Component::Strings,
+            "arith" | "lra" | "arithmetic" => Component::Arithmetic,
+            "array" | "arrays" => Component::Arrays,
+            "bv" => Component::BitVectors,
+            "fp" | "fpa" => Component::FloatingPoint,
+            "quantifiers" => Component::Quantifiers,
+            other => Component::Other(other.to_owned()),
+        }
+    }
+}
+
+/// A few words of Markdown.
+impl fmt::Display for Component {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Component::Strings => f.write_str("the string solver"),
+            Component::Arithmetic => f.write_str("the arithmetic solver"),
+            Component::Arrays => f.write_str("the array solver"),
+            Component::BitVectors => f.write_str("the bit-vector solver"),
+            Component::FloatingPoint => f.write_str("the floating-point solver"),
+            Component::Quantifiers => f.write_str("quantifier instantiation"),
+            Component::Other(name) => f.write_str(&code(name)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::stacks::tests::stacks;
+    use super::*;
+
+    #[test]
+    fn a_loop_and_an_unknown_in_one_theory_solver_have_one_component() {
+        let sampled = stacks(&[
+            ("smt::context::check;smt::theory_nseq::final_check;smt::theory_lra::check", 4),
+            ("smt::context::check;smt::theory_nseq::propagate", 3),
+            ("smt::context::check;smt::theory_lra::check", 5),
+        ]);
+
+        assert_eq!(Component::stuck_in(&sampled), Some(Component::Strings));
+        assert_eq!(Component::giving_up("(incomplete (theory nseq))"), Some(Component::Strings));
+        assert_eq!(Component::giving_up("incomplete"), None);
+    }
+
+    #[test]
+    fn code_outside_the_theories_is_named_by_its_class() {
+        let of = |stack| Component::stuck_in(&stacks(&[(stack, 9)]));
+
+        assert_eq!(of("main;cvc5::theory::arith::nl::Model::check"), Some(Component::Arithmetic));
+        assert_eq!(of("main;sat::solver::search"), Some(Component::Other("sat::solver".into())));
+        assert_eq!(Component::stuck_in(&Stacks::default()), None);
+    }
+}

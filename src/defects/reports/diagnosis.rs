@@ -1,0 +1,61 @@
+//! What short runs show of a script that an older release answers: `cause.diagnosis` in
+//! `report.json`.
+
+use serde::{Deserialize, Serialize};
+
+use crate::defects::explain::Component;
+use crate::defects::oracle::verification::Trust;
+use crate::solvers::solver::settings::{OptionChange, OptionChangeKind};
+use crate::support::markdown::{code, plain};
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Diagnosis {
+    /// The last version that answers, among those that are set up.
+    pub(crate) last_good: String,
+    /// The next version that fails.
+    pub(crate) first_bad: String,
+    /// Tells builds of that version apart; `None` if the machine code was not found.
+    pub(crate) first_bad_build: Option<String>,
+    /// `None` if the target has no symbols, or gives up without a reason.
+    pub(crate) component: Option<Component>,
+    /// The looping function, or the reason for `unknown`.
+    pub(crate) place: Option<String>,
+    pub(crate) cure: Option<OptionChange>,
+    pub(crate) robustness: Robustness,
+    /// How far the reference's answer can be trusted.
+    pub(crate) answer: Trust,
+}
+
+/// On how many other seeds or orders only the reference answers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Robustness {
+    /// On all that were tried.
+    Stable,
+    /// On some.
+    Sensitive,
+    /// On none, or on too few for significance.
+    Luck,
+}
+
+impl Diagnosis {
+    /// The argument that cures the script by restoring the reference's default.
+    pub(crate) fn changed_default(&self) -> Option<&str> {
+        let cure = self.cure.as_ref()?;
+        (cure.kind == OptionChangeKind::ChangedDefault).then_some(&cure.argument)
+    }
+
+    /// The two versions, as Markdown.
+    pub(super) fn range(&self) -> String {
+        plain(&format!("{} \u{2192} {}", self.last_good, self.first_bad))
+    }
+
+    /// The curing option, as Markdown.
+    pub(super) fn describe_cure(&self) -> Option<String> {
+        let argument = code(&self.cure.as_ref()?.argument);
+        Some(match self.changed_default() {
+            Some(_) => format!("a changed default, which {argument} restores"),
+            None => format!("a new switch, which {argument} flips"),
+        })
+    }
+}

@@ -1,0 +1,168 @@
+//! The instances that are in no defect, and why.
+
+use std::collections::BTreeMap;
+use std::fmt::{self, Write};
+
+use serde::Serialize;
+
+use super::Stopped;
+use crate::defects::oracle::performance::Reason as Refusal;
+use crate::support::markdown::plain;
+
+/// With more dismissed instances than this, the list only counts them.
+const MOST_NAMED: usize = 10;
+
+/// The fields are the keys of each of `dropped` in `triage.json`.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+pub(crate) struct Dropped {
+    pub(crate) instance: String,
+    pub(crate) reason: Reason,
+    pub(crate) confirmed_by_run: bool,
+}
+
+/// Why an instance is in no defect. Files have its text.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) enum Reason {
+    NotTried(Stopped),
+    /// It is the same script as the instance of this name.
+    SameAs(String),
+    Answered,
+    Luck,
+    WrongReference,
+    /// It is quick without the known pattern of this name.
+    KnownPattern(String),
+    /// It has the cause of the known script of this name.
+    KnownCause(String),
+    NotConfirmed(Refusal),
+    /// The confirmation of another script with its cause has failed.
+    WitnessNotConfirmed(Refusal),
+    /// It cannot be read, a solver refuses it, or its times do not fit. The text says which.
+    Unfit(String),
+    /// This program failed on it.
+    Internal(String),
+}
+
+impl Reason {
+    /// The words under which instances with this reason are counted.
+    fn kind(&self) -> &'static str {
+        match self {
+            Reason::NotTried(_) => "not tried",
+            Reason::SameAs(_) => "the same as another",
+            Reason::Answered => "not slow at the whole limit",
+            Reason::Luck => "luck",
+            Reason::WrongReference => "the reference is wrong",
+            Reason::KnownPattern(_) | Reason::KnownCause(_) => "known",
+            Reason::NotConfirmed(_) | Reason::WitnessNotConfirmed(_) => "not confirmed",
+            Reason::Unfit(_) => "unreadable, refused, or not slow for the target alone",
+            Reason::Internal(_) => "internal error",
+        }
+    }
+}
+
+impl fmt::Display for Reason {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let kind = self.kind();
+        match self {
+            Reason::NotTried(stopped) => write!(f, "{kind}: {}", stopped.told()),
+            Reason::SameAs(other) => write!(f, "the same as {other}"),
+            Reason::Answered => f.write_str(kind),
+            Reason::Luck => {
+                write!(f, "{kind}: with other seeds or orders, the reference does no better")
+            }
+            Reason::WrongReference => {
+                write!(f, "{kind}: its model does not hold, or its `unsat` script has a model")
+            }
+            Reason::KnownPattern(name) => write!(f, "explained by the known pattern {name}"),
+            Reason::KnownCause(name) => write!(f, "the same defect as the known {name}"),
+            Reason::NotConfirmed(refusal) => write!(f, "{refusal}"),
+            Reason::WitnessNotConfirmed(refusal) => {
+                write!(f, "a witness of its cause was not confirmed: {refusal}")
+            }
+            Reason::Unfit(why) => f.write_str(why),
+            Reason::Internal(message) => write!(f, "{kind}: {message}"),
+        }
+    }
+}
+
+impl Serialize for Reason {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
+/// One line for each instance that a run has confirmed. The others are counted if they are many, or
+/// were not tried.
+pub(super) fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Result {
+    if !dropped.is_empty() {
+        writeln!(out, "\nNot listed above:\n")?;
+    }
+    let (untried, mut named): (Vec<&Dropped>, Vec<&Dropped>) = dropped
+        .iter()
+        .partition(|it| matches!(it.reason, Reason::NotTried(_)) && !it.confirmed_by_run);
+
+    if named.len() > MOST_NAMED {
+        let is_usual =
+            |it: &mut &Dropped| !it.confirmed_by_run && !matches!(it.reason, Reason::Internal(_));
+        write_counts(out, &named.extract_if(.., is_usual).collect::<Vec<_>>())?;
+    }
+
+    for Dropped { instance, reason, confirmed_by_run } in named {
+        let confirmed = if *confirmed_by_run { "confirmed by the run, but here " } else { "" };
+        writeln!(out, "- {}: {confirmed}{}", plain(instance), plain(&reason.to_string()))?;
+    }
+
+    for stopped in [Stopped::Interrupted, Stopped::Budget] {
+        let count = untried.iter().filter(|it| it.reason == Reason::NotTried(stopped)).count();
+        let verb = if count == 1 { "was" } else { "were" };
+        if count > 0 {
+            writeln!(out, "- {count} more {verb} not tried: {}", stopped.told())?;
+        }
+    }
+    Ok(())
+}
+
+fn write_counts(out: &mut String, dismissed: &[&Dropped]) -> fmt::Result {
+    if dismissed.is_empty() {
+        return Ok(());
+    }
+
+    let mut counts = BTreeMap::<&str, usize>::new();
+    for dropped in dismissed {
+        *counts.entry(dropped.reason.kind()).or_default() += 1;
+    }
+    let counts: Vec<String> =
+        counts.iter().map(|(kind, count)| format!("{kind} ({count})")).collect();
+    writeln!(
+        out,
+        "- {} were dismissed, and `triage.json` names each: {}",
+        dismissed.len(),
+        counts.join("; ")
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn many_dismissed_scripts_are_one_line_but_a_confirmed_one_keeps_its_own() {
+        let dropped = |number: usize| Dropped {
+            instance: number.to_string(),
+            reason: if number < 20 {
+                Reason::Answered
+            } else {
+                Reason::SameAs("the known 0".into())
+            },
+            confirmed_by_run: number == 0,
+        };
+
+        let mut out = String::new();
+        write_dropped(&mut out, &(0..23).map(dropped).collect::<Vec<_>>()).expect("a string");
+        insta::assert_snapshot!(out.trim(), @r"
+        Not listed above:
+
+        - 22 were dismissed, and `triage.json` names each: not slow at the whole limit (19); the same as another (3)
+        - 0: confirmed by the run, but here not slow at the whole limit
+        ");
+    }
+}

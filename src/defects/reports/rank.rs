@@ -1,0 +1,95 @@
+//! The order of defects: first what a maintainer will fix. Every list uses this order.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::DefectReport;
+use crate::defects::oracle::comparison::Comparison;
+use crate::defects::oracle::performance::Confirmed;
+use crate::defects::oracle::support::Support;
+
+/// Why a confirmed defect is only counted in a list. The least doubtful reason comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Fold {
+    /// A rewrite is lost, but only our own costly context makes that slow.
+    Probe,
+    Unverified,
+    Luck,
+    Experimental,
+}
+
+impl Fold {
+    /// The reason that a confirmation shows, if it shows any.
+    pub(crate) fn of(
+        confirmed: &Confirmed,
+        comparison: Option<&Comparison>,
+        support: Support,
+    ) -> Option<Fold> {
+        if support == Support::Experimental {
+            Some(Fold::Experimental)
+        } else if comparison.is_some_and(Comparison::may_be_luck) {
+            Some(Fold::Luck)
+        } else {
+            (!confirmed.verification.is_verified()).then_some(Fold::Unverified)
+        }
+    }
+
+    /// A clause that can follow "because".
+    pub(crate) fn reason(self) -> &'static str {
+        match self {
+            Fold::Probe => "only a probe's costly context makes the lost rewrite slow",
+            Fold::Unverified => "nobody has verified the reference's answer",
+            Fold::Luck => "the difference may be luck",
+            Fold::Experimental => "the script uses an experimental or unsupported feature",
+        }
+    }
+}
+
+/// One line for each reason among these defects, with their count and numbers.
+pub(crate) fn count_folded(defects: impl Iterator<Item = (usize, Option<Fold>)>) -> Vec<String> {
+    let mut numbers = BTreeMap::<Fold, Vec<String>>::new();
+    for (number, fold) in defects {
+        if let Some(fold) = fold {
+            numbers.entry(fold).or_default().push(format!("{number:03}"));
+        }
+    }
+
+    let line = |(fold, numbers): (Fold, Vec<String>)| {
+        format!("{} ranked last, because {}: {}", numbers.len(), fold.reason(), numbers.join(", "))
+    };
+    numbers.into_iter().map(line).collect()
+}
+
+/// Splits a ranked list into the defects that are shown and those that are folded away. If all
+/// would be folded, all are shown.
+pub(crate) fn split_folded<T>(
+    defects: &[T],
+    fold: impl Fn(&T) -> Option<Fold>,
+) -> (Vec<&T>, Vec<&T>) {
+    let is_best_folded = defects.first().is_some_and(|it| fold(it).is_some());
+    defects.iter().partition(|it| is_best_folded || fold(it).is_none())
+}
+
+/// Sorts defects, and notes each one's place.
+pub(crate) fn rank(defects: &mut [DefectReport]) {
+    defects.sort_by_key(|it| {
+        (
+            !it.is_confirmed(),
+            it.cause.folded,
+            it.cause.known_limit,
+            Reverse(it.severity.class),
+            it.cause.support,
+            Reverse(it.severity.other_versions),
+            Reverse(it.severity.members),
+            it.severity.key(),
+            it.number,
+        )
+    });
+
+    for (defect, place) in defects.iter_mut().zip(1..) {
+        defect.cause.rank = place;
+    }
+}

@@ -1,0 +1,302 @@
+//! The steps that find a candidate's cause. Each is a function from a script and solvers to facts:
+//! it reads no store, so it can run beside any other step. It reaches solvers only through
+//! [`SolverAccess`], so its tests start no process.
+
+pub(crate) mod cores;
+mod cures;
+mod diagnosis;
+mod narrowing;
+mod onset;
+mod reduction;
+mod rewrites;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use super::event::{Dismissal, Fact, Setting};
+use super::examine::Work;
+use super::operators::Operators;
+use super::signature::{MissingRewrites, Pairing, Signature};
+use crate::defects::explain::{Change, Sampled};
+use crate::defects::known::Pattern;
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::candidate::REFERENCE_SHARE;
+use crate::defects::oracle::forms::Form;
+use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::oracle::support::Support;
+use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow, Symptom};
+use crate::smt::smtlib::fragment::Fragment;
+use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::term::TermId;
+use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::solver::settings::OptionChange;
+use cores::Cores;
+
+/// A short run gets the limit divided by this, and at least [`SHORTEST_RUN`].
+const SHORT_SHARE: u32 = 4;
+const SHORTEST_RUN: Duration = Duration::from_millis(125);
+/// CPU time for which a witness is sampled. It does not depend on the limit, so that stacks of
+/// different runs compare.
+pub(super) const SAMPLED: Duration = Duration::from_millis(250);
+/// Against another version, a pattern or the reduction of a small script may take so many limits.
+const ENOUGH_LIMITS: f64 = 4.0;
+
+type Result<T, E = OracleError> = std::result::Result<T, E>;
+/// A check of whether a changed script is still slow.
+type IsSlow<'a> = &'a dyn Fn(&Script) -> Result<bool>;
+
+/// What an analysis asks of solvers.
+pub(super) trait SolverAccess: Sync {
+    fn target(&self) -> &dyn Prover;
+
+    /// The target with further arguments.
+    fn target_with(&self, arguments: &[&str]) -> Box<dyn Prover>;
+
+    /// The first reference.
+    fn reference(&self) -> &dyn Prover;
+
+    /// All references as one prover, which gives the first answer.
+    fn any_reference(&self) -> &dyn Prover;
+
+    /// The releases between the reference and the target that are set up, oldest first.
+    fn releases(&self) -> Vec<&dyn Prover>;
+
+    fn verifiers(&self) -> Vec<&dyn Prover>;
+
+    /// Identifies the target's machine code; `None` if that cannot be found, as behind a wrapper.
+    fn target_build(&self, work: &Work<'_>) -> Result<Option<String>>;
+
+    /// The options in which the target differs from the reference.
+    fn option_changes(&self, work: &Work<'_>) -> Result<&[OptionChange]>;
+
+    /// The shortest limit under which the target can still be told to be slow.
+    fn quick_limit(&self, work: &Work<'_>) -> Result<Duration>;
+
+    fn sample_target(&self, script: &Script, limit: Duration, work: &Work<'_>) -> Result<Sampled>;
+
+    /// What the target and the reference simplify each term to; `None` if one refuses it. The list
+    /// ends where a solver has stopped.
+    fn simplify(
+        &self,
+        script: &Script,
+        terms: &[TermId],
+        work: &Work<'_>,
+    ) -> Result<Vec<Option<[String; 2]>>>;
+
+    /// The changed functions that the target runs to simplify these `terms`, or without any to
+    /// solve the script. There are none unless two builds differ in few functions.
+    fn changes_run(
+        &self,
+        script: &Script,
+        terms: Option<&[TermId]>,
+        limit: Duration,
+        work: &Work<'_>,
+    ) -> Result<BTreeSet<Change>>;
+}
+
+/// The solvers and limits of one step on one candidate.
+#[derive(Clone, Copy)]
+pub(super) struct Analysis<'a> {
+    pub(super) solvers: &'a dyn SolverAccess,
+    pub(super) setting: &'a Setting,
+    pub(super) pairing: Pairing,
+    /// CPU time in which the target must fail to answer.
+    pub(super) limit: Duration,
+    /// CPU time in which the reference must answer.
+    pub(super) reference_limit: Duration,
+    /// How the target fails on the candidate. No step may change that.
+    pub(super) symptom: Symptom,
+    /// CPU time after which the target gives up on the candidate; zero if that was not measured.
+    pub(super) gives_up_after: Duration,
+    /// Whether any scripts come from a user, and not from a search.
+    pub(super) has_users_scripts: bool,
+    /// The patterns of `--known`.
+    pub(super) known: &'a [Pattern],
+    pub(super) fragment: &'a Fragment,
+    pub(super) pool: &'a rayon::ThreadPool,
+    pub(super) work: &'a Work<'a>,
+}
+
+/// What a step has found out about a candidate.
+#[derive(Debug)]
+pub(super) struct Finding {
+    pub(super) fact: Fact,
+    /// Parts of the candidate that are slow for another cause. They become candidates too.
+    pub(super) parts: Vec<Script>,
+}
+
+impl From<Fact> for Finding {
+    fn from(fact: Fact) -> Self {
+        Finding { fact, parts: Vec::new() }
+    }
+}
+
+impl From<Dismissal> for Finding {
+    fn from(why: Dismissal) -> Self {
+        Fact::Dismissed(why).into()
+    }
+}
+
+/// The limit of samples, of variants, and of the seeds of a first confirmation.
+pub(super) fn short_limit(limit: Duration) -> Duration {
+    (limit / SHORT_SHARE).max(SHORTEST_RUN).min(limit)
+}
+
+impl<'a> Analysis<'a> {
+    /// Fits the limits of the checks to what both solvers take for this script.
+    fn fit_limits(self, script: &Script) -> Result<Self> {
+        self.fit_reference_limit(script)?.with_symptom(self.symptom, script)
+    }
+
+    /// The analysis of a script on which the target is taken to fail in this way.
+    fn with_symptom(mut self, symptom: Symptom, script: &Script) -> Result<Self> {
+        self.symptom = symptom;
+        if symptom == Symptom::GivesUp {
+            let timed = self.run(self.solvers.target(), script, self.limit)?;
+            if symptom.shows_in(&timed, None, self.limit) {
+                self.gives_up_after = Duration::from_secs_f64(timed.cpu_seconds);
+            }
+        }
+        Ok(self)
+    }
+
+    /// Lowers the reference's limit to half as much again as it needs for this script, as `reduce`
+    /// does. A tenth of the limit is always allowed.
+    fn fit_reference_limit(self, script: &Script) -> Result<Self> {
+        let tenth = self.limit / REFERENCE_SHARE;
+        if self.reference_limit <= tenth {
+            return Ok(self);
+        }
+
+        let timed = self.run(self.solvers.any_reference(), script, self.reference_limit)?;
+        if !timed.answer.is_solved() {
+            return Ok(self);
+        }
+        let needed = Duration::from_secs_f64(1.5 * timed.cpu_seconds);
+        Ok(Analysis { reference_limit: needed.clamp(tenth, self.reference_limit), ..self })
+    }
+
+    pub(super) fn run(
+        &self,
+        prover: &dyn Prover,
+        script: &Script,
+        limit: Duration,
+    ) -> Result<Timed> {
+        let question = Question { script, seed: None, limit, check_model: false };
+        let timed = prover.ask(&question, self.work.interrupt)?.timed;
+        self.work.meter.add(&timed, false);
+        Ok(timed)
+    }
+
+    fn run_form(
+        &self,
+        prover: &dyn Prover,
+        script: &Script,
+        form: Form,
+        limit: Duration,
+    ) -> Result<Timed> {
+        let timed = form.run(script, prover, limit, self.work.interrupt)?.timed;
+        self.work.meter.add(&timed, false);
+        Ok(timed)
+    }
+
+    fn cores<'b>(&'b self, is_over: &'b (dyn Fn() -> bool + Sync)) -> Cores<'b> {
+        Cores { is_over, ..self.unlimited_cores() }
+    }
+
+    fn unlimited_cores(&self) -> Cores<'a> {
+        let reference = self.solvers.any_reference();
+        Cores {
+            target: self.solvers.target(),
+            reference,
+            limit: self.limit,
+            check_models: reference.checks_models(),
+            fragment: self.fragment,
+            dialect: self.setting.dialect,
+            pool: self.pool,
+            meter: &self.work.meter,
+            is_over: &|| false,
+            interrupt: self.work.interrupt,
+        }
+    }
+
+    /// The property of failing as the candidate does, with quick checks of the usual length.
+    pub(super) fn careful_property(&self) -> Slow<'a> {
+        let mut slow = self.unlimited_cores().slow().showing(self.symptom);
+        slow.settings.reference_limit = self.reference_limit;
+
+        // A shorter check would stop the target before it gives up.
+        let needed = 2 * self.gives_up_after;
+        if needed > slow.look() { slow.with_looks_of(needed) } else { slow }
+    }
+
+    /// That property with quick checks that are as short as the target allows.
+    fn quick_property(&self) -> Result<Slow<'a>> {
+        let slow = self.careful_property();
+        if self.symptom != Symptom::Time {
+            return Ok(slow);
+        }
+        Ok(slow.with_looks_of(self.solvers.quick_limit(self.work)?))
+    }
+
+    /// Runs a quick check.
+    fn looks_slow(&self, slow: &Slow<'_>, script: &Script) -> Result<bool> {
+        Ok(slow.judge(script, Rigour::Look, self.work.interrupt)? == Judgement::Holds)
+    }
+
+    /// Whether the target answers a script within this limit. A fork server may make the run.
+    pub(super) fn target_answers(&self, script: &Script, limit: Duration) -> Result<bool> {
+        let timed =
+            self.careful_property().screen_target(script, None, limit, self.work.interrupt)?;
+        Ok(timed.answer.is_solved())
+    }
+
+    /// Whether a step may end early. That is only so against another version, where rewrites and
+    /// stacks tell causes apart.
+    fn has_spent_enough(&self) -> bool {
+        let seconds = ENOUGH_LIMITS * self.limit.as_secs_f64().max(0.5);
+        self.setting.compares_rewrites() && self.work.meter.spent().solver_seconds > seconds
+    }
+
+    /// Measures the signature of a script that needs these missing rewrites.
+    fn measure_signature(&self, script: &Script, missing: Operators) -> Result<Signature> {
+        let sufficient = self.is_rewrite_sufficient(script, &missing)?;
+        let plain = Signature::of(script);
+        Ok(Signature {
+            symptom: self.symptom,
+            pairing: self.pairing,
+            support: self.measure_support(script)?,
+            changes: self.find_changes(script, &missing)?,
+            rewrites: MissingRewrites { sufficient, ..MissingRewrites::of(missing) },
+            // What another version answers quickly is a regression, and no limit of the method.
+            known_limit: plain.known_limit && self.pairing == Pairing::Solvers,
+            ..plain
+        })
+    }
+
+    fn measure_support(&self, script: &Script) -> Result<Support> {
+        if let Some(safe) = self.solvers.target().in_safe_mode()
+            && self.run(safe.as_ref(), script, SHORTEST_RUN)?.answer.is_refusal()
+        {
+            return Ok(Support::Experimental);
+        }
+        Ok(Support::of(script))
+    }
+
+    /// The changed functions of a short run. With `missing` rewrites the target only simplifies
+    /// their terms, which takes far fewer functions.
+    fn find_changes(&self, script: &Script, missing: &Operators) -> Result<BTreeSet<Change>> {
+        // Releases differ in too many functions.
+        if self.pairing != Pairing::Builds {
+            return Ok(BTreeSet::new());
+        }
+
+        let terms =
+            if missing.is_empty() { None } else { Some(self.differing_terms(script, missing)?) };
+        // The target must get as far as the reference does, or it may stop before the change.
+        let limit = short_limit(self.limit).max(self.reference_limit);
+        self.solvers.changes_run(script, terms.as_deref(), limit, self.work)
+    }
+}

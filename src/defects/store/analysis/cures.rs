@@ -1,0 +1,143 @@
+//! Finds options with which the target answers a script. Such a cure tells which part of the solver
+//! is at fault.
+
+use std::collections::VecDeque;
+
+use super::diagnosis::Baseline;
+use super::{Analysis, Result, short_limit};
+use crate::defects::oracle::forms::Form;
+use crate::defects::oracle::theory::Theory;
+use crate::defects::reports::Robustness;
+use crate::defects::store::Entry;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::settings::OptionChange;
+
+/// Sets of options that are tried on one script.
+const MOST_TRIALS: usize = 24;
+/// A cure must also hold on so many other seeds or orders.
+const FORMS: u32 = 4;
+
+impl Analysis<'_> {
+    /// The changed default, or else the new switch, that cures a script.
+    ///
+    /// Two releases can differ in a hundred options, and mostly none helps. So all options of a
+    /// kind are tried together, and halved only if they help or cannot be combined.
+    pub(super) fn find_curing_change(
+        &self,
+        baseline: &Baseline<'_>,
+    ) -> Result<Option<OptionChange>> {
+        let mut changes: Vec<&OptionChange> =
+            self.solvers.option_changes(self.work)?.iter().collect();
+        changes.sort_by_key(|change| change.kind);
+        let mut sets: VecDeque<_> = changes.chunk_by(|one, other| one.kind == other.kind).collect();
+
+        for _ in 0..MOST_TRIALS {
+            let Some(set) = sets.pop_front() else { break };
+            let arguments: Vec<&str> = set.iter().map(|it| it.argument.as_str()).collect();
+            if let [change] = set {
+                if self.is_cure(arguments[0], baseline)? {
+                    return Ok(Some((*change).clone()));
+                }
+                continue;
+            }
+
+            let target = self.solvers.target_with(&arguments);
+            let answer = self.run(target.as_ref(), baseline.script, baseline.trial_limit)?.answer;
+            if !matches!(answer, Answer::Timeout | Answer::Unknown(_)) {
+                let (first, second) = set.split_at(set.len() / 2);
+                sets.push_front(second);
+                sets.push_front(first);
+            }
+        }
+        Ok(None)
+    }
+
+    /// All cures for a report: the option that has changed, and those that choose another procedure
+    /// for the script's theory.
+    pub(in crate::defects::store) fn find_cures(&self, entry: &Entry) -> Result<Vec<String>> {
+        let Some(signature) = entry.signature() else { return Ok(Vec::new()) };
+        let script = entry.reported();
+        let diagnosis = if entry.reports_smallest_form() { entry.diagnosis() } else { None };
+
+        // A changed option or a missing rewrite explains the defect, so it needs no further hint.
+        if let Some(cure) = diagnosis.and_then(|it| it.cure.as_ref()) {
+            return Ok(vec![cure.argument.clone()]);
+        }
+        if signature.rewrites.sufficient {
+            return Ok(Vec::new());
+        }
+
+        let baseline = self.measure_baseline(script, self.solvers.any_reference())?;
+        let Some(mut baseline) = baseline else { return Ok(Vec::new()) };
+        baseline.trial_limit = baseline.trial_limit.max(short_limit(self.limit));
+        let robustness = match diagnosis {
+            Some(diagnosis) => diagnosis.robustness,
+            None => self.measure_robustness(&baseline)?,
+        };
+        if robustness == Robustness::Luck {
+            return Ok(Vec::new());
+        }
+
+        let changed = if diagnosis.is_none() { self.find_curing_change(&baseline)? } else { None };
+        let mut cures = Vec::from_iter(changed.map(|it| it.argument));
+        for option in other_procedures(&self.setting.family, signature.theory) {
+            if !cures.iter().any(|it| it == option) && self.is_cure(option, &baseline)? {
+                cures.push(option.to_owned());
+            }
+        }
+        Ok(cures)
+    }
+
+    /// Whether the option makes the target give the reference's answer, on the script and on each
+    /// form that the reference answers. An option that only acts like another seed fails on some.
+    fn is_cure(&self, option: &str, baseline: &Baseline<'_>) -> Result<bool> {
+        let target = self.solvers.target_with(&[option]);
+        let answers = |prover, form| -> Result<bool> {
+            let timed = self.run_form(prover, baseline.script, form, baseline.trial_limit)?;
+            Ok(timed.answer == baseline.run.answer)
+        };
+        if !answers(target.as_ref(), Form::ORIGINAL)? {
+            return Ok(false);
+        }
+
+        for number in 1..=FORMS {
+            let form = Form::testing_luck(number, target.as_ref());
+            if !answers(target.as_ref(), form)? && answers(baseline.reference, form)? {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+}
+
+/// The options with which maintainers often reply to a report in this theory.
+fn other_procedures(family: &str, theory: Theory) -> Vec<&'static str> {
+    const Z3_ARITHMETIC: &[&str] = &["smt.arith.solver=2", "tactic.default_tactic=smt"];
+    const Z3_CORES: &[&str] = &["tactic.default_tactic=smt", "sat.smt=true"];
+
+    if family.starts_with("z3") {
+        match theory {
+            Theory::Strings | Theory::Sequences => vec!["smt.string_solver=seq"],
+            Theory::LinearArithmetic | Theory::Functions => Z3_ARITHMETIC.to_vec(),
+            Theory::NonlinearIntegers | Theory::NonlinearReals | Theory::Incremental => {
+                [Z3_ARITHMETIC, &["smt.arith.nl.grobner=false", "smt.arith.nl.nra=false"]].concat()
+            }
+            Theory::Quantifiers => [&["smt.ematching=false", "smt.mbqi=false"], Z3_CORES].concat(),
+            Theory::BitVectors | Theory::FloatingPoint | Theory::Arrays | Theory::Datatypes => {
+                Z3_CORES.to_vec()
+            }
+            Theory::Unchecked | Theory::Unrecorded => Vec::new(),
+        }
+    } else if family == "cvc5" {
+        let of_theory: &[&str] = match theory {
+            Theory::Strings | Theory::Sequences => &["--strings-fmf", "--no-strings-lazy-pp"],
+            Theory::NonlinearIntegers | Theory::NonlinearReals => &["--nl-cov", "--no-nl-cov"],
+            Theory::Quantifiers => &["--mbqi", "--enum-inst"],
+            Theory::BitVectors | Theory::FloatingPoint => &["--bv-solver=bitblast-internal"],
+            _ => &[],
+        };
+        [of_theory, &["--sat-solver=minisat", "--decision=internal"]].concat()
+    } else {
+        Vec::new()
+    }
+}

@@ -1,0 +1,227 @@
+//! Diagnoses a script that an older release answers: a few short runs show which change in the
+//! solver it meets. Most candidates then need neither narrowing nor reduction.
+
+use std::time::Duration;
+
+use super::onset::Scan;
+use super::{Analysis, Finding, Result};
+use crate::defects::explain::Component;
+use crate::defects::oracle::candidate::takes_much_memory;
+use crate::defects::oracle::forms::Form;
+use crate::defects::oracle::performance::RunRow;
+use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::verification::{Trust, Verifiers};
+use crate::defects::reduce::property::Symptom;
+use crate::defects::reports::{Diagnosis, Robustness};
+use crate::defects::store::signature::{Pairing, Signature};
+use crate::defects::store::{Dismissal, Entry, Fact};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::evaluate::runtime::ran_out;
+use crate::solvers::solver::answer::Answer;
+
+/// A trial gets so many times what the reference takes, and at least [`SHORTEST_TRIAL`].
+const TRIAL_FACTOR: f64 = 4.0;
+const SHORTEST_TRIAL: Duration = Duration::from_millis(125);
+/// The target is sampled for this long, unless the limit is shorter or a trial is longer.
+const LONGEST_SAMPLE: Duration = Duration::from_secs(1);
+/// Other seeds or orders on which both solvers are tried.
+const FORMS: u32 = 2;
+
+/// A script with the reference's quick run on it, which all other runs are compared with.
+pub(super) struct Baseline<'a> {
+    pub(super) script: &'a Script,
+    pub(super) reference: &'a dyn Prover,
+    pub(super) run: Timed,
+    /// CPU time of a trial: a run with another seed, option or release.
+    pub(super) trial_limit: Duration,
+}
+
+/// How the target ends on a script.
+enum Outcome {
+    Answers,
+    Fails(Failure),
+    /// It crashes, refuses the script or takes much memory.
+    Other,
+}
+
+struct Failure {
+    symptom: Symptom,
+    component: Option<Component>,
+    /// The looping function, or the reason for `unknown`.
+    place: Option<String>,
+    robustness: Robustness,
+}
+
+impl Analysis<'_> {
+    /// The first step on a candidate: a diagnosis where one is possible, and otherwise narrowing.
+    pub(in crate::defects::store) fn attribute(&self, entry: &Entry) -> Result<Finding> {
+        match self.diagnose_candidate(&entry.found.script.0)? {
+            Some(fact) => Ok(fact.into()),
+            None => self.narrow(entry),
+        }
+    }
+
+    fn diagnose_candidate(&self, script: &Script) -> Result<Option<Fact>> {
+        // Narrowing takes the known patterns out.
+        if self.pairing != Pairing::Releases || self.known.iter().any(|it| it.occurs(script)) {
+            return Ok(None);
+        }
+        let Some(baseline) = self.measure_baseline(script, self.solvers.reference())? else {
+            return Ok(None);
+        };
+
+        let failure = match self.observe_target(&baseline)? {
+            Outcome::Fails(failure) => failure,
+            Outcome::Answers => return Ok(Some(Fact::Dismissed(Dismissal::Answered))),
+            Outcome::Other => return Ok(None),
+        };
+
+        // A search finds many unlucky seeds, but a user's script deserves a report.
+        if failure.robustness == Robustness::Luck && !self.has_users_scripts {
+            return Ok(Some(Fact::Dismissed(Dismissal::Luck)));
+        }
+        let trust = self.check_reference(&baseline)?;
+        if trust == Trust::Refuted {
+            return Ok(Some(Fact::Dismissed(Dismissal::WrongReference)));
+        }
+
+        let analysis = self.with_symptom(failure.symptom, script)?;
+        let slow = analysis.quick_property()?;
+        let is_slow = |script: &Script| analysis.looks_slow(&slow, script);
+        let (rewritten, missing) = analysis.find_missing_rewrites(script.clone(), &is_slow)?;
+        let mut signature = analysis.measure_signature(&rewritten, missing)?;
+
+        signature.onset = analysis.find_onset(script, baseline.trial_limit, Scan::ToLastGood)?;
+        signature.diagnosis = Some(self.diagnose(&baseline, failure, trust, &signature)?);
+        Ok(Some(Fact::Diagnosed(Box::new(signature))))
+    }
+
+    /// Adds the onset and the diagnosis to the signature of a reduced script. They are measured
+    /// again, because a reduction can slip to another change.
+    pub(super) fn diagnose_witness(
+        &self,
+        script: &Script,
+        signature: &mut Signature,
+    ) -> Result<()> {
+        let Some(baseline) = self.measure_baseline(script, self.solvers.reference())? else {
+            return Ok(());
+        };
+
+        signature.onset = self.find_onset(script, baseline.trial_limit, Scan::All)?;
+        if let Outcome::Fails(failure) = self.observe_target(&baseline)? {
+            let trust = self.check_reference(&baseline)?;
+            signature.diagnosis = Some(self.diagnose(&baseline, failure, trust, signature)?);
+        }
+        Ok(())
+    }
+
+    fn diagnose(
+        &self,
+        baseline: &Baseline<'_>,
+        failure: Failure,
+        trust: Trust,
+        signature: &Signature,
+    ) -> Result<Diagnosis> {
+        let newest = self.solvers.target().version();
+        let onset = signature.onset.as_ref();
+        let last_good = onset.map_or(baseline.reference.version(), |it| it.good.as_str());
+        let first_bad = onset.map_or(newest, |it| it.bad.as_str());
+        let first_bad_build = if first_bad == newest {
+            self.solvers.target_build(self.work)?
+        } else {
+            Some(first_bad.to_owned())
+        };
+
+        // Any option may cure a script that any seed cures.
+        let cure = match failure.robustness {
+            Robustness::Luck => None,
+            _ => self.find_curing_change(baseline)?,
+        };
+
+        Ok(Diagnosis {
+            last_good: last_good.to_owned(),
+            first_bad: first_bad.to_owned(),
+            first_bad_build,
+            component: failure.component,
+            place: failure.place,
+            cure,
+            robustness: failure.robustness,
+            answer: trust,
+        })
+    }
+
+    /// `None` if this reference is not quick on the script.
+    pub(super) fn measure_baseline<'b>(
+        &self,
+        script: &'b Script,
+        reference: &'b dyn Prover,
+    ) -> Result<Option<Baseline<'b>>> {
+        let run = self.run(reference, script, self.reference_limit.max(SHORTEST_TRIAL))?;
+        if !run.answer.is_solved() {
+            return Ok(None);
+        }
+        let trial_limit = Duration::from_secs_f64(TRIAL_FACTOR * run.cpu_seconds)
+            .max(SHORTEST_TRIAL)
+            .min(self.limit);
+        Ok(Some(Baseline { script, reference, run, trial_limit }))
+    }
+
+    pub(super) fn measure_robustness(&self, baseline: &Baseline<'_>) -> Result<Robustness> {
+        let &Baseline { script, reference, trial_limit, .. } = baseline;
+        let target = self.solvers.target();
+
+        let mut differing = 0;
+        for number in 1..=FORMS {
+            let form = Form::testing_luck(number, target);
+            let answers = |prover| -> Result<bool> {
+                Ok(self.run_form(prover, script, form, trial_limit)?.answer.is_solved())
+            };
+            differing += u32::from(answers(reference)? && !answers(target)?);
+        }
+
+        Ok(match differing {
+            0 => Robustness::Luck,
+            FORMS => Robustness::Stable,
+            _ => Robustness::Sensitive,
+        })
+    }
+
+    fn observe_target(&self, baseline: &Baseline<'_>) -> Result<Outcome> {
+        let limit = LONGEST_SAMPLE.max(baseline.trial_limit).min(self.limit);
+        let sampled = self.solvers.sample_target(baseline.script, limit, self.work)?;
+        let run = match sampled.run {
+            Some(run) => run,
+            None => self.run(self.solvers.target(), baseline.script, limit)?,
+        };
+
+        let stacks = sampled.stacks.unwrap_or_default();
+        Ok(match &run.answer {
+            _ if ran_out(&run, limit) => Outcome::Fails(Failure {
+                symptom: Symptom::Time,
+                component: Component::stuck_in(&stacks),
+                place: stacks.looping_function().map(str::to_owned),
+                robustness: self.measure_robustness(baseline)?,
+            }),
+            _ if takes_much_memory(&run, &baseline.run) => Outcome::Other,
+            Answer::Unknown(reason) => Outcome::Fails(Failure {
+                symptom: Symptom::GivesUp,
+                component: Component::giving_up(reason),
+                place: (!reason.is_empty()).then(|| reason.clone()),
+                robustness: self.measure_robustness(baseline)?,
+            }),
+            Answer::Sat | Answer::Unsat => Outcome::Answers,
+            _ => Outcome::Other,
+        })
+    }
+
+    fn check_reference(&self, baseline: &Baseline<'_>) -> Result<Trust> {
+        let verifiers = Verifiers {
+            reference: baseline.reference,
+            others: &self.solvers.verifiers(),
+            limit: baseline.trial_limit,
+        };
+        let on_run = |row: &RunRow| self.work.meter.add(&row.timed, false);
+        verifiers.check_answer(baseline.script, &on_run, self.work.interrupt)
+    }
+}

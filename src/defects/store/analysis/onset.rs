@@ -1,0 +1,66 @@
+//! Finds the releases between the reference and the target in which a script fails.
+
+use std::time::Duration;
+
+use super::{Analysis, Result};
+use crate::defects::oracle::prover::Prover;
+use crate::defects::reduce::property::Symptom;
+use crate::defects::reports::Onset;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::runtime::ran_out;
+use crate::solvers::solver::profile::Version;
+
+/// How far back the releases are tried.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Scan {
+    /// Grouping needs no more.
+    ToLastGood,
+    /// A report also lists the earlier releases.
+    All,
+}
+
+impl Analysis<'_> {
+    /// The onset of a script that the reference answers; `None` if no release between the two
+    /// solvers is set up.
+    pub(super) fn find_onset(
+        &self,
+        script: &Script,
+        limit: Duration,
+        scan: Scan,
+    ) -> Result<Option<Onset>> {
+        let releases = self.solvers.releases();
+        if releases.is_empty() {
+            return Ok(None);
+        }
+
+        let mut answering = Vec::new();
+        let mut failing = Vec::new();
+        // Bisection would miss a release that answers between two that fail.
+        for release in releases.into_iter().rev() {
+            let timed = self.run(release, script, limit)?;
+            // A refusal tells nothing, and neither does an `unknown` on a slow script.
+            let gives_up = self.symptom == Symptom::GivesUp && !timed.answer.is_refusal();
+            if timed.answer.is_solved() {
+                answering.extend(version_of(release));
+                if scan == Scan::ToLastGood {
+                    break;
+                }
+            } else if gives_up || ran_out(&timed, limit) {
+                failing.extend(version_of(release));
+            }
+        }
+        answering.reverse();
+        failing.reverse();
+
+        let Some(good) = answering.pop().or_else(|| version_of(self.solvers.reference())) else {
+            return Ok(None);
+        };
+        let later = failing.split_off(failing.partition_point(|it| *it < good));
+        let bad = later.into_iter().next().or_else(|| version_of(self.solvers.target()));
+        Ok(bad.map(|bad| Onset { good, bad, also_good: answering, also_bad: failing }))
+    }
+}
+
+fn version_of(prover: &dyn Prover) -> Option<Version> {
+    prover.version().parse().ok()
+}

@@ -1,0 +1,270 @@
+//! Reduces a narrowed candidate without letting it slip to another cause, and describes the result.
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use super::narrowing::drop_unneeded_commands;
+use super::{Analysis, Result, SAMPLED};
+use crate::defects::explain::stacks::Shares;
+use crate::defects::known::{Modulo, Pattern};
+use crate::defects::reduce::concatenations::flattened;
+use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow};
+use crate::defects::reduce::{Ended, Reduction, reduce};
+use crate::defects::store::operators::{Operators, has_named};
+use crate::defects::store::signature::Pairing;
+use crate::defects::store::{Dismissal, Entry, Fact, Form, Reduced, Stored};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::process::Interrupt;
+
+/// CPU time in which a fork server answers a trivial script.
+const AT_ONCE: Duration = Duration::from_millis(15);
+
+/// Against another build, a first reduction may end early at a script of so many bytes. The last
+/// steps cost most, and are worth it only for the witness that is reported.
+const SMALL_BYTES: usize = 220;
+/// The size at which it may end if the changed function is known. A smaller script then tells no
+/// more about the cause.
+const SMALL_BYTES_OF_CHANGE: usize = 1000;
+
+/// A reduction, and whether it left its last steps to spare time.
+struct Attempt {
+    reduction: Reduction,
+    ended_early: bool,
+}
+
+impl Analysis<'_> {
+    /// Reduces a candidate, or dismisses it. After an interrupt the fact is a narrowed form, from
+    /// which the next reduction goes on. A witness that cannot be reduced further gets no fact.
+    pub(in crate::defects::store) fn reduce(&self, entry: &Entry) -> Result<Option<Fact>> {
+        let analysis = self.fit_limits(entry.script())?;
+        match analysis.reduce_narrowed_or_whole(entry)? {
+            Ok(attempt) => analysis.conclude(entry, attempt).map(Some),
+            Err(_) if entry.reduced.is_some() => Ok(None),
+            Err(why) => {
+                let dismissed = Fact::Dismissed(why);
+                let other = analysis.try_other_symptoms(entry, &dismissed)?;
+                Ok(Some(other.map_or(dismissed, |finding| finding.fact)))
+            }
+        }
+    }
+
+    /// Narrowing relies on quick checks. If they have misled it, the whole script is reduced.
+    fn reduce_narrowed_or_whole(&self, entry: &Entry) -> Result<Result<Attempt, Dismissal>> {
+        let attempt = self.run_reducer(entry.script(), entry)?;
+        if attempt.is_err()
+            && entry.reduced.is_none()
+            && entry.found.script.0.tokens() != entry.script().tokens()
+            && let Ok(whole) = self.normalise(entry, &self.quick_property()?)?
+        {
+            return self.run_reducer(&whole, entry);
+        }
+        Ok(attempt)
+    }
+
+    fn conclude(&self, entry: &Entry, attempt: Attempt) -> Result<Fact> {
+        let Reduction { script, ended, unsure, nearest, .. } = attempt.reduction;
+        let described = self.describe_witness(&script);
+        if self.work.interrupt.is_set() {
+            let script = Stored(unsure.map_or(script, |(reached, _)| reached));
+            let form = Form { script, signature: entry.signature().cloned() };
+            return Ok(Fact::Narrowed(Box::new(form)));
+        }
+
+        let (form, stacks) = described?;
+        Ok(Fact::Reduced(Box::new(Reduced {
+            form,
+            unfinished: ended != Ended::Fixpoint,
+            ended_early: attempt.ended_early,
+            nearest: nearest.map(Stored),
+            widened: None,
+            stacks,
+        })))
+    }
+
+    /// Measures what a reduced script is grouped by.
+    pub(super) fn describe_witness(&self, script: &Script) -> Result<(Form, Shares)> {
+        let slow = self.quick_property()?;
+        let looks_slow = |script: &Script| self.looks_slow(&slow, script);
+        let is_slow = |script: &Script| -> Result<bool> {
+            Ok(looks_slow(script)?
+                && slow.judge(script, Rigour::Whole, self.work.interrupt)? == Judgement::Holds)
+        };
+
+        // A command that the larger script needed may do nothing for the reduced one.
+        let mut script = drop_unneeded_commands(script, &is_slow)?;
+        let (rewritten, mut missing) = self.find_missing_rewrites(script.clone(), &looks_slow)?;
+        // A witness must contain the rewrite that it is named after.
+        if !missing.iter().all(|operator| has_named(&script, operator)) {
+            if is_slow(&rewritten)? {
+                script = rewritten;
+            } else {
+                missing.clear();
+            }
+        }
+
+        let mut signature = self.measure_signature(&script, missing)?;
+        let mut shares = Shares::new();
+        if self.pairing == Pairing::Releases {
+            self.diagnose_witness(&script, &mut signature)?;
+        } else {
+            let sampled =
+                self.solvers.sample_target(&script, SAMPLED.min(self.limit), self.work)?;
+            shares = sampled.stacks.unwrap_or_default().shares();
+        }
+        Ok((Form { script: Stored(script), signature: Some(signature) }, shares))
+    }
+
+    fn run_reducer(&self, script: &Script, entry: &Entry) -> Result<Result<Attempt, Dismissal>> {
+        // The ladder's last step, which found a search's candidate, is shorter than the limit.
+        let is_untested = entry.reduced.is_none() && entry.found.individual.is_some();
+        if is_untested && self.target_answers(script, self.limit)? {
+            return Ok(Err(Dismissal::Answered));
+        }
+
+        let same_cause = SameCause::new(self, script, entry)?;
+        let property = Modulo { property: &same_cause, known: self.known };
+        let script = self.flatten(script, &property)?;
+
+        let small_bytes = self.size_to_end_early(entry);
+        let on_best = |best: &Script, _: &_, _: &_| {
+            let is_small = small_bytes.is_some_and(|most| self.setting.text(best).len() <= most);
+            same_cause.is_small.store(is_small, Ordering::Relaxed);
+        };
+        let is_over = || self.work.is_over();
+        let cores = self.cores(&is_over);
+        if let Some(reduction) =
+            reduce(&script, &property, &cores.plan(), &on_best, cores.interrupt)?
+        {
+            let ended_early = same_cause.ended_early.load(Ordering::Relaxed);
+            return Ok(Ok(Attempt { reduction, ended_early }));
+        }
+
+        Ok(Err(match self.known.iter().find(|pattern| pattern.occurs(&script)) {
+            Some(pattern) => Dismissal::Known(pattern.name.to_string()),
+            None => Dismissal::Unfit(same_cause.slow.lack(&script, cores.interrupt)?),
+        }))
+    }
+
+    /// Between releases, only scripts that a report will show are reduced, so none ends early.
+    fn size_to_end_early(&self, entry: &Entry) -> Option<usize> {
+        if entry.reduced.is_some() || self.pairing != Pairing::Builds {
+            return None;
+        }
+        let has_change = entry.signature().is_some_and(|it| it.only_change().is_some());
+        Some(if has_change { SMALL_BYTES_OF_CHANGE } else { SMALL_BYTES })
+    }
+
+    /// Joins nested concatenations. The reducer does that late, and may end before.
+    fn flatten(&self, script: &Script, property: &dyn Property) -> Result<Script> {
+        if self.setting.compares_rewrites() {
+            let flat = flattened(script);
+            if flat.tokens() < script.tokens()
+                && property.judge(&flat, Rigour::Look, self.work.interrupt)? == Judgement::Holds
+            {
+                return Ok(flat);
+            }
+        }
+        Ok(script.clone())
+    }
+}
+
+/// The property of being slow for the input's cause. A reducer puts in literals, and so readily
+/// meets other missing rewrites.
+struct SameCause<'a> {
+    analysis: &'a Analysis<'a>,
+    slow: Slow<'a>,
+    /// Whether the best script so far is small enough to end early.
+    is_small: AtomicBool,
+    ended_early: AtomicBool,
+    /// The operators at which target and reference simplify the input differently.
+    differing: Operators,
+    /// Whether the rewrite of one of those operators is the input's cause.
+    needs_rewrite: bool,
+    /// The pattern that was learned of the input while its reduction was paused.
+    pattern: Option<&'a Pattern>,
+    /// The missing rewrite that is all that the input needs, if there is one.
+    sufficient: Option<&'a Operators>,
+}
+
+impl<'a> SameCause<'a> {
+    fn new(analysis: &'a Analysis<'a>, script: &Script, entry: &'a Entry) -> Result<Self> {
+        let differing = analysis.differing_operators(script)?;
+        let rewrites = entry.signature().map(|it| &it.rewrites);
+        let sufficient = rewrites.filter(|it| it.sufficient && script == entry.script());
+        let pattern = entry.pattern.as_ref().map(|(_, pattern)| pattern);
+
+        Ok(SameCause {
+            analysis,
+            slow: analysis.quick_property()?,
+            is_small: AtomicBool::new(false),
+            ended_early: AtomicBool::new(false),
+            needs_rewrite: rewrites.is_some_and(|it| !it.operators.is_disjoint(&differing)),
+            differing,
+            pattern: pattern.filter(|pattern| pattern.occurs(script)),
+            sufficient: sufficient.map(|it| &it.operators),
+        })
+    }
+
+    fn has_same_rewrites(&self, script: &Script) -> Result<bool> {
+        let differing = self.analysis.differing_operators(script)?;
+        Ok(differing.is_subset(&self.differing) && !(self.needs_rewrite && differing.is_empty()))
+    }
+}
+
+impl Property for SameCause<'_> {
+    fn unsat_core(&self, script: &Script, interrupt: &Interrupt) -> Result<Vec<usize>> {
+        self.slow.unsat_core(script, interrupt)
+    }
+
+    fn judge(&self, script: &Script, rigour: Rigour, interrupt: &Interrupt) -> Result<Judgement> {
+        let analysis = self.analysis;
+        let is_quick_check = rigour == Rigour::Look;
+        if is_quick_check && self.is_small.load(Ordering::Relaxed) && analysis.has_spent_enough() {
+            self.ended_early.store(true, Ordering::Relaxed);
+            return Ok(Judgement::Fails);
+        }
+
+        let lacks_operator =
+            self.needs_rewrite && !self.differing.iter().any(|name| has_named(script, name));
+        if lacks_operator || self.pattern.is_some_and(|pattern| !pattern.occurs(script)) {
+            return Ok(Judgement::Fails);
+        }
+
+        // The target answers most scripts at once, which saves the runs of the checks below.
+        if is_quick_check && analysis.setting.compares_rewrites() {
+            let limit = self.slow.look().min(AT_ONCE);
+            if self.slow.screen_target(script, None, limit, interrupt)?.answer.is_solved() {
+                return Ok(Judgement::TargetAnswers);
+            }
+        }
+
+        if self.needs_rewrite && !self.has_same_rewrites(script)? {
+            return Ok(Judgement::Fails);
+        }
+        if is_quick_check
+            && let Some(rewrite) = self.sufficient
+            && !analysis.is_rewrite_sufficient(script, rewrite)?
+        {
+            return Ok(Judgement::Fails);
+        }
+
+        Ok(match self.slow.judge(script, rigour, interrupt)? {
+            Judgement::Holds if !self.needs_rewrite && !self.has_same_rewrites(script)? => {
+                Judgement::Fails
+            }
+            judgement => judgement,
+        })
+    }
+
+    fn is_provisional(&self) -> bool {
+        self.slow.is_provisional()
+    }
+
+    fn is_milestone_due(&self) -> bool {
+        self.slow.is_milestone_due()
+    }
+
+    fn distrust(&self) {
+        self.slow.distrust();
+    }
+}

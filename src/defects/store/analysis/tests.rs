@@ -1,0 +1,157 @@
+//! The steps on solvers that answer by a rule. `tests/integration/changes.rs` has real ones.
+
+mod solvers;
+
+use super::*;
+use crate::defects::explain::Component;
+use crate::defects::reports::{Diagnosis, Robustness};
+use crate::defects::store::operators::has_named;
+use crate::defects::store::tests::{AT, NUMBER, script};
+use crate::defects::store::{Entry, Found, Stored};
+use crate::solvers::solver::answer::Answer;
+use solvers::{Releases, Rule};
+
+fn candidate(atom: &str) -> Entry {
+    Entry::of(Found { script: Stored(script(atom)), ..Found::default() })
+}
+
+fn slow_if(is_slow: bool) -> Answer {
+    if is_slow { Answer::Timeout } else { Answer::Sat }
+}
+
+fn attribute(atom: &str, rule: Rule) -> Fact {
+    Releases::new(rule).analyse(|it| it.attribute(&candidate(atom))).fact
+}
+
+fn diagnose(rule: Rule) -> Diagnosis {
+    match attribute(AT, rule) {
+        Fact::Diagnosed(signature) => signature.diagnosis.expect("a diagnosis"),
+        other => panic!("{other:?}"),
+    }
+}
+
+fn cure(rule: Rule) -> Option<String> {
+    diagnose(rule).cure.map(|it| it.argument)
+}
+
+#[test]
+fn a_diagnosis_names_the_last_release_that_answers_and_the_component() {
+    let early = diagnose(|it| slow_if(it.release >= 2));
+    assert_eq!([early.last_good, early.first_bad], ["1.0", "2.0"]);
+    assert_eq!(early.first_bad_build.as_deref(), Some("2.0"));
+    assert_eq!(early.component, Some(Component::Strings));
+    assert_eq!(early.robustness, Robustness::Stable);
+
+    let twice = diagnose(|it| match it.release {
+        2 | 4 => Answer::Unknown("(incomplete (theory array))".into()),
+        _ => Answer::Sat,
+    });
+    assert_eq!([twice.last_good, twice.first_bad], ["3.0", "4.0"]);
+    assert_eq!(twice.first_bad_build.as_deref(), Some("tonight"));
+    assert_eq!(twice.component, Some(Component::Arrays));
+}
+
+#[test]
+fn a_cure_is_found_among_many_switches_but_a_changed_default_comes_first() {
+    assert_eq!(cure(|it| slow_if(it.release == 4 && !it.has("27"))).as_deref(), Some("27"));
+
+    let both = cure(|it| slow_if(it.release == 4 && !it.has("3") && !it.has("old")));
+    assert_eq!(both.as_deref(), Some("old"));
+
+    let beside_refused = cure(|it| {
+        if it.has("5") {
+            Answer::Rejected(String::new())
+        } else {
+            slow_if(it.release == 4 && !it.has("27"))
+        }
+    });
+    assert_eq!(beside_refused.as_deref(), Some("27"));
+}
+
+#[test]
+fn an_option_is_no_cure_if_it_changes_the_answer_or_acts_like_a_seed() {
+    assert_eq!(
+        cure(|it| if it.has("old") { Answer::Unsat } else { slow_if(it.release == 4) }),
+        None
+    );
+    assert_eq!(cure(|it| slow_if(it.release == 4 && it.has("old") == (it.seed % 2 == 1))), None);
+}
+
+#[test]
+fn luck_dismisses_the_script_of_a_search_but_not_that_of_a_user() {
+    let unlucky_target: Rule = |it| slow_if(it.release == 4 && it.seed == 0);
+    let lucky_reference: Rule = |it| slow_if(it.release == 4 || it.seed != 0);
+
+    for rule in [unlucky_target, lucky_reference] {
+        assert!(matches!(attribute(AT, rule), Fact::Dismissed(Dismissal::Luck)));
+
+        let of_user = Releases::new(rule)
+            .analyse(|it| Analysis { has_users_scripts: true, ..it }.attribute(&candidate(AT)));
+        assert!(matches!(of_user.fact, Fact::Diagnosed(_)));
+    }
+}
+
+#[test]
+fn a_script_that_the_reference_answers_wrongly_is_dismissed() {
+    let unsatisfiable = "(= (lambda ((i Int)) 0) (store (lambda ((i Int)) i) 0 0))";
+    let fact = attribute(unsatisfiable, |it| slow_if(it.release == 4));
+    assert!(matches!(fact, Fact::Dismissed(Dismissal::WrongReference)), "{fact:?}");
+}
+
+#[test]
+fn narrowing_keeps_one_cause_and_gives_the_other_as_a_part() {
+    let solvers = Releases::new(|it| {
+        slow_if(it.release == 4 && (it.text.contains("str.at") || it.text.contains("str.from_int")))
+    });
+    let both = candidate(&format!("{AT})(assert (> n 0))(assert {NUMBER}"));
+
+    let Finding { fact, parts } = solvers.analyse(|it| it.narrow(&both));
+    let Fact::Narrowed(form) = fact else { panic!("{fact:?}") };
+    assert!(form.signature.expect("a signature").operators.iter().eq(["str.from_int"]));
+    assert!(parts.iter().flat_map(|it| Signature::of(it).operators).eq(["str.at"]));
+}
+
+#[test]
+fn a_reduced_script_has_its_own_diagnosis() {
+    let solvers = Releases::new(|it| {
+        let since = if it.text.contains("bvmul") { 2 } else { 4 };
+        slow_if(it.release >= since && it.text.contains("str.at"))
+    });
+    let found = candidate(&format!("(or (= (bvmul v v) v) {AT})"));
+
+    let fact = solvers.analyse(|it| it.reduce(&found));
+    let Some(Fact::Reduced(reduced)) = fact else { panic!("{fact:?}") };
+    assert!(!reduced.unfinished && !reduced.ended_early);
+    let diagnosis = reduced.form.signature.and_then(|it| it.diagnosis).expect("a diagnosis");
+    assert_eq!(diagnosis.first_bad, "4.0");
+}
+
+#[test]
+fn a_witness_contains_the_rewrite_that_it_is_named_after() {
+    let mut solvers = Releases::new(|it| {
+        slow_if(it.release == 4 && (it.text.contains("str.at") || it.text.contains("str.substr")))
+    });
+    solvers.simplified = |term| match term {
+        "(str.at a n)" | "(str.substr a n 1)" => ["(str.substr a n 1)", "a"],
+        _ => [term, term],
+    };
+
+    let (form, _) = solvers.analyse(|it| it.describe_witness(&script(AT)));
+    assert!(form.signature.expect("a signature").rewrites.operators.iter().eq(["str.substr"]));
+    assert!(has_named(&form.script.0, "str.substr"));
+}
+
+#[test]
+fn a_script_on_which_the_target_gives_up_late_is_not_lost() {
+    let solvers = Releases::new(|it| {
+        if it.release == 4 && it.text.contains("str.at") {
+            Answer::Unknown(String::new())
+        } else {
+            Answer::Sat
+        }
+    });
+
+    let fact =
+        solvers.analyse(|it| Analysis { symptom: Symptom::GivesUp, ..it }.reduce(&candidate(AT)));
+    assert!(matches!(fact, Some(Fact::Reduced(_))), "{fact:?}");
+}

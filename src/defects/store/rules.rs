@@ -1,0 +1,282 @@
+//! Decides whether two scripts share a cause. The rules are asked in order, and the first that has
+//! evidence decides. No rule runs a solver.
+
+mod guess;
+
+use super::entry::Entry;
+use super::link::Link;
+use super::signature::{Pairing, Signature};
+use crate::defects::oracle::theory::Theory;
+use crate::defects::oracle::verification::Trust;
+use crate::defects::reduce::property::Symptom;
+use crate::defects::reports::Diagnosis;
+
+/// The strongest evidence comes first.
+const RULES: [fn(&Pair<'_>) -> Ruling; 10] = [
+    by_commit,
+    by_shape,
+    by_changed_function,
+    by_cure,
+    by_release,
+    by_rewrite,
+    by_component,
+    by_kind,
+    by_operators,
+    guess::by_resemblance,
+];
+
+#[derive(Clone, Copy)]
+enum Ruling {
+    Same(Link),
+    Different,
+    /// The next rule is asked.
+    Unknown,
+}
+
+/// A cause, and a candidate that may have it.
+pub(super) struct Pair<'a> {
+    pub(super) key: Option<&'a Signature>,
+    pub(super) witnesses: Vec<&'a Entry>,
+    pub(super) candidate: &'a Entry,
+    /// How many of the store's causes are missing rewrites.
+    pub(super) rewrite_causes: usize,
+}
+
+impl<'a> Pair<'a> {
+    /// Why the candidate has the cause; `None` if it has another, or no rule can tell.
+    pub(super) fn link(&self) -> Option<Link> {
+        for rule in RULES {
+            match rule(self) {
+                Ruling::Same(link) => return Some(link),
+                Ruling::Different => return None,
+                Ruling::Unknown => {}
+            }
+        }
+        None
+    }
+
+    /// The cause's key and the candidate's signature. A library user's examiner gives neither.
+    fn signatures(&self) -> Option<(&'a Signature, &'a Signature)> {
+        self.key.zip(self.candidate.signature())
+    }
+
+    fn is_cause_known(&self) -> bool {
+        self.witnesses.iter().any(|it| it.found.is_known())
+    }
+
+    /// Each witness's diagnosis with the candidate's, where the two may be compared. A known cause
+    /// is compared only by its known witnesses, so that it does not grow from night to night.
+    fn diagnoses(&self) -> impl Iterator<Item = (&'a Diagnosis, &'a Diagnosis)> {
+        let candidate = self.candidate;
+        let is_cause_known = self.is_cause_known();
+        let is_comparable = move |witness: &&&Entry| {
+            !is_cause_known || (witness.found.is_known() && may_cover(witness, candidate))
+        };
+
+        let comparable = self.witnesses.iter().filter(is_comparable);
+        comparable.filter_map(move |witness| witness.diagnosis().zip(candidate.diagnosis()))
+    }
+}
+
+/// Whether the diagnosis of a known script may keep a new one from being reported. A newer build
+/// may have a second fault in the same component, and a folded defect has failed no night.
+fn may_cover(known: &Entry, new: &Entry) -> bool {
+    let is_folded = |entry: &Entry| entry.signature().and_then(Signature::expected_fold).is_some();
+    let diagnoses = known.diagnosis().zip(new.diagnosis());
+
+    diagnoses.is_some_and(|(one, other)| begin_in_one_build(one, other))
+        && (!is_folded(known) || is_folded(new))
+}
+
+fn by_commit(pair: &Pair<'_>) -> Ruling {
+    let Some(culprit) = &pair.candidate.culprit else { return Ruling::Unknown };
+    match pair.witnesses.iter().find_map(|it| culprit.is_same_cause(it.culprit.as_ref()?)) {
+        Some(true) => Ruling::Same(Link::Culprit),
+        Some(false) => Ruling::Different,
+        None => Ruling::Unknown,
+    }
+}
+
+fn by_shape(pair: &Pair<'_>) -> Ruling {
+    let is_equal = pair.witnesses.iter().any(|it| it.shape == pair.candidate.shape);
+    if is_equal { Ruling::Same(Link::Shape) } else { Ruling::Unknown }
+}
+
+fn by_changed_function(pair: &Pair<'_>) -> Ruling {
+    let Some((key, signature)) = pair.signatures() else { return Ruling::Unknown };
+    if key.only_change().is_some() && key.only_change() == signature.only_change() {
+        return Ruling::Same(if share_rewrite(key, signature) {
+            Link::Rewrite
+        } else {
+            Link::Change
+        });
+    }
+
+    let is_run = |function: &str| signature.changes.iter().any(|it| it.function == function);
+    let both_run_changes = !key.changes.is_empty() && !signature.changes.is_empty();
+    if both_run_changes && !key.changes.iter().any(|it| is_run(&it.function)) {
+        return Ruling::Different;
+    }
+    Ruling::Unknown
+}
+
+/// An option names its change, even if a script meets that only some releases later.
+fn by_cure(pair: &Pair<'_>) -> Ruling {
+    let is_shared = pair.diagnoses().any(|(one, other)| share_cure(one, other));
+    if is_shared { Ruling::Same(Link::Cure) } else { Ruling::Unknown }
+}
+
+fn by_release(pair: &Pair<'_>) -> Ruling {
+    // Short runs are too weak a reason to report a known cause again.
+    if pair.is_cause_known() {
+        return Ruling::Unknown;
+    }
+    let Some(signature) = pair.candidate.signature() else { return Ruling::Unknown };
+
+    let are_apart = if pair.diagnoses().next().is_some() {
+        pair.diagnoses().all(|(one, other)| one.first_bad != other.first_bad)
+    } else {
+        pair.witnesses.iter().filter_map(|it| it.signature()).any(|it| begin_apart(it, signature))
+    };
+    if are_apart { Ruling::Different } else { Ruling::Unknown }
+}
+
+/// A script that only lacks a rewrite is stuck wherever its context is costly, so its component
+/// says nothing.
+fn by_rewrite(pair: &Pair<'_>) -> Ruling {
+    let Some((key, signature)) = pair.signatures() else { return Ruling::Unknown };
+    let is_explained = key.rewrites.sufficient || signature.rewrites.sufficient;
+
+    if share_rewrite(key, signature) {
+        Ruling::Same(Link::Rewrite)
+    } else if is_explained && signature.diagnosis.is_some() {
+        Ruling::Different
+    } else {
+        Ruling::Unknown
+    }
+}
+
+fn by_component(pair: &Pair<'_>) -> Ruling {
+    let is_located = |it: &Diagnosis| it.component.is_some();
+
+    if pair.diagnoses().any(|(one, other)| share_component(one, other)) {
+        Ruling::Same(Link::Component)
+    } else if !pair.is_cause_known()
+        && pair.diagnoses().any(|(one, other)| is_located(one) && is_located(other))
+    {
+        Ruling::Different
+    } else {
+        Ruling::Unknown
+    }
+}
+
+/// Wide multiplications are one cause. Otherwise another theory, command or rewrite is another.
+fn by_kind(pair: &Pair<'_>) -> Ruling {
+    let Some((key, signature)) = pair.signatures() else { return Ruling::Unknown };
+    let are_two_solvers = [key, signature].iter().all(|it| it.pairing == Pairing::Solvers);
+
+    if are_two_solvers && key.known_limit && signature.known_limit {
+        Ruling::Same(Link::KnownLimit)
+    } else if (are_two_solvers && key.known_limit != signature.known_limit)
+        || (differ_in_kind(key, signature) && !key.known_limit)
+        || !signature.rewrites.is_empty()
+    {
+        Ruling::Different
+    } else {
+        Ruling::Unknown
+    }
+}
+
+/// The last rule between releases, where guesses would join their many changes. It serves scripts
+/// without a component, and the known causes of other builds.
+fn by_operators(pair: &Pair<'_>) -> Ruling {
+    let Some((key, signature)) = pair.signatures() else { return Ruling::Unknown };
+    if signature.pairing != Pairing::Releases {
+        return Ruling::Unknown;
+    }
+
+    // Only narrowing shows which of its operators a script needs.
+    if pair.candidate.is_narrowed() && needs_all_of(signature, key) {
+        Ruling::Same(Link::Operators(pair.stack_likeness()))
+    } else {
+        Ruling::Different
+    }
+}
+
+/// Whether the defects of two runs are one cause. Only their reports are at hand.
+pub(super) fn is_same_across_runs(one: &Signature, other: &Signature) -> bool {
+    if let Some((ours, theirs)) = one.diagnosis.as_ref().zip(other.diagnosis.as_ref())
+        && begin_in_one_build(ours, theirs)
+        && ours.component.is_some()
+        && theirs.component.is_some()
+    {
+        return share_cure(ours, theirs) || share_component(ours, theirs);
+    }
+
+    let need_the_same =
+        !one.operators.is_empty() && (needs_all_of(one, other) || needs_all_of(other, one));
+    (need_the_same && !begin_apart(one, other)) || (one.known_limit && other.known_limit)
+}
+
+/// Whether the reduction of one unreduced candidate may attribute the other.
+pub(super) fn may_share_cause(one: &Signature, other: &Signature) -> bool {
+    match one.diagnosis.as_ref().zip(other.diagnosis.as_ref()) {
+        Some((one, other)) => share_cure(one, other) || share_component(one, other),
+        None => !one.operators.is_disjoint(&other.operators),
+    }
+}
+
+/// Whether a script that nobody has run has all that the cause with this key needs.
+pub(crate) fn would_explain(key: &Signature, script: &Signature) -> bool {
+    key.operators.is_subset(&script.operators)
+        && key.needs.is_subset(&script.needs)
+        && (key.theory == script.theory || !key.rewrites.is_empty())
+}
+
+fn share_cure(one: &Diagnosis, other: &Diagnosis) -> bool {
+    one.cure.is_some() && one.cure == other.cure
+}
+
+/// Whether both fail in one component since one release. A script that a changed default explains
+/// stays apart from one that it does not, and so does one on which solvers disagree.
+fn share_component(one: &Diagnosis, other: &Diagnosis) -> bool {
+    one.component.is_some()
+        && one.component == other.component
+        && one.first_bad == other.first_bad
+        && one.changed_default() == other.changed_default()
+        && (one.answer == Trust::Contradicted) == (other.answer == Trust::Contradicted)
+}
+
+fn begin_in_one_build(one: &Diagnosis, other: &Diagnosis) -> bool {
+    one.first_bad_build.is_some() && one.first_bad_build == other.first_bad_build
+}
+
+fn begin_apart(one: &Signature, other: &Signature) -> bool {
+    let onsets = one.onset.as_ref().zip(other.onset.as_ref());
+    onsets.is_some_and(|(one, other)| !one.agrees_with(other))
+}
+
+fn share_rewrite(one: &Signature, other: &Signature) -> bool {
+    one.rewrites.operators.iter().any(|it| other.rewrites.includes(it))
+        || other.rewrites.operators.iter().any(|it| one.rewrites.includes(it))
+}
+
+/// Whether two scripts differ in theory, in their commands, or in filling the memory. A missing
+/// rewrite shows in scripts of all kinds.
+fn differ_in_kind(one: &Signature, other: &Signature) -> bool {
+    let has_kind = |it: &Signature| it.theory != Theory::Unrecorded && it.rewrites.is_empty();
+    let differ = one.theory != other.theory
+        || (one.symptom == Symptom::Memory) != (other.symptom == Symptom::Memory)
+        || one.needs.symmetric_difference(&other.needs).any(|it| !one.theory_implies(it));
+
+    has_kind(one) && has_kind(other) && differ
+}
+
+/// Whether a script fails as the cause with this key does, and needs all its operators.
+fn needs_all_of(script: &Signature, key: &Signature) -> bool {
+    key.rewrites.is_empty()
+        && !differ_in_kind(key, script)
+        && key.symptom == script.symptom
+        && key.operators.is_empty() == script.operators.is_empty()
+        && key.operators.is_subset(&script.operators)
+}

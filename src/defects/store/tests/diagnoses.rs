@@ -1,0 +1,187 @@
+//! Grouping and ranking between two releases.
+
+use super::*;
+use crate::defects::explain::Component;
+use crate::defects::oracle::performance::Verdict;
+use crate::defects::oracle::support::Support;
+use crate::defects::oracle::verification::{Trust, Verification};
+use crate::defects::reports::issue::tests::confirmed;
+use crate::defects::reports::{Diagnosis, Fold, Robustness};
+use crate::solvers::solver::settings::{OptionChange, OptionChangeKind};
+
+fn strings_since(release: &str) -> Diagnosis {
+    Diagnosis {
+        last_good: "1".into(),
+        first_bad: release.into(),
+        first_bad_build: Some(release.into()),
+        component: Some(Component::Strings),
+        place: None,
+        cure: None,
+        robustness: Robustness::Stable,
+        answer: Trust::Verified,
+    }
+}
+
+fn signature(atom: &str, diagnosis: Diagnosis) -> Signature {
+    Signature {
+        pairing: Pairing::Releases,
+        diagnosis: Some(diagnosis),
+        ..Signature::of(&script(atom))
+    }
+}
+
+fn add_reduced(store: &mut Store, atom: &str, diagnosis: Diagnosis) -> usize {
+    witness(store, atom, |it| it.form.signature = Some(signature(atom, diagnosis)))
+}
+
+fn add_unreduced(store: &mut Store, atom: &str, diagnosis: Diagnosis) -> usize {
+    let id =
+        store.add(Found { name: atom.into(), script: Stored(script(atom)), ..Found::default() });
+    store.note(id, Fact::Diagnosed(Box::new(signature(atom, diagnosis))));
+    store.group();
+    id
+}
+
+/// Confirms a witness whose answer this solver verifies. The target fails on so many of ten seeds.
+fn judge(store: &mut Store, id: usize, verifier: &str, target_fails: u32) {
+    let mut confirmed = confirmed("z3@5.4.1");
+    confirmed.verification = Verification::Agreed { by: verifier.into() };
+    let comparison = Comparison {
+        forms: 10,
+        target_fails,
+        significant: target_fails > 4,
+        ..Comparison::default()
+    };
+
+    let judgement = Judgement {
+        script: Stored(store.entries[id].script().clone()),
+        verdict: Some(Verdict::Confirmed(Box::new(confirmed))),
+        report: Evidence::default(),
+        comparison: Some(comparison),
+    };
+    store.note(id, Fact::Judged(Box::new(judgement)));
+    store.group();
+}
+
+/// A night that knows one defect of the string solver, which this solver has verified.
+fn second_night(verifier: &str) -> Store {
+    let mut first = of(&[]);
+    add_reduced(&mut first, AT, strings_since("2"));
+    judge(&mut first, 0, verifier, 10);
+
+    let mut second = of(&[]);
+    import::as_known(&mut second, &first, Path::new("first"), import::Scope::Confirmed);
+    second
+}
+
+#[test]
+fn a_cure_joins_first_and_then_release_and_component_whatever_the_operators() {
+    let cure =
+        Some(OptionChange { argument: "old".into(), kind: OptionChangeKind::ChangedDefault });
+    let arrays = Some(Component::Arrays);
+    let mut store = of(&[]);
+    for (atom, diagnosis) in [
+        (AT, strings_since("2")),
+        (NUMBER, strings_since("2")),
+        (BOTH, strings_since("3")),
+        ("(= (str.at a n) a)", Diagnosis { component: arrays.clone(), ..strings_since("2") }),
+        (ATOMS[5], Diagnosis { cure: cure.clone(), ..strings_since("2") }),
+        (PRODUCT, Diagnosis { cure, component: arrays, ..strings_since("3") }),
+    ] {
+        add_reduced(&mut store, atom, diagnosis);
+    }
+
+    assert_eq!(groups(&store), [vec![0, 1], vec![2], vec![3], vec![4, 5]]);
+}
+
+#[test]
+fn a_defect_shows_the_simplest_script_of_up_to_five_symptoms() {
+    let stuck_in = |place: &str| Diagnosis { place: Some(place.into()), ..strings_since("2") };
+    let mut store = of(&[]);
+    add_reduced(&mut store, AT, stuck_in("a"));
+    for (atom, place) in [
+        (BOTH, "b"),
+        (NUMBER, "b"),
+        (NUMBER, "a"),
+        (BOTH, "c"),
+        (BOTH, "d"),
+        (BOTH, "e"),
+        (BOTH, "f"),
+    ] {
+        add_unreduced(&mut store, atom, stuck_in(place));
+    }
+
+    let defect = &List::of(&store, None).defects[0];
+    assert_eq!(defect.members.len(), 8);
+    assert!(defect.examples.iter().map(|it| &it.name).eq([NUMBER, BOTH, BOTH, BOTH]));
+    assert_eq!(defect.examples[0].symptom, "the target is stuck in `b`");
+}
+
+#[test]
+fn a_known_defect_covers_its_component_only_in_the_same_build() {
+    for (build, new_causes) in [(Some("2"), 0), (Some("rebuilt"), 1), (None, 1)] {
+        let mut store = second_night("cvc5");
+        let diagnosis =
+            Diagnosis { first_bad_build: build.map(str::to_owned), ..strings_since("2") };
+
+        add_reduced(&mut store, BOTH, diagnosis.clone());
+        assert_eq!(store.causes().count(), 0, "it needs the known operator");
+        add_reduced(&mut store, NUMBER, diagnosis);
+        assert_eq!(store.causes().count(), new_causes, "{build:?}");
+    }
+}
+
+#[test]
+fn a_known_defect_that_is_folded_or_fixed_hides_no_regression() {
+    let mut folded = second_night("nobody");
+    add_reduced(&mut folded, NUMBER, strings_since("2"));
+    assert_eq!(folded.causes().count(), 1);
+
+    let mut fixed = second_night("cvc5");
+    add_unreduced(&mut fixed, BOTH, strings_since("2"));
+    assert_eq!(import::unreduced_beside(&fixed, &[&script(AT)]), [script(BOTH)]);
+    fixed.note(0, Fact::Dismissed(Dismissal::Answered));
+    add_reduced(&mut fixed, BOTH, strings_since("2"));
+    assert_eq!(groups(&fixed), [[1, 2]]);
+}
+
+#[test]
+fn doubtful_defects_are_counted_after_the_others_and_claim_nothing() {
+    let mut store = of(&[]);
+    let experimental =
+        Signature { support: Support::Experimental, ..signature(AT, strings_since("2")) };
+    witness(&mut store, AT, |it| it.form.signature = Some(experimental));
+    add_reduced(&mut store, NUMBER, strings_since("3"));
+    add_reduced(&mut store, ATOMS[5], strings_since("4"));
+    let mut probe = signature(BOTH, strings_since("5"));
+    probe.rewrites.operators.insert("str.at".into());
+    witness(&mut store, BOTH, |it| it.form.signature = Some(probe));
+    store.entries[3].found.origin = Origin::Probe;
+    add_reduced(&mut store, "(str.prefixof a a)", strings_since("6"));
+    for (id, verifier, fails) in
+        [(0, "cvc5", 10), (1, "cvc5", 1), (2, "nobody", 10), (3, "cvc5", 10), (4, "cvc5", 10)]
+    {
+        judge(&mut store, id, verifier, fails);
+    }
+
+    let list = List::of(&store, None);
+    insta::assert_snapshot!(list.brief(), @r"
+    # 5 distinct defects in 5 instances: 5 confirmed
+
+    | defect | class | times slower | instances | cause | stuck in | assertions |
+    | ---: | --- | ---: | ---: | --- | --- | --- |
+    | 005 | stable | > 192 | 1 | the string solver (1 → 6): `str.prefixof` | - | `(assert (str.prefixof a a))` |
+
+    - 1 ranked last, because only a probe's costly context makes the lost rewrite slow: 004
+    - 1 ranked last, because nobody has verified the reference's answer: 003
+    - 1 ranked last, because the difference may be luck: 002
+    - 1 ranked last, because the script uses an experimental or unsupported feature: 001
+    ");
+    assert!(list.markdown().contains("| 003 |"));
+    assert_eq!(list.combined_issue().concat().matches("\n## ").count(), 1);
+
+    let unverified = &list.defects[2];
+    assert_eq!(unverified.cause.folded, Some(Fold::Unverified));
+    let issue = list.issue(unverified).expect("an issue");
+    assert!(!issue.contains("Expected") && !issue.contains("regression"), "{issue}");
+}

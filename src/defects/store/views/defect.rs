@@ -1,0 +1,196 @@
+//! Makes the report of one cause from the store.
+
+use std::collections::BTreeSet;
+
+use crate::defects::explain::Location;
+use crate::defects::explain::variants::certain_logic;
+use crate::defects::matrix::Matrix;
+use crate::defects::oracle::caveats::Caveat;
+use crate::defects::oracle::evidence::Instance;
+use crate::defects::oracle::performance::Confirmed;
+use crate::defects::oracle::support::Support;
+use crate::defects::reduce::property::Symptom;
+use crate::defects::reduce::size::Size;
+use crate::defects::reports::evidence::title;
+use crate::defects::reports::severity::Severity;
+use crate::defects::reports::{CauseReport, DefectReport, Example, Fold, Member, PatternReport};
+use crate::defects::store::grouping::Cause;
+use crate::defects::store::link::Link;
+use crate::defects::store::{Entry, Origin, Signature, Store};
+use crate::support::markdown::code;
+
+pub(super) fn report(store: &Store, cause: &Cause) -> DefectReport {
+    let setting = store.setting();
+    let best = &store.entries[cause.best];
+    let judged = best.judged.as_deref();
+    let confirmed = best.confirmation();
+    let explained = best.explained.as_deref().cloned().unwrap_or_default();
+
+    let links = listed_members(store, cause);
+    let ids: Vec<usize> = links.iter().map(|&(id, _)| id).collect();
+    let mut found = ids.iter().map(|&id| &store.entries[id].found);
+    let confirmed_by_run = judged.is_some_and(|judged| judged.verdict.is_none())
+        || found.any(|it| it.confirmed_by_run && it.part_of.is_none());
+
+    let instance = setting.text(best.reported());
+    let title = match confirmed {
+        Some(confirmed) => title(confirmed, &instance),
+        None if best.is_confirmed() => format!("{} is slow", setting.conditions.target),
+        None => format!("{} may be slow", setting.conditions.target),
+    };
+
+    let other_versions =
+        explained.versions.iter().flat_map(Matrix::releases).map(|it| it.total()).sum();
+    let complexity = Size::of(best.reported(), setting.dialect).complexity;
+    let examples = cause.further_examples(&store.entries);
+
+    DefectReport {
+        number: cause.number.unwrap_or(0) as usize,
+        title,
+        severity: Severity::of(confirmed, other_versions, complexity, ids.len()),
+        instance,
+        members: ids.iter().map(|&id| member(store, id)).collect(),
+        examples: examples.into_iter().map(|id| example(store, &store.entries[id])).collect(),
+        pattern: pattern_report(store, cause, &ids),
+        cause: cause_report(store, cause, &links),
+        like: (),
+        confirmed: confirmed.cloned(),
+        comparison: judged.and_then(|judged| judged.comparison.clone()).or(explained.comparison),
+        is_fuzzed: store.entries[store.whole(cause.best)].found.individual.is_some(),
+        kind: confirmed.map(Confirmed::kind),
+        answer_verified: confirmed.map(|it| it.verification.is_verified()),
+        not_confirmed: judged.and_then(|judged| judged.refusal()).cloned(),
+        confirmed_by_run,
+        limit_seconds: if explained.variants.is_empty() {
+            setting.conditions.limit_seconds
+        } else {
+            explained.limit_seconds
+        },
+        variants: explained.variants,
+        versions: explained.versions,
+        stuck: best.location.as_deref().map(Location::json),
+        where_time_goes: explained.where_time_goes,
+        growth: explained.growth,
+        evidence: judged.filter(|it| it.refusal().is_none()).map(|it| it.report.clone()),
+        as_found: Instance {
+            dialect: setting.dialect.name().to_owned(),
+            text: best.found.text.clone(),
+        },
+        logic: certain_logic(best.reported()),
+        ids,
+    }
+}
+
+/// The reported witness comes first. Two parts of one script count once.
+fn listed_members(store: &Store, cause: &Cause) -> Vec<(usize, Link)> {
+    let mut links: Vec<_> = cause.members().collect();
+    links.sort_by_key(|&(id, _)| id != cause.best);
+
+    let mut wholes = BTreeSet::new();
+    links.retain(|&(id, _)| wholes.insert(store.whole(id)));
+    links
+}
+
+/// Its claims are about the reported script, which need not be the witness that began the cause.
+fn cause_report(store: &Store, cause: &Cause, links: &[(usize, Link)]) -> CauseReport {
+    let best = &store.entries[cause.best];
+    let explained = best.explained.as_deref();
+    let key = cause.reported_key(&store.entries).unwrap_or_default();
+    let measured = if best.reports_smallest_form() { best.signature() } else { None };
+
+    let support = best.signature().map_or(Support::Standard, |it| it.support);
+    let support = support.max(Support::of(best.reported()));
+    let comparison = best.judged.as_ref().and_then(|it| it.comparison.as_ref());
+    let folded = best.confirmation().and_then(|confirmed| {
+        let probe = is_only_probed(store, cause).then_some(Fold::Probe);
+        Fold::of(confirmed, comparison, support).or(probe)
+    });
+
+    let compared_key = cause.key.clone().unwrap_or_default();
+    CauseReport {
+        summary: key.summarise(best.signature(), best.reported()),
+        caveats: Caveat::all_of(best.reported()).iter().map(Caveat::to_string).collect(),
+        missing_rewrite: !key.rewrites.is_empty(),
+        // That test is about time, so it says nothing of a target that gives up.
+        sufficient: best.has_sufficient_rewrite() && best.symptom() != Symptom::GivesUp,
+        operators: key.operators,
+        needs: key.needs,
+        known_limit: key.known_limit,
+        theory: key.theory,
+        support,
+        rank: 0,
+        folded,
+        diagnosis: measured.and_then(|it| it.diagnosis.clone()),
+        onset: measured.and_then(|it| it.onset.clone()),
+        cures: explained.map(|it| it.cures.clone()).unwrap_or_default(),
+        culprit: links.iter().find_map(|&(id, _)| store.entries[id].culprit.clone()),
+        function: best.location.as_deref().and_then(Location::function).map(str::to_owned),
+        own_function: None,
+        changed_function: best
+            .signature()
+            .and_then(Signature::only_change)
+            .map(|it| it.function.clone()),
+        fails_in_safe_mode: explained.and_then(|it| it.fails_in_safe_mode),
+        joined: links.iter().map(|(_, link)| link.explain(&compared_key)).collect(),
+        location: best.location.as_deref().cloned(),
+    }
+}
+
+/// Whether all scripts of a lost rewrite are probes, and the reduced one still needs operators of
+/// the probe's context.
+fn is_only_probed(store: &Store, cause: &Cause) -> bool {
+    let needs_context = |it: &Signature| !it.operators.is_subset(&it.key().operators);
+    cause.members().all(|(id, _)| store.entries[id].found.origin == Origin::Probe)
+        && store.entries[cause.best].signature().is_some_and(needs_context)
+}
+
+/// The learned pattern that the cause's best witness has, and how many of these members have it.
+fn pattern_report(store: &Store, cause: &Cause, members: &[usize]) -> Option<PatternReport> {
+    let best = &store.entries[cause.best];
+    let (learned, pattern) = cause
+        .witnesses
+        .iter()
+        .filter_map(|&(id, _)| store.entries[id].pattern.as_ref())
+        .find(|(_, pattern)| pattern.occurs(best.script()))?;
+
+    let unreduced = members.iter().map(|&id| &store.entries[id]).filter(|it| it.reduced.is_none());
+    let explains = unreduced.filter(|entry| pattern.occurs(entry.script())).count();
+    Some(PatternReport {
+        text: learned.text.clone(),
+        slow: learned.slow,
+        tried: learned.tried,
+        explains,
+    })
+}
+
+fn member(store: &Store, id: usize) -> Member {
+    let setting = store.setting();
+    let entry = &store.entries[id];
+    let whole = &store.entries[store.whole(id)].found;
+    let reduced = entry.reduced.is_some().then(|| entry.reported());
+
+    Member {
+        name: entry.found.name.clone(),
+        path: entry.found.path.clone(),
+        found: Size::of(&whole.script.0, setting.dialect),
+        reduced: reduced.map(|script| Size::of(script, setting.dialect)),
+        unfinished: entry.is_partly_reduced(),
+        text: reduced.map(|script| setting.text(script)),
+    }
+}
+
+fn example(store: &Store, entry: &Entry) -> Example {
+    let place = entry.diagnosis().and_then(|it| it.place.as_deref()).map(code);
+    let symptom = match (entry.symptom(), place) {
+        (Symptom::Time, Some(function)) => format!("the target is stuck in {function}"),
+        (Symptom::Time, None) => "the target gives no answer".to_owned(),
+        (Symptom::GivesUp, Some(reason)) => format!("the target gives up with {reason}"),
+        (Symptom::GivesUp, None) => "the target gives up".to_owned(),
+        (Symptom::Memory, _) => "the target takes much memory".to_owned(),
+    };
+
+    // This is the script that was diagnosed.
+    let reduced = entry.reduced.is_some();
+    let script = if reduced { entry.script() } else { &entry.found.script.0 };
+    Example { name: entry.found.name.clone(), symptom, reduced, text: store.setting().text(script) }
+}

@@ -1,0 +1,101 @@
+//! One defect for each change between two releases, on real releases of Z3 and cvc5.
+
+use std::time::Duration;
+
+use serde_json::json;
+
+use crate::support::folder::{Folder, has};
+use crate::support::timing::{limit_for, option};
+
+/// The new string solver of Z3 5.5.0 loops on the first two, and gives up on the third.
+const STRINGS: [&str; 3] = [
+    "(assert (not (str.prefixof (str.++ a b) b)))",
+    "(assert (<= (str.len a) (str.len b)))(assert (str.contains a b))(assert (not (= b a)))",
+    r#"(assert (=> (str.contains "01" a) false))(assert (= 0 (str.len a)))"#,
+];
+
+fn of_strings(assertions: &str) -> String {
+    format!("(declare-const a String)(declare-const b String){assertions}(check-sat)")
+}
+
+fn limits(reference: &str, script: &str) -> String {
+    let limit = option(limit_for(reference, script, Duration::from_secs(1)));
+    format!("--reference {reference} --limit {limit} --confirm-limit {limit}")
+}
+
+#[test]
+fn a_new_string_solver_is_one_defect_and_a_wrong_reference_is_none() {
+    let folder = Folder::new("", &["z3@4.15.4", "z3@5.4.2", "z3@5.5.0", "cvc5@1.4.2"]);
+    for (number, assertions) in STRINGS.iter().enumerate() {
+        folder.write(&format!("in/{number}.smt2"), of_strings(assertions));
+    }
+    folder.write(
+        "in/wrong.smt2",
+        "(declare-const a Bool)\
+         (assert (= (lambda ((i Int)) (ite a 1 0)) (store (lambda ((i Int)) i) 0 0)))(check-sat)",
+    );
+
+    let limits = limits("z3@4.15.4", &of_strings(STRINGS[1]));
+    let list = folder.json(&format!("triage in --target z3@5.5.0 {limits} --no-explain --out t"));
+
+    assert_eq!(list["defects"].as_array().map(Vec::len), Some(1), "{list}");
+    let members = list["defects"][0]["members"].as_array().expect("a list");
+    assert!(members.iter().map(|it| it["reduced"].is_object()).eq([true, false, false]), "{list}");
+    has(
+        &folder.read("t/triage.md"),
+        &["| the string solver (5.4.2 → 5.5.0): `str.prefixof` |", "wrong: the reference is wrong"],
+    );
+    has(&folder.read("t/issue.md"), &["### Further examples", "the target gives up with"]);
+}
+
+#[test]
+fn a_changed_default_is_named_and_an_experimental_operator_is_ranked_last() {
+    let script = "(set-logic QF_NIA)(declare-const a Int)(assert (not ((_ divisible 2) (div a 0))))\
+                  (assert ((_ divisible 2) (div 0 0)))(check-sat)";
+    let folder = Folder::new(script, &["cvc5@1.3.2", "cvc5@1.4.2", "z3@5.4.2"]);
+    folder.write(
+        "b.smt2",
+        "(declare-const a Int)(declare-const b Int)\
+         (assert (< (int.log2 a) (int.log2 b)))(check-sat)",
+    );
+
+    let limits = limits("cvc5@1.3.2", script);
+    let list = folder
+        .json(&format!("triage b.smt2 a.smt2 --target cvc5@1.4.2 {limits} --no-explain --out t"));
+
+    let first = &list["defects"][0];
+    assert_eq!(first["cause"]["cures"], json!(["--sat-solver=minisat"]));
+    assert_eq!(first["comparison"]["significant"], false, "its forms repeat one run");
+    assert_eq!(list["defects"][1]["cause"]["folded"], "experimental");
+    has(&folder.read("t/issue.md"), &["| yes | a changed default, which `--sat-solver=minisat`"]);
+}
+
+#[test]
+#[ignore = "a long check"]
+fn a_known_change_covers_its_component_until_the_solver_is_built_again() {
+    let folder = Folder::new(&of_strings(STRINGS[0]), &["z3@5.4.2", "z3@5.5.0", "cvc5@1.4.2"]);
+    folder.write("b.smt2", of_strings(STRINGS[1]));
+    folder.write("planted.smt2", of_strings(r#"(assert (= (str.to_int (str.++ b "a")) 0))"#));
+    folder.write(
+        "plants.toml",
+        "title = 'A plant'\n\
+         plants = [{ function = 'seq_rewriter::mk_str_stoi', returns = 5, generator = 'strings' }]\n\
+         scale.tiny = { solver = 'z3@5.5.0', budget = '200ms', arms = ['mk_str_stoi'] }",
+    );
+    folder.run("experiment run plants.toml --scale tiny --out built");
+    folder.link("z3", "z3@5.5.0");
+    std::fs::create_dir(folder.path("nights")).expect("a folder");
+
+    let fuzz = format!(
+        "fuzz --target ./z3 {} --evaluations 1 --jobs 1 --no-hunt --no-triage --known nights \
+         --fail-on-regression",
+        limits("z3@5.4.2", &of_strings(STRINGS[1]))
+    );
+    folder.ends(1, &format!("{fuzz} --seeds a.smt2 --out nights/1"));
+    let second = folder.run(&format!("{fuzz} --seeds b.smt2 --out nights/2"));
+    has(&second, &["1 with a cause already found"]);
+
+    std::fs::rename(folder.path("built/mk_str_stoi/z3"), folder.path("z3")).expect("a build");
+    folder.ends(1, &format!("{fuzz} --seeds planted.smt2 --out nights/3"));
+    has(&folder.read("nights/3/summary.md"), &["1 regression", "str.to_int"]);
+}
