@@ -67,7 +67,10 @@ fn a_changed_default_is_named_and_an_experimental_operator_is_ranked_last() {
     assert_eq!(first["cause"]["cures"], json!(["--sat-solver=minisat"]));
     assert_eq!(first["comparison"]["significant"], false, "its forms repeat one run");
     assert_eq!(list["defects"][1]["cause"]["folded"], "experimental");
-    has(&folder.read("t/issue.md"), &["| yes | a changed default, which `--sat-solver=minisat`"]);
+    has(
+        &folder.read("t/issue.md"),
+        &["| yes | a changed default, which was `--sat-solver=minisat`"],
+    );
 }
 
 #[test]

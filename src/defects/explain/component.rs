@@ -11,15 +11,26 @@ use crate::support::markdown::code;
 
 /// A theory solver with less than this share of the samples is not where the solver is stuck.
 const LEAST_SHARE: f64 = 0.2;
-/// Z3 handles quantifiers in these classes, which are no theory solvers.
-const Z3_QUANTIFIERS: [&str; 4] =
-    ["quantifier_manager::", "qm_plugin::", "model_checker::", "qi_queue::"];
+/// A procedure that keeps the arithmetic solver busy may itself have only this share.
+const LEAST_SHARE_OF_CALLER: f64 = 0.03;
+/// Parts of the names of the functions that instantiate quantifiers.
+const QUANTIFIERS: &[&str] =
+    &["qm_plugin::check_model", "model_checker::", "qi_queue::", "QuantifiersEngine::check"];
+/// The procedures that work by giving ever more constraints to the arithmetic solver, the outermost
+/// first.
+const CALLERS_OF_ARITHMETIC: [(Component, &[&str]); 3] = [
+    (Component::Optimisation, &["opt::"]),
+    (Component::Quantifiers, QUANTIFIERS),
+    (Component::NonlinearArithmetic, &["nla::", "nlsat::", "::nl::"]),
+];
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Component {
     Strings,
     Arithmetic,
+    NonlinearArithmetic,
+    Optimisation,
     Arrays,
     BitVectors,
     FloatingPoint,
@@ -40,20 +51,34 @@ impl Component {
         }
 
         let busiest = shares.into_iter().max_by(|one, other| one.1.total_cmp(&other.1));
-        if let Some((component, LEAST_SHARE..)) = busiest {
-            return Some(component);
+        match busiest {
+            Some((Component::Arithmetic, LEAST_SHARE..)) => {
+                Some(Component::using_arithmetic(stacks))
+            }
+            Some((component, LEAST_SHARE..)) => Some(component),
+            _ => {
+                let function = stacks.looping_function()?;
+                let class = function.rsplit_once("::").map_or(function, |(class, _)| class);
+                Some(Component::Other(class.to_owned()))
+            }
         }
+    }
 
-        let function = stacks.looping_function()?;
-        let class = function.rsplit_once("::").map_or(function, |(class, _)| class);
-        Some(Component::Other(class.to_owned()))
+    fn using_arithmetic(stacks: &Stacks) -> Component {
+        let share = |parts: &[&str]| -> f64 {
+            stacks.named().filter(|(stack, _)| has_any(stack, parts)).map(|(_, share)| share).sum()
+        };
+        let caller = CALLERS_OF_ARITHMETIC
+            .into_iter()
+            .find(|(_, parts)| share(parts) >= LEAST_SHARE_OF_CALLER);
+        caller.map_or(Component::Arithmetic, |(component, _)| component)
     }
 
     /// `None` if the solver's reason for `unknown` points at nothing.
     pub(crate) fn giving_up(reason: &str) -> Option<Component> {
         let words: Vec<&str> = reason.split(['(', ')', ' ']).filter(|it| !it.is_empty()).collect();
         match words[..] {
-            [] | ["unknown" | "incomplete"] => None,
+            [] | [.., "unknown" | "incomplete"] | ["query", _, "of", _] => None,
             [.., "incomplete", "theory", name] | [.., "incomplete", name] => {
                 Some(Component::named(name))
             }
@@ -64,9 +89,7 @@ impl Component {
     /// The outermost theory counts, because it may start a solver of its own.
     fn of_stack(stack: &[&str]) -> Option<Component> {
         let Some(theory) = stack.iter().find_map(|function| theory_of(function)) else {
-            let has_quantifiers =
-                stack.iter().any(|it| Z3_QUANTIFIERS.iter().any(|class| it.contains(class)));
-            return has_quantifiers.then_some(Component::Quantifiers);
+            return has_any(stack, QUANTIFIERS).then_some(Component::Quantifiers);
         };
 
         let (_, name) = theory.split_once("::theory")?;
@@ -87,12 +110,18 @@ impl Component {
     }
 }
 
+fn has_any(stack: &[&str], parts: &[&str]) -> bool {
+    stack.iter().any(|function| parts.iter().any(|part| function.contains(part)))
+}
+
 /// A few words of Markdown.
 impl fmt::Display for Component {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Component::Strings => f.write_str("the string solver"),
             Component::Arithmetic => f.write_str("the arithmetic solver"),
+            Component::NonlinearArithmetic => f.write_str("the nonlinear solver"),
+            Component::Optimisation => f.write_str("the optimiser"),
             Component::Arrays => f.write_str("the array solver"),
             Component::BitVectors => f.write_str("the bit-vector solver"),
             Component::FloatingPoint => f.write_str("the floating-point solver"),
@@ -124,8 +153,21 @@ mod tests {
     fn code_outside_the_theories_is_named_by_its_class() {
         let of = |stack| Component::stuck_in(&stacks(&[(stack, 9)]));
 
-        assert_eq!(of("main;cvc5::theory::arith::nl::Model::check"), Some(Component::Arithmetic));
+        assert_eq!(of("main;cvc5::theory::arith::Simplex::check"), Some(Component::Arithmetic));
         assert_eq!(of("main;sat::solver::search"), Some(Component::Other("sat::solver".into())));
         assert_eq!(Component::stuck_in(&Stacks::default()), None);
+    }
+
+    #[test]
+    fn arithmetic_belongs_to_the_procedure_that_keeps_it_busy() {
+        let beside =
+            |stack| Component::stuck_in(&stacks(&[("smt::theory_lra::propagate", 9), (stack, 1)]));
+
+        assert_eq!(beside("smt::model_checker::check"), Some(Component::Quantifiers));
+        assert_eq!(
+            beside("smt::theory_lra::check;nla::core::check"),
+            Some(Component::NonlinearArithmetic)
+        );
+        assert_eq!(beside("smt::context::decide"), Some(Component::Arithmetic));
     }
 }

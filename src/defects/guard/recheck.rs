@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::test::{self, Test};
 use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::reports::Fold;
 use crate::defects::store::{Dismissal, Fact, Origin, Session, Store};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
@@ -22,6 +23,9 @@ pub(crate) struct KnownDefect {
     /// on other seeds.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) by_luck: bool,
+    /// Why it was no regression when it was found, if it was none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) folded: Option<Fold>,
     /// The script that fails again, as the target reads it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub(crate) script: String,
@@ -31,9 +35,9 @@ pub(crate) struct KnownDefect {
 }
 
 impl KnownDefect {
-    /// Whether it has returned, and not by luck.
+    /// Whether it has returned, and that is a regression.
     pub(crate) fn has_regressed(&self) -> bool {
-        self.returned && !self.by_luck
+        self.returned && !self.by_luck && self.folded.is_none()
     }
 }
 
@@ -73,12 +77,13 @@ pub(crate) fn recheck(
         let by_luck = ids.iter().try_fold(returned, |by_luck, &id| {
             anyhow::Ok(by_luck && session.may_be_luck(store.entries()[id].script(), interrupt)?)
         })?;
+        let folded = ids.iter().map(|&id| store.entries()[id].fold()).min().flatten();
         for id in ids.into_iter().filter(|_| fixed) {
             store.note(id, Fact::Dismissed(Dismissal::Answered));
         }
         now.insert(
             name,
-            KnownDefect { cause, fixed, returned, by_luck, script, checks: checks + 1 },
+            KnownDefect { cause, fixed, returned, by_luck, folded, script, checks: checks + 1 },
         );
     }
     Ok(now)

@@ -65,6 +65,10 @@ impl CauseReport {
         let summary = &self.summary;
         let Some(diagnosis) = &self.diagnosis else { return summary.clone() };
 
+        let summary = match (&diagnosis.cure, diagnosis.undoing_cure()) {
+            (Some(cure), None) => format!("{summary}; {} avoids it", code(&cure.argument)),
+            _ => summary.clone(),
+        };
         let component = if self.sufficient { None } else { diagnosis.component.as_ref() };
         match diagnosis.describe_cure().or_else(|| component.map(ToString::to_string)) {
             Some(change) => format!("{change} ({}): {summary}", diagnosis.range()),

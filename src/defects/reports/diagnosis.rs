@@ -34,7 +34,7 @@ pub(crate) enum Robustness {
     Stable,
     /// On some.
     Sensitive,
-    /// On none, or on too few for significance.
+    /// On none.
     Luck,
 }
 
@@ -45,17 +45,23 @@ impl Diagnosis {
         (cure.kind == OptionChangeKind::ChangedDefault).then_some(&cure.argument)
     }
 
+    /// The cure, if it undoes a change. A new switch that is off may only choose another
+    /// procedure, which avoids many unrelated faults.
+    pub(crate) fn undoing_cure(&self) -> Option<&OptionChange> {
+        self.cure.as_ref().filter(|it| it.kind != OptionChangeKind::NewSwitchOff)
+    }
+
     /// The two versions, as Markdown.
     pub(super) fn range(&self) -> String {
         plain(&format!("{} \u{2192} {}", self.last_good, self.first_bad))
     }
 
-    /// The curing option, as Markdown.
+    /// The change that the cure undoes, as Markdown.
     pub(super) fn describe_cure(&self) -> Option<String> {
-        let argument = code(&self.cure.as_ref()?.argument);
+        let argument = code(&self.undoing_cure()?.argument);
         Some(match self.changed_default() {
-            Some(_) => format!("a changed default, which {argument} restores"),
-            None => format!("a new switch, which {argument} flips"),
+            Some(_) => format!("a changed default, which was {argument}"),
+            None => format!("a new feature, which {argument} turns off"),
         })
     }
 }

@@ -40,7 +40,7 @@ impl DefectReport {
             (!self.variants.is_empty()).then(|| variants(self.variants.iter(), self.limit_seconds)),
         );
         out += &explanations(
-            self.versions.as_ref(),
+            self.versions_to_show().as_ref(),
             self.where_time_goes.as_ref(),
             self.growth.as_ref(),
         );
@@ -50,6 +50,15 @@ impl DefectReport {
             out += &evidence::as_found(&self.as_found);
         }
         out
+    }
+
+    /// An older version's unverified answer shows no regression.
+    fn versions_to_show(&self) -> Option<Matrix> {
+        let mut versions = self.versions.clone()?;
+        if self.answer_verified == Some(false) {
+            versions.rows.iter_mut().for_each(|row| row.regressed_on = None);
+        }
+        Some(versions)
     }
 
     /// The further examples under a heading of this level; nothing if there are none.

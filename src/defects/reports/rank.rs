@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::DefectReport;
+use super::{DefectReport, Robustness};
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::support::Support;
+use crate::defects::oracle::verification::Trust;
 
 /// Why a confirmed defect is only counted in a list. The least doubtful reason comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -22,19 +23,24 @@ pub(crate) enum Fold {
 }
 
 impl Fold {
-    /// The reason that a confirmation shows, if it shows any.
-    pub(crate) fn of(
+    pub(crate) fn of(support: Support, robustness: Robustness, answer: Trust) -> Option<Fold> {
+        match (support, robustness, answer) {
+            (Support::Experimental, ..) => Some(Fold::Experimental),
+            (_, Robustness::Luck, _) => Some(Fold::Luck),
+            (.., Trust::Verified) => None,
+            _ => Some(Fold::Unverified),
+        }
+    }
+
+    pub(crate) fn of_confirmed(
         confirmed: &Confirmed,
         comparison: Option<&Comparison>,
         support: Support,
     ) -> Option<Fold> {
-        if support == Support::Experimental {
-            Some(Fold::Experimental)
-        } else if comparison.is_some_and(Comparison::may_be_luck) {
-            Some(Fold::Luck)
-        } else {
-            (!confirmed.verification.is_verified()).then_some(Fold::Unverified)
-        }
+        let is_luck = comparison.is_some_and(Comparison::may_be_luck);
+        let robustness = if is_luck { Robustness::Luck } else { Robustness::Stable };
+        let is_verified = confirmed.verification.is_verified();
+        Fold::of(support, robustness, if is_verified { Trust::Verified } else { Trust::Unverified })
     }
 
     /// A clause that can follow "because".

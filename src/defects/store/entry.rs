@@ -10,7 +10,6 @@ use crate::defects::known::{self, Pattern};
 use crate::defects::oracle::performance::{Confirmed, RunRow};
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::theory::Theory;
-use crate::defects::oracle::verification::Trust;
 use crate::defects::reduce::property::Symptom;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::candidate::SearchResult;
@@ -98,10 +97,19 @@ impl Entry {
         self.signature()?.diagnosis.as_ref()
     }
 
+    pub(crate) fn fold(&self) -> Option<Fold> {
+        self.signature()?.fold
+    }
+
+    /// Whether its diagnosis shows nothing that would keep it from failing a night.
+    pub(super) fn promises_regression(&self) -> bool {
+        self.diagnosis().is_some() && self.fold().is_none()
+    }
+
     pub(super) fn merit(&self) -> Option<Merit> {
         let signature = self.signature()?;
         Some(Merit {
-            fold: signature.expected_fold(),
+            fold: signature.fold,
             support: signature.support,
             robustness: self.diagnosis()?.robustness,
             symptom: signature.symptom,
@@ -218,15 +226,8 @@ impl Entry {
 
         let Some(judged) = &self.judged else { return };
         signature.is_luck = judged.is_luck() && !signature.changes.is_empty();
-
-        if let Some((diagnosis, confirmed)) = signature.diagnosis.as_mut().zip(judged.evidence()) {
-            let is_verified = confirmed.verification.is_verified();
-            diagnosis.answer = if is_verified { Trust::Verified } else { Trust::Unverified };
-            diagnosis.robustness = match diagnosis.robustness {
-                _ if judged.is_luck() => Robustness::Luck,
-                Robustness::Stable if confirmed.profile.answered == 0 => Robustness::Stable,
-                _ => Robustness::Sensitive,
-            };
+        if judged.evidence().is_some() {
+            signature.fold = judged.fold(signature.support);
         }
     }
 }

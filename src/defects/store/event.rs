@@ -14,9 +14,11 @@ use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRow, Verdict};
+use crate::defects::oracle::support::Support;
 use crate::defects::reports::Conditions;
 use crate::defects::reports::Culprit;
 use crate::defects::reports::Evidence;
+use crate::defects::reports::Fold;
 use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::expenses::Expense;
 use crate::smt::smtlib::dialect::Dialect;
@@ -300,6 +302,11 @@ impl Judgement {
     /// Whether the reference does no better on other seeds or names.
     pub(super) fn is_luck(&self) -> bool {
         self.comparison.as_ref().is_some_and(Comparison::may_be_luck)
+    }
+
+    /// Why a confirmed script with this support is folded away.
+    pub(super) fn fold(&self, support: Support) -> Option<Fold> {
+        Fold::of_confirmed(self.evidence()?, self.comparison.as_ref(), support)
     }
 
     /// Whether it is no defect. An unverified answer leaves that open, and so does a run that was

@@ -52,6 +52,14 @@ impl Cause {
         self.attributed.iter().map(|&(id, _)| id)
     }
 
+    /// The unreduced scripts that may be regressions, although the reported one is folded.
+    pub(super) fn hidden_regressions(&self, entries: &[Entry]) -> Vec<usize> {
+        if entries[self.best].fold().is_none() {
+            return Vec::new();
+        }
+        self.unreduced_ids().filter(|&id| entries[id].promises_regression()).collect()
+    }
+
     /// The signature by which the cause is described. Diagnosed scripts need not share operators,
     /// so the reported one speaks for them.
     pub(crate) fn reported_key(&self, entries: &[Entry]) -> Option<Signature> {
@@ -65,6 +73,9 @@ impl Cause {
 
         let mut ids: Vec<usize> = self.members().map(|(id, _)| id).collect();
         ids.sort_by_key(|&id| (entries[id].merit(), id));
+
+        // An example carries no caveat, so it must have none that the defect lacks.
+        ids.retain(|&id| entries[id].fold() <= entries[self.best].fold());
 
         let mut shown = BTreeSet::from([None, symptom(self.best)]);
         ids.retain(|&id| !entries[id].is_refuted() && shown.insert(symptom(id)));

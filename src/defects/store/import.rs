@@ -141,6 +141,9 @@ pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path, scope: S
 pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
     let mut open: Vec<&Entry> =
         met(store).filter(|&(id, _)| !is_reported(store, id)).map(|(_, it)| it).collect();
+    let hidden = store.defects().flat_map(|cause| cause.hidden_regressions(&store.entries));
+    open.extend(hidden.map(|id| &store.entries[id]));
+
     open.sort_by_key(|entry| !entry.is_witness());
     open.into_iter().map(|entry| entry.script().clone()).collect()
 }
@@ -155,8 +158,8 @@ pub(crate) fn unreduced_beside(store: &Store, witnesses: &[&Script]) -> Vec<Scri
     ids.map(|id| store.entries[id].found.script.0.compacted()).collect()
 }
 
-/// The witnesses, and the candidates that none of those covers. What is refuted is not slow, and
-/// must not hide a later defect.
+/// The witnesses, and the candidates that belong to no witness. Refuted ones are left out, so that
+/// they hide no later defect.
 fn met(store: &Store) -> impl Iterator<Item = (usize, &Entry)> {
     store.entries.iter().enumerate().filter(|&(id, entry)| {
         let cause = store.grouping.cause_of(id);

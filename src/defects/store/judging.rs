@@ -7,7 +7,8 @@ use super::event::{Fact, Judgement, Stored};
 use super::examine::{Depth, Examine, Runs, Work};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::performance::{Reason, RunRow, Verdict};
-use crate::defects::reports::Evidence;
+use crate::defects::oracle::support::Support;
+use crate::defects::reports::{Evidence, Robustness};
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
 
@@ -45,9 +46,7 @@ impl<'a> Judging<'a, '_> {
         let script = widened.map_or(entry.script(), |widened| &widened.0);
         let first = self.judge(script, Depth::First)?;
 
-        // A missing rewrite does not depend on the seed, so the reduction has added the luck.
-        let is_weakened =
-            first.is_luck() && entry.signature().is_some_and(|it| !it.rewrites.is_empty());
+        let is_weakened = self.is_weakened(&first);
         let is_settled = first.refusal().is_none_or(|refusal| !refusal.contradictions.is_empty());
         if is_settled && !is_weakened {
             return Ok(first);
@@ -59,11 +58,23 @@ impl<'a> Judging<'a, '_> {
             if is_answered(&first) { self.examiner.widen(script, self.work)? } else { None };
         for other in wider.iter().chain(before) {
             let judged = self.judge(other, Depth::First)?;
-            if judged.evidence().is_some() && !(is_weakened && judged.is_luck()) {
+            if judged.evidence().is_some() && !(is_weakened && self.is_weakened(&judged)) {
                 return Ok(judged);
             }
         }
         Ok(first)
+    }
+
+    /// Whether a judgement has a doubt that the candidate did not have before its reduction.
+    fn is_weakened(&self, judged: &Judgement) -> bool {
+        // A missing rewrite does not depend on the seed.
+        let lacks_rewrite = self.entry.signature().is_some_and(|it| !it.rewrites.is_empty());
+        let was_clear = self.entry.diagnosed.as_ref().is_some_and(|it| {
+            it.fold.is_none() && it.diagnosis.iter().all(|it| it.robustness == Robustness::Stable)
+        });
+
+        (lacks_rewrite && judged.is_luck())
+            || (was_clear && judged.fold(Support::Standard).is_some())
     }
 
     /// If this is stopped, the finished runs are noted, and the next confirmation reuses them.
@@ -116,7 +127,10 @@ impl<'a> Judging<'a, '_> {
 /// Whether an earlier confirmation outlasts a later judgement. A smaller form takes back neither a
 /// confirmation nor a regression.
 pub(super) fn stands(earlier: &Judgement, entry: &Entry, later: &Judgement) -> bool {
-    let is_regression = |it: &Judgement| it.comparison.as_ref().is_some_and(|it| !it.may_be_luck());
+    let is_regression = |it: &Judgement| {
+        it.comparison.as_ref().is_some_and(|it| !it.may_be_luck())
+            && it.fold(Support::Standard).is_none()
+    };
     match later.refusal() {
         Some(_) => entry.is_judgement_old || !is_disproved(later),
         None => entry.is_judgement_old && is_regression(earlier) && !is_regression(later),

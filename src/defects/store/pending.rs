@@ -123,6 +123,7 @@ impl Pending<'_> {
                 refuted.flat_map(Cause::unreduced_ids).collect()
             }
             Occasion::Example => {
+                // A reduction can change an example's symptom, so that another takes its place.
                 let open = store.defects().filter(|it| it.witnesses.len() < 2 * MOST_WITNESSES);
                 let examples = open.flat_map(|it| it.further_examples(&store.entries));
                 examples.filter(|&id| self.entry(id).reduced.is_none()).collect()
@@ -136,14 +137,19 @@ impl Pending<'_> {
         }
     }
 
-    /// The candidates that have no cause, or one whose witnesses have all failed.
+    /// The candidates that have no cause, or one whose witnesses have all failed or are folded.
     fn without_witness(&self) -> impl Iterator<Item = usize> {
         let has_no_cause = |&id: &usize| {
             self.entry(id).has_evidence() && self.store.grouping.cause_of(id).is_none()
         };
         let failed = self.store.causes().filter(|cause| self.needs_witness(cause));
+        let open = self.store.defects().filter(|cause| cause.witnesses.len() < MOST_WITNESSES);
+        let hidden = open.flat_map(|cause| cause.hidden_regressions(&self.store.entries));
 
-        self.own_ids().filter(has_no_cause).chain(failed.flat_map(Cause::unreduced_ids))
+        self.own_ids()
+            .filter(has_no_cause)
+            .chain(failed.flat_map(Cause::unreduced_ids))
+            .chain(hidden)
     }
 
     /// Whether all witnesses of a cause failed their confirmation, and another is worth a try.

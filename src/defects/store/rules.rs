@@ -12,9 +12,10 @@ use crate::defects::reduce::property::Symptom;
 use crate::defects::reports::Diagnosis;
 
 /// The strongest evidence comes first.
-const RULES: [fn(&Pair<'_>) -> Ruling; 10] = [
+const RULES: [fn(&Pair<'_>) -> Ruling; 11] = [
     by_commit,
     by_shape,
+    by_fold,
     by_changed_function,
     by_cure,
     by_release,
@@ -64,28 +65,18 @@ impl<'a> Pair<'a> {
         self.witnesses.iter().any(|it| it.found.is_known())
     }
 
-    /// Each witness's diagnosis with the candidate's, where the two may be compared. A known cause
-    /// is compared only by its known witnesses, so that it does not grow from night to night.
+    /// Each witness's diagnosis with the candidate's. A known cause is compared only by its known
+    /// witnesses, and only within one build: a newer build may have a second fault in the same
+    /// component.
     fn diagnoses(&self) -> impl Iterator<Item = (&'a Diagnosis, &'a Diagnosis)> {
-        let candidate = self.candidate;
         let is_cause_known = self.is_cause_known();
-        let is_comparable = move |witness: &&&Entry| {
-            !is_cause_known || (witness.found.is_known() && may_cover(witness, candidate))
-        };
-
-        let comparable = self.witnesses.iter().filter(is_comparable);
-        comparable.filter_map(move |witness| witness.diagnosis().zip(candidate.diagnosis()))
+        self.witnesses.iter().filter_map(move |witness| {
+            let theirs = witness.diagnosis()?;
+            let ours = self.candidate.diagnosis()?;
+            let may_cover = witness.found.is_known() && begin_in_one_build(theirs, ours);
+            (!is_cause_known || may_cover).then_some((theirs, ours))
+        })
     }
-}
-
-/// Whether the diagnosis of a known script may keep a new one from being reported. A newer build
-/// may have a second fault in the same component, and a folded defect has failed no night.
-fn may_cover(known: &Entry, new: &Entry) -> bool {
-    let is_folded = |entry: &Entry| entry.signature().and_then(Signature::expected_fold).is_some();
-    let diagnoses = known.diagnosis().zip(new.diagnosis());
-
-    diagnoses.is_some_and(|(one, other)| begin_in_one_build(one, other))
-        && (!is_folded(known) || is_folded(new))
 }
 
 fn by_commit(pair: &Pair<'_>) -> Ruling {
@@ -100,6 +91,17 @@ fn by_commit(pair: &Pair<'_>) -> Ruling {
 fn by_shape(pair: &Pair<'_>) -> Ruling {
     let is_equal = pair.witnesses.iter().any(|it| it.shape == pair.candidate.shape);
     if is_equal { Ruling::Same(Link::Shape) } else { Ruling::Unknown }
+}
+
+/// A known defect that was folded has failed no night, so it must not hide a script that would.
+fn by_fold(pair: &Pair<'_>) -> Ruling {
+    let mut known = pair.witnesses.iter().filter(|it| it.found.is_known());
+    let is_folded = pair.is_cause_known() && known.all(|it| it.fold().is_some());
+    if is_folded && pair.candidate.promises_regression() {
+        Ruling::Different
+    } else {
+        Ruling::Unknown
+    }
 }
 
 fn by_changed_function(pair: &Pair<'_>) -> Ruling {
@@ -120,7 +122,7 @@ fn by_changed_function(pair: &Pair<'_>) -> Ruling {
     Ruling::Unknown
 }
 
-/// An option names its change, even if a script meets that only some releases later.
+/// This precedes the release, because a later release can lead further scripts to the same change.
 fn by_cure(pair: &Pair<'_>) -> Ruling {
     let is_shared = pair.diagnoses().any(|(one, other)| share_cure(one, other));
     if is_shared { Ruling::Same(Link::Cure) } else { Ruling::Unknown }
@@ -131,10 +133,11 @@ fn by_release(pair: &Pair<'_>) -> Ruling {
     if pair.is_cause_known() {
         return Ruling::Unknown;
     }
-    let Some(signature) = pair.candidate.signature() else { return Ruling::Unknown };
+    let Some((key, signature)) = pair.signatures() else { return Ruling::Unknown };
 
     let are_apart = if pair.diagnoses().next().is_some() {
-        pair.diagnoses().all(|(one, other)| one.first_bad != other.first_bad)
+        let has_rewrite = signature.rewrites.sufficient && share_rewrite(key, signature);
+        !has_rewrite && pair.diagnoses().all(|(one, other)| one.first_bad != other.first_bad)
     } else {
         pair.witnesses.iter().filter_map(|it| it.signature()).any(|it| begin_apart(it, signature))
     };
@@ -170,7 +173,8 @@ fn by_component(pair: &Pair<'_>) -> Ruling {
     }
 }
 
-/// Wide multiplications are one cause. Otherwise another theory, command or rewrite is another.
+/// All wide multiplications share a cause. Other scripts differ if they need another theory,
+/// command or rewrite.
 fn by_kind(pair: &Pair<'_>) -> Ruling {
     let Some((key, signature)) = pair.signatures() else { return Ruling::Unknown };
     let are_two_solvers = [key, signature].iter().all(|it| it.pairing == Pairing::Solvers);
@@ -221,8 +225,10 @@ pub(super) fn is_same_across_runs(one: &Signature, other: &Signature) -> bool {
 /// Whether the reduction of one unreduced candidate may attribute the other.
 pub(super) fn may_share_cause(one: &Signature, other: &Signature) -> bool {
     match one.diagnosis.as_ref().zip(other.diagnosis.as_ref()) {
-        Some((one, other)) => share_cure(one, other) || share_component(one, other),
-        None => !one.operators.is_disjoint(&other.operators),
+        Some((ours, theirs)) if ours.component.is_some() => {
+            share_cure(ours, theirs) || share_component(ours, theirs) || share_rewrite(one, other)
+        }
+        _ => !one.operators.is_disjoint(&other.operators),
     }
 }
 
@@ -234,7 +240,7 @@ pub(crate) fn would_explain(key: &Signature, script: &Signature) -> bool {
 }
 
 fn share_cure(one: &Diagnosis, other: &Diagnosis) -> bool {
-    one.cure.is_some() && one.cure == other.cure
+    one.undoing_cure().is_some() && one.undoing_cure() == other.undoing_cure()
 }
 
 /// Whether both fail in one component since one release. A script that a changed default explains

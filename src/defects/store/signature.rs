@@ -15,9 +15,8 @@ use crate::defects::explain::Change;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::theory::Theory;
-use crate::defects::oracle::verification::Trust;
 use crate::defects::reduce::property::Symptom;
-use crate::defects::reports::{Diagnosis, Fold, Onset, Robustness};
+use crate::defects::reports::{Diagnosis, Fold, Onset};
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
 
@@ -55,6 +54,10 @@ pub(crate) struct Signature {
     /// `None` unless the reference is another release, and answers the script.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) diagnosis: Option<Diagnosis>,
+    /// Why a defect with this script is folded away: by its confirmation, or until then by its
+    /// diagnosis.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) fold: Option<Fold>,
     /// Whether the script needs a wide multiplication or division.
     pub(crate) known_limit: bool,
 }
@@ -164,16 +167,9 @@ impl Signature {
         self.operators.iter().any(|name| !is_predicate(name))
     }
 
-    /// Why a defect with this witness would be folded away, as far as its diagnosis shows.
-    pub(super) fn expected_fold(&self) -> Option<Fold> {
-        let diagnosis = self.diagnosis.as_ref()?;
-        if self.support == Support::Experimental {
-            Some(Fold::Experimental)
-        } else if diagnosis.robustness == Robustness::Luck {
-            Some(Fold::Luck)
-        } else {
-            (diagnosis.answer != Trust::Verified).then_some(Fold::Unverified)
-        }
+    pub(super) fn set_diagnosis(&mut self, diagnosis: Diagnosis) {
+        self.fold = Fold::of(self.support, diagnosis.robustness, diagnosis.answer);
+        self.diagnosis = Some(diagnosis);
     }
 
     /// Whether a search will likely find a better witness: this one has many operators, or needs

@@ -142,11 +142,7 @@ pub(crate) fn is_pending(store: &Store, examiner: &dyn Examine, plan: &Plan) -> 
 }
 
 /// The first step of the plan for which candidates wait, or the narrowing that must precede it.
-pub(super) fn choose_step(
-    store: &Store,
-    examiner: &dyn Examine,
-    plan: &Plan,
-) -> Option<(Step, Vec<usize>)> {
+fn choose_step(store: &Store, examiner: &dyn Examine, plan: &Plan) -> Option<(Step, Vec<usize>)> {
     let pending = Pending { store, examiner, generation: plan.generation };
     let mut waiting = plan.steps.iter().map(|&step| (step, pending.waiting_for(step)));
     let (step, ids) = waiting.find(|(_, ids)| !ids.is_empty())?;

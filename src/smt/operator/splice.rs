@@ -102,6 +102,9 @@ fn graft(script: &mut Script, received: usize, rng: &mut FuzzRng) -> Option<()> 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::smt::smtlib::dialect::Dialect;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::smt::smtlib::printer::{PrintOptions, print};
     use crate::support::random::rng_for;
 
     fn read(text: &str) -> Script {

@@ -143,7 +143,7 @@ impl Page<'_> {
             let heading = if place == 0 { "\n## Known defects\n\n" } else { "" };
             let state = match (fixed, returned) {
                 (true, _) => "**fixed**",
-                (_, true) => "fails again, perhaps by luck",
+                (_, true) => "fails again, but is no proven regression",
                 _ => "still fails",
             };
             let _ = writeln!(self.text, "{heading}- {state}: {cause} ({})", plain(name));

@@ -54,7 +54,7 @@ impl Report {
     fn why_no_regression(&self, pair: Pair<'_>) -> Option<&'static str> {
         let confirmed = self.confirmed.as_ref()?;
         let support = self.cause.as_ref().map_or(Support::Standard, |it| it.support);
-        if let Some(fold) = Fold::of(confirmed, self.comparison.as_ref(), support) {
+        if let Some(fold) = Fold::of_confirmed(confirmed, self.comparison.as_ref(), support) {
             return Some(fold.reason());
         }
 

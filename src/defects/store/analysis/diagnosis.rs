@@ -93,7 +93,7 @@ impl Analysis<'_> {
         let mut signature = analysis.measure_signature(&rewritten, missing)?;
 
         signature.onset = analysis.find_onset(script, baseline.trial_limit, Scan::ToLastGood)?;
-        signature.diagnosis = Some(self.diagnose(&baseline, failure, trust, &signature)?);
+        signature.set_diagnosis(self.diagnose(&baseline, failure, trust, &signature)?);
         Ok(Some(Fact::Diagnosed(Box::new(signature))))
     }
 
@@ -111,7 +111,7 @@ impl Analysis<'_> {
         signature.onset = self.find_onset(script, baseline.trial_limit, Scan::All)?;
         if let Outcome::Fails(failure) = self.observe_target(&baseline)? {
             let trust = self.check_reference(&baseline)?;
-            signature.diagnosis = Some(self.diagnose(&baseline, failure, trust, signature)?);
+            signature.set_diagnosis(self.diagnose(&baseline, failure, trust, signature)?);
         }
         Ok(())
     }
@@ -157,7 +157,8 @@ impl Analysis<'_> {
         script: &'b Script,
         reference: &'b dyn Prover,
     ) -> Result<Option<Baseline<'b>>> {
-        let run = self.run(reference, script, self.reference_limit.max(SHORTEST_TRIAL))?;
+        // The reference's limit may have been fitted to a fork server, which saves the start.
+        let run = self.run(reference, script, self.reference_limit + SHORTEST_TRIAL)?;
         if !run.answer.is_solved() {
             return Ok(None);
         }

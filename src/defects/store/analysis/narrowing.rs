@@ -85,9 +85,9 @@ impl Analysis<'_> {
 
         // A defect lists an unreduced script as it was found, so the diagnosis of that still holds.
         let Narrowed { script, mut signature, parts } = narrowed;
-        if let Some(diagnosed) = &entry.diagnosed {
-            signature.onset.clone_from(&diagnosed.onset);
-            signature.diagnosis.clone_from(&diagnosed.diagnosis);
+        if let Some(diagnosis) = entry.diagnosis() {
+            signature.set_diagnosis(diagnosis.clone());
+            signature.onset = entry.signature().and_then(|it| it.onset.clone());
         }
         let form = Form { script: Stored(script), signature: Some(signature) };
         Ok(Finding { fact: Fact::Narrowed(Box::new(form)), parts })

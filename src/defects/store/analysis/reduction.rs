@@ -70,7 +70,14 @@ impl Analysis<'_> {
             return Ok(Fact::Narrowed(Box::new(form)));
         }
 
-        let (form, stacks) = described?;
+        let (mut form, stacks) = described?;
+        // One disturbed run must not part a witness from the scripts that were diagnosed like it.
+        if let Some(signature) = form.signature.as_mut().filter(|it| it.diagnosis.is_none())
+            && let Some(earlier) = entry.diagnosis()
+        {
+            signature.set_diagnosis(earlier.clone());
+        }
+
         Ok(Fact::Reduced(Box::new(Reduced {
             form,
             unfinished: ended != Ended::Fixpoint,
@@ -145,7 +152,7 @@ impl Analysis<'_> {
         }))
     }
 
-    /// Between releases, only scripts that a report will show are reduced, so none ends early.
+    /// Between releases, most reduced scripts are shown in a report, so none ends early.
     fn size_to_end_early(&self, entry: &Entry) -> Option<usize> {
         if entry.reduced.is_some() || self.pairing != Pairing::Builds {
             return None;

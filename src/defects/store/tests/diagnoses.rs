@@ -134,7 +134,7 @@ fn a_known_defect_covers_its_component_only_in_the_same_build() {
 #[test]
 fn a_known_defect_that_is_folded_or_fixed_hides_no_regression() {
     let mut folded = second_night("nobody");
-    add_reduced(&mut folded, NUMBER, strings_since("2"));
+    add_reduced(&mut folded, BOTH, strings_since("2"));
     assert_eq!(folded.causes().count(), 1);
 
     let mut fixed = second_night("cvc5");
@@ -184,4 +184,25 @@ fn doubtful_defects_are_counted_after_the_others_and_claim_nothing() {
     assert_eq!(unverified.cause.folded, Some(Fold::Unverified));
     let issue = list.issue(unverified).expect("an issue");
     assert!(!issue.contains("Expected") && !issue.contains("regression"), "{issue}");
+}
+
+#[test]
+fn a_switch_to_another_procedure_joins_nothing() {
+    let cure =
+        Some(OptionChange { argument: "other".into(), kind: OptionChangeKind::NewSwitchOff });
+    let mut store = of(&[]);
+    add_reduced(&mut store, AT, Diagnosis { cure: cure.clone(), ..strings_since("2") });
+    add_reduced(&mut store, NUMBER, Diagnosis { cure, ..strings_since("3") });
+
+    assert_eq!(groups(&store), [[0], [1]]);
+}
+
+#[test]
+fn a_good_script_behind_a_lucky_witness_is_left_to_the_next_night() {
+    let mut store = of(&[]);
+    add_reduced(&mut store, AT, strings_since("2"));
+    judge(&mut store, 0, "cvc5", 1);
+    add_unreduced(&mut store, NUMBER, strings_since("2"));
+
+    assert_eq!(import::unconfirmed(&store), [script(NUMBER)]);
 }

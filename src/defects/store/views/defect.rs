@@ -91,7 +91,7 @@ fn listed_members(store: &Store, cause: &Cause) -> Vec<(usize, Link)> {
     links
 }
 
-/// Its claims are about the reported script, which need not be the witness that began the cause.
+/// Its claims are about the best witness, which need not be the one that began the cause.
 fn cause_report(store: &Store, cause: &Cause, links: &[(usize, Link)]) -> CauseReport {
     let best = &store.entries[cause.best];
     let explained = best.explained.as_deref();
@@ -100,11 +100,9 @@ fn cause_report(store: &Store, cause: &Cause, links: &[(usize, Link)]) -> CauseR
 
     let support = best.signature().map_or(Support::Standard, |it| it.support);
     let support = support.max(Support::of(best.reported()));
-    let comparison = best.judged.as_ref().and_then(|it| it.comparison.as_ref());
-    let folded = best.confirmation().and_then(|confirmed| {
-        let probe = is_only_probed(store, cause).then_some(Fold::Probe);
-        Fold::of(confirmed, comparison, support).or(probe)
-    });
+    let is_probe = best.is_confirmed() && is_only_probed(store, cause);
+    let folded =
+        best.judged.as_ref().and_then(|it| it.fold(support)).or(is_probe.then_some(Fold::Probe));
 
     let compared_key = cause.key.clone().unwrap_or_default();
     CauseReport {
@@ -120,7 +118,8 @@ fn cause_report(store: &Store, cause: &Cause, links: &[(usize, Link)]) -> CauseR
         support,
         rank: 0,
         folded,
-        diagnosis: measured.and_then(|it| it.diagnosis.clone()),
+        // If a larger form is reported, the script as it was found is nearer to that.
+        diagnosis: measured.or(best.diagnosed.as_deref()).and_then(|it| it.diagnosis.clone()),
         onset: measured.and_then(|it| it.onset.clone()),
         cures: explained.map(|it| it.cures.clone()).unwrap_or_default(),
         culprit: links.iter().find_map(|&(id, _)| store.entries[id].culprit.clone()),
