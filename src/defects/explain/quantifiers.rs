@@ -10,6 +10,7 @@ use serde::Serialize;
 
 use super::contrast::MOST_SHOWN;
 use crate::defects::oracle::OracleError;
+use crate::smt::operator::perturbation::new_name;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::print_term;
 use crate::smt::smtlib::script::{Command, Script};
@@ -27,6 +28,8 @@ const MOST_LISTED: usize = 10;
 /// least.
 const FACTOR: u64 = 4;
 const LEAST: u64 = 20;
+/// Our renamings up to this number are recognised.
+const MOST_RENAMINGS: u32 = 1000;
 
 /// The quantifiers that the slow script instantiates far more often than the fast one, or most
 /// often if there is none. If none stands out, they are those that only the fast script
@@ -156,13 +159,31 @@ pub fn quantifier_instances(printed: &str) -> BTreeMap<String, u64> {
     counts
 }
 
+/// Numbers the declared names that the `other` script lacks, so that a name and its counterpart get
+/// the same number. Both are taken to have one order, unless `other` is one of our renamings.
+fn places_of_renamed(script: &Script, other: &Script) -> FxHashMap<Symbol, usize> {
+    let only_in = |one: &Script, other: &Script| -> Vec<Symbol> {
+        let shared: FxHashSet<Symbol> = other.declarations().map(|it| it.name).collect();
+        one.declarations().map(|it| it.name).filter(|it| !shared.contains(it)).collect()
+    };
+    let ours = only_in(script, other);
+    let theirs: FxHashMap<&str, usize> =
+        only_in(other, script).into_iter().map(Symbol::as_str).zip(0..).collect();
+
+    let by_renaming = |number| {
+        let place = |name: &Symbol| theirs.get(new_name(name.as_str(), number).as_str());
+        ours.iter().map(|name| Some((*name, *place(name)?))).collect()
+    };
+    (1..=MOST_RENAMINGS)
+        .find_map(by_renaming)
+        .unwrap_or_else(|| ours.into_iter().zip(0..).collect())
+}
+
 /// The script with a `:qid` for each quantifier that has none, and those quantifiers by it. Z3
 /// would name them by their lines, but these names are the same in the `other` script after a
 /// renaming or in another order.
 fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<String, TermId>) {
-    let shared: FxHashSet<Symbol> = other.declarations().map(|it| it.name).collect();
-    let own = script.declarations().map(|it| it.name).filter(|it| !shared.contains(it));
-    let places: FxHashMap<Symbol, usize> = own.zip(0..).collect();
+    let places = places_of_renamed(script, other);
     let (mut named, mut unnamed) = (script.clone(), BTreeMap::new());
     let (mut hashes, mut results) = (Vec::<u64>::new(), Vec::<TermId>::new());
     for term in (0..script.terms.len() as u32).map(TermId) {

@@ -68,11 +68,16 @@ fn renamed_text(script: &Script, number: u32) -> Option<String> {
     }
     let (mut out, mut done) = (String::with_capacity(text.len()), 0);
     for (place, word) in words.into_iter().filter(|(_, word)| names.contains(word)) {
-        let hash = mix(FxBuildHasher.hash_one(word) ^ mix(u64::from(number)));
-        out.extend([&text[done..place.start], &format!("v{hash:016x}")]);
+        out.extend([&text[done..place.start], &new_name(word, number)]);
         done = place.end;
     }
     Some(out + &text[done..])
+}
+
+/// What the renaming of this number makes of a name.
+pub(crate) fn new_name(name: &str, number: u32) -> String {
+    let hash = mix(FxBuildHasher.hash_one(name) ^ mix(u64::from(number)));
+    format!("v{hash:016x}")
 }
 
 fn names_of(command: &Command) -> Vec<Symbol> {
