@@ -78,14 +78,6 @@ fn a_changed_default_is_named_and_an_experimental_operator_is_ranked_last() {
 fn a_known_change_covers_its_component_until_the_solver_is_built_again() {
     let folder = Folder::new(&of_strings(STRINGS[0]), &["z3@5.4.2", "z3@5.5.0", "cvc5@1.4.2"]);
     folder.write("b.smt2", of_strings(STRINGS[1]));
-    folder.write("planted.smt2", of_strings(r#"(assert (= (str.to_int (str.++ b "a")) 0))"#));
-    folder.write(
-        "plants.toml",
-        "title = 'A plant'\n\
-         plants = [{ function = 'seq_rewriter::mk_str_stoi', returns = 5, generator = 'strings' }]\n\
-         scale.tiny = { solver = 'z3@5.5.0', budget = '200ms', arms = ['mk_str_stoi'] }",
-    );
-    folder.run("experiment run plants.toml --scale tiny --out built");
     folder.link("z3", "z3@5.5.0");
     std::fs::create_dir(folder.path("nights")).expect("a folder");
 
@@ -98,7 +90,11 @@ fn a_known_change_covers_its_component_until_the_solver_is_built_again() {
     let second = folder.run(&format!("{fuzz} --seeds b.smt2 --out nights/2"));
     has(&second, &["1 with a cause already found"]);
 
-    std::fs::rename(folder.path("built/mk_str_stoi/z3"), folder.path("z3")).expect("a build");
-    folder.ends(1, &format!("{fuzz} --seeds planted.smt2 --out nights/3"));
-    has(&folder.read("nights/3/summary.md"), &["1 regression", "str.to_int"]);
+    // One further byte makes it another build, which may have a fault of its own.
+    let rebuilt = [std::fs::read(folder.path("z3")).expect("a build"), vec![0]].concat();
+    std::fs::copy(folder.path("z3"), folder.path("rebuilt")).expect("an executable");
+    folder.write("rebuilt", rebuilt);
+    std::fs::rename(folder.path("rebuilt"), folder.path("z3")).expect("a build");
+    folder.ends(1, &format!("{fuzz} --seeds b.smt2 --out nights/3"));
+    has(&folder.read("nights/3/summary.md"), &["1 regression", "the string solver"]);
 }

@@ -240,6 +240,27 @@ fn a_night_fails_only_for_a_new_cause_and_bisect_names_its_commit() {
 
 #[test]
 #[ignore = "a long check"]
+fn against_an_older_release_a_second_plant_in_the_string_solver_fails_the_next_night() {
+    let folder = planted();
+    folder.link("older", "z3@5.4.1");
+    std::fs::create_dir(folder.path("nights")).expect("a folder");
+    let limit = limit(&WITNESSES);
+    let fuzz = format!(
+        "fuzz --reference ./older --limit {limit} --confirm-limit {limit} --seeds in --pop 2 \
+         --generations 0 --no-triage --no-hunt --known nights --fail-on-regression"
+    );
+
+    for (night, operator) in [(1, "str.from_int"), (2, "str.to_int")] {
+        folder.ends(1, &format!("{fuzz} --target ./z{night} --out nights/{night}"));
+        has(
+            &folder.read(&format!("nights/{night}/summary.md")),
+            &["# 1 new defect", &format!("a missing rewrite of `{operator}`"), "5.4.1 → 5.4.2"],
+        );
+    }
+}
+
+#[test]
+#[ignore = "a long check"]
 fn all_theories_get_their_turn_and_the_run_can_be_replayed() {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
     folder.run(

@@ -14,8 +14,8 @@ use crate::smt::smtlib::term::Head;
 use crate::solvers::solver::settings::UNSUPPORTED_TACTICS;
 
 /// A script's theory already implies these sorts.
-const USUAL_SORTS: [&str; 8] =
-    ["Bool", "Int", "Real", "String", "Seq", "Array", "BitVec", "FloatingPoint"];
+const USUAL_SORTS: [&str; 9] =
+    ["->", "Bool", "Int", "Real", "String", "Seq", "Array", "BitVec", "FloatingPoint"];
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]

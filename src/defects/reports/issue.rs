@@ -287,7 +287,8 @@ pub(crate) mod tests {
 
     #[test]
     fn a_target_that_is_stuck_after_its_query_is_not_said_to_give_no_answer() {
-        let title = |instance| super::super::evidence::title(&confirmed("z3@5.4.1"), instance);
+        let title =
+            |instance| crate::defects::reports::evidence::title(&confirmed("z3@5.4.1"), instance);
         assert!(
             title("(check-sat)\n(apply\n smt)\n")
                 .starts_with("z3@5.4.1 does not finish the last command in 5 s")
