@@ -67,6 +67,12 @@ pub(super) fn words(term: &str) -> Vec<&str> {
     words
 }
 
+/// Whether a result is a truth value or a literal.
+pub(super) fn is_value(result: &str) -> bool {
+    ["true", "false"].contains(&result)
+        || result.starts_with(|first: char| first.is_ascii_digit() || "#\"".contains(first))
+}
+
 /// A result with the standard's names for the operators that solvers use inside. cvc5's `_total`
 /// ones give 0 for a divisor of 0.
 fn with_public_names(result: &str) -> String {

@@ -11,7 +11,7 @@ use crate::defects::reduce::concatenations::flattened;
 use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow};
 use crate::defects::reduce::{Ended, Reduction, reduce};
 use crate::defects::store::operators::{Operators, has_named};
-use crate::defects::store::signature::Pairing;
+use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Dismissal, Entry, Fact, Form, Reduced, Stored};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
@@ -50,10 +50,11 @@ impl Analysis<'_> {
 
     /// Narrowing relies on quick checks. If they have misled it, the whole script is reduced.
     fn reduce_narrowed_or_whole(&self, entry: &Entry) -> Result<Result<Attempt, Dismissal>> {
+        let size = |script: &Script| (script.tokens(), script.commands.len());
         let attempt = self.run_reducer(entry.script(), entry)?;
         if attempt.is_err()
             && entry.reduced.is_none()
-            && entry.found.script.0.tokens() != entry.script().tokens()
+            && size(&entry.found.script.0) != size(entry.script())
             && let Ok(whole) = self.normalise(entry, &self.quick_property()?)?
         {
             return self.run_reducer(&whole, entry);
@@ -71,11 +72,8 @@ impl Analysis<'_> {
         }
 
         let (mut form, stacks) = described?;
-        // One disturbed run must not part a witness from the scripts that were diagnosed like it.
-        if let Some(signature) = form.signature.as_mut().filter(|it| it.diagnosis.is_none())
-            && let Some(earlier) = entry.diagnosis()
-        {
-            signature.set_diagnosis(earlier.clone());
+        if let Some(signature) = &mut form.signature {
+            keep_grouping(entry, signature);
         }
 
         Ok(Fact::Reduced(Box::new(Reduced {
@@ -172,6 +170,17 @@ impl Analysis<'_> {
             }
         }
         Ok(script.clone())
+    }
+}
+
+/// Lets a reduced script be grouped by the same kind of evidence as before.
+fn keep_grouping(entry: &Entry, signature: &mut Signature) {
+    match entry.diagnosis() {
+        // One disturbed run must not part a witness from the scripts that were diagnosed like it.
+        Some(earlier) if signature.diagnosis.is_none() => signature.set_diagnosis(earlier.clone()),
+        // The other witnesses of an older store have no diagnosis to compare with.
+        None if entry.reduced.is_some() => signature.diagnosis = None,
+        _ => {}
     }
 }
 

@@ -11,7 +11,7 @@ use crate::defects::oracle::prover::screening;
 use crate::defects::store::masking::{hidden, replaced};
 use crate::defects::store::operators::{Operators, rewrite_of};
 use crate::defects::store::probes::{MOST_TOKENS, Rewrite};
-use crate::defects::store::simplification::{read_result, words};
+use crate::defects::store::simplification::{is_value, read_result, words};
 use crate::smt::smtlib::printer::print_term;
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::{TermId, Terms};
@@ -209,7 +209,10 @@ impl Analysis<'_> {
                 continue;
             };
 
-            if words(&of_target) != words(&of_reference)
+            // Two different values lack no rewrite: one of the solvers is wrong.
+            if is_value(&of_target) && is_value(&of_reference) && of_target != of_reference {
+                differing.insert(term);
+            } else if words(&of_target) != words(&of_reference)
                 && let Some(operator) = rewrite_of(terms, term)
             {
                 differing.insert(term);

@@ -7,7 +7,7 @@ use crate::defects::explain::Component;
 use crate::defects::reports::{Diagnosis, Robustness};
 use crate::defects::store::operators::has_named;
 use crate::defects::store::tests::{AT, NUMBER, script};
-use crate::defects::store::{Entry, Found, Stored};
+use crate::defects::store::{Entry, Found, Reduced, Stored};
 use crate::solvers::solver::answer::Answer;
 use solvers::{Releases, Rule};
 
@@ -154,4 +154,42 @@ fn a_script_on_which_the_target_gives_up_late_is_not_lost() {
     let fact =
         solvers.analyse(|it| Analysis { symptom: Symptom::GivesUp, ..it }.reduce(&candidate(AT)));
     assert!(matches!(fact, Some(Fact::Reduced(_))), "{fact:?}");
+}
+
+#[test]
+fn solvers_that_disagree_on_a_value_lack_no_rewrite() {
+    let mut solvers = Releases::new(|_| Answer::Sat);
+    solvers.simplified = |term| match term {
+        "(< 1 2)" => ["true", "false"],
+        "(str.at a n)" => [term, "a"],
+        _ => [term, term],
+    };
+
+    let both = script(&format!("(and (< 1 2) {AT})"));
+    assert!(solvers.analyse(|it| it.differing_operators(&both)).iter().eq(["str.at"]));
+}
+
+#[test]
+fn a_script_is_reduced_whole_if_narrowing_has_dropped_an_option_that_it_needs() {
+    let solvers = Releases::new(|it| match it.release {
+        4 if it.text.contains(":relevancy") => Answer::Timeout,
+        4 => Answer::Unknown(String::new()),
+        _ => Answer::Sat,
+    });
+    let mut entry = candidate("true)(set-option :relevancy 0");
+    entry.apply(solvers.analyse(|it| it.narrow(&entry)).fact);
+    assert!(entry.signature().expect("a signature").needs.is_empty());
+
+    let fact = solvers.analyse(|it| it.reduce(&entry));
+    assert!(matches!(fact, Some(Fact::Reduced(_))), "{fact:?}");
+}
+
+#[test]
+fn a_witness_of_an_older_store_stays_grouped_by_its_operators() {
+    let solvers = Releases::new(|it| slow_if(it.release == 4 && it.text.contains("str.at")));
+    let mut entry = candidate(AT);
+    entry.apply(Fact::Reduced(Box::new(Reduced::imported(script(AT)))));
+
+    entry.apply(solvers.analyse(|it| it.reduce(&entry)).expect("a reduction"));
+    assert_eq!(entry.diagnosis(), None);
 }
