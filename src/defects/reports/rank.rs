@@ -10,6 +10,7 @@ use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::verification::Trust;
+use crate::support::number::counted;
 
 /// Why a confirmed defect is only counted in a list. The least doubtful reason comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -46,7 +47,9 @@ impl Fold {
     /// A clause that can follow "because".
     pub(crate) fn reason(self) -> &'static str {
         match self {
-            Fold::Probe => "only a probe's costly context makes the lost rewrite slow",
+            Fold::Probe => {
+                "the lost rewrite is slow only in a costly context that the fuzzer built"
+            }
             Fold::Unverified => "nobody has verified the reference's answer",
             Fold::Luck => "the difference may be luck",
             Fold::Experimental => "the script uses an experimental or unsupported feature",
@@ -64,7 +67,8 @@ pub(crate) fn count_folded(defects: impl Iterator<Item = (usize, Option<Fold>)>)
     }
 
     let line = |(fold, numbers): (Fold, Vec<String>)| {
-        format!("{} ranked last, because {}: {}", numbers.len(), fold.reason(), numbers.join(", "))
+        let count = counted(numbers.len(), "defect");
+        format!("{count} ranked last, because {}: {}", fold.reason(), numbers.join(", "))
     };
     numbers.into_iter().map(line).collect()
 }

@@ -62,7 +62,11 @@ pub(super) fn write(out: &mut String, study: &Study, found: &[Vec<Reported<'_>>]
     folded(out, &format!("<b>{}</b>", count(rest.len(), "more defect")), rest);
     for causes in last.chunk_by(|one, other| one[0].fold() == other[0].fold()) {
         let reason = escape(causes[0][0].fold().map_or("", Fold::reason));
-        folded(out, &format!("{} ranked last, because {reason}", causes.len()), causes);
+        folded(
+            out,
+            &format!("{} ranked last, because {reason}", count(causes.len(), "defect")),
+            causes,
+        );
     }
     let open: Vec<_> = causes::unconfirmed(study).map(|it| vec![it]).collect();
     folded(
@@ -94,7 +98,9 @@ fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &
     let _ = write!(out, "<article><h3>{}{summary}</h3>", name(defect));
     copyable(out, "smt", &smt::highlight(defect.script));
     let _ = write!(out, "<p>{}</p>", facts(cause).join(" "));
-    if defect.triaged.is_none_or(Distinct::is_confirmed) {
+    // A release whose answer nobody has verified may be wrong, and not unaffected.
+    if defect.triaged.is_none_or(Distinct::is_confirmed) && defect.fold() != Some(Fold::Unverified)
+    {
         write_releases(out, &Releases::of(defect), study);
     }
     write_links(out, defect, page);

@@ -172,10 +172,10 @@ fn doubtful_defects_are_counted_after_the_others_and_claim_nothing() {
     | ---: | --- | ---: | ---: | --- | --- | --- |
     | 005 | stable | > 192 | 1 | the string solver (1 → 6): `str.prefixof` | - | `(assert (str.prefixof a a))` |
 
-    - 1 ranked last, because only a probe's costly context makes the lost rewrite slow: 004
-    - 1 ranked last, because nobody has verified the reference's answer: 003
-    - 1 ranked last, because the difference may be luck: 002
-    - 1 ranked last, because the script uses an experimental or unsupported feature: 001
+    - 1 defect ranked last, because the lost rewrite is slow only in a costly context that the fuzzer built: 004
+    - 1 defect ranked last, because nobody has verified the reference's answer: 003
+    - 1 defect ranked last, because the difference may be luck: 002
+    - 1 defect ranked last, because the script uses an experimental or unsupported feature: 001
     ");
     assert!(list.markdown().contains("| 003 |"));
     assert_eq!(list.combined_issue().concat().matches("\n## ").count(), 1);
