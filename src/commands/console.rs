@@ -13,7 +13,7 @@ use std::io::IsTerminal;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::fuzzing::campaign::{Doing, Monitor, Progress};
+use crate::fuzzing::campaign::{Doing, Monitor, Progress, Usage};
 use crate::fuzzing::record::format::GenerationRow;
 use crate::solvers::evaluate::individual::Evaluated;
 use crate::support::stderr::{say, tells_progress};
@@ -60,7 +60,7 @@ impl Console {
     /// A console for so many jobs; silent if nobody wants to see progress.
     pub fn new(jobs: usize) -> Self {
         let standing = Shared::default();
-        standing.lock().begun = vec![None; crate::support::threads::bounded(jobs)];
+        standing.lock().evaluating = vec![false; crate::support::threads::bounded(jobs)];
         let view = if !tells_progress() {
             View::Silent
         } else if is_terminal() {
@@ -131,6 +131,17 @@ impl Console {
         }
     }
 
+    /// How the run has used its cores, as it was last told.
+    pub(crate) fn last_usage(&self) -> Usage {
+        self.standing.lock().usage
+    }
+
+    fn say_result(&self, number: u32, result: Option<&str>) {
+        if let Some(result) = result.filter(|text| !text.is_empty()) {
+            self.say(&format!("slow script {number:03}: {result}"));
+        }
+    }
+
     /// Writes a plain line, where lines are written, and if none was for so long.
     fn plain_line(&self, silence: Duration, line: impl FnOnce() -> String) {
         let View::Lines = &self.view else { return };
@@ -165,8 +176,8 @@ impl Console {
 
 impl Monitor for Console {
     fn job(&self, job: usize, doing: Doing) {
-        if let Some(begun) = self.standing.lock().begun.get_mut(job) {
-            *begun = matches!(doing, Doing::Evaluating(_)).then(Instant::now);
+        if let Some(evaluating) = self.standing.lock().evaluating.get_mut(job) {
+            *evaluating = doing != Doing::Waiting;
         }
     }
 
@@ -196,17 +207,13 @@ impl Monitor for Console {
     }
 
     fn confirmation(&self, number: u32, verdict: Option<&str>) {
-        self.standing.lock().confirming = verdict.is_none().then_some((number, 0, None));
-        if let Some(verdict) = verdict.filter(|text| !text.is_empty()) {
-            self.say(&format!("candidate {number:03}: {verdict}"));
-        }
+        note_step(&mut self.standing.lock().confirming, number, verdict);
+        self.say_result(number, verdict);
     }
 
     fn learning(&self, number: u32, result: Option<&str>) {
-        self.standing.lock().learning = result.is_none().then_some(number);
-        if let Some(result) = result.filter(|text| !text.is_empty()) {
-            self.say(&format!("candidate {number:03}: {result}"));
-        }
+        note_step(&mut self.standing.lock().examining, number, result);
+        self.say_result(number, result);
     }
 
     fn standing(&self, progress: &Progress) {
@@ -217,9 +224,17 @@ impl Monitor for Console {
         self.standing.lock().newest = Some((Instant::now(), assertion.to_owned()));
     }
 
-    fn confirmation_run(&self, ended: u32, of: Option<u32>) {
-        if let Some((_, runs, all)) = &mut self.standing.lock().confirming {
-            (*runs, *all) = (ended, of);
-        }
+    fn usage(&self, usage: &Usage) {
+        self.standing.lock().usage = *usage;
+    }
+}
+
+/// A step without a result has begun, and one with a result has ended. Two parts of one script
+/// have the same number.
+fn note_step(running: &mut Vec<u32>, number: u32, result: Option<&str>) {
+    if result.is_none() {
+        running.push(number);
+    } else if let Some(place) = running.iter().position(|&it| it == number) {
+        running.remove(place);
     }
 }

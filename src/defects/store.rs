@@ -2,13 +2,14 @@
 //! one policy.
 //!
 //! The [`Store`] holds facts about candidates and is only appended to. Causes follow from those
-//! facts by the [`rules`]. [`advance`] does the most useful pending step, [`analysis`] has the
+//! facts by the [`rules`]. [`Store::advance`] does the most useful steps, [`analysis`] has the
 //! steps that find a cause, and [`views`] writes the folders and lists that users read.
 
 mod across;
 pub(crate) mod analysis;
 mod candidates;
 mod census;
+mod dispatch;
 mod entry;
 mod event;
 mod examine;
@@ -28,26 +29,29 @@ mod signature;
 mod simplification;
 mod steps;
 mod state;
+mod task;
 pub(crate) mod views;
 
 pub(crate) use across::{OfRun, across_runs};
 pub(crate) use candidates::{Candidate, Folder};
 pub(crate) use census::{CountedCause, census};
+pub(crate) use dispatch::Ended;
 pub(crate) use entry::Entry;
 pub(crate) use event::{
     Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Origin, Reduced,
     Setting, Stored,
 };
-pub(crate) use examine::{Depth, Error, Examine, Runs, Work};
+pub(crate) use examine::{Depth, Error, Examine, Runs, Work, no_thread};
 pub(crate) use masking::without_cause;
 pub(crate) use operators::Operators;
 pub(crate) use plan::{Goal, Plan, Searched};
-pub(crate) use probes::{MOST_PROBES, PROBE, Prober, Probing};
+pub(crate) use probes::{MOST_PROBES, PROBE, Prober, Probing, Settled};
 pub(crate) use rules::would_explain;
 pub(crate) use session::{Session, Solvers};
 pub(crate) use signature::Signature;
 pub(crate) use state::Store;
-pub(crate) use steps::{Stage, Step, Told, advance, is_pending};
+pub(crate) use steps::Step;
+pub(crate) use task::{Outcome, Task};
 
 /// The list of the store in a folder, or why it cannot be read. For the fuzz target of stored
 /// files.

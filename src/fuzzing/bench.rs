@@ -7,10 +7,9 @@ use crate::defects::oracle::performance::ConfirmSettings;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::store::{Examine, Session, Solvers};
 use crate::fuzzing::blocks;
-use crate::fuzzing::campaign::{Examiner, Source};
+use crate::fuzzing::campaign::{CheckSuspects, Examiner, Pace, Source};
 use crate::fuzzing::config::{RunConfig, Screening};
 use crate::fuzzing::screen::{Account, Ladder, Rungs};
-use crate::fuzzing::search::Variant;
 use crate::fuzzing::search::reach::CodeMap;
 use crate::fuzzing::vocabulary::Answers;
 use crate::smt::generator::general::{General, parts};
@@ -52,15 +51,14 @@ impl Bench {
         instrumented: Option<Instrumented>,
         config: &RunConfig,
         jobs: usize,
-    ) -> anyhow::Result<Self> {
+    ) -> Self {
         // A run of format 1 has not recorded whether its target writes traces.
         let traced = config.observe_runs.traced(&solvers.target, instrumented.as_ref());
         let is_traced = !traced.profile.trace.is_empty();
-        let traces_names =
-            config.variant == Variant::Niches && !solvers.target.profile.trace.is_empty();
+        let traces_names = config.variant.has_niches() && !solvers.target.profile.trace.is_empty();
         let observe = Observe {
             instrumented,
-            trace: (config.crowds_by_traces() && is_traced && config.variant != Variant::Niches)
+            trace: (config.crowds_by_traces() && is_traced && !config.variant.has_niches())
                 .then_some(config.trace_lines),
             fusion: config.observe_runs,
             limit: config.observe_limit,
@@ -76,8 +74,8 @@ impl Bench {
             frugal: config.variant.screens(),
         };
         let limits = ConfirmSettings::new(config.confirm.limit, config.limit);
-        let session = Session::new(solvers, limits, config.known_patterns(), jobs)?;
-        Ok(Bench {
+        let session = Session::new(solvers, limits, config.known_patterns(), jobs);
+        Bench {
             evaluator,
             session,
             screening: None,
@@ -86,7 +84,7 @@ impl Bench {
             has_added_objectives: !config.added.objectives.is_empty(),
             follows_work: false,
             traces_names,
-        })
+        }
     }
 
     /// The general generator for the parts that the run's generator names, with what its solvers
@@ -254,13 +252,25 @@ impl Bench {
     }
 
     /// These solvers as the source of a campaign's evaluations.
-    pub(crate) fn source(&self, config: &RunConfig) -> Source<'_> {
+    pub(crate) fn source<'a>(
+        &'a self,
+        config: &RunConfig,
+        suspects: Option<&'a dyn CheckSuspects>,
+    ) -> Source<'a> {
         let examiner = Examiner {
             solvers: &self.session,
             learns: config.learn,
             confirms: config.confirm.enabled,
+            reports: self.session.explainer.is_some(),
+            suspects,
+            pace: Pace::BesideSearch,
         };
-        Source::Solvers { evaluate: self, examiner }
+        let is_plain = self.screening.is_none() && !self.evaluator.frugal && !self.traces_names;
+        Source::Solvers {
+            evaluate: self,
+            separately: is_plain.then_some(&self.evaluator),
+            examiner,
+        }
     }
 }
 

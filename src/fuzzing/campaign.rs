@@ -3,18 +3,18 @@
 //!
 //! A run is a function of its configuration and of what its evaluations show. Both are recorded, so
 //! a run that was killed is resumed, and one that ended is replayed, by the same loop over recorded
-//! scripts and evaluations: what is in the record is neither bred nor evaluated again. How many
-//! jobs evaluate at once changes nothing.
+//! scripts and evaluations: what is in the record is neither bred nor evaluated again.
 
 // A module uses only those above it. First come the parts of a search.
 mod clock;
 mod error;
+mod usage;
 mod monitor;
-mod workers;
 mod feedback;
 mod extensions;
 mod generators;
 mod setup;
+mod jobs;
 pub(crate) mod population;
 mod knowledge;
 mod retrace;
@@ -36,86 +36,90 @@ mod run;
 mod stopping;
 mod progress;
 mod ask;
-mod ahead;
 mod candidates;
 mod suspects;
 mod refusals;
+mod learning;
+mod probing;
+mod checks;
+mod examination;
+mod waiting;
 mod batch;
 mod selection;
-mod learning;
-mod examination;
 mod result;
 
 pub use clock::own_cpu_seconds;
 pub use error::CampaignError;
-pub use examination::grace;
 pub(crate) use extensions::Extensions;
 pub use feedback::{Feedback, Sample};
 pub(crate) use generators::{Generators, fragment_of};
 pub use monitor::{Doing, Monitor, Progress, Quiet};
 pub use result::Report;
 pub(crate) use run::Campaign;
-pub use setup::{CompareTraces, Reserve};
-pub(crate) use setup::{Examiner, Setup, Source};
+pub use setup::CompareTraces;
+pub(crate) use setup::{CheckSuspects, Examiner, Pace, Setup, Source};
 pub(crate) use state::State;
 pub use statistics::hypervolume_of;
 pub use stopping::StopReason;
+pub use usage::Usage;
 
 use crate::fuzzing::record::ScriptLog;
-use workers::Workers;
+use jobs::Jobs;
 
-impl Campaign<'_> {
+impl<'a> Campaign<'a> {
     /// Runs until there is a reason to stop, and writes the results.
     ///
     /// # Errors
     /// [`CampaignError`], which is never a solver's failure; what was recorded before stays.
     pub(crate) fn run(mut self) -> Result<Report, CampaignError> {
-        let Setup { source, pool, monitor, interrupt, .. } = self.setup;
         self.open_store()?;
-        let searched = match source {
+
+        let setup = self.setup;
+        let searched = match setup.source {
             Source::Replay(log) => {
                 self.replayed = ScriptLog::read(&log.root())?;
                 self.search(None)
             }
-            Source::Solvers { evaluate, .. } => {
-                let has_ladder = self.setup.config.ladder;
-                let search = |workers: &Workers| self.search(Some(workers));
-                Workers::beside(
-                    evaluate,
-                    pool.current_num_threads(),
-                    has_ladder,
-                    monitor,
-                    interrupt,
-                    search,
-                )
+            Source::Solvers { evaluate, examiner, .. } => {
+                self.prepare_examination(examiner)?;
+                let deadline = self.clock.deadline(self.budget());
+                Jobs::with(&setup, evaluate, examiner, deadline, |jobs| {
+                    let reason = self.search(Some(jobs))?;
+                    self.examine_rest(reason, jobs)?;
+                    Ok(reason)
+                })
             }
         };
-        let reason = match searched {
-            Err(error @ CampaignError::Evaluate(_)) => return self.give_up(error),
-            searched => searched?,
-        };
-        self.examine(Some(reason))?;
 
-        self.finish(reason)
+        match searched {
+            Err(error @ CampaignError::Evaluate(_)) => self.give_up(error),
+            searched => self.finish(searched?),
+        }
     }
 
-    /// Algorithm 1: one generation after the other, until there is a reason to stop.
-    fn search(&mut self, workers: Option<&Workers>) -> Result<StopReason, CampaignError> {
+    /// Algorithm 1: one generation after the other, until there is a reason to stop. A replay has
+    /// no jobs.
+    fn search(&mut self, jobs: Option<&Jobs<'_, 'a>>) -> Result<StopReason, CampaignError> {
         loop {
             if let Some(reason) = self.reason_to_stop() {
                 return Ok(reason);
             }
+
             self.recall()?;
-            self.examine(None)?;
+            if let Some(jobs) = jobs {
+                self.examine(jobs)?;
+            }
+
             let individuals = self.ask()?;
             if individuals.is_empty() {
                 return Ok(StopReason::Exhausted);
             }
-            let batch = self.evaluate(&individuals, workers)?;
-            workers.inspect(|workers| workers.share_cores());
+
+            let batch = self.evaluate(&individuals, jobs)?;
             let cut_short = batch.cut_short;
             let answers = self.check_answers(batch.evaluated.values().map(|(known, _)| known));
             self.tell(batch)?;
+
             let interrupted = cut_short.filter(|reason| *reason == StopReason::Interrupted);
             if let Some(reason) = interrupted.or(answers?).or(cut_short) {
                 return Ok(reason);

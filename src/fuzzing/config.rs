@@ -293,6 +293,11 @@ impl RunConfig {
         self.screening.is_some_and(|it| it.scheduled)
     }
 
+    /// Whether a generation may be bred before the one before it is over.
+    pub(crate) fn overlaps_generations(&self) -> bool {
+        self.screening.is_some() && self.variant.screens()
+    }
+
     /// Whether it has a ladder, and its reference is another version of the target.
     pub(crate) fn has_versions(&self) -> bool {
         self.screening.is_some_and(|it| it.unknown_counts)
@@ -301,7 +306,7 @@ impl RunConfig {
     /// Whether it measures block coverage, if the target allows that.
     pub(crate) fn wants_blocks(&self) -> bool {
         self.variant.is_guided()
-            || (self.variant == Variant::Fresh && parts::is_scheduled(&self.generator))
+            || (self.variant.takes_any_theory() && parts::is_scheduled(&self.generator))
     }
 
     /// The calibrated limits of the ladder, if the run has one.
@@ -317,7 +322,7 @@ impl RunConfig {
     /// Whether `evaluations.csv` has columns for that. The default search keeps them, because a
     /// release's had them.
     pub(crate) fn has_columns_of_work(&self) -> bool {
-        self.compares_work() || self.variant == Variant::Corpus
+        self.compares_work() || self.variant.is_guided()
     }
 
     /// The CPU time after which a target's timeout beside a quick reference makes a candidate. With

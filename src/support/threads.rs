@@ -7,6 +7,8 @@ use anyhow::Context;
 /// More threads than both of these only slow a machine down: idle ones poll each other for work.
 const MOST_ANYWHERE: usize = 256;
 const MOST_PER_CORE: usize = 4;
+/// As much as a main thread has, so that it does not matter which thread works on a deep script.
+pub(super) const STACK_BYTES: usize = 8 << 20;
 
 /// How many solvers can run at once on this machine.
 pub(crate) fn cores() -> NonZeroUsize {
@@ -29,6 +31,7 @@ pub(crate) fn bounded(jobs: usize) -> usize {
 pub(crate) fn thread_pool(jobs: usize) -> anyhow::Result<rayon::ThreadPool> {
     rayon::ThreadPoolBuilder::new()
         .num_threads(bounded(jobs))
+        .stack_size(STACK_BYTES)
         .build()
         .context("cannot start threads")
 }

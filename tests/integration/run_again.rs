@@ -178,7 +178,7 @@ fn what_came_after_the_search_counts_to_the_budget_of_a_run_that_is_resumed() {
         before["afterwards_seconds"].as_f64() > Some(0.0) && before["hunt"] == "hunt",
         "{before}"
     );
-    // Of the budget and its grace of 40 s this leaves nothing.
+    // This leaves nothing of the budget.
     before["afterwards_seconds"] = 3640.into();
     fs::write(&path, before.to_string()).expect("a summary");
     // As if nobody had been asked about one of the suspects yet.
@@ -192,7 +192,7 @@ fn what_came_after_the_search_counts_to_the_budget_of_a_run_that_is_resumed() {
     let resumed = program(folder.path(), &["fuzz", "--resume", "run", "--profiles", "own.toml"]);
     assert_done(&resumed);
     assert!(
-        stderr(&resumed).contains("hunt: skipped, because the budget is used up"),
+        stderr(&resumed).contains("not checked, because the budget was used up"),
         "{}",
         stderr(&resumed)
     );

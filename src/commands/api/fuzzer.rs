@@ -218,7 +218,8 @@ impl Fuzzer {
             scope: Scope::Unrefuted,
             profiles,
             jobs: self.jobs.get(),
-            reserve: afterwards.reserve(true),
+            triages: afterwards.triages,
+            hunts: afterwards.hunts,
         };
         let fuzzed = fuzz::run(|| Ok(course(asked)), &afterwards, &self.interrupt)?;
         Ok(Outcome { defects: defects_in(&fuzzed.root, names::DEFECTS)?, summary: fuzzed.summary })

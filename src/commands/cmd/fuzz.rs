@@ -205,13 +205,12 @@ pub(crate) struct Arguments {
     /// Do not confirm candidates
     #[arg(long, help_heading = AFTERWARDS)]
     pub(crate) no_confirm: bool,
-    /// Skip the triage of what was found. The search leaves it a tenth of the --budget; without a
-    /// budget, it may take a tenth of the run's CPU time, or two minutes if that is more
+    /// Do not explain the defects or write their list. After a search without --budget, that may
+    /// take a tenth of the run's CPU time, or two minutes if that is more
     #[arg(long, help_heading = AFTERWARDS)]
     pub(crate) no_triage: bool,
-    /// Skip the hunt among scripts on which a solver may be wrong. The search leaves it a twentieth
-    /// of the --budget; without a budget, it may take a twentieth of the run's CPU time, or one
-    /// minute if that is more
+    /// Do not check the scripts on which a solver may be wrong. After a search without --budget,
+    /// that may take a twentieth of the run's CPU time, or one minute if that is more
     #[arg(long, help_heading = AFTERWARDS)]
     pub(crate) no_hunt: bool,
     /// Where to record the run; must not exist [default: runs/fuzz-001, or the next free number]
@@ -313,7 +312,8 @@ impl Arguments {
             scope,
             profiles: self.profiles.as_deref(),
             jobs: self.jobs().get(),
-            reserve: self.afterwards().reserve(!self.no_confirm),
+            triages: !self.no_triage,
+            hunts: !self.no_hunt,
         })
     }
 

@@ -3,12 +3,12 @@
 
 use std::time::Duration;
 
-use super::rows::{Row, per_minute, seconds};
-use crate::fuzzing::campaign::Progress;
+use super::rows::{Row, per_second, seconds};
+use crate::fuzzing::campaign::{Progress, Usage};
 use crate::support::number::{self, counted, tallied};
 
 /// Rows of the panel.
-pub(super) const ROWS: usize = 9;
+pub(super) const ROWS: usize = 10;
 
 /// What is shown.
 #[derive(Clone, Debug, Default)]
@@ -29,29 +29,19 @@ pub(super) struct Shown {
     pub(super) last_find: Option<Duration>,
     /// How long ago the newest distinct defect was found, and its first assertion.
     pub(super) newest: Option<(Duration, String)>,
+    pub(super) usage: Usage,
     /// What is done now.
     pub(super) activity: Activity,
 }
 
-/// What a run does.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) enum Activity {
-    /// For how long each job has evaluated its script; none of a job that waits. If no job
-    /// evaluates, the run breeds or records.
-    Evaluating(Vec<Option<Duration>>),
-    /// It confirms a candidate, and so many of its runs have ended, of so many if that is known.
-    Confirming { candidate: u32, ended: u32, of: Option<u32> },
-    /// A candidate is reduced, and its pattern learned.
-    Learning {
-        /// Its number.
-        candidate: u32,
-    },
-}
-
-impl Default for Activity {
-    fn default() -> Self {
-        Activity::Evaluating(Vec::new())
-    }
+/// What the jobs of a run do.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Activity {
+    /// How many evaluate a script.
+    pub(super) searching: usize,
+    /// The numbers of candidates.
+    pub(super) confirming: Vec<u32>,
+    pub(super) examining: Vec<u32>,
 }
 
 /// The rows of the panel, each within `width` columns. What does not fit is left out, the least
@@ -60,7 +50,8 @@ pub(super) fn panel(shown: &Shown, width: usize) -> [String; ROWS] {
     let progress = &shown.progress;
     [
         Row("run", vec![shown.title.clone()]),
-        Row("time", [time(progress, shown.age), share(progress)].concat()),
+        Row("time", time(shown)),
+        Row("CPU time", shown.usage.shares()),
         Row("evaluated", [evaluated(progress), troubles(progress)].concat()),
         Row("defects", defects(progress)),
         Row("newest", vec![newest(shown)]),
@@ -74,20 +65,21 @@ pub(super) fn panel(shown: &Shown, width: usize) -> [String; ROWS] {
     })
 }
 
-/// The same in one line, without what changes by itself.
+/// What a newcomer wants to know of that, in one line.
 pub(super) fn plain_line(shown: &Shown) -> String {
     let progress = &shown.progress;
-    let mut parts = vec![generation(progress)];
-    parts.push(
-        counted(progress.evaluations as usize, "evaluation")
-            + &per_minute(progress.evaluations, progress.elapsed),
-    );
-    parts.push(found(progress));
-    parts.extend((progress.invalid > 0).then(|| format!("{} invalid", progress.invalid)));
-    parts.extend(
-        progress.lines.filter(|lines| *lines > 0).map(|lines| counted(lines as usize, "line")),
-    );
-    parts.extend(scores(shown));
+    let scripts = tallied(progress.evaluations, "script");
+    let slow = grouped(progress.defects + progress.candidates);
+
+    let mut parts = vec![
+        format!("tried {scripts}{}", per_second(progress.evaluations, progress.elapsed)),
+        format!("{slow} seemed slow"),
+        format!("{} confirmed", tallied(progress.defects, "defect")),
+    ];
+    let lines = progress.lines.filter(|lines| *lines > 0);
+    parts.extend(lines.map(|lines| format!("{} covered", tallied(lines, "line"))));
+    parts.extend(shown.usage.busy_cores());
+
     let left = left(progress, Duration::ZERO);
     parts.push(if left.is_empty() {
         format!("{} so far", seconds(progress.elapsed))
@@ -97,9 +89,10 @@ pub(super) fn plain_line(shown: &Shown) -> String {
     parts.join(", ")
 }
 
-/// The time so far, and the time left.
-fn time(progress: &Progress, age: Duration) -> Vec<String> {
-    vec![format!("{} so far", seconds(progress.elapsed + age)), left(progress, age)]
+/// The time so far, the time left, and the cores that it has kept busy.
+fn time(shown: &Shown) -> Vec<String> {
+    let so_far = format!("{} so far", seconds(shown.progress.elapsed + shown.age));
+    vec![so_far, left(&shown.progress, shown.age), shown.usage.busy_cores().unwrap_or_default()]
 }
 
 /// The time left, `age` after `progress`; empty if there is no bound.
@@ -120,7 +113,7 @@ fn generation(progress: &Progress) -> String {
 
 fn evaluated(progress: &Progress) -> Vec<String> {
     let scripts = tallied(progress.evaluations, "script");
-    vec![scripts + &per_minute(progress.evaluations, progress.elapsed), generation(progress)]
+    vec![scripts + &per_second(progress.evaluations, progress.elapsed), generation(progress)]
 }
 
 fn troubles(progress: &Progress) -> Vec<String> {
@@ -157,12 +150,6 @@ fn candidates(progress: &Progress, last_find: Option<Duration>) -> Vec<String> {
     fates
 }
 
-fn found(progress: &Progress) -> String {
-    let all = progress.defects + progress.candidates;
-    let candidates = counted(all as usize, "candidate");
-    format!("{} confirmed of {candidates}", counted(progress.defects as usize, "defect"))
-}
-
 fn coverage(progress: &Progress, growth: Option<(u64, usize)>) -> String {
     let lines = match progress.lines {
         None => return "not measured".to_owned(),
@@ -184,38 +171,16 @@ fn scores(shown: &Shown) -> Vec<String> {
     scores
 }
 
-/// The solvers' share of the CPU time, theirs and ours.
-fn share(progress: &Progress) -> Vec<String> {
-    let share = progress
-        .solver_share
-        .map(|share| format!("solvers take {:.0} % of the CPU time", 100.0 * share));
-    share.into_iter().collect()
-}
-
 fn activity(activity: &Activity) -> Vec<String> {
-    match *activity {
-        Activity::Evaluating(ref jobs) if jobs.iter().all(Option::is_none) => {
-            vec!["between generations".to_owned()]
-        }
-        Activity::Evaluating(ref jobs) => {
-            let job = |(index, since): (usize, &Option<Duration>)| {
-                let doing = since.map_or_else(
-                    || "waiting".to_owned(),
-                    |since| format!("evaluating for {}", seconds(since)),
-                );
-                format!("job {} {doing}", index + 1)
-            };
-            jobs.iter().enumerate().map(job).collect()
-        }
-        Activity::Learning { candidate } => {
-            vec![format!("learning the pattern of candidate {candidate:03}")]
-        }
-        Activity::Confirming { candidate, ended, of } => {
-            let run = ended + 1;
-            let of = of.filter(|of| run <= *of).map_or_else(String::new, |of| format!(" of {of}"));
-            vec![format!("confirming candidate {candidate:03}: run {run}{of}")]
-        }
-    }
+    let Activity { searching, confirming, examining } = activity;
+    let steps = |verb: &str, numbers: &[u32]| {
+        let numbers: Vec<String> = numbers.iter().map(|number| format!("{number:03}")).collect();
+        (!numbers.is_empty()).then(|| format!("{verb} {}", numbers.join(" ")))
+    };
+
+    let search = format!("searching with {}", counted(*searching, "job"));
+    let parts = [Some(search), steps("confirming", confirming), steps("examining", examining)];
+    parts.into_iter().flatten().collect()
 }
 
 #[cfg(test)]
@@ -245,27 +210,28 @@ mod tests {
             progress,
             best_t_score: 9.98,
             mean_t_score: Some(4.5),
+            usage: Usage {
+                elapsed: progress.elapsed,
+                all: 936.0,
+                searching: 600.0,
+                examining: 200.0,
+                checking: 40.0,
+            },
             ..Shown::default()
         }
     }
 
     /// A run that learns, and knows all that can be known.
     fn learning() -> Shown {
-        let jobs = vec![Some(Duration::from_secs(4)), Some(Duration::ZERO), None];
         let assertion = "(assert (= (str.substr a 0 b) (str.replace (str.++ a a) \"a\" \
                          (int.to.str (str.len a)))))";
         Shown {
-            progress: Progress {
-                distinct: Some(2),
-                explained: 3,
-                solver_share: Some(0.934),
-                ..shown().progress
-            },
+            progress: Progress { distinct: Some(2), explained: 3, ..shown().progress },
             age: Duration::from_secs(3),
             growth: Some((12, 10)),
             last_find: Some(Duration::from_secs(21)),
             newest: Some((Duration::from_secs(61), assertion.to_owned())),
-            activity: Activity::Evaluating(jobs),
+            activity: Activity { searching: 5, confirming: vec![1], examining: vec![4, 6] },
             ..shown()
         }
     }
@@ -274,29 +240,31 @@ mod tests {
     fn the_panel_says_what_a_user_wants_to_know() {
         insta::assert_snapshot!(panel(&learning(), NARROW).join("\n"), @"
         run         z3 against cvc5
-        time        2m3s so far, 7m57s left, solvers take 93 % of the CPU time
-        evaluated   120 scripts (60/min), generation 3, 17 timeouts, 1 invalid
+        time        2m3s so far, 7m57s left, 7.8 cores busy
+        CPU time    64 % search, 21 % slow scripts, 4 % suspect answers, 10 % overhead
+        evaluated   120 scripts (1.0/s), generation 3, 17 timeouts, 1 invalid
         defects     1 confirmed defect
         newest      1m1s ago: (assert (= (str.substr a 0 b) (str.replace (str.++ a a)…
         candidates  6 candidates, 3 known, 1 refuted, the last 21s ago
         coverage    15,000 lines (12 new in the last 10 generations)
         front       7 scripts, best t-score 9.98, mean 4.50
-        now         job 1 evaluating for 4s, job 2 evaluating for 0s, job 3 waiting
+        now         searching with 5 jobs, confirming 001, examining 004 006
         ");
     }
 
     #[test]
-    fn a_wide_terminal_shows_more_of_the_newest_defect_and_of_the_jobs() {
+    fn a_wide_terminal_shows_more_of_the_newest_defect() {
         insta::assert_snapshot!(panel(&learning(), 148).join("\n"), @r#"
         run         z3 against cvc5
-        time        2m3s so far, 7m57s left, solvers take 93 % of the CPU time
-        evaluated   120 scripts (60/min), generation 3, 17 timeouts, 1 invalid
+        time        2m3s so far, 7m57s left, 7.8 cores busy
+        CPU time    64 % search, 21 % slow scripts, 4 % suspect answers, 10 % overhead
+        evaluated   120 scripts (1.0/s), generation 3, 17 timeouts, 1 invalid
         defects     1 confirmed defect
         newest      1m1s ago: (assert (= (str.substr a 0 b) (str.replace (str.++ a a) "a" (int.to.str (str.len a)))))
         candidates  6 candidates, 3 known, 1 refuted, the last 21s ago
         coverage    15,000 lines (12 new in the last 10 generations)
         front       7 scripts, best t-score 9.98, mean 4.50
-        now         job 1 evaluating for 4s, job 2 evaluating for 0s, job 3 waiting
+        now         searching with 5 jobs, confirming 001, examining 004 006
         "#);
     }
 
@@ -304,14 +272,15 @@ mod tests {
     fn the_papers_algorithm_has_no_distinct_defects() {
         insta::assert_snapshot!(panel(&shown(), NARROW).join("\n"), @"
         run         z3 against cvc5
-        time        2m so far, 8m left
-        evaluated   120 scripts (60/min), generation 3, 17 timeouts, 1 invalid
+        time        2m so far, 8m left, 7.8 cores busy
+        CPU time    64 % search, 21 % slow scripts, 4 % suspect answers, 10 % overhead
+        evaluated   120 scripts (1.0/s), generation 3, 17 timeouts, 1 invalid
         defects     1 confirmed defect
         newest      before this run was resumed
         candidates  6 candidates, 1 refuted
         coverage    15,000 lines
         front       7 scripts, best t-score 9.98, mean 4.50
-        now         between generations
+        now         searching with 0 jobs
         ");
     }
 
@@ -331,7 +300,6 @@ mod tests {
             invalid: 1_234_567,
             lines: Some(1_234_567),
             front: 123_456,
-            solver_share: Some(1.0),
             elapsed: day,
             left: None,
             solver_left: Some(day),
@@ -344,7 +312,11 @@ mod tests {
             last_find: Some(day),
             newest: Some((day, "(assert ".repeat(100))),
             growth: Some((1_234_567, 10)),
-            activity: Activity::Evaluating(vec![Some(day); 256]),
+            activity: Activity {
+                searching: 128,
+                confirming: vec![7],
+                examining: vec![12_345; 127],
+            },
             ..learning()
         };
         for width in 0..200 {
@@ -353,35 +325,23 @@ mod tests {
         }
         insta::assert_snapshot!(panel(&shown, NARROW).join("\n"), @"
         run         z3 against cvc5
-        time        100d2s so far, 99d23h59m59s of solver time left
-        evaluated   12,345,678 scripts (86/min), generation 123456/999999
+        time        100d2s so far, 99d23h59m59s of solver time left, 7.8 cores busy
+        CPU time    64 % search, 21 % slow scripts, 4 % suspect answers, 10 % overhead
+        evaluated   12,345,678 scripts (1.4/s), generation 123456/999999
         defects     12,345 confirmed defects
         newest      99d23h59m59s ago: (assert (assert (assert (assert (assert (assert…
         candidates  259,257 candidates, 123,456 known, 123,456 refuted
         coverage    1,234,567 lines (1,234,567 new in the last 10 generations)
         front       123,456 scripts, best t-score 4799.98, mean 4799.98
-        now         job 1 evaluating for 99d23h59m59s
+        now         searching with 128 jobs, confirming 007
         ");
-    }
-
-    #[test]
-    fn the_numbers_stay_while_a_candidate_is_confirmed() {
-        let confirming = |ended, of| {
-            let activity = Activity::Confirming { candidate: 1, ended, of };
-            let rows = panel(&Shown { activity, ..shown() }, NARROW);
-            assert_eq!(rows[..ROWS - 1], panel(&shown(), NARROW)[..ROWS - 1]);
-            rows[ROWS - 1].clone()
-        };
-        assert_eq!(confirming(2, Some(17)), "now         confirming candidate 001: run 3 of 17");
-        assert_eq!(confirming(17, Some(17)), "now         confirming candidate 001: run 18");
-        assert_eq!(confirming(0, None), "now         confirming candidate 001: run 1");
     }
 
     #[test]
     fn a_defect_that_was_found_before_a_resume_is_not_denied() {
         let newest = |distinct| {
             let progress = Progress { distinct: Some(distinct), defects: 0, ..shown().progress };
-            panel(&Shown { progress, ..shown() }, NARROW)[4].clone()
+            panel(&Shown { progress, ..shown() }, NARROW)[5].clone()
         };
         assert_eq!(newest(0), "newest      none yet");
         assert_eq!(newest(2), "newest      before this run was resumed");
@@ -391,21 +351,18 @@ mod tests {
     fn one_line_leaves_out_what_is_not_known() {
         insta::assert_snapshot!(
             plain_line(&shown()),
-            @"generation 3, 120 evaluations (60/min), 1 defect confirmed of 5 candidates, 1 invalid, 15000 lines, best t-score 9.98, mean 4.50, 8m left"
+            @"tried 120 scripts (1.0/s), 5 seemed slow, 1 defect confirmed, 15,000 lines covered, 7.8 cores busy, 8m left"
         );
-        let progress = Progress { left: None, lines: None, invalid: 0, ..shown().progress };
-        let shown = Shown { progress, mean_t_score: None, ..shown() };
+
+        let progress = Progress { left: None, lines: None, ..shown().progress };
+        let shown = Shown { progress, usage: Usage::default(), ..shown() };
         insta::assert_snapshot!(
             plain_line(&shown),
-            @"generation 3, 120 evaluations (60/min), 1 defect confirmed of 5 candidates, best t-score 9.98, 2m so far"
+            @"tried 120 scripts (1.0/s), 5 seemed slow, 1 defect confirmed, 2m so far"
         );
-        let learning = Progress { distinct: Some(2), ..progress };
-        let line = plain_line(&Shown { progress: learning, ..shown.clone() });
-        assert!(line.contains(", 1 defect confirmed of 5 candidates, "), "{line}");
+
         let by_cpu = Progress { solver_left: Some(Duration::from_secs(90)), ..progress };
-        assert!(
-            plain_line(&Shown { progress: by_cpu, ..shown })
-                .ends_with("9.98, 1m30s of solver time left")
-        );
+        let line = plain_line(&Shown { progress: by_cpu, ..shown });
+        assert!(line.ends_with("confirmed, 1m30s of solver time left"), "{line}");
     }
 }

@@ -57,12 +57,6 @@ pub(super) fn per_second(number: u64, elapsed: Duration) -> String {
     if elapsed < LEAST_RATED { String::new() } else { format!(" ({rate:.1}/s)") }
 }
 
-/// The same in a minute.
-pub(super) fn per_minute(number: u64, elapsed: Duration) -> String {
-    let rate = number as f64 * 60.0 / elapsed.as_secs_f64();
-    if elapsed < LEAST_RATED { String::new() } else { format!(" ({rate:.0}/min)") }
-}
-
 /// A duration in whole seconds: `1m1s`.
 pub(super) fn seconds(duration: Duration) -> String {
     format_duration(Duration::from_secs(duration.as_secs()))
@@ -84,8 +78,7 @@ mod tests {
 
     #[test]
     fn a_rate_needs_a_second() {
-        assert_eq!(per_second(5, Duration::from_millis(900)) + &per_minute(5, Duration::ZERO), "");
+        assert_eq!(per_second(5, Duration::from_millis(900)), "");
         assert_eq!(per_second(5, Duration::from_secs(2)), " (2.5/s)");
-        assert_eq!(per_minute(5, Duration::from_secs(2)), " (150/min)");
     }
 }

@@ -9,7 +9,7 @@ use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressState, P
 use super::hunting::HuntStatus;
 use super::panel::{Activity, Shown, panel};
 use super::terminal::Terminal;
-use crate::fuzzing::campaign::Progress;
+use crate::fuzzing::campaign::{Progress, Usage};
 use crate::support::stderr::say;
 
 /// How often the status is drawn again when nothing happens.
@@ -44,12 +44,13 @@ pub(super) struct Standing {
     pub(super) last_find: Option<Instant>,
     /// When the newest distinct defect was found, and its first assertion.
     pub(super) newest: Option<(Instant, String)>,
-    /// Since when each job evaluates.
-    pub(super) begun: Vec<Option<Instant>>,
-    /// The candidate that is confirmed, the runs that have ended, and their number if it is known.
-    pub(super) confirming: Option<(u32, u32, Option<u32>)>,
-    /// The candidate of which something is to be learned.
-    pub(super) learning: Option<u32>,
+    pub(super) usage: Usage,
+    /// Whether each job evaluates a script.
+    pub(super) evaluating: Vec<bool>,
+    /// The candidates that are confirmed now.
+    pub(super) confirming: Vec<u32>,
+    /// Those that take another step.
+    pub(super) examining: Vec<u32>,
 }
 
 impl Standing {
@@ -60,9 +61,6 @@ impl Standing {
             self.last_find = Some(Instant::now());
         }
         self.progress = Some((progress, Instant::now()));
-        // A confirmation that was cut short has no verdict.
-        self.confirming = None;
-        self.learning = None;
     }
 
     /// Takes in how many lines were covered when a generation ended.
@@ -91,18 +89,17 @@ impl Standing {
             best_t_score: self.best_t_score,
             mean_t_score: self.mean_t_score,
             last_find: self.last_find.map(|at| at.elapsed()),
+            usage: self.usage,
             activity: self.activity(),
         })
     }
 
     fn activity(&self) -> Activity {
-        if let Some((candidate, ended, of)) = self.confirming {
-            return Activity::Confirming { candidate, ended, of };
+        Activity {
+            searching: self.evaluating.iter().filter(|&&is_busy| is_busy).count(),
+            confirming: self.confirming.clone(),
+            examining: self.examining.clone(),
         }
-        if let Some(candidate) = self.learning {
-            return Activity::Learning { candidate };
-        }
-        Activity::Evaluating(self.begun.iter().map(|begun| begun.map(|at| at.elapsed())).collect())
     }
 
     /// A line of the status, in at most `width` columns: of the panel, or of what has none.

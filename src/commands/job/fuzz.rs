@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 
 use crate::commands::console::Console;
 use crate::defects::store::import::Scope;
-use crate::fuzzing::campaign::{Extensions, StopReason};
+use crate::fuzzing::campaign::{Extensions, StopReason, Usage};
 use crate::fuzzing::record::format::Summary;
 use crate::solvers::solver::process::Interrupt;
 pub(crate) use afterwards::Afterwards;
@@ -46,6 +46,8 @@ pub(crate) struct Fuzzed {
     /// Whether the user interrupted it.
     pub(crate) is_interrupted: bool,
     pub(crate) failures: aftermath::Failures,
+    /// Up to the end of the search.
+    usage: Usage,
 }
 
 /// The patterns at the paths of `--known`, as settings hold them.
@@ -94,5 +96,5 @@ pub(crate) fn run<'a>(
     };
     let is_interrupted = reason == StopReason::Interrupted || interrupt.is_set();
     let (root, replayed) = (root.to_owned(), replayed.map(Path::to_owned));
-    Ok(Fuzzed { summary, root, replayed, is_interrupted, failures })
+    Ok(Fuzzed { summary, root, replayed, is_interrupted, failures, usage: console.last_usage() })
 }

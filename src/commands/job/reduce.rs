@@ -13,7 +13,7 @@ mod unstable;
 
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, bail, ensure};
 
@@ -25,6 +25,7 @@ use result::{check_place, write_best};
 use summary::CrashTime;
 
 use crate::commands::console::{Console, is_terminal};
+use crate::commands::exit::{self, Status};
 use crate::commands::job::input::{dialect_of, read};
 use crate::commands::job::patterns::patterns_at;
 use crate::defects::known::{Modulo, Pattern};
@@ -51,6 +52,10 @@ use crate::support::storage::write_atomically;
 /// CPU time of each run, unless the user says otherwise.
 const LIMIT: Duration = Duration::from_secs(5);
 
+/// With a budget, no attempt begins in the last so many limits, or in its second half. That leaves
+/// time to verify the result.
+const LIMITS_TO_VERIFY: u32 = 3;
+
 /// The solvers, the pool and the limits of a reduction.
 #[derive(Clone, Copy)]
 struct Workshop<'a> {
@@ -67,7 +72,10 @@ struct Workshop<'a> {
     detected: Dialect,
     meter: &'a Meter,
     pool: &'a rayon::ThreadPool,
+    /// It is also set at the end of the budget.
     interrupt: &'a Interrupt,
+    /// No attempt begins after this.
+    last_attempt: Option<Instant>,
     /// On a terminal, one line says where it stands.
     console: &'a Console,
 }
@@ -80,6 +88,33 @@ pub(crate) fn run(
 ) -> anyhow::Result<Reduced> {
     check_limits(args)?;
     check_trusted(args)?;
+    let Some(budget) = args.budget else { return reduce_file(args, good, None, interrupt) };
+
+    let to_verify = args.limit().saturating_mul(LIMITS_TO_VERIFY).min(budget / 2);
+    let deadline = Instant::now().checked_add(budget);
+    let last_attempt = deadline.and_then(|deadline| deadline.checked_sub(to_verify));
+    let reduced = interrupt.until(deadline, |halt| reduce_file(args, good, last_attempt, halt));
+
+    let has_come = |time: Option<Instant>| time.is_some_and(|time| Instant::now() >= time);
+    match reduced {
+        _ if interrupt.is_set() => reduced,
+        Ok(reduced) if has_come(last_attempt) => Ok(reduced.stopped_by_budget()),
+        Err(error) if has_come(deadline) && exit::code(&error) == Status::Interrupted.code() => {
+            bail!(
+                "--budget {} ended before the input was checked: raise it, or lower --limit",
+                format_duration(budget)
+            )
+        }
+        reduced => reduced,
+    }
+}
+
+fn reduce_file(
+    args: &Request,
+    good: &GoodVersion,
+    last_attempt: Option<Instant>,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Reduced> {
     let text = read(&args.file)?;
     let known = patterns_at(&args.known)?;
     let script = input::script(args, &text, &known, interrupt)?;
@@ -96,6 +131,7 @@ pub(crate) fn run(
         pool: &pool,
         good,
         interrupt,
+        last_attempt,
         console: &if is_terminal() { Console::new(0) } else { Console::silent() },
     };
     let reduced = shop.keep();
@@ -309,7 +345,7 @@ impl Workshop<'_> {
             trusting: true,
             enough: &|| {
                 show();
-                false
+                self.last_attempt.is_some_and(|last| Instant::now() >= last)
             },
             pool: self.pool,
         };

@@ -5,9 +5,11 @@ use std::path::Path;
 use std::sync::Arc;
 
 use crate::commands::console::SetupStatus;
+use crate::defects::explain::explainer::{Explainer, Limits, Observed};
 use crate::defects::oracle::model_search;
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::oracle::references::Reference;
+use crate::defects::store::Session;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::{Profiles, SolverSpec};
@@ -141,4 +143,22 @@ pub(crate) fn installed_verifiers(
             find(&spec, profiles, cache).ok()
         }
     })
+}
+
+/// What explains the defects of a session; `None` after an interrupt, which the caller will notice.
+pub(crate) fn open_explainer(
+    session: &Session,
+    profiles: Option<&Path>,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Option<Explainer>> {
+    let cache = Cache::locate()?;
+    let profiles = known_profiles(profiles, &cache)?;
+    let observed = Observed { cpu: session.limit(), soft: 0 };
+    let scaled = Limits { each: session.short_limit(), all: session.limit() };
+
+    let target = session.target.solver();
+    match Explainer::open(target, None, observed, scaled, &profiles, &cache, interrupt) {
+        Err(_) if interrupt.is_set() => Ok(None),
+        explainer => explainer.map(Some),
+    }
 }

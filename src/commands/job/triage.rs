@@ -16,10 +16,8 @@ use crate::commands::job::recorded::recorded;
 use crate::defects::reports::Stopped;
 use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
 use crate::defects::store::{
-    CountedCause, Dismissal, Examine, Goal, Plan, Session, Stage, Step, Store, Told, advance,
-    census, import, is_pending,
+    CountedCause, Dismissal, Ended, Examine, Goal, Plan, Session, Step, Store, census, import,
 };
-use crate::fuzzing::campaign::CampaignError;
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::read_summary;
 use crate::report;
@@ -180,7 +178,7 @@ pub(super) fn triaged(
         triaging.advance_all(&mut store, goal, halt)?;
 
         let required = Plan::of_triage(&store, &session, None, goal.min(Goal::Reports));
-        let is_cut = is_pending(&store, &session, &required);
+        let is_cut = store.is_pending(&session, &required);
         let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
         let list = triaging.write(&mut store, is_cut.then_some(stopped), taken_over)?;
         let internal = store
@@ -219,8 +217,7 @@ pub(super) fn causes_of_run(
     fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
     let mut store = Store::read(&folder)?.unwrap_or_else(|| Store::new(&folder, session.setting()));
     let run = import::of_run(root, &session.setting())?;
-    let causes = census(&run, &mut store, &session, interrupt)
-        .map_err(|it| CampaignError::from(it).into_cause())?;
+    let causes = census(&run, &mut store, &session, interrupt)?;
     views::write_triage(&store, &List::of(&store, None), &folder)?;
     Ok(causes)
 }
@@ -266,25 +263,24 @@ impl Triaging<'_> {
         halt: &Interrupt,
     ) -> anyhow::Result<()> {
         let free = if self.args.extent == Extent::Counts { 0.0 } else { store.seconds() };
-        let tell = |Told { entry, stage, .. }: Told<'_>| {
-            if let Stage::Ended(result) = stage
-                && !result.is_empty()
-            {
-                progress!("{}: {result}", entry.found.name);
-            }
+        let budget = self.args.budget;
+        let session = self.session;
+        let plan = |store: &Store| {
+            let left = budget.map(|budget| budget.as_secs_f64() + free - store.seconds());
+            Plan::of_triage(store, session, left, goal)
         };
-        loop {
-            let left = self.args.budget.map(|budget| budget.as_secs_f64() + free - store.seconds());
-            let plan = Plan::of_triage(store, self.session, left, goal);
-            match advance(store, self.session, &plan, &tell, halt)
-                .map_err(|error| CampaignError::from(error).into_cause())?
-            {
-                // If the program is killed now, this is what it leaves.
-                Some(Step::Locate) => drop(self.write(store, Some(Stopped::Interrupted), 0)?),
-                Some(_) => {}
-                None => return Ok(()),
+
+        let mut on_end = |store: &mut Store, Ended { step, id, result }| {
+            if let Some(result) = result {
+                progress!("{}: {result}", store.entries()[id].found.name);
             }
-        }
+            // If the program is killed now, this is what it leaves.
+            if step == Step::Locate {
+                self.write(store, Some(Stopped::Interrupted), 0)?;
+            }
+            Ok(())
+        };
+        store.advance(session, &plan, &mut on_end, halt)
     }
 
     fn write(

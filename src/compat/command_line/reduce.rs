@@ -133,12 +133,17 @@ macro_rules! from_shared_fields {
 impl From<ReduceArgs> for Arguments {
     fn from(it: ReduceArgs) -> Self {
         let keep = Goal::from(it.keep);
-        Arguments { request: from_shared_fields!(Request, it, keep), json: it.json }
+        Arguments { request: from_shared_fields!(Request, it, keep, budget: None), json: it.json }
     }
 }
 
 fn released(arguments: Arguments) -> Result<ReduceArgs, clap::Error> {
     let Arguments { request, json } = arguments;
+    if request.budget.is_some() {
+        let why = "ReduceArgs cannot hold --budget: use CommandLine\n";
+        return Err(clap::Error::raw(ErrorKind::UnknownArgument, why));
+    }
+
     let keep = keep_of(request.keep)
         .map_err(|why| clap::Error::raw(ErrorKind::ValueValidation, format!("{why}\n")))?;
     Ok(from_shared_fields!(ReduceArgs, request, keep, json))
@@ -167,5 +172,6 @@ pub fn run(
 pub fn run_request(args: &ReduceRequest, interrupt: &Interrupt) -> anyhow::Result<Reduced> {
     let args = args.clone();
     let keep = Goal::from(args.keep);
-    job::run(&from_shared_fields!(Request, args, keep), &GoodVersion::default(), interrupt)
+    let request = from_shared_fields!(Request, args, keep, budget: None);
+    job::run(&request, &GoodVersion::default(), interrupt)
 }

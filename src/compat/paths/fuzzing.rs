@@ -14,7 +14,7 @@ pub mod search {
 pub mod campaign {
     pub use self::CompareTraces as Similarity;
     pub use crate::compat::defects::Confirmable;
-    pub use crate::compat::run::campaign::{Campaign, Setup, Source};
+    pub use crate::compat::run::campaign::{Campaign, Reserve, Setup, Source, grace};
     pub use crate::compat::run::examiner::{Confirm, Learn, Learned};
     pub use crate::fuzzing::campaign::*;
 }

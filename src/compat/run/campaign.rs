@@ -1,11 +1,13 @@
 //! The released `Campaign`, `Setup` and `Source`, by which a program runs the loop on parts of its
 //! own.
 
+use std::time::Duration;
+
 use super::config::Config;
 use super::examiner::{Confirm, Learn, Released};
 use crate::compat::convert;
 use crate::fuzzing::campaign::{
-    self as engine, CampaignError, CompareTraces, Examiner, Extensions, Monitor, Report, Reserve,
+    self as engine, CampaignError, CompareTraces, Examiner, Extensions, Monitor, Pace, Report,
     Setup as EngineSetup, State, restore,
 };
 use crate::fuzzing::record::format::LineTable;
@@ -17,6 +19,22 @@ use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::Evaluate;
 use crate::solvers::solver::process::Interrupt;
+
+/// The parts of a budget of wall time that a search leaves to what comes after it: 0 to 1, together
+/// less than 1.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Reserve {
+    /// For the triage of candidates and defects.
+    pub triage: f64,
+    /// For the hunt among suspects.
+    pub hunt: f64,
+}
+
+/// How far past its budget of wall time a program may go with what comes after its search: half of
+/// the budget, and 3 s at most.
+pub fn grace(budget: Duration) -> Duration {
+    Duration::from_secs(3).min(budget / 2)
+}
 
 /// Where evaluations come from.
 #[derive(Clone, Copy)]
@@ -92,7 +110,11 @@ impl Setup<'_> {
         recorder: Recorder,
         work: impl FnOnce(EngineSetup<'_>, Recorder) -> T,
     ) -> T {
-        let config = &self.config.completed_by_run(recorder.directory().root());
+        let mut config = self.config.completed_by_run(recorder.directory().root());
+        let share = (1.0 - self.reserve.triage - self.reserve.hunt).max(0.0);
+        config.stop.budget = config.stop.budget.map(|budget| budget.mul_f64(share));
+        let config = &config;
+
         let released;
         let source = match self.source {
             Source::Solvers { evaluate, confirm, learn } => {
@@ -102,8 +124,11 @@ impl Setup<'_> {
                     solvers: &released,
                     learns: learn.is_some(),
                     confirms: confirm.is_some(),
+                    reports: false,
+                    suspects: None,
+                    pace: Pace::BetweenGenerations,
                 };
-                engine::Source::Solvers { evaluate, examiner }
+                engine::Source::Solvers { evaluate, separately: None, examiner }
             }
             Source::Replay(log) => engine::Source::Replay(log),
         };
@@ -113,10 +138,7 @@ impl Setup<'_> {
         let setup = convert!(
             EngineSetup,
             self,
-            [
-                fragment, fresh, grammar, dialect, seeds, lines, similarity, reserve, pool,
-                interrupt, monitor
-            ],
+            [fragment, fresh, grammar, dialect, seeds, lines, similarity, pool, interrupt, monitor],
             config,
             source,
             extensions,

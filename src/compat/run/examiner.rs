@@ -136,13 +136,13 @@ impl Examine for Released<'_> {
         script: &Script,
         _: Depth,
         runs: Runs<'_>,
-        interrupt: &Interrupt,
+        work: &Work<'_>,
     ) -> Result<Verdict, OracleError> {
         self.confirm.ok_or(OracleError::Interrupted)?.confirm(
             script,
             runs.known,
             runs.on_run,
-            interrupt,
+            work.interrupt,
         )
     }
 

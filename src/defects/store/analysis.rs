@@ -115,7 +115,6 @@ pub(super) struct Analysis<'a> {
     /// The patterns of `--known`.
     pub(super) known: &'a [Pattern],
     pub(super) fragment: &'a Fragment,
-    pub(super) pool: &'a rayon::ThreadPool,
     pub(super) work: &'a Work<'a>,
 }
 
@@ -215,7 +214,7 @@ impl<'a> Analysis<'a> {
             check_models: reference.checks_models(),
             fragment: self.fragment,
             dialect: self.setting.dialect,
-            pool: self.pool,
+            pool: self.work.threads,
             meter: &self.work.meter,
             is_over: &|| false,
             interrupt: self.work.interrupt,

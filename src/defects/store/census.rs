@@ -9,12 +9,12 @@ use rustc_hash::FxHashMap;
 use serde::{Deserialize, Serialize};
 
 use super::event::Found;
-use super::examine::{Error, Examine, Work};
+use super::examine::{Examine, Work, start_threads};
 use super::grouping::Cause;
 use super::masking::without_causes;
 use super::operators::{Operators, has_all, is_predicate};
 use super::signature::Signature;
-use super::{Goal, Plan, Store, advance};
+use super::{Goal, Plan, Store};
 use crate::defects::oracle::OracleError;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
@@ -35,8 +35,9 @@ pub(crate) fn census(
     store: &mut Store,
     examiner: &dyn Examine,
     interrupt: &Interrupt,
-) -> Result<Vec<CountedCause>, Error> {
-    let work = Work::new(&[], f64::INFINITY, interrupt);
+) -> anyhow::Result<Vec<CountedCause>> {
+    let threads = start_threads(1)?;
+    let work = Work::new(&threads, interrupt);
     // Many copies are equal once they are masked, and each round asks about the same ones again.
     let mut known = FxHashMap::default();
     let mut is_slow = |script: &Script| match known.entry(run.setting().text(script)) {
@@ -84,7 +85,7 @@ fn count_causes(
     store: &Store,
     copies: &[&Found],
     is_slow: &mut dyn FnMut(&Script) -> Result<bool, OracleError>,
-) -> Result<Vec<CountedCause>, Error> {
+) -> anyhow::Result<Vec<CountedCause>> {
     let all = operators_of(store.defects());
     let count = |cause: &Cause| {
         let mut scripts: Vec<&Found> =
@@ -113,13 +114,10 @@ fn count_causes(
 }
 
 /// Does all steps that count defects.
-fn settle(store: &mut Store, examiner: &dyn Examine, interrupt: &Interrupt) -> Result<(), Error> {
-    loop {
-        let plan = Plan::of_triage(store, examiner, None, Goal::Counts);
-        if advance(store, examiner, &plan, &|_| {}, interrupt)?.is_none() {
-            break;
-        }
-    }
+fn settle(store: &mut Store, examiner: &dyn Examine, interrupt: &Interrupt) -> anyhow::Result<()> {
+    let plan = |store: &Store| Plan::of_triage(store, examiner, None, Goal::Counts);
+    store.advance(examiner, &plan, &mut |_, _| Ok(()), interrupt)?;
+
     if interrupt.is_set() { Err(OracleError::Interrupted.into()) } else { Ok(()) }
 }
 

@@ -14,8 +14,9 @@ use crate::defects::reduce::property::Meter;
 use crate::defects::reports::Evidence;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::EvaluateError;
-use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::process::{Interrupt, ProcessError};
 use crate::support::storage::RecordError;
+use crate::support::threads::thread_pool;
 
 /// Our own fault, the machine's, or an interrupt; never a solver's failure.
 #[derive(Debug, thiserror::Error)]
@@ -35,6 +36,24 @@ impl Error {
             Error::Oracle(OracleError::Interrupted) | Error::Evaluate(EvaluateError::Interrupted)
         )
     }
+
+    /// The error as the cause that it is, which the exit code depends on.
+    pub(crate) fn into_cause(self) -> anyhow::Error {
+        match self {
+            Error::Record(error) => error.into(),
+            Error::Oracle(error) => error.into(),
+            Error::Evaluate(error) => error.into(),
+        }
+    }
+}
+
+/// The error of a thread that cannot be started.
+pub(crate) fn no_thread(source: std::io::Error) -> OracleError {
+    ProcessError::Start { program: "a further thread".into(), source }.into()
+}
+
+pub(super) fn start_threads(count: usize) -> Result<rayon::ThreadPool, OracleError> {
+    thread_pool(count).map_err(|error| no_thread(std::io::Error::other(error)))
 }
 
 /// How many runs a confirmation has.
@@ -59,7 +78,7 @@ pub(crate) struct Runs<'a> {
 pub(crate) trait Examine: Sync + std::fmt::Debug {
     fn setting(&self) -> Setting;
 
-    /// Candidates that are examined at once.
+    /// How many solvers may run at once.
     fn jobs(&self) -> usize {
         1
     }
@@ -87,7 +106,7 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         script: &Script,
         depth: Depth,
         runs: Runs<'_>,
-        interrupt: &Interrupt,
+        work: &Work<'_>,
     ) -> Result<Verdict, OracleError>;
 
     /// How many runs a first confirmation usually has.
@@ -160,20 +179,24 @@ pub(crate) struct Work<'a> {
     pub(crate) meter: Meter,
     pub(crate) facts: Vec<Fact>,
     pub(super) parts: Vec<Script>,
+    /// CPU seconds after which a reduction pauses.
     pub(super) most_seconds: f64,
+    /// For the runs that do not depend on each other.
+    pub(super) threads: &'a rayon::ThreadPool,
     /// Is told how many runs of a confirmation have ended.
     pub(super) on_runs: &'a (dyn Fn(u32) + Sync),
 }
 
 impl<'a> Work<'a> {
-    pub(super) fn new(learned: &'a [Pattern], most_seconds: f64, interrupt: &'a Interrupt) -> Self {
+    pub(super) fn new(threads: &'a rayon::ThreadPool, interrupt: &'a Interrupt) -> Self {
         Work {
-            learned,
+            learned: &[],
             interrupt,
             meter: Meter::default(),
             facts: Vec::new(),
             parts: Vec::new(),
-            most_seconds,
+            most_seconds: f64::INFINITY,
+            threads,
             on_runs: &|_| {},
         }
     }

@@ -102,7 +102,7 @@ impl<'a> Judging<'a, '_> {
         depth: Depth,
         runs: Runs<'_>,
     ) -> Result<Judgement, OracleError> {
-        let verdict = self.examiner.verdict(script, depth, runs, self.work.interrupt)?;
+        let verdict = self.examiner.verdict(script, depth, runs, self.work)?;
 
         let mut report = Evidence::default();
         let mut comparison = None;

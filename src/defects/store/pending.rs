@@ -29,12 +29,48 @@ pub(super) struct Pending<'a> {
 }
 
 impl Pending<'_> {
-    /// The candidates that wait for a step and can take it at the same time, the most useful first.
-    pub(super) fn waiting_for(&self, step: Step) -> Vec<usize> {
+    /// The most useful candidate that can take this step now, with that step or the narrowing
+    /// that must precede it.
+    pub(super) fn next_for(&self, step: Step) -> Option<(Step, usize)> {
+        let mut ids = self.waiting_for(step);
+        ids.retain(|&id| self.can_begin(step, id));
+
+        if step == Step::Confirm {
+            let known = self.known_like(&ids);
+            if !known.is_empty() {
+                let id = known.into_iter().find(|&id| self.can_begin(Step::Narrow, id))?;
+                return Some((Step::Narrow, id));
+            }
+        }
+
+        let id = *ids.first()?;
+        let needs_narrowing = matches!(step, Step::Reduce(_)) && !self.entry(id).is_narrowed();
+        Some((if needs_narrowing { Step::Narrow } else { step }, id))
+    }
+
+    /// Whether no running step can make this one needless. So a cause takes one step at a time,
+    /// and a reduction waits for that of a related script, which may attribute it.
+    fn can_begin(&self, step: Step, id: usize) -> bool {
+        let cause_of = |id| self.store.grouping.cause_of(id).map(|cause| cause.best);
+        let is_reduction = |step| matches!(step, Step::Reduce(_) | Step::Narrow);
+        let is_related = |other: usize| {
+            let signatures = self.entry(id).signature().zip(self.entry(other).signature());
+            signatures.is_some_and(|(ours, theirs)| may_share_cause(ours, theirs))
+        };
+
+        !self.store.running.iter().any(|(&other, running)| {
+            other == id
+                || (cause_of(id).is_some() && cause_of(id) == cause_of(other))
+                || (is_reduction(step) && is_reduction(running.step) && is_related(other))
+        })
+    }
+
+    /// The candidates that wait for a step, the most useful first.
+    fn waiting_for(&self, step: Step) -> Vec<usize> {
         let Pending { store, examiner, .. } = self;
         let mut ids = match step {
             Step::Attribute => self.new_candidates(),
-            // It only precedes other steps: see `to_narrow_before`.
+            // It only precedes other steps: see `next_for`.
             Step::Narrow => Vec::new(),
             Step::Reduce(occasion) => self.to_reduce(occasion),
             Step::Confirm => store.causes().filter_map(|cause| self.to_confirm(cause)).collect(),
@@ -52,22 +88,14 @@ impl Pending<'_> {
         ids.retain(|&id| self.is_open(step, id));
 
         match step {
-            Step::Reduce(Occasion::Unfinished | Occasion::Example | Occasion::Spare) => ids,
-            Step::Reduce(_) => self.pick_unrelated(ids),
-            _ => ids,
+            Step::Reduce(Occasion::Unfinished | Occasion::Example | Occasion::Spare) => {}
+            Step::Reduce(_) => ids.sort_by_key(|&id| {
+                let entry = self.entry(id);
+                (entry.merit(), entry.signature().map(|it| (it.vagueness(), entry.tokens)), id)
+            }),
+            _ => {}
         }
-    }
-
-    /// The scripts that must be narrowed before these candidates can take this step.
-    pub(super) fn to_narrow_before(&self, step: Step, ids: &[usize]) -> Vec<usize> {
-        match step {
-            Step::Confirm => self.known_like(ids),
-            Step::Reduce(_) => {
-                let next = ids.iter().copied().take(self.examiner.jobs());
-                next.filter(|&id| !self.entry(id).is_narrowed()).collect()
-            }
-            _ => Vec::new(),
-        }
+        ids
     }
 
     fn entry(&self, id: usize) -> &Entry {
@@ -212,29 +240,12 @@ impl Pending<'_> {
         cause.attributed.iter().filter(is_doubtful).map(|&(id, _)| id).collect()
     }
 
-    /// The best of these candidates for each job. No two may share a cause, because the reduction
-    /// of one would then attribute the other.
-    fn pick_unrelated(&self, mut ids: Vec<usize>) -> Vec<usize> {
-        ids.sort_by_key(|&id| {
-            let entry = self.entry(id);
-            (entry.merit(), entry.signature().map(|it| (it.vagueness(), entry.tokens)), id)
-        });
-
-        let mut picked: Vec<&Signature> = Vec::new();
-        let is_unrelated = |&id: &usize| {
-            let Some(signature) = self.entry(id).signature() else { return true };
-            if picked.iter().any(|other| may_share_cause(signature, other)) {
-                return false;
-            }
-            picked.push(signature);
-            true
-        };
-        ids.into_iter().filter(is_unrelated).take(self.examiner.jobs()).collect()
-    }
-
     /// The smallest scripts from `--known` that nobody has examined, and that share most operators
     /// with these witnesses.
     fn known_like(&self, witnesses: &[usize]) -> Vec<usize> {
+        if witnesses.is_empty() {
+            return Vec::new();
+        }
         let signatures = witnesses.iter().filter_map(|&id| self.entry(id).signature());
         let operators: BTreeSet<&String> = signatures.flat_map(|it| &it.operators).collect();
 

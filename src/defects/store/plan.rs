@@ -2,17 +2,12 @@
 
 use super::examine::Examine;
 use super::state::Store;
-use super::steps::{Occasion, Step};
+use super::steps::{Occasion, Running, Step};
 use crate::defects::reports::expenses::Purpose;
 
-/// While a search runs, candidates of new causes may take this share of the solver time.
-const NEW_CAUSES: f64 = 0.75;
-/// Diagnoses may take this share. Most of them only add a script to a defect.
-const DIAGNOSES: f64 = 0.3;
-/// Attributed candidates that are worth a reduction get one while learning takes less than this.
-const DOUBTFUL: f64 = 0.6;
-/// Any attributed candidate is reduced while learning takes less than this share.
-const SPARE: f64 = 0.1;
+/// While a search runs, the steps that mostly repeat what is known may take this share of its
+/// solver time.
+const ROUTINE_SHARE: f64 = 0.15;
 /// A reduction pauses after so many limits, or this share of what is left of the budget.
 /// It continues once the other causes are confirmed, so that one hard script does not keep them
 /// waiting.
@@ -63,6 +58,8 @@ pub(crate) struct Searched {
     pub(crate) learns: bool,
     /// Whether its share for confirmations lasts.
     pub(crate) confirms: bool,
+    /// Whether it completes the reports of its defects.
+    pub(crate) reports: bool,
     /// Its next generation; `None` if the search is over.
     pub(crate) generation: Option<u32>,
 }
@@ -80,42 +77,44 @@ pub(crate) enum Goal {
     Evidence,
 }
 
-/// How much of a step the budget pays for at once.
-pub(super) struct Batch {
-    pub(super) candidates: usize,
-    /// CPU seconds after which the reduction of each pauses.
-    pub(super) seconds_each: f64,
-}
-
 impl Plan {
-    /// The plan between two generations of a search.
+    /// The plan beside a search. What leads to the report of a new defect is always allowed.
     pub(crate) fn of_search(store: &Store, examiner: &dyn Examine, searched: Searched) -> Self {
-        let Searched { seconds, learns, confirms, generation } = searched;
-        let all = (store.learning_seconds() + seconds).max(f64::MIN_POSITIVE);
-        let share = store.learning_seconds() / all;
+        let Searched { seconds, learns, confirms, reports, generation } = searched;
         let longest = longest_reduction(store);
-
         let is_first = store.causes().next().is_none();
-        let reduces = if learns { is_first || share < NEW_CAUSES } else { confirms };
-        let has_spare =
-            if learns { share < DOUBTFUL && seconds > longest } else { is_first && confirms };
-        let diagnoses_wait = learns
+        let reduces = learns || confirms;
+        let completes = reports && confirms;
+        let analyses = learns || completes;
+
+        let routine = ROUTINE_SHARE * seconds;
+        let diagnoses_wait = analyses
             && !is_first
             && examiner.diagnoses()
-            && store.seconds_for(Purpose::Attribution) / all > DIAGNOSES;
+            && store.seconds_for(Purpose::Attribution) > routine;
+        // A search that has had the time of one reduction may have found a simpler script.
+        let has_searched = if analyses { seconds > longest } else { is_first && confirms };
+        // Further scripts of a cause are not reduced while a new one waits.
+        let has_no_queue = !store.entries().iter().any(|it| it.is_new() && !it.found.is_known());
+        let has_spare = has_no_queue && store.seconds() < routine;
 
         let is_allowed = |step: &Step| match step {
             Step::Confirm => confirms,
             Step::Locate => true,
-            Step::Generalise => learns,
+            Step::Generalise => analyses,
             Step::Attribute => reduces && !diagnoses_wait,
-            Step::Reduce(Occasion::New) => reduces,
+            Step::Narrow | Step::Reduce(Occasion::New) => reduces,
             Step::Reduce(Occasion::Vague) => {
-                has_spare || (is_first && reduces && seconds > longest / 3.0)
+                has_searched || (is_first && reduces && seconds > longest / 3.0)
             }
-            Step::Reduce(Occasion::Doubtful | Occasion::Promising) => learns && has_spare,
-            Step::Reduce(Occasion::Spare) => learns && share < SPARE,
-            _ => false,
+            Step::Reduce(Occasion::Doubtful | Occasion::Promising) => {
+                analyses && has_searched && has_no_queue
+            }
+            Step::Reduce(Occasion::Unfinished) | Step::Explain => completes,
+            Step::Reduce(Occasion::Retry | Occasion::Example) | Step::Repeat => {
+                completes && has_spare
+            }
+            Step::Reduce(Occasion::Spare) => learns && has_spare,
         };
         Plan {
             steps: order_steps(store, longest / 5.0).into_iter().filter(is_allowed).collect(),
@@ -149,21 +148,38 @@ impl Plan {
         Plan { steps, left, generation: u32::MAX }
     }
 
-    pub(super) fn batch(&self, store: &Store, step: Step, wanted: usize) -> Batch {
-        let confirmation = store.setting().conditions.confirm_limit_seconds;
-        let cost = if step == Step::Repeat { REPEAT_COST * confirmation } else { confirmation };
-        let candidates = wanted.min((self.left / cost) as usize).max(1);
+    /// Whether the budget pays for this step beside those that run.
+    pub(super) fn affords(&self, store: &Store, step: Step) -> bool {
+        store.running.is_empty() || usual_cost(store, step) <= self.unpromised_seconds(store)
+    }
 
+    /// What is left of the budget if the running steps take all that they may.
+    pub(super) fn unpromised_seconds(&self, store: &Store) -> f64 {
+        if self.left.is_infinite() {
+            return self.left;
+        }
+
+        let promised = |&Running { step, most_seconds }: &Running| match step {
+            Step::Reduce(_) => most_seconds.max(usual_cost(store, step)),
+            _ => usual_cost(store, step),
+        };
+        self.left - store.running.values().map(promised).sum::<f64>()
+    }
+
+    /// CPU seconds after which a reduction pauses, if so many of the budget are left for it.
+    pub(super) fn most_seconds(store: &Store, step: Step, left: f64) -> f64 {
         let longest = match step {
             Step::Reduce(Occasion::Unfinished) => f64::INFINITY,
             Step::Reduce(Occasion::Doubtful) => longest_reduction(store) / 5.0,
             _ => longest_reduction(store),
         };
-        Batch {
-            candidates,
-            seconds_each: longest.min(REDUCTION_SHARE * self.left / candidates as f64),
-        }
+        longest.min(REDUCTION_SHARE * left)
     }
+}
+
+fn usual_cost(store: &Store, step: Step) -> f64 {
+    let confirmation = store.setting().conditions.confirm_limit_seconds;
+    if step == Step::Repeat { REPEAT_COST * confirmation } else { confirmation }
 }
 
 impl Goal {

@@ -6,12 +6,13 @@ mod contexts;
 
 use std::collections::{BTreeMap, VecDeque};
 
-use super::event::Event;
-use super::examine::{Examine, Work};
+use super::examine::{Examine, Work, start_threads};
 use super::masking::{declarations, without_cause};
-use super::operators::{MEMBERSHIP, is_specific};
+use super::operators::{MEMBERSHIP, Operators, is_specific};
+use super::signature::Signature;
 use super::state::Store;
 use crate::defects::oracle::OracleError;
+use crate::defects::reduce::property::Spent;
 use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::smt::operator::crossover::conjoined;
 use crate::smt::operator::declarations::tidy;
@@ -41,7 +42,7 @@ const FIRST_SECONDS: f64 = 20.0;
 const SHARE: f64 = 0.03;
 /// CPU seconds for comparing before any share applies.
 const AT_ONCE_SECONDS: f64 = 1.0;
-/// The search waits for the questions, with all its jobs.
+/// A search without overlapping generations waits for the questions.
 const MOST_SECONDS_AT_A_TIME: f64 = 2.0;
 /// Listed scripts get [`MOST_SECONDS_AT_A_TIME`], or this share of the search if that is more.
 const LISTED_SHARE: f64 = 0.5;
@@ -59,6 +60,31 @@ pub(crate) struct Probing<'a> {
     pub(crate) rng: &'a mut FuzzRng,
 }
 
+/// What probing needs of the store. It is a copy, so that probing can run beside other work.
+#[derive(Debug)]
+pub(crate) struct Settled {
+    causes: Vec<Signature>,
+    /// CPU seconds that probing has taken.
+    seconds: f64,
+}
+
+impl Settled {
+    pub(crate) fn in_store(store: &Store) -> Self {
+        let causes = store.settled().cloned().collect();
+        Settled { causes, seconds: store.seconds_for(Purpose::FirstLooks) }
+    }
+
+    /// Whether further probes of an operator would only show a cause again. Many functions rewrite
+    /// an operator such as `=`, so it stays open where they can be told apart.
+    fn has(&self, operator: &str) -> bool {
+        self.causes.iter().any(|key| {
+            key.rewrites.operators.len() == 1
+                && key.rewrites.includes(operator)
+                && (is_specific(operator) || key.only_change().is_none())
+        })
+    }
+}
+
 /// How far a process has got in its search for lost rewrites.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Prober {
@@ -67,47 +93,45 @@ pub(crate) struct Prober {
 }
 
 impl Prober {
-    /// The probes for the next generation of a search.
-    pub(crate) fn probes(
+    /// Probes for a search, and what they have cost even if that ended in an error.
+    pub(crate) fn find_probes(
         &mut self,
-        store: &mut Store,
+        settled: &Settled,
         examiner: &dyn Examine,
         mut probing: Probing<'_>,
         interrupt: &Interrupt,
-    ) -> Result<Vec<Script>, OracleError> {
-        if !examiner.compares_rewrites() {
-            return Ok(Vec::new());
-        }
-        self.waiting.retain(|operator, probes| !probes.is_empty() && !is_settled(store, operator));
-        let work = Work::new(&[], f64::INFINITY, interrupt);
-        let compared = self.compare(store, examiner, &mut probing, &work);
-        let probes = compared.and_then(|()| self.take(examiner, probing.rng, &work));
-        if work.meter.spent().solver_seconds > 0.0 {
-            store.append(Event::Spent(Expense {
-                purpose: Purpose::FirstLooks,
-                spent: work.meter.spent(),
-            }));
-        }
-        probes
+    ) -> (Result<Vec<Script>, OracleError>, Expense) {
+        let mut expense = Expense { purpose: Purpose::FirstLooks, spent: Spent::default() };
+        self.waiting.retain(|operator, probes| !probes.is_empty() && !settled.has(operator));
+
+        let probes = start_threads(1).and_then(|threads| {
+            let work = Work::new(&threads, interrupt);
+            let compared = self.compare(settled, examiner, &mut probing, &work);
+            let probes = compared.and_then(|()| self.take(examiner, probing.rng, &work));
+            expense.spent = work.meter.spent();
+            probes
+        });
+        (probes, expense)
     }
 
     /// Adds the probes of further scripts to the waiting ones, as far as the time allows.
     fn compare(
         &mut self,
-        store: &Store,
+        settled: &Settled,
         examiner: &dyn Examine,
         probing: &mut Probing<'_>,
         work: &Work<'_>,
     ) -> Result<(), OracleError> {
         let Probing { searched, first_share, listed, .. } = *probing;
-        let spent = store.seconds_for(Purpose::FirstLooks);
+        let spent = settled.seconds;
         let allowed =
             (AT_ONCE_SECONDS + first_share * searched).min(FIRST_SECONDS + SHARE * searched);
         if spent > allowed && self.compared >= listed {
             return Ok(());
         }
         let available = (allowed - spent).min(MOST_SECONDS_AT_A_TIME);
-        let mut avoided = store.avoided();
+        let mut avoided: Vec<Operators> =
+            settled.causes.iter().flat_map(Signature::avoided).collect();
         // A script without memberships would have no regular expressions left to compare.
         avoided.retain(|operators| !operators.contains(MEMBERSHIP));
         for asked in 0..MOST_QUESTIONS {
@@ -125,11 +149,9 @@ impl Prober {
             }
             let script = self.next_question(probing);
             let script = without_cause(&script, &avoided).unwrap_or(script);
-            for rewrite in examiner.find_lost_rewrites(
-                &script,
-                &|operator| !is_settled(store, operator),
-                work,
-            )? {
+            for rewrite in
+                examiner.find_lost_rewrites(&script, &|operator| !settled.has(operator), work)?
+            {
                 self.waiting.entry(rewrite.operator).or_default().extend(rewrite.probes());
             }
         }
@@ -189,15 +211,6 @@ impl Prober {
         probes.sort_by_key(Script::tokens);
         Ok(probes)
     }
-}
-
-/// Whether further probes of an operator would only show a cause again. Many functions rewrite an
-/// operator such as `=`, so it stays open where they can be told apart.
-fn is_settled(store: &Store, operator: &str) -> bool {
-    let mut causes = store
-        .settled()
-        .filter(|key| key.rewrites.operators.len() == 1 && key.rewrites.includes(operator));
-    causes.any(|key| is_specific(operator) || key.only_change().is_none())
 }
 
 /// A term of a script, and what only the reference simplifies it to.

@@ -75,7 +75,7 @@ pub(crate) struct Session {
     setting: Setting,
     sampler: Sampler,
     measured: Measured,
-    pool: rayon::ThreadPool,
+    jobs: usize,
 }
 
 impl std::fmt::Debug for Session {
@@ -90,7 +90,7 @@ impl Session {
         limits: ConfirmSettings,
         known: Vec<Pattern>,
         jobs: usize,
-    ) -> anyhow::Result<Self> {
+    ) -> Self {
         let Solvers { target, reference, further, verifiers, between, fragment } = solvers;
         let setting = Setting {
             conditions: Conditions {
@@ -106,7 +106,7 @@ impl Session {
             has_versions: target.is_version_of(&reference),
             machine: Machine::this(),
         };
-        Ok(Session {
+        Session {
             target: InstalledProver::new(target),
             references: References::new(InstalledProver::new(reference), further),
             fragment,
@@ -121,8 +121,8 @@ impl Session {
             setting,
             sampler: Sampler::default(),
             measured: Measured::default(),
-            pool: crate::support::threads::thread_pool(jobs)?,
-        })
+            jobs: crate::support::threads::bounded(jobs),
+        }
     }
 
     pub(crate) fn short_limit(&self) -> Duration {
@@ -182,7 +182,6 @@ impl Session {
             has_users_scripts: self.has_users_scripts,
             known: &self.known,
             fragment: &self.fragment,
-            pool: &self.pool,
             work,
         }
     }
@@ -220,7 +219,7 @@ impl Examine for Session {
     }
 
     fn jobs(&self) -> usize {
-        self.pool.current_num_threads()
+        self.jobs
     }
 
     fn diagnoses(&self) -> bool {
@@ -251,9 +250,9 @@ impl Examine for Session {
         script: &Script,
         depth: Depth,
         runs: Runs<'_>,
-        interrupt: &Interrupt,
+        work: &Work<'_>,
     ) -> Result<Verdict, OracleError> {
-        self.confirm(script, depth, runs, interrupt)
+        self.confirm(script, depth, runs, work)
     }
 
     fn usual_runs(&self) -> Option<u32> {

@@ -1,6 +1,6 @@
 //! The defect store: the facts of `defects.jsonl` in memory, and the causes that follow from them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use super::candidates::Folder;
@@ -9,6 +9,7 @@ use super::event::{Dismissal, Event, Fact, Found, Setting};
 use super::grouping::{Cause, Grouping};
 use super::operators::Operators;
 use super::signature::Signature;
+use super::steps::{Running, Step};
 use crate::defects::known::Pattern;
 use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::support::storage::{RecordError, json_lines, names};
@@ -32,7 +33,9 @@ pub(crate) struct Store {
     /// Candidates that changed since they were grouped.
     changed: Vec<usize>,
     /// The steps that this process has ended, so that none is repeated whatever came of it.
-    pub(super) done: BTreeSet<(super::Step, usize)>,
+    pub(super) done: BTreeSet<(Step, usize)>,
+    /// By candidate.
+    pub(super) running: BTreeMap<usize, Running>,
     /// CPU seconds of attribution since the last reduction.
     pub(super) attribution_seconds: f64,
     /// The entries before this position have their final ids.
@@ -56,6 +59,7 @@ impl Store {
             saved: 0,
             changed: Vec::new(),
             done: BTreeSet::new(),
+            running: BTreeMap::new(),
             attribution_seconds: 0.0,
             fixed_entries: 0,
             last_folder: 0,

@@ -1,4 +1,4 @@
-//! Ask: the individuals of the next generation, from the record if it has them, else bred and
+//! Ask: the individuals of the next generations, from the record if it has them, else bred and
 //! recorded.
 
 use std::sync::Arc;
@@ -12,40 +12,66 @@ use crate::solvers::evaluate::individual::Individual;
 use crate::support::storage::RecordError;
 
 impl Campaign<'_> {
-    /// The next generation, no larger than a recorded one was or the limit of evaluations allows.
+    /// The next generation, no larger than the limit of evaluations allows. It is empty if nothing
+    /// new can be bred.
     pub(super) fn ask(&mut self) -> Result<Vec<Arc<Individual>>, CampaignError> {
-        let generation = self.state.next_generation();
+        if self.state.unfinished.is_empty() {
+            self.breed()?;
+        }
+
+        // The record knows where the run stopped, whatever it was told when it was resumed.
+        let is_recorded = matches!(self.setup.source, Source::Replay(_))
+            || self.log().offspring(self.state.next_generation()).is_some();
+        let allowed = if is_recorded { usize::MAX } else { self.evaluations_left() };
+
+        let Some(next) = self.state.unfinished.front_mut() else { return Ok(Vec::new()) };
+        next.truncate(allowed);
+        Ok(next.clone())
+    }
+
+    pub(super) fn evaluations_left(&self) -> usize {
+        let left = |limit: u64| limit.saturating_sub(self.state.totals.evaluations) as usize;
+        self.setup.config.stop.evaluations.map_or(usize::MAX, left)
+    }
+
+    /// Adds one more unfinished generation, and says whether there was any script for it.
+    pub(super) fn breed(&mut self) -> Result<bool, CampaignError> {
+        let generation = self.state.generation_to_breed();
         let recorded = self.recorded(generation)?;
         let is_in_own_record =
             recorded.is_some() && matches!(self.setup.source, Source::Solvers { .. });
-        let mut individuals = recorded
-            .unwrap_or_else(|| breeding::generation(&self.setup, &self.preset, &self.state));
+
+        let mut individuals = recorded.unwrap_or_else(|| {
+            let bred = breeding::generation(&self.setup, &self.preset, &self.state);
+            self.state.knowledge.probes.clear();
+            bred
+        });
         self.compare_with_record(generation, &individuals)?;
         if !is_in_own_record {
             self.recorder.bred(generation, &individuals)?;
         }
-        let left = match self.setup.source {
-            // The record knows where the run stopped, whatever it was told when it was resumed.
-            Source::Replay(_) => None,
-            Source::Solvers { .. } => {
-                let limit = self.setup.config.stop.evaluations;
-                limit.map(|limit| limit.saturating_sub(self.state.totals.evaluations))
-            }
-        };
-        let size = self.log().offspring(generation).map(u64::from).or(left);
-        individuals.truncate(size.map_or(usize::MAX, |size| size as usize));
-        self.state.note_bred(&individuals);
-        Ok(individuals)
+
+        if let Some(size) = self.log().offspring(generation) {
+            individuals.truncate(size as usize);
+        }
+        if individuals.is_empty() {
+            return Ok(false);
+        }
+        self.state.note_bred(individuals);
+        Ok(true)
     }
 
-    /// The recorded individuals of a generation of which something was evaluated.
+    /// The recorded individuals of a generation, if breeding it again could give others: because
+    /// some are evaluated already, or because it was bred from older results.
     fn recorded(&self, generation: u32) -> Result<Option<Vec<Arc<Individual>>>, CampaignError> {
         let scripts = self.replayed.as_ref().unwrap_or_else(|| self.recorder.scripts());
-        if !scripts.has(generation) || !self.is_next_begun() {
+        let is_binding = self.setup.config.overlaps_generations() || self.is_next_begun();
+        if !scripts.has(generation) || !is_binding {
             return Ok(None);
         }
+
         let goes_on_here = |all: &Vec<Arc<Individual>>| {
-            all.first().is_some_and(|first| first.id.0 == self.state.next_id)
+            all.first().is_some_and(|first| first.id.0 == self.state.first_free_id())
         };
         Ok(scripts.generation(generation)?.filter(goes_on_here))
     }
@@ -78,7 +104,7 @@ impl Campaign<'_> {
         );
         tracing::warn!(target: TOLD, "{note}");
         self.setup.monitor.note(&note);
-        self.recorder.rebred(generation, self.state.next_id, self.clock.spent())?;
+        self.recorder.rebred(generation, self.state.first_free_id(), self.clock.spent())?;
         Ok(())
     }
 }

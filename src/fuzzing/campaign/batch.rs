@@ -1,16 +1,16 @@
-//! Evaluate: from the record what is recorded, by the solvers what is not; what the generation
-//! waits for is recorded as it ends.
+//! Evaluate: from the record what is recorded, by the jobs what is not. The evaluations of the
+//! oldest unfinished generation are recorded as they end, and later ones when it is their turn.
 
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::sync::Arc;
-use std::time::Instant;
 
 use super::error::CampaignError;
+use super::jobs::{Evaluation, Jobs, Order};
 use super::population::Known;
 use super::run::Campaign;
 use super::setup::Source;
 use super::stopping::StopReason;
-use super::workers::{Order, Outcome, Workers};
 use crate::defects::oracle::candidate::{Failing, candidate};
 use crate::defects::oracle::needs::Need;
 use crate::fuzzing::config::CoverageMode;
@@ -31,12 +31,12 @@ pub(super) struct Batch {
     pub(super) cut_short: Option<StopReason>,
 }
 
-impl Campaign<'_> {
-    /// Evaluates a generation. A replay has no workers.
+impl<'a> Campaign<'a> {
+    /// Evaluates a generation. A replay has no jobs.
     pub(super) fn evaluate(
         &mut self,
         individuals: &[Arc<Individual>],
-        workers: Option<&Workers>,
+        jobs: Option<&Jobs<'_, 'a>>,
     ) -> Result<Batch, CampaignError> {
         self.shown = self.progress();
         self.recorder.begin_generation();
@@ -50,12 +50,12 @@ impl Campaign<'_> {
                         Evaluated::new(Arc::clone(individual), recorded.observation, limit);
                     self.note(&mut batch, evaluated, climbed, recorded.trace_lines)?;
                 }
-                None => unknown.push(self.order(Arc::clone(individual))),
+                None => unknown.push(Arc::clone(individual)),
             }
         }
-        match workers {
+        match jobs {
             _ if unknown.is_empty() => {}
-            Some(workers) => self.run_solvers(workers, unknown, &mut batch)?,
+            Some(jobs) => self.run_solvers(unknown, &mut batch, jobs)?,
             // Only where the recorded run stopped: `look_up` refuses any other gap.
             None => batch.cut_short = Some(StopReason::Replayed),
         }
@@ -90,42 +90,45 @@ impl Campaign<'_> {
         }
     }
 
-    /// Evaluates on all jobs, until all is done, the budget is used up, or the user wants to stop.
+    /// Waits for these scripts until all are evaluated, the budget is used up, or the user wants
+    /// to stop.
     fn run_solvers(
         &mut self,
-        workers: &Workers,
-        mut wanted: Vec<Order>,
+        mut missing: Vec<Arc<Individual>>,
         batch: &mut Batch,
+        jobs: &Jobs<'_, 'a>,
     ) -> Result<(), CampaignError> {
         if self.is_spent(batch) {
             // A run that was killed after it had used up its budget.
             batch.cut_short = Some(StopReason::Budget);
             return Ok(());
         }
-        let (all, deadline) =
-            (batch.evaluated.len() + wanted.len(), self.clock.deadline(self.search_budget()));
-        self.look_ahead();
-        workers.begin(self.state.next_generation(), &wanted, self.ahead.orders());
+        let all = batch.evaluated.len() + missing.len();
+        self.submit(&missing, jobs);
+        self.submit_later_generations(jobs)?;
+
         let mut failure = None;
-        while let Some(finished) = workers.finished(&mut wanted) {
-            for (order, outcome) in finished {
-                match self.take(batch, order, outcome) {
+        loop {
+            for (individual, evaluation) in self.take_finished(&mut missing) {
+                // A later generation may have run ahead of the budget.
+                if self.is_spent(batch) {
+                    break;
+                }
+                match self.take(batch, individual, *evaluation) {
                     Ok(()) | Err(CampaignError::Evaluate(EvaluateError::Interrupted)) => {}
-                    // What is under way is finished and recorded.
-                    Err(error @ CampaignError::Evaluate(_)) => {
-                        workers.cancel();
-                        failure.get_or_insert(error);
-                    }
+                    Err(error @ CampaignError::Evaluate(_)) => drop(failure.get_or_insert(error)),
                     Err(error) => return Err(error),
                 }
             }
-            if self.is_spent(batch) || deadline.is_some_and(|deadline| Instant::now() >= deadline) {
-                workers.halt.set();
+            if missing.is_empty() {
+                break;
             }
-            if workers.halt.is_set() {
-                workers.cancel();
+            if failure.is_some() || self.is_spent(batch) {
+                jobs.search_halt.set();
             }
+            self.take_result(jobs)?;
         }
+
         if batch.evaluated.len() < all {
             let interrupted = self.setup.interrupt.is_set();
             batch.cut_short =
@@ -134,16 +137,65 @@ impl Campaign<'_> {
         failure.map_or(Ok(()), Err)
     }
 
-    /// Takes in what came of an order. A failure of ours on one individual does not end the run,
+    /// Gives the jobs those of these scripts that they do not have yet.
+    fn submit(&mut self, individuals: &[Arc<Individual>], jobs: &Jobs<'_, 'a>) {
+        let mut orders = Vec::new();
+        for individual in individuals {
+            if let Entry::Vacant(entry) = self.submitted.entry(individual.id.0) {
+                entry.insert(None);
+                let is_known = self.state.knowledge.occurs_in(&individual.script);
+                orders.push(Order { individual: Arc::clone(individual), is_known });
+            }
+        }
+        jobs.submit_scripts(orders);
+    }
+
+    /// Breeds the generations that overlap this one. Scripts past the run's limits are recorded
+    /// but not evaluated, so that a run that is resumed goes on as a longer one would have.
+    fn submit_later_generations(&mut self, jobs: &Jobs<'_, 'a>) -> Result<(), CampaignError> {
+        let last = self.setup.config.stop.generations.unwrap_or(u32::MAX);
+
+        while self.state.unfinished.len() <= self.overlap() {
+            let earlier = (self.state.first_free_id() - self.state.next_id) as usize;
+            if !self.breed()? {
+                break;
+            }
+
+            let mut wanted = self.state.unfinished.back().cloned().unwrap_or_default();
+            wanted.truncate(self.evaluations_left().saturating_sub(earlier));
+            wanted.retain(|it| it.generation <= last && !self.log().contains(it.fingerprint));
+            self.submit(&wanted, jobs);
+        }
+        Ok(())
+    }
+
+    /// Takes the scripts whose evaluation has ended out of `missing`.
+    fn take_finished(
+        &mut self,
+        missing: &mut Vec<Arc<Individual>>,
+    ) -> Vec<(Arc<Individual>, Box<Evaluation>)> {
+        let mut finished = Vec::new();
+        missing.retain(|individual| {
+            let id = individual.id.0;
+            let Some(evaluation) = self.submitted.get_mut(&id).and_then(Option::take) else {
+                return true;
+            };
+            self.submitted.remove(&id);
+            finished.push((Arc::clone(individual), evaluation));
+            false
+        });
+        finished
+    }
+
+    /// Takes in what came of a script. A failure of ours on one individual does not end the run,
     /// and its script is kept.
     fn take(
         &mut self,
         batch: &mut Batch,
-        order: Order,
-        outcome: Outcome,
+        individual: Arc<Individual>,
+        evaluation: Evaluation,
     ) -> Result<(), CampaignError> {
-        let individual = order.individual;
-        let Screened { observation, work, reference, behaviour } = match outcome {
+        let Screened { observation, work, reference, behaviour } = match evaluation {
             Ok(screened) => screened?,
             Err(message) => {
                 let text =

@@ -3,6 +3,8 @@
 
 use std::sync::Arc;
 
+use rayon::prelude::*;
+
 use super::preset::Preset;
 use super::setup::Setup;
 use super::sources::{Bred, Fresh, Generation, ScriptSource};
@@ -15,7 +17,8 @@ use crate::solvers::evaluate::individual::{Individual, IndividualId, Origin};
 const NEUTRALISE: &str = "neutralise";
 const SPARE_SLOTS: u32 = 16;
 
-/// The next generation: nobody that the run has seen, each with its own number, in slot order.
+/// The first generation that is not bred: nobody that the run has seen, each with its own number,
+/// in slot order.
 pub(crate) fn generation(
     setup: &Setup<'_>,
     preset: &Preset<'_>,
@@ -24,14 +27,14 @@ pub(crate) fn generation(
     let mut next = Generation {
         setup,
         state,
-        scheduler: preset.scheduler,
-        number: state.next_generation(),
+        scheduler: preset.scheduler.as_ref(),
+        number: state.generation_to_breed(),
         bred: Vec::new(),
     };
     if state.population.is_empty() && state.schedule.is_none() {
         begin(&mut next, preset.beginners);
     } else {
-        fill(&mut next, preset, |_| true);
+        fill(&mut next, preset);
     }
     let bred = individuals(&mut next);
     if !bred.is_empty() || !setup.config.variant.is_guided() || state.schedule.is_some() {
@@ -43,32 +46,12 @@ pub(crate) fn generation(
     individuals(&mut next)
 }
 
-/// The fresh scripts that a later generation will have, unless more is known by then. Their numbers
-/// are not the final ones.
-pub(super) fn immigrants_of(
-    setup: &Setup<'_>,
-    preset: &Preset<'_>,
-    state: &State,
-    number: u32,
-) -> Vec<Arc<Individual>> {
-    let mut later =
-        Generation { setup, state, scheduler: preset.scheduler, number, bred: Vec::new() };
-    fill(&mut later, preset, |source| source.is_independent());
-    individuals(&mut later)
-}
-
-fn fill(
-    generation: &mut Generation<'_>,
-    preset: &Preset<'_>,
-    is_asked: impl Fn(&dyn ScriptSource) -> bool,
-) {
+fn fill(generation: &mut Generation<'_>, preset: &Preset<'_>) {
     let mut first = 0_u32;
     for &(source, count) in &preset.sources {
         let slots = first..first.saturating_add(count);
         first = slots.end;
-        if is_asked(source) {
-            source.fill(generation, slots);
-        }
+        source.fill(generation, slots);
     }
 }
 
@@ -90,9 +73,11 @@ fn begin(first: &mut Generation<'_>, beginners: u32) {
 fn individuals(generation: &mut Generation<'_>) -> Vec<Arc<Individual>> {
     remove_what_is_known(generation);
     let number = generation.number;
-    let numbered = generation.bred.drain(..).zip(generation.state.next_id..).map(|(bred, id)| {
+    let first_id = generation.state.first_free_id();
+
+    let numbered = generation.bred.par_drain(..).enumerate().map(|(place, bred)| {
         Arc::new(Individual {
-            id: IndividualId(id),
+            id: IndividualId(first_id + place as u32),
             generation: number,
             slot: bred.slot,
             // The arena of a script that was printed and read again is in this order too, so a
@@ -104,16 +89,18 @@ fn individuals(generation: &mut Generation<'_>) -> Vec<Arc<Individual>> {
             fingerprint: bred.fingerprint,
         })
     });
-    numbered.collect()
+    generation.setup.pool.install(|| numbered.collect())
 }
 
-/// Takes what is known out of nearly all scripts. One that is like another then stays out.
+/// Takes what is known out of nearly all scripts. Drops those that become duplicates.
 fn remove_what_is_known(generation: &mut Generation<'_>) {
     let Generation { setup, state, number, .. } = *generation;
     if state.knowledge.size() == 0 {
         return;
     }
-    for mut each in std::mem::take(&mut generation.bred) {
+
+    let mut all = std::mem::take(&mut generation.bred);
+    let neutralise = |each: &mut Bred| {
         // Outside of strings a theory has few operators, and without one of them it is another
         // theory.
         let stays = state.schedule.is_some() && each.operator != STRINGS;
@@ -129,6 +116,10 @@ fn remove_what_is_known(generation: &mut Generation<'_>) {
                 NEUTRALISE.clone_into(&mut each.operator);
             }
         }
+    };
+    setup.pool.install(|| all.par_iter_mut().for_each(neutralise));
+
+    for each in all {
         generation.add(each);
     }
 }

@@ -1,26 +1,17 @@
-//! Between generations the run lets the defect store advance within its share of the budget.
+//! The run examines its candidates and suspects beside the search, on at most half of its jobs.
 
 use std::time::{Duration, Instant};
 
 use super::error::CampaignError;
-use super::run::Campaign;
-use super::setup::{Examiner, Source};
-use super::stopping::StopReason;
-use crate::defects::store::Store;
-use crate::defects::store::{
-    self, Examine, Plan, Searched, Stage, Step, Told, advance, is_pending,
-};
+use super::jobs::{Finished, Jobs};
+use super::run::{Campaign, Phase};
+use super::setup::{CheckSuspects, Examiner, Pace};
+use crate::defects::store::{self, Entry, Plan, Searched, Step, Store, Task};
 use crate::smt::smtlib::printer::assertions_in_brief;
+use crate::support::pool::Priority;
 
-/// The most that a run goes past its budget of wall time. Users are promised 5 s, which leaves time
-/// to start and to write.
-const LONGEST_GRACE: Duration = Duration::from_secs(3);
-
-/// How far past its budget of wall time a run may go, with all that comes after the search: half of
-/// it, and 3 s at most.
-pub fn grace(budget: Duration) -> Duration {
-    LONGEST_GRACE.min(budget / 2)
-}
+/// Bringing `candidates/` up to date takes a pass over all of them, so it is done only so often.
+const FOLDER_INTERVAL: Duration = Duration::from_secs(2);
 
 impl From<store::Error> for CampaignError {
     fn from(error: store::Error) -> Self {
@@ -32,161 +23,191 @@ impl From<store::Error> for CampaignError {
     }
 }
 
-/// What a run wants of its candidates now.
-#[derive(Clone, Copy, Debug)]
-struct Examining {
-    learns: bool,
-    confirms: bool,
-    /// Why the search is over, if it is.
-    ending: Option<StopReason>,
-}
-
-impl Campaign<'_> {
-    /// Examines candidates before the next generation, or after the last one if `ending` says why
-    /// the search is over.
-    pub(super) fn examine(&mut self, ending: Option<StopReason>) -> Result<(), CampaignError> {
-        let Source::Solvers { examiner, .. } = self.setup.source else { return Ok(()) };
-        let Examiner { solvers: examiner, learns, confirms } = examiner;
-        let learns = learns && ending.is_none();
-        // A generation that is recorded, if only a part of it, was bred without anything new.
-        if !(learns || confirms) || (ending.is_none() && self.is_next_begun()) {
+impl<'a> Campaign<'a> {
+    /// Goes on where an earlier process of the run has stopped, and completes what a kill has left
+    /// of the store's folders.
+    pub(super) fn prepare_examination(
+        &mut self,
+        examiner: Examiner<'_>,
+    ) -> Result<(), CampaignError> {
+        self.checks.seconds = examiner.suspects.map_or(0.0, CheckSuspects::seconds_spent);
+        if !(examiner.learns || examiner.confirms) {
             return Ok(());
         }
-        let is_first = !std::mem::replace(&mut self.has_examined, true);
-        self.store.set(examiner.setting());
-        let has_advanced = self.advance_all(examiner, Examining { learns, confirms, ending })?;
-        if (is_first || has_advanced || ending.is_some()) && !self.store.entries().is_empty() {
-            self.store.save()?;
-            if confirms && (is_first || ending.is_some()) {
-                self.folders.update(&mut self.store)?;
-            } else {
-                self.folders.update_candidates(&mut self.store)?;
-            }
-            if learns {
-                self.learn_from_store()?;
-            }
+        self.store.set(examiner.solvers.setting());
+        self.write_folders(examiner)
+    }
+
+    /// Saves the store, and brings all its folders up to date.
+    pub(super) fn write_folders(&mut self, examiner: Examiner<'_>) -> Result<(), CampaignError> {
+        if self.store.entries().is_empty() || !(examiner.learns || examiner.confirms) {
+            return Ok(());
         }
-        if learns {
-            self.aim(examiner)?;
+
+        self.store.save()?;
+        if examiner.confirms {
+            self.folders.update(&mut self.store)?;
+        } else {
+            self.folders.update_candidates(&mut self.store)?;
+        }
+        self.folders_written = Instant::now();
+        Ok(())
+    }
+
+    /// Gives the jobs that the search can spare to the most useful steps and checks.
+    pub(super) fn begin_examinations(&mut self, jobs: &Jobs<'_, 'a>) -> Result<(), CampaignError> {
+        let is_paced = jobs.examiner.pace == Pace::BetweenGenerations;
+        let must_wait = is_paced && self.phase == Phase::Evaluating;
+        if must_wait || jobs.halt.is_set() || self.free_jobs(jobs) == 0 {
+            return Ok(());
+        }
+
+        if self.is_check_overdue(jobs) {
+            self.begin_check(jobs);
+        }
+        if let Some(plan) = self.plan(jobs) {
+            self.begin_steps(&plan, jobs)?;
+        }
+        if self.free_jobs(jobs) > 0 && self.is_check_due(jobs) {
+            self.begin_check(jobs);
         }
         Ok(())
     }
 
-    /// Says whether any step was done.
-    fn advance_all(
-        &mut self,
-        examiner: &dyn Examine,
-        examining: Examining,
-    ) -> Result<bool, CampaignError> {
-        let Examining { learns, confirms, .. } = examining;
-        let (monitor, mut has_advanced) = (self.setup.monitor, false);
-        let tell = |Told { step, entry, stage }: Told<'_>| {
-            let number = entry.found.name.parse().unwrap_or(0);
-            let result = match stage {
-                Stage::Begun => None,
-                Stage::Ran(runs) => return monitor.confirmation_run(runs, examiner.usual_runs()),
-                Stage::Ended(result) => Some(result),
-            };
-            match step {
-                Step::Confirm => monitor.confirmation(number, result.as_deref()),
-                _ => monitor.learning(number, result.as_deref()),
-            }
-        };
-        while let Some((plan, deadline)) = self.plan(examiner, examining) {
-            if !is_pending(&self.store, examiner, &plan) {
-                break;
-            }
-            // After a power cut, a fact stands only with the generations before it.
-            self.recorder.sync()?;
-            // What a run does not learn from counts as confirmation.
-            let unlearned = |store: &Store| {
-                store.seconds() - if learns { store.learning_seconds() } else { 0.0 }
-            };
-            let numbers =
-                |store: &Store| store.defects().map(|it| (it.number, it.best)).collect::<Vec<_>>();
-            let (seconds, earlier) = (unlearned(&self.store), numbers(&self.store));
-            let store = &mut self.store;
-            let step = self
-                .setup
-                .interrupt
-                .until(deadline, |halt| advance(store, examiner, &plan, &tell, halt))?;
-            self.clock.add_confirmation(unlearned(&self.store) - seconds);
-            has_advanced = true;
-            let now = numbers(&self.store);
-            if confirms && (now != earlier || matches!(step, Some(Step::Locate | Step::Generalise)))
-            {
-                self.folders.update(&mut self.store)?;
-                monitor.standing(&self.progress());
-            }
-            for (_, best) in
-                now.into_iter().filter(|(number, _)| earlier.iter().all(|(it, _)| it != number))
-            {
-                let script = self.store.entries()[best].reported();
-                monitor.defect(&assertions_in_brief(&self.store.setting().text(script)));
-            }
-            if step.is_none() {
-                break;
-            }
-        }
-        Ok(has_advanced)
+    /// Whether a step or a check runs.
+    pub(super) fn is_examining(&self) -> bool {
+        self.store.busy_jobs() > 0 || self.checks.is_running
     }
 
-    /// What may be done now, and until when. A run without a defect may go past its budget for one.
-    fn plan(
-        &self,
-        examiner: &dyn Examine,
-        examining: Examining,
-    ) -> Option<(Plan, Option<Instant>)> {
-        let Examining { learns, confirms, ending } = examining;
-        let (config, spent, store) = (self.setup.config, self.clock.spent(), &self.store);
-        let seconds = self.state.totals.charged_seconds - self.state.knowledge.seconds;
+    fn free_jobs(&self, jobs: &Jobs<'_, '_>) -> usize {
+        let allowed = match self.phase {
+            Phase::Spent | Phase::Over => jobs.count,
+            Phase::Evaluating if jobs.count > 1 => jobs.count / 2,
+            // The search stands still meanwhile, so it keeps its half by taking turns.
+            _ if self.is_turn_of_examination(jobs.examiner) => jobs.count,
+            _ => 0,
+        };
+        allowed.saturating_sub(self.store.busy_jobs() + usize::from(self.checks.is_running))
+    }
+
+    /// A run's first result does not wait for its turn.
+    fn is_turn_of_examination(&self, examiner: Examiner<'_>) -> bool {
+        let is_result = |entry: &Entry| {
+            if examiner.confirms { entry.judged.is_some() } else { entry.reduced.is_some() }
+        };
+        self.store.seconds() + self.checks.seconds <= self.searched_seconds()
+            || !self.store.entries().iter().any(is_result)
+    }
+
+    /// The steps that may begin now; `None` if the run wants none.
+    fn plan(&self, jobs: &Jobs<'_, '_>) -> Option<Plan> {
+        let Examiner { solvers, learns, confirms, reports, .. } = jobs.examiner;
+        let config = self.setup.config;
+        let store = &self.store;
+        let is_searching = self.phase.is_searching();
+        let learns = learns && is_searching;
+
+        // A run that has used up its solver time still owes one confirmation.
+        let seconds = self.searched_seconds();
+        let is_owed = store.entries().iter().all(|entry| entry.judged.is_none());
         let is_spent =
             |budget: Duration| learns && seconds + store.learning_seconds() >= budget.as_secs_f64();
-        let is_over = ending == Some(StopReason::Budget)
-            || self.clock.is_past(self.search_budget())
-            || config.stop.solver_budget.is_some_and(is_spent);
-        let is_owed = store.entries().iter().all(|entry| entry.judged.is_none());
-        let budget = if is_over {
-            config.stop.budget.map(|it| it + grace(it) / 2)
-        } else {
-            self.search_budget()
+        let has_time = match self.phase {
+            Phase::Spent => is_owed,
+            _ => !config.stop.solver_budget.is_some_and(is_spent),
         };
-        let may_exceed =
-            ending.is_some() && store.defects().next().is_none() && (is_owed || budget.is_some());
-        let has_time = !self.setup.interrupt.is_set()
-            && (!is_over || may_exceed)
-            && !self.clock.is_past(budget);
-        let share = config.confirm.share
-            * self.setup.pool.current_num_threads() as f64
-            * spent.wall_seconds;
-        let confirms = confirms && (is_owed || is_over || spent.confirm_seconds < share);
+
+        let spent = self.clock.spent();
+        let share = config.confirm.share * jobs.count as f64 * spent.wall_seconds;
         let searched = Searched {
             seconds,
             learns,
-            confirms,
-            generation: ending.is_none().then(|| self.state.next_generation()),
+            confirms: confirms && (is_owed || spent.confirm_seconds < share),
+            reports: reports && is_searching,
+            generation: is_searching.then(|| self.state.next_generation()),
         };
-        has_time.then(|| (Plan::of_search(store, examiner, searched), self.clock.deadline(budget)))
+        (has_time && (learns || confirms)).then(|| Plan::of_search(store, solvers, searched))
+    }
+
+    fn begin_steps(&mut self, plan: &Plan, jobs: &Jobs<'_, 'a>) -> Result<(), CampaignError> {
+        let free = self.free_jobs(jobs);
+        let tasks = self.store.begin_tasks(jobs.examiner.solvers, plan, free);
+
+        if !tasks.is_empty() {
+            // After a power cut, a fact stands only with the generations before it.
+            self.recorder.sync()?;
+        }
+        for task in tasks {
+            self.submit_step(task, jobs);
+        }
+        Ok(())
+    }
+
+    fn submit_step(&mut self, task: Task, jobs: &Jobs<'_, 'a>) {
+        let monitor = self.setup.monitor;
+        let examiner = jobs.examiner.solvers;
+        let halt = jobs.halt.clone();
+        // While the search stands still, a step may use the jobs that the others leave.
+        let threads = (self.phase != Phase::Evaluating).then_some(self.setup.pool);
+
+        let number = task.entry.found.name.parse().unwrap_or(0);
+        self.numbers_told.insert(task.id, number);
+        self.tell_step(task.step, number, None);
+
+        jobs.pool.submit(Priority::Urgent, move |_| {
+            let on_runs = |runs| monitor.confirmation_run(runs, examiner.usual_runs());
+            Finished::Step(task.run(examiner, threads, &on_runs, &halt))
+        });
+    }
+
+    /// Stores what a step has found, and shows it.
+    pub(super) fn finish_step(
+        &mut self,
+        outcome: store::Outcome,
+        examiner: Examiner<'_>,
+    ) -> Result<(), CampaignError> {
+        // What a run does not learn from counts as confirmation.
+        let learns = examiner.learns && self.phase.is_searching();
+        let unlearned =
+            |store: &Store| store.seconds() - if learns { store.learning_seconds() } else { 0.0 };
+        let seconds_before = unlearned(&self.store);
+        let defects_before = numbered_defects(&self.store);
+
+        let step = outcome.step;
+        let number = self.numbers_told.remove(&outcome.id).unwrap_or(0);
+        let result = self.store.finish_task(outcome)?;
+        self.tell_step(step, number, Some(&result.unwrap_or_default()));
+        self.clock.add_confirmation(unlearned(&self.store) - seconds_before);
+        self.has_news = true;
+
+        let defects = numbered_defects(&self.store);
+        let changes_report = matches!(step, Step::Locate | Step::Generalise | Step::Explain);
+        if examiner.confirms && (changes_report || defects != defects_before) {
+            self.write_folders(examiner)?;
+            self.setup.monitor.standing(&self.progress());
+        } else if self.folders_written.elapsed() >= FOLDER_INTERVAL {
+            self.folders.update_candidates(&mut self.store)?;
+            self.folders_written = Instant::now();
+        }
+
+        let is_new = |number| defects_before.iter().all(|&(earlier, _)| earlier != number);
+        for (_, best) in defects.into_iter().filter(|&(number, _)| is_new(number)) {
+            let text = self.store.setting().text(self.store.entries()[best].reported());
+            self.setup.monitor.defect(&assertions_in_brief(&text));
+        }
+        Ok(())
+    }
+
+    /// Tells the monitor that a step begins, or with a result that it has ended.
+    fn tell_step(&self, step: Step, number: u32, result: Option<&str>) {
+        match step {
+            Step::Confirm => self.setup.monitor.confirmation(number, result),
+            _ => self.setup.monitor.learning(number, result),
+        }
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn no_budget_is_exceeded_by_the_promised_five_seconds_or_by_more_than_half() {
-        for budget in
-            [0, 1, 500, 2_000, 9_000, 11_000, 60_000, 8 * 3_600_000].map(Duration::from_millis)
-        {
-            // Starting and writing the results take time too.
-            assert!(grace(budget) + Duration::from_secs(1) < Duration::from_secs(5), "{budget:?}");
-            assert!(grace(budget) <= budget / 2, "{budget:?}");
-            assert_eq!(
-                grace(budget).is_zero(),
-                budget.is_zero(),
-                "a first confirmation may exceed {budget:?}"
-            );
-        }
-    }
+/// The number and the reported witness of each defect.
+fn numbered_defects(store: &Store) -> Vec<(Option<u32>, usize)> {
+    store.defects().map(|cause| (cause.number, cause.best)).collect()
 }

@@ -50,7 +50,8 @@ impl Exploration {
         if (is_solved_as_recorded(&row.target_result) || row.target_result == "unknown")
             && !is_candidate(row)
         {
-            let complexity = if setup.config.variant.prefers_simple() { row.complexity } else { 1 };
+            let complexity =
+                if setup.config.variant.design().prefers_simple { row.complexity } else { 1 };
             self.corpus.offer(row.id, complexity, cost(row, setup.config.limit), &rare, |block| {
                 code.weight(block)
             });

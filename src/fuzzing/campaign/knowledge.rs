@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::setup::Setup;
 use crate::defects::known::{self, Numbers, Pattern, PatternError, neutralised};
-use crate::defects::store::{Operators, Prober, Signature, without_cause, would_explain};
+use crate::defects::store::{Operators, Signature, without_cause, would_explain};
 use crate::fuzzing::record::Lesson;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
@@ -31,9 +31,8 @@ pub(super) struct Knowledge {
     pub(super) met: Vec<(Signature, usize)>,
     /// The operators of each reduced script.
     reduced: BTreeSet<Operators>,
-    /// Further scripts for the next generation.
+    /// Further scripts for the next generation that is bred.
     pub(super) probes: Vec<Script>,
-    pub(super) prober: Prober,
     /// CPU seconds of all lessons.
     pub(super) seconds: f64,
     /// All lessons of the run that is replayed; none before they were read.

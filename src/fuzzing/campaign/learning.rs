@@ -1,4 +1,4 @@
-//! The search learns from the defect store what to avoid, and what to aim at.
+//! The search learns from the defect store what to avoid.
 //!
 //! Patterns and the time that learning took decide what is selected, so each goes into
 //! `known.jsonl` with its generation, and is taken from there when the run is resumed or replayed.
@@ -7,13 +7,9 @@
 use std::collections::BTreeSet;
 
 use super::error::CampaignError;
-use super::knowledge::STREAM;
 use super::run::Campaign;
-use super::setup::Source;
-use crate::defects::oracle::OracleError;
-use crate::defects::store::{Examine, Probing};
+use super::setup::{Examiner, Source};
 use crate::fuzzing::record::{Lesson, read_lessons};
-use crate::support::random::{FuzzRng, rng_for};
 
 /// Time without a new witness gets a line when it reaches this share of all, so that a night has
 /// hundreds of such lines at most.
@@ -36,52 +32,16 @@ impl Campaign<'_> {
         recorded.iter().try_for_each(|lesson| self.take_in(lesson))
     }
 
-    /// Lets the next generation aim at the rewrites in which target and reference differ. The
-    /// paper's variants do not.
-    pub(super) fn aim(&mut self, examiner: &dyn Examine) -> Result<(), CampaignError> {
-        let (setup, generation) = (self.setup, self.state.next_generation());
-        let share = self.preset.sources.iter().find_map(|(source, _)| source.probing_share());
-        if let Some(share) = share.filter(|_| generation > 0) {
-            let searched = self.state.totals.charged_seconds - self.state.knowledge.seconds;
-            let rng = &mut rng_for(setup.config.seed ^ STREAM, generation, u32::MAX);
-            let before = self.store.learning_seconds();
-            // An earlier run's corpus, which is among the seeds, has a script for each rewrite that
-            // it reached.
-            let examples = setup.general.examples();
-            let script = &|number: usize, rng: &mut FuzzRng| match number.checked_sub(examples) {
-                None => setup.general.example(number, rng),
-                Some(seed) => setup
-                    .seeds
-                    .get(seed)
-                    .map_or_else(|| setup.fresh.generate(rng), |it| it.1.clone()),
-            };
-            let probing = Probing {
-                searched,
-                first_share: share,
-                listed: examples + setup.seeds.len(),
-                script,
-                rng,
-            };
-            let deadline = self.clock.deadline(self.search_budget());
-            let (prober, store) = (&mut self.state.knowledge.prober, &mut self.store);
-            match setup
-                .interrupt
-                .until(deadline, |halt| prober.probes(store, examiner, probing, halt))
-            {
-                Err(OracleError::Interrupted) => {}
-                probes => self.state.knowledge.probes = probes?,
-            }
-            // The search pays for the comparison now, whether or not a defect follows.
-            if self.store.learning_seconds() > before {
-                self.store.save()?;
-                self.learn_from_store()?;
-            }
+    /// Takes in what the store has found out since the last generation.
+    pub(super) fn learn(&mut self, examiner: Examiner<'_>) -> Result<(), CampaignError> {
+        if std::mem::take(&mut self.has_news) && examiner.learns {
+            self.learn_from_store()?;
         }
         Ok(())
     }
 
     /// Records the store's new witnesses and patterns, and the time that they took.
-    pub(super) fn learn_from_store(&mut self) -> Result<(), CampaignError> {
+    fn learn_from_store(&mut self) -> Result<(), CampaignError> {
         let store = &self.store;
         self.state.knowledge.avoided = store.avoided();
         if let Some(schedule) = &mut self.state.schedule {

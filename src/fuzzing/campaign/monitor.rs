@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
+use super::usage::Usage;
 use crate::fuzzing::record::format::GenerationRow;
 use crate::solvers::evaluate::individual::{Evaluated, IndividualId};
 
 /// What one job does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Doing {
-    /// Nothing: the generation's last evaluations run elsewhere.
+    /// It evaluates nothing.
     Waiting,
     /// It evaluates this individual.
     Evaluating(IndividualId),
@@ -75,6 +76,8 @@ pub trait Monitor: Sync {
     fn defect(&self, _assertion: &str) {}
     /// The counts have changed between two generations.
     fn standing(&self, _progress: &Progress) {}
+    /// A generation or the run is over, after so much time.
+    fn usage(&self, _usage: &Usage) {}
     /// Something that the user has to know.
     fn note(&self, _text: &str) {}
 }

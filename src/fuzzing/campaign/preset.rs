@@ -1,9 +1,9 @@
-//! The variants of the search. Each is a preset of script sources, feedbacks and a scheduler.
+//! Turns a variant's design into script sources, feedbacks and a scheduler.
 
 use super::feedback::{
     COVERAGE, Feedback, RUNTIME_DIFFERENCE, SIMPLICITY, TARGET_TIME, WORK_DIFFERENCE,
 };
-use super::scheduler::{Crowded, Elites, Lineages, Niches, Nsga2, Scheduler, Slowest};
+use super::scheduler::{Elites, Lineages, Niches, Nsga2, Scheduler, Slowest};
 use super::setup::Setup;
 use super::sources::{
     Children, Extended, Fresh, Immigrants, Offspring, Probes, ScriptSource, Seeds, Smallest,
@@ -12,7 +12,7 @@ use super::sources::{
 use super::state::State;
 use crate::defects::store::MOST_PROBES;
 use crate::fuzzing::config::RunConfig;
-use crate::fuzzing::search::Variant;
+use crate::fuzzing::search::design::{Crowded, Design, Guidance, Scripts, Selection, Slowness};
 use crate::smt::generator::is_of_stringfuzz;
 
 /// An added generator or mutator gets a slot for so many members of the population.
@@ -22,8 +22,6 @@ const SEEDS_PER_MEMBER: u32 = 8;
 /// For searches that have no other lead.
 const PROBES: Probes = Probes { share: 1.0 };
 const FEW_PROBES: Probes = Probes { share: 0.05 };
-const LINEAGES: Lineages =
-    Lineages { survival: Nsga2(Crowded::Coverage), needs_difference: true, per_complexity: true };
 
 type Sources<'a> = Vec<(&'a dyn ScriptSource, u32)>;
 
@@ -31,7 +29,7 @@ pub(crate) struct Preset<'a> {
     /// Each with its slots in a generation.
     pub(super) sources: Sources<'a>,
     feedbacks: Vec<Feedback>,
-    pub(super) scheduler: &'static dyn Scheduler,
+    pub(super) scheduler: Box<dyn Scheduler>,
     /// The fresh scripts that a search without a population begins with.
     pub(super) beginners: u32,
 }
@@ -39,18 +37,23 @@ pub(crate) struct Preset<'a> {
 impl<'a> Preset<'a> {
     pub(super) fn of(setup: &Setup<'a>) -> Self {
         let Setup { config, extensions, .. } = *setup;
-        let mut preset = of_variant(config);
-        if config.is_scheduled() && !config.variant.takes_any_theory() {
-            preset.sources = diverse_sources(setup);
-        }
+        let design = config.variant.design();
+
+        let mut sources = if config.is_scheduled() && !config.variant.takes_any_theory() {
+            scheduled_sources(setup)
+        } else {
+            sources_of(design.scripts, config)
+        };
         let slots = config.population.div_ceil(MEMBERS_PER_ADDED_SLOT);
-        preset
-            .sources
-            .extend(extensions.generators.iter().map(|it| (it as &dyn ScriptSource, slots)));
-        preset
-            .sources
-            .extend(extensions.mutators.iter().map(|it| (it as &dyn ScriptSource, slots)));
-        preset
+        sources.extend(extensions.generators.iter().map(|it| (it as &dyn ScriptSource, slots)));
+        sources.extend(extensions.mutators.iter().map(|it| (it as &dyn ScriptSource, slots)));
+
+        Preset {
+            sources,
+            feedbacks: feedbacks_of(design),
+            scheduler: scheduler_of(design, config),
+            beginners: if design.scripts == Scripts::Stringbreak { 1 } else { config.population },
+        }
     }
 
     /// The state before generation 0.
@@ -84,7 +87,7 @@ fn evolving_sources<'a>(
 }
 
 /// Those of `diverse` if its generator is the general one, or the user's seeds.
-fn diverse_sources<'a>(setup: &Setup<'_>) -> Sources<'a> {
+fn scheduled_sources<'a>(setup: &Setup<'_>) -> Sources<'a> {
     let size = setup.config.population;
     let of_seeds = if setup.seeds.is_empty() { 0 } else { size };
     vec![
@@ -95,80 +98,52 @@ fn diverse_sources<'a>(setup: &Setup<'_>) -> Sources<'a> {
     ]
 }
 
-fn of_variant<'a>(config: &RunConfig) -> Preset<'a> {
+fn sources_of<'a>(scripts: Scripts, config: &RunConfig) -> Sources<'a> {
     let size = config.population;
-    match config.variant {
-        Variant::Paper | Variant::DefaultCrowding => paper(config),
-        Variant::OnlyTime => {
-            Preset { feedbacks: vec![TARGET_TIME, COVERAGE, SIMPLICITY], ..paper(config) }
+    match scripts {
+        Scripts::Children => vec![(&Children, size)],
+        Scripts::HalfFresh => children_and_fresh(size, 0.5),
+        Scripts::Swarm => children_and_fresh(size, 0.25),
+        Scripts::Stringbreak => vec![(&Stringbreak, size)],
+        Scripts::Diverse => diverse_sources(config),
+        Scripts::Corpus => evolving_sources(config, &Offspring::Corpus, &Offspring::Corpus),
+        Scripts::Guided(guidance) => guided_sources(guidance, config),
+        Scripts::Unguided if config.is_scheduled() => {
+            evolving_sources(config, &Offspring::Random, &Offspring::Random)
         }
-        Variant::NoCoverage => {
-            Preset { feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY], ..paper(config) }
-        }
-        Variant::NoComplexity => {
-            Preset { feedbacks: vec![RUNTIME_DIFFERENCE, COVERAGE], ..paper(config) }
-        }
-        Variant::StringFuzz => stringfuzz(size, TARGET_TIME),
-        Variant::StringFuzzRuntimeDifference => stringfuzz(size, RUNTIME_DIFFERENCE),
-        Variant::Random => Preset { sources: vec![(&Fresh, size)], ..paper(config) },
-        Variant::Niches => {
-            Preset { sources: children_and_fresh(size, 0.5), scheduler: &Niches, ..paper(config) }
-        }
-        Variant::Swarm => Preset { sources: children_and_fresh(size, 0.25), ..paper(config) },
-        Variant::Diverse => diverse(config),
-        Variant::Corpus => Preset {
-            feedbacks: vec![RUNTIME_DIFFERENCE, COVERAGE, SIMPLICITY],
-            ..only(evolving_sources(config, &Offspring::Corpus, &Offspring::Corpus), size)
-        },
-        Variant::Work => work(config),
-        Variant::WorkNoProbes => {
-            let mut preset = work(config);
-            preset.sources.retain(|(source, _)| source.probing_share().is_none());
-            preset
-        }
-        Variant::WorkNoDifference => Preset {
-            feedbacks: vec![COVERAGE, SIMPLICITY],
-            scheduler: &Lineages { needs_difference: false, ..LINEAGES },
-            ..work(config)
-        },
-        Variant::WorkNoCoverage => Preset {
-            sources: evolving_sources(config, &Offspring::Random, &Offspring::Population),
-            feedbacks: vec![WORK_DIFFERENCE, SIMPLICITY],
-            ..work(config)
-        },
-        Variant::WorkNoComplexity => Preset {
-            feedbacks: vec![WORK_DIFFERENCE, COVERAGE],
-            scheduler: &Lineages { per_complexity: false, ..LINEAGES },
-            ..work(config)
-        },
-        Variant::WorkNoCrowding => Preset {
-            scheduler: &Lineages { survival: Nsga2(Crowded::Never), ..LINEAGES },
-            ..work(config)
-        },
-        Variant::Fresh if config.is_scheduled() => {
-            only(evolving_sources(config, &Offspring::Random, &Offspring::Random), size)
-        }
-        Variant::Fresh => only(vec![(&Fresh, size)], size),
-        Variant::Smallest => only(vec![(&Smallest, size)], size),
+        Scripts::Fresh | Scripts::Unguided => vec![(&Fresh, size)],
+        Scripts::Smallest => vec![(&Smallest, size)],
     }
 }
 
-fn paper<'a>(config: &RunConfig) -> Preset<'a> {
-    Preset {
-        sources: vec![(&Children, config.population)],
-        feedbacks: vec![RUNTIME_DIFFERENCE, COVERAGE, SIMPLICITY],
-        scheduler: if config.crowds_by_traces() {
-            &Nsga2(Crowded::Traces)
-        } else {
-            &Nsga2(Crowded::Distance)
-        },
-        beginners: config.population,
-    }
+fn feedbacks_of(design: Design) -> Vec<Feedback> {
+    let slowness = design.slowness.map(|slowness| match slowness {
+        Slowness::RuntimeDifference => RUNTIME_DIFFERENCE,
+        Slowness::TargetTime => TARGET_TIME,
+        Slowness::WorkDifference => WORK_DIFFERENCE,
+    });
+    let coverage = design.coverage.map(|_| COVERAGE);
+    let simplicity = design.prefers_simple.then_some(SIMPLICITY);
+
+    [slowness, coverage, simplicity].into_iter().flatten().collect()
 }
 
-fn stringfuzz<'a>(size: u32, time: Feedback) -> Preset<'a> {
-    let sources: Sources<'a> = vec![(&Stringbreak, size)];
-    Preset { sources, feedbacks: vec![time], scheduler: &Slowest, beginners: 1 }
+fn scheduler_of(design: Design, config: &RunConfig) -> Box<dyn Scheduler> {
+    match design.selection {
+        Selection::Nsga2(Crowded::Traces) if !config.crowds_by_traces() => {
+            Box::new(Nsga2(Crowded::Distance))
+        }
+        Selection::Nsga2(crowded) => Box::new(Nsga2(crowded)),
+        Selection::ResultSet => Box::new(Nsga2(Crowded::Distance)),
+        Selection::Lineages(crowded) => Box::new(Lineages {
+            survival: Nsga2(crowded),
+            needs_difference: design.slowness.is_some(),
+            per_complexity: design.prefers_simple,
+        }),
+        Selection::Niches => Box::new(Niches),
+        Selection::Elites => Box::new(Elites),
+        Selection::Slowest => Box::new(Slowest),
+    }
 }
 
 fn children_and_fresh<'a>(size: u32, fresh_share: f64) -> Sources<'a> {
@@ -176,7 +151,7 @@ fn children_and_fresh<'a>(size: u32, fresh_share: f64) -> Sources<'a> {
     vec![(&Children, size - fresh), (&Fresh, fresh)]
 }
 
-fn diverse<'a>(config: &RunConfig) -> Preset<'a> {
+fn diverse_sources<'a>(config: &RunConfig) -> Sources<'a> {
     // Children of a slow script mostly show its defect again, and those of a quick one are slow
     // less often than fresh scripts.
     let mut sources = children_and_fresh(config.population, 0.75);
@@ -186,32 +161,18 @@ fn diverse<'a>(config: &RunConfig) -> Preset<'a> {
         }
         sources.push((&PROBES, MOST_PROBES));
     }
-    // Most scripts are alone in their cells, so coverage would decide next to nothing.
-    Preset {
-        sources,
-        feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY],
-        scheduler: &Elites,
-        ..paper(config)
-    }
+    sources
 }
 
-fn work<'a>(config: &RunConfig) -> Preset<'a> {
-    Preset {
-        sources: evolving_sources(config, &Offspring::Corpus, &Offspring::Population),
-        feedbacks: vec![WORK_DIFFERENCE, COVERAGE, SIMPLICITY],
-        scheduler: &LINEAGES,
-        beginners: config.population,
-    }
-}
+fn guided_sources<'a>(guidance: Guidance, config: &RunConfig) -> Sources<'a> {
+    let most =
+        if guidance == Guidance::WithoutCorpus { &Offspring::Random } else { &Offspring::Corpus };
 
-/// For sources that take no parents from the population: the scheduler only chooses the result set.
-fn only(sources: Sources<'_>, size: u32) -> Preset<'_> {
-    Preset {
-        sources,
-        feedbacks: vec![RUNTIME_DIFFERENCE, SIMPLICITY],
-        scheduler: &Nsga2(Crowded::Distance),
-        beginners: size,
+    let mut sources = evolving_sources(config, most, &Offspring::Population);
+    if guidance == Guidance::WithoutProbes {
+        sources.retain(|(source, _)| source.probing_share().is_none());
     }
+    sources
 }
 
 fn small_slots(config: &RunConfig) -> u32 {
@@ -230,7 +191,7 @@ mod tests {
                 toml::from_str(&format!("variant = '{variant}'\ngenerator = 'stringfuzz-regex'"));
             let config =
                 RunConfig::resolve(options.expect("valid options")).expect("a valid configuration");
-            let sources = of_variant(&config).sources;
+            let sources = sources_of(config.variant.design().scripts, &config);
             assert!(
                 sources.iter().any(|(source, _)| source.probing_share().is_some()),
                 "{variant}"

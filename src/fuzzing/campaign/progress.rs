@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::monitor::Progress;
 use super::run::Campaign;
+use super::usage::Usage;
 use crate::defects::store::views::Tally;
 use crate::fuzzing::record::format::Spent;
 
@@ -34,6 +35,17 @@ impl Campaign<'_> {
             ..Progress::default()
         };
         self.advanced(standing, self.clock.spent())
+    }
+
+    pub(super) fn usage(&self) -> Usage {
+        let spent = self.clock.spent();
+        Usage {
+            elapsed: Duration::from_secs_f64(spent.wall_seconds.max(0.0)),
+            all: spent.core_seconds,
+            searching: self.state.totals.solver_seconds - self.state.knowledge.seconds,
+            examining: self.store.seconds(),
+            checking: self.checks.seconds,
+        }
     }
 
     /// An earlier progress with what each evaluation changes. The rest takes a pass over all

@@ -52,6 +52,7 @@ impl Campaign<'_> {
                 Some(CoverageRow { file: file.to_owned(), line, count })
             })
             .collect();
+        self.setup.monitor.usage(&self.usage());
         self.write_reach()?;
         let summary = self.summary(reason, front.len());
         let tracefile = tracefile(self.setup.lines, &self.state.archive);

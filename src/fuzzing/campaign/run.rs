@@ -1,16 +1,17 @@
 //! A campaign while it runs. The modules below this one are the steps of its loop.
 
-use std::time::Duration;
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
 
 use super::clock::Clock;
+use super::jobs::Evaluation;
 use super::monitor::Progress;
 use super::population::Known;
 use super::preset::Preset;
 use super::setup::Setup;
 use super::state::State;
-use super::workers::Ahead;
-use crate::defects::store::Store;
 use crate::defects::store::views::RunFolders;
+use crate::defects::store::{Prober, Store};
 use crate::fuzzing::record::{ObservationLog, Recorder, ScriptLog};
 use crate::solvers::evaluate::individual::Observation;
 
@@ -25,7 +26,13 @@ pub(crate) struct Campaign<'a> {
     pub(crate) state: State,
     /// The scripts of the run that is replayed, if it recorded them.
     pub(super) replayed: Option<ScriptLog>,
-    pub(super) ahead: Ahead,
+    /// The individuals that the jobs were given, by number. A result waits here until all earlier
+    /// generations are over.
+    pub(super) submitted: BTreeMap<u32, Option<Box<Evaluation>>>,
+    pub(super) phase: Phase,
+    /// `None` while a job has it.
+    pub(super) prober: Option<Prober>,
+    pub(super) checks: Checks,
     /// The progress as it was last worked out in full.
     pub(super) shown: Progress,
     /// The evaluations with a run of the reference since its answers were last checked.
@@ -33,8 +40,41 @@ pub(crate) struct Campaign<'a> {
     /// The defect store; empty until the run begins.
     pub(super) store: Store,
     pub(super) folders: RunFolders,
-    /// Whether this process has examined candidates.
-    pub(super) has_examined: bool,
+    pub(super) folders_written: Instant,
+    /// Whether the store has facts that the search has not learned from.
+    pub(super) has_news: bool,
+    /// The number under which the monitor knows each candidate of a running step.
+    pub(super) numbers_told: BTreeMap<usize, u32>,
+}
+
+/// What the search does while candidates are examined.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Phase {
+    Evaluating,
+    /// It waits between two generations.
+    Paused,
+    /// It has used up its budget.
+    Spent,
+    /// It has ended for another reason.
+    Over,
+}
+
+impl Phase {
+    pub(super) fn is_searching(self) -> bool {
+        matches!(self, Phase::Evaluating | Phase::Paused)
+    }
+}
+
+/// How far the checks of suspect answers are.
+#[derive(Debug, Default)]
+pub(super) struct Checks {
+    pub(super) is_running: bool,
+    /// CPU seconds of solvers.
+    pub(super) seconds: f64,
+    /// How many suspects the run had when the last check began.
+    pub(super) begun_at: usize,
+    /// How many it had when a check last found none waiting.
+    pub(super) all_checked_at: usize,
 }
 
 impl<'a> Campaign<'a> {
@@ -53,12 +93,17 @@ impl<'a> Campaign<'a> {
             preset: Preset::of(&setup),
             state,
             replayed: None,
-            ahead: Ahead::default(),
+            submitted: BTreeMap::new(),
+            phase: Phase::Evaluating,
+            prober: Some(Prober::default()),
+            checks: Checks::default(),
             shown: Progress::default(),
             asked_of_reference: Vec::new(),
             store: Store::new(root, setup.config.store_setting()),
             folders: RunFolders::new(root),
-            has_examined: false,
+            folders_written: Instant::now(),
+            has_news: true,
+            numbers_told: BTreeMap::new(),
             setup,
             recorder,
         }
@@ -74,6 +119,22 @@ impl<'a> Campaign<'a> {
     pub(super) fn is_next_begun(&self) -> bool {
         self.log().goes_on_with(self.state.next_generation())
             || self.log().has_from(self.state.next_id)
+    }
+
+    /// How many generations are evaluated behind the oldest unfinished one: one for each further
+    /// job, so that no job waits for a slow script. They are bred from older results, which
+    /// Algorithm 1 does not allow. The first generations overlap less, because they bring most
+    /// news.
+    pub(super) fn overlap(&self) -> usize {
+        if !self.setup.config.overlaps_generations() {
+            return 0;
+        }
+        (self.setup.pool.current_num_threads() - 1).min(self.state.next_generation() as usize)
+    }
+
+    /// CPU seconds of the evaluations of all finished generations.
+    pub(super) fn searched_seconds(&self) -> f64 {
+        self.state.totals.charged_seconds - self.state.knowledge.seconds
     }
 
     /// CPU seconds that the search pays for an evaluation: with a ladder, those of every step.

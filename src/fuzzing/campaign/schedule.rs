@@ -5,6 +5,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use rustc_hash::FxHashMap;
+
 use super::setup::Setup;
 use super::triviality::{has_idle_formula, is_easy_to_guess};
 use crate::fuzzing::record::format::EvaluationRow;
@@ -132,9 +134,20 @@ impl Schedule {
         self.sources.iter().map(share).collect()
     }
 
-    /// The source of each of the next scripts.
-    pub(super) fn turns(&self, count: u32) -> Vec<usize> {
-        let mut made: Vec<u32> = self.sources.iter().map(|source| source.scripts).collect();
+    /// The source of each of the next scripts. `unfinished` has the operators of the scripts that
+    /// are bred, but not noted yet.
+    pub(super) fn turns<'s>(
+        &self,
+        count: u32,
+        unfinished: impl Iterator<Item = &'s str>,
+    ) -> Vec<usize> {
+        let mut waiting = FxHashMap::<&str, u32>::default();
+        for operator in unfinished {
+            *waiting.entry(operator).or_default() += 1;
+        }
+        let made_by = |source: &Source| source.scripts + waiting.get(source.name).unwrap_or(&0);
+        let mut made: Vec<u32> = self.sources.iter().map(made_by).collect();
+
         let shares = self.shares();
         let next = |_| {
             let due = |&index: &usize| {
@@ -212,7 +225,7 @@ mod tests {
         let mut schedule =
             Schedule { sources, candidates, limit: Duration::ZERO, first: Duration::ZERO };
         schedule.credit(0..9);
-        let turns = schedule.turns(count);
+        let turns = schedule.turns(count, std::iter::empty());
         std::array::from_fn(|index| turns.iter().filter(|&&turn| turn == index).count())
     }
 

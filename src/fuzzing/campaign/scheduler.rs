@@ -16,6 +16,7 @@ use super::setup::Setup;
 use super::state::State;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::Recorder;
+use crate::fuzzing::search::design::Crowded;
 use crate::fuzzing::search::elites::{self, Candidate, Quality};
 use crate::fuzzing::search::nsga2::crowding::distances;
 use crate::fuzzing::search::nsga2::sort::fronts;
@@ -59,16 +60,6 @@ pub(super) trait Scheduler: Sync {
 
     /// Ranks and survivors, in the order of the contenders.
     fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError>;
-}
-
-/// By what the members of a front crowd each other.
-#[derive(Clone, Copy, Debug)]
-pub(super) enum Crowded {
-    Traces,
-    /// Rare blocks, or the target's counters in a run without them.
-    Coverage,
-    Distance,
-    Never,
 }
 
 #[derive(Debug)]

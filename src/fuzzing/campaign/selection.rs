@@ -64,7 +64,7 @@ impl Campaign<'_> {
             .filter(|(_, ranked)| ranked.survives)
             .map(|(contender, ranked)| contender.member(ranked))
             .collect();
-        self.state.generation = Some(generation);
+        self.state.end_generation();
         let row = statistics::generation_row(&self.state, self.setup.config, &rows, fronts);
         self.state.note_mean_t_score(row.mean_t_score, generation);
         self.record_generation(&rows, &row, batch.cut_short.is_some())?;
@@ -77,6 +77,7 @@ impl Campaign<'_> {
             wall_seconds = self.clock.spent().wall_seconds,
             "generation ended"
         );
+        self.setup.monitor.usage(&self.usage());
         self.setup.monitor.generation(&row, &self.progress());
         Ok(())
     }

@@ -12,7 +12,7 @@ use crate::smt::generator::{Generator, Grammar};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::Evaluate;
+use crate::solvers::evaluate::{Evaluate, Evaluator};
 use crate::solvers::solver::process::{Breakpoints, Interrupt};
 use crate::solvers::trace::Trace;
 
@@ -20,7 +20,12 @@ use crate::solvers::trace::Trace;
 #[derive(Clone, Copy)]
 pub(crate) enum Source<'a> {
     /// The solvers, and for what this run's log holds already, the log.
-    Solvers { evaluate: &'a dyn Evaluate, examiner: Examiner<'a> },
+    Solvers {
+        evaluate: &'a dyn Evaluate,
+        /// The same solvers, if an evaluation's runs do not depend on each other.
+        separately: Option<&'a Evaluator>,
+        examiner: Examiner<'a>,
+    },
     /// The log of another run.
     Replay(&'a ObservationLog),
 }
@@ -35,26 +40,37 @@ impl<'a> Source<'a> {
     }
 }
 
-/// The solvers that examine candidates, and what the search wants of them.
+/// The solvers that examine candidates, and what the run wants of them.
 #[derive(Clone, Copy)]
 pub(crate) struct Examiner<'a> {
     pub(crate) solvers: &'a dyn Examine,
     pub(crate) learns: bool,
     pub(crate) confirms: bool,
+    /// Whether it also completes the reports of its defects, as a triage does.
+    pub(crate) reports: bool,
+    pub(crate) suspects: Option<&'a dyn CheckSuspects>,
+    pub(crate) pace: Pace,
+}
+
+/// When candidates are examined.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Pace {
+    BesideSearch,
+    /// The search waits. So what it learns, and when, depends on the evaluations alone.
+    BetweenGenerations,
+}
+
+/// Finds out whether a solver is wrong on the suspects that the run has recorded.
+pub(crate) trait CheckSuspects: Sync {
+    /// Checks one, and returns the CPU seconds that this took; `None` if none is unchecked.
+    fn check_next(&self, interrupt: &Interrupt) -> anyhow::Result<Option<f64>>;
+
+    /// CPU seconds of all the run's checks so far.
+    fn seconds_spent(&self) -> f64;
 }
 
 /// A way to compare two traces: symmetric, from 0 to 1.
 pub type CompareTraces<'a> = &'a (dyn Fn(&Trace, &Trace) -> f64 + Sync);
-
-/// The parts of a budget of wall time that a search leaves to what comes after it: 0 to 1, together
-/// less than 1.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Reserve {
-    /// For the triage of candidates and defects, if there are any.
-    pub triage: f64,
-    /// For the hunt among suspects, if there are any.
-    pub hunt: f64,
-}
 
 /// What a campaign works with.
 #[derive(Clone, Copy)]
@@ -86,9 +102,7 @@ pub(crate) struct Setup<'a> {
     /// Eq. 3: [`trace::similarity`](crate::solvers::trace::similarity()), unless another way is to
     /// be measured beside it.
     pub(crate) similarity: CompareTraces<'a>,
-    /// The part of the budget of wall time that is kept for what comes after the search.
-    pub(crate) reserve: Reserve,
-    /// Evaluations in flight: as many as the pool has threads.
+    /// Breeds and compares traces. The run has as many jobs as this has threads.
     pub(crate) pool: &'a rayon::ThreadPool,
     /// The user's wish to stop.
     pub(crate) interrupt: &'a Interrupt,

@@ -7,6 +7,8 @@ mod offspring;
 
 use std::ops::Range;
 
+use rayon::prelude::*;
+
 pub(super) use derived::{Children, Stringbreak};
 pub(super) use generated::{Extended, Fresh, Immigrants, Probes, Seeds, Smallest, Theories};
 pub(super) use offspring::Offspring;
@@ -29,12 +31,6 @@ const UNFILTERED_ONE_IN: u32 = 8;
 pub(super) trait ScriptSource: Sync {
     /// Adds scripts in these slots. Some may stay empty.
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>);
-
-    /// Whether its scripts do not depend on the generations before, so that idle workers can
-    /// evaluate them ahead.
-    fn is_independent(&self) -> bool {
-        false
-    }
 
     /// If the run must compare the rewrites of its solvers for it: the share of the search's time
     /// that this may take at first.
@@ -78,10 +74,14 @@ pub(super) struct Generation<'a> {
 impl Generation<'_> {
     /// Adds a script if the run has not seen it, and says whether it did.
     pub(super) fn add(&mut self, bred: Bred) -> bool {
-        let is_new = !self.state.seen.contains(&bred.fingerprint)
-            && self.bred.iter().all(|it| it.fingerprint != bred.fingerprint);
+        let is_new = self.is_new(&bred);
         self.bred.extend(is_new.then_some(bred));
         is_new
+    }
+
+    fn is_new(&self, bred: &Bred) -> bool {
+        !self.state.seen.contains(&bred.fingerprint)
+            && self.bred.iter().all(|it| it.fingerprint != bred.fingerprint)
     }
 
     fn rng(&self, slot: u32) -> FuzzRng {
@@ -90,24 +90,39 @@ impl Generation<'_> {
 
     /// Like [`Self::draw`], but most slots pass over the scripts that a known cause would explain.
     /// That takes no solver time.
-    fn draw_unexplained(&mut self, slot: u32, mut make: impl FnMut(&mut FuzzRng) -> Option<Bred>) {
+    fn draw_unexplained(&mut self, slots: Range<u32>, make: impl Make) {
         let knowledge = &self.state.knowledge;
-        let redraws = if slot.is_multiple_of(UNFILTERED_ONE_IN) { 0 } else { REDRAWS };
-        self.draw(slot, |rng| {
+        self.draw(slots, |slot, rng| {
+            let redraws = if slot.is_multiple_of(UNFILTERED_ONE_IN) { 0 } else { REDRAWS };
             (0..redraws)
-                .filter_map(|_| make(rng))
+                .filter_map(|_| make(slot, rng))
                 .find(|it| !knowledge.explains(&it.script))
-                .or_else(|| make(rng))
+                .or_else(|| make(slot, rng))
         });
     }
 
-    /// Draws scripts for a slot until one is new, or none comes.
-    fn draw(&mut self, slot: u32, mut make: impl FnMut(&mut FuzzRng) -> Option<Bred>) {
-        let mut rng = self.rng(slot);
-        for _ in 0..ATTEMPTS {
-            if make(&mut rng).is_none_or(|bred| self.add(bred)) {
-                break;
+    /// Draws scripts for each slot until one is new, or none comes. The slots draw side by side,
+    /// with the result that they would have one after the other.
+    fn draw(&mut self, slots: Range<u32>, make: impl Make) {
+        let each = slots.into_par_iter().filter_map(|slot| self.draw_new(slot, &make));
+        let drawn: Vec<Bred> = self.setup.pool.install(|| each.collect());
+
+        for bred in drawn {
+            let slot = bred.slot;
+            // An earlier slot has drawn the same script.
+            if !self.add(bred) {
+                self.bred.extend(self.draw_new(slot, &make));
             }
         }
     }
+
+    fn draw_new(&self, slot: u32, make: &impl Make) -> Option<Bred> {
+        let mut rng = self.rng(slot);
+        (0..ATTEMPTS).map_while(|_| make(slot, &mut rng)).find(|bred| self.is_new(bred))
+    }
 }
+
+/// Makes a script for a slot, or gives up.
+trait Make: Fn(u32, &mut FuzzRng) -> Option<Bred> + Sync {}
+
+impl<F: Fn(u32, &mut FuzzRng) -> Option<Bred> + Sync> Make for F {}

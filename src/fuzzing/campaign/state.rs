@@ -1,5 +1,6 @@
 //! The state of the search between two generations.
 
+use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, OnceLock};
 
 use rustc_hash::FxHashSet;
@@ -27,7 +28,10 @@ pub(crate) struct State {
     pub(super) exploration: Exploration,
     /// Fingerprints of everybody who was ever bred.
     pub(super) seen: FxHashSet<u128>,
+    /// The number of the next generation's first individual.
     pub(crate) next_id: u32,
+    /// The next generation and those behind it, as far as they are bred.
+    pub(super) unfinished: VecDeque<Vec<Arc<Individual>>>,
     pub(crate) totals: Totals,
     /// The best mean t-score of a generation, and the generation.
     pub(super) best_mean_t_score: (f64, u32),
@@ -58,6 +62,7 @@ impl State {
             exploration: Exploration::new(),
             seen: FxHashSet::default(),
             next_id: 0,
+            unfinished: VecDeque::new(),
             totals: Totals::default(),
             best_mean_t_score: (f64::NEG_INFINITY, 0),
             similarities: SimilarityCache::default(),
@@ -142,9 +147,30 @@ impl State {
         }
     }
 
+    /// The individuals of all unfinished generations.
+    pub(super) fn unfinished_individuals(&self) -> impl Iterator<Item = &Individual> {
+        self.unfinished.iter().flatten().map(Arc::as_ref)
+    }
+
+    /// The first generation that is not bred.
+    pub(super) fn generation_to_breed(&self) -> u32 {
+        self.next_generation() + self.unfinished.len() as u32
+    }
+
+    /// The number of that generation's first individual.
+    pub(super) fn first_free_id(&self) -> u32 {
+        self.next_id + self.unfinished.iter().map(Vec::len).sum::<usize>() as u32
+    }
+
     /// Remembers who was bred, so that nobody is bred twice.
-    pub(super) fn note_bred(&mut self, individuals: &[Arc<Individual>]) {
-        self.next_id += individuals.len() as u32;
+    pub(super) fn note_bred(&mut self, individuals: Vec<Arc<Individual>>) {
         self.seen.extend(individuals.iter().map(|individual| individual.fingerprint));
+        self.unfinished.push_back(individuals);
+    }
+
+    /// The oldest unfinished generation is over.
+    pub(super) fn end_generation(&mut self) {
+        self.generation = Some(self.next_generation());
+        self.next_id += self.unfinished.pop_front().map_or(0, |ended| ended.len() as u32);
     }
 }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::run::Campaign;
-use super::setup::{Reserve, Source};
+use super::setup::Source;
 
 /// Why a run stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,7 +64,7 @@ impl Campaign<'_> {
             Some(StopReason::Generations)
         } else if reached(stop.evaluations, self.state.totals.evaluations) {
             Some(StopReason::Evaluations)
-        } else if self.clock.is_past(self.search_budget()) || self.has_spent(stop.solver_budget) {
+        } else if self.clock.is_past(self.budget()) || self.has_spent(stop.solver_budget) {
             Some(StopReason::Budget)
         } else if reached(stop.stagnation.map(u64::from), self.state.stagnant_generations()) {
             Some(StopReason::Stagnation)
@@ -73,18 +73,9 @@ impl Campaign<'_> {
         }
     }
 
-    /// The part of the budget of wall time that the search may take: what comes after it takes its
-    /// share within the budget, if there is something to do for it by now.
-    pub(super) fn search_budget(&self) -> Option<Duration> {
-        let Reserve { triage, hunt } = self.setup.reserve;
-        let triage = if self.store.has_candidates() { triage } else { 0.0 };
-        let hunt = if self.recorder.has_suspects() { hunt } else { 0.0 };
-        let share = 1.0 - triage - hunt;
-        self.setup
-            .config
-            .stop
-            .budget
-            .map(|budget| budget.mul_f64(share).saturating_sub(self.afterwards))
+    /// The budget of wall time, less what earlier processes of the run took after their search.
+    pub(super) fn budget(&self) -> Option<Duration> {
+        self.setup.config.stop.budget.map(|budget| budget.saturating_sub(self.afterwards))
     }
 
     /// Whether the evaluations so far have cost the budget of solver time.

@@ -213,6 +213,11 @@ impl Recorder {
         !self.suspects.is_empty()
     }
 
+    /// How many of them there are.
+    pub(crate) fn suspect_count(&self) -> usize {
+        self.suspects.count()
+    }
+
     /// Saves a script on which a solver may be wrong.
     ///
     /// # Errors

@@ -66,6 +66,10 @@ impl SuspectStore {
         self.classes.is_empty()
     }
 
+    pub(super) fn count(&self) -> usize {
+        self.classes.values().map(BTreeSet::len).sum()
+    }
+
     /// Whether a script of this class would be another suspect: the first of its class, and not one
     /// of too many.
     pub(super) fn wants(&self, suspicion: Suspicion, class: &str) -> bool {

@@ -6,6 +6,7 @@
 //! tie by the lower position, so that a run with the same evaluations is the same run.
 
 pub(crate) mod corpus;
+pub(crate) mod design;
 pub mod elites;
 pub mod hypervolume;
 pub mod nsga2;

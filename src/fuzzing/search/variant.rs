@@ -1,83 +1,144 @@
 //! The variants of the search: those that the paper compares (IV.B), and our own.
-//! `campaign/preset.rs` has their parts.
 
 use std::fmt;
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
+use super::design::{Coverage, Crowded, Design, Guidance, Scripts, Selection, Slowness};
 use super::single_objective::TIMINGS;
 use crate::solvers::evaluate::individual::Needs;
 
-/// One way to search.
+/// One way to search. [`VARIANTS`] says what each is made of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "&str")]
 pub(crate) enum Variant {
-    /// MulStringFuzz: three objectives, and trace crowding.
     Paper,
-    /// The target's own time replaces the runtime difference.
     OnlyTime,
     NoCoverage,
     NoComplexity,
-    /// NSGA-II's own crowding distance replaces trace crowding.
     DefaultCrowding,
-    /// StringFuzz's `stringbreak`: the target's time is the only objective, and there is no
-    /// crossover.
     StringFuzz,
     StringFuzzRuntimeDifference,
-    /// The paper's survival among fresh scripts.
     Random,
-    /// The paper's search with fresh scripts, and with equal room for each kind of timeout.
     Niches,
-    /// The paper's search on a swarm of generators, with coverage by rarity.
     Swarm,
-    /// Mostly fresh scripts. The best script of each set of operators survives.
     Diverse,
-    /// Fresh scripts, and offspring of those that reach rare blocks.
     Corpus,
-    /// `Corpus`, and NSGA-II on the solvers' work and on coverage.
     Work,
     WorkNoDifference,
     WorkNoCoverage,
     WorkNoComplexity,
     WorkNoCrowding,
     WorkNoProbes,
-    /// A control without feedback: fresh scripts, and with the general generator or seeds also
-    /// their mutants.
     Fresh,
-    /// A control: only small scripts, the smallest first.
     Smallest,
 }
 
-/// The names on the command line and in records.
-const NAMES: [(Variant, &str); 21] = [
+/// MulStringFuzz.
+const PAPER: Design = Design {
+    scripts: Scripts::Children,
+    slowness: Some(Slowness::RuntimeDifference),
+    coverage: Some(Coverage::Lines),
+    prefers_simple: true,
+    selection: Selection::Nsga2(Crowded::Traces),
+};
+
+/// StringFuzz's `stringbreak`.
+const STRINGFUZZ: Design = Design {
+    scripts: Scripts::Stringbreak,
+    slowness: Some(Slowness::TargetTime),
+    coverage: None,
+    prefers_simple: false,
+    selection: Selection::Slowest,
+};
+
+const WORK: Design = Design {
+    scripts: Scripts::Guided(Guidance::Whole),
+    slowness: Some(Slowness::WorkDifference),
+    coverage: Some(Coverage::Blocks),
+    prefers_simple: true,
+    selection: Selection::Lineages(Crowded::Coverage),
+};
+
+/// The control without feedback.
+const FRESH: Design =
+    Design { scripts: Scripts::Unguided, coverage: None, selection: Selection::ResultSet, ..PAPER };
+
+/// Each variant with its name on the command line and in records, and its design.
+const VARIANTS: [(Variant, &str, Design); 21] = [
     // Records keep the name from when this was the default.
-    (Variant::Paper, "default"),
-    (Variant::OnlyTime, "only-time"),
-    (Variant::NoCoverage, "no-coverage"),
-    (Variant::NoComplexity, "no-complexity"),
-    (Variant::DefaultCrowding, "default-crowding"),
-    (Variant::StringFuzz, "stringfuzz"),
-    (Variant::StringFuzzRuntimeDifference, "stringfuzz-runtime-difference"),
-    (Variant::Random, "random"),
-    (Variant::Swarm, "swarm"),
-    (Variant::Diverse, "diverse"),
-    (Variant::Paper, "paper"),
-    (Variant::Corpus, "corpus"),
-    (Variant::Work, "work"),
-    (Variant::WorkNoDifference, "work-no-difference"),
-    (Variant::WorkNoCoverage, "work-no-coverage"),
-    (Variant::WorkNoComplexity, "work-no-complexity"),
-    (Variant::WorkNoCrowding, "work-no-crowding"),
-    (Variant::WorkNoProbes, "work-no-probes"),
-    (Variant::Fresh, "fresh"),
-    (Variant::Smallest, "smallest"),
-    (Variant::Niches, "niches"),
+    (Variant::Paper, "default", PAPER),
+    (Variant::OnlyTime, "only-time", Design { slowness: Some(Slowness::TargetTime), ..PAPER }),
+    (Variant::NoCoverage, "no-coverage", Design { coverage: None, ..PAPER }),
+    (Variant::NoComplexity, "no-complexity", Design { prefers_simple: false, ..PAPER }),
+    (
+        Variant::DefaultCrowding,
+        "default-crowding",
+        Design { selection: Selection::Nsga2(Crowded::Distance), ..PAPER },
+    ),
+    (Variant::StringFuzz, "stringfuzz", STRINGFUZZ),
+    (
+        Variant::StringFuzzRuntimeDifference,
+        "stringfuzz-runtime-difference",
+        Design { slowness: Some(Slowness::RuntimeDifference), ..STRINGFUZZ },
+    ),
+    (Variant::Random, "random", Design { scripts: Scripts::Fresh, ..PAPER }),
+    (
+        Variant::Swarm,
+        "swarm",
+        Design { scripts: Scripts::Swarm, coverage: Some(Coverage::RareLines), ..PAPER },
+    ),
+    // Most scripts are alone in their cells, so coverage would decide next to nothing.
+    (
+        Variant::Diverse,
+        "diverse",
+        Design { scripts: Scripts::Diverse, selection: Selection::Elites, ..FRESH },
+    ),
+    (Variant::Paper, "paper", PAPER),
+    (
+        Variant::Corpus,
+        "corpus",
+        Design { scripts: Scripts::Corpus, coverage: Some(Coverage::Blocks), ..FRESH },
+    ),
+    (Variant::Work, "work", WORK),
+    (Variant::WorkNoDifference, "work-no-difference", Design { slowness: None, ..WORK }),
+    (
+        Variant::WorkNoCoverage,
+        "work-no-coverage",
+        Design { scripts: Scripts::Guided(Guidance::WithoutCorpus), coverage: None, ..WORK },
+    ),
+    (Variant::WorkNoComplexity, "work-no-complexity", Design { prefers_simple: false, ..WORK }),
+    (
+        Variant::WorkNoCrowding,
+        "work-no-crowding",
+        Design { selection: Selection::Lineages(Crowded::Never), ..WORK },
+    ),
+    (
+        Variant::WorkNoProbes,
+        "work-no-probes",
+        Design { scripts: Scripts::Guided(Guidance::WithoutProbes), ..WORK },
+    ),
+    (Variant::Fresh, "fresh", FRESH),
+    (Variant::Smallest, "smallest", Design { scripts: Scripts::Smallest, ..FRESH }),
+    (
+        Variant::Niches,
+        "niches",
+        Design { scripts: Scripts::HalfFresh, selection: Selection::Niches, ..PAPER },
+    ),
 ];
 
 impl Variant {
+    fn row(self) -> &'static (Variant, &'static str, Design) {
+        VARIANTS.iter().find(|(variant, ..)| *variant == self).expect("every variant has a row")
+    }
+
     pub(crate) fn name(self) -> &'static str {
-        NAMES.iter().find(|(variant, _)| *variant == self).expect("every variant has a name").1
+        self.row().1
+    }
+
+    pub(crate) fn design(self) -> Design {
+        self.row().2
     }
 
     /// The name that people read. The recorded name of the paper's search would say that it is the
@@ -86,91 +147,83 @@ impl Variant {
         if self == Variant::Paper { "paper" } else { self.name() }
     }
 
-    /// Whether it is `work`, or `work` without one part.
+    /// Whether NSGA-II chooses some of its parents beside the corpus.
     pub(crate) fn is_work(self) -> bool {
-        use Variant::{
-            Work, WorkNoComplexity, WorkNoCoverage, WorkNoCrowding, WorkNoDifference, WorkNoProbes,
-        };
-        matches!(
-            self,
-            Work | WorkNoDifference
-                | WorkNoCoverage
-                | WorkNoComplexity
-                | WorkNoCrowding
-                | WorkNoProbes
-        )
+        matches!(self.design().scripts, Scripts::Guided(_))
     }
 
-    /// Whether it is `corpus`, or one of those that add NSGA-II to it.
+    /// Whether it has a corpus.
     pub(crate) fn is_guided(self) -> bool {
-        self.is_work() || self == Variant::Corpus
+        self.is_work() || self.design().scripts == Scripts::Corpus
     }
 
     /// Whether its own sources serve the general generator and the user's seeds too.
     pub(crate) fn takes_any_theory(self) -> bool {
-        self.is_guided() || self == Variant::Fresh
+        self.is_guided() || self.design().scripts == Scripts::Unguided
     }
 
     /// Whether the difference between the solvers' work is an objective.
     pub(crate) fn follows_work(self) -> bool {
-        self.is_work() && self != Variant::WorkNoDifference
-    }
-
-    /// Whether its corpus, if it has one, prefers simple scripts.
-    pub(crate) fn prefers_simple(self) -> bool {
-        self != Variant::WorkNoComplexity
+        self.design().slowness == Some(Slowness::WorkDifference)
     }
 
     pub(crate) fn is_stringfuzz(self) -> bool {
-        matches!(self, Variant::StringFuzz | Variant::StringFuzzRuntimeDifference)
+        self.design().scripts == Scripts::Stringbreak
     }
 
     /// Whether it cannot run without the ladder of limits.
     pub(crate) fn needs_ladder(self) -> bool {
-        self.takes_any_theory() || self == Variant::Smallest
+        self.takes_any_theory() || self.design().scripts == Scripts::Smallest
     }
 
     /// Whether it gives most scripts up early: by the ladder, or else when the reference is slow.
     /// The others rank by Eq. 1, which needs both times in full.
     pub(crate) fn screens(self) -> bool {
-        self.needs_ladder() || self == Variant::Diverse
+        self.needs_ladder() || self.design().scripts == Scripts::Diverse
     }
 
     /// Whether its scripts are not the paper's. The fresh ones then come from a swarm, and
     /// StringFuzz's transformers are among its mutations.
     pub(crate) fn is_ours(self) -> bool {
-        self.screens() || self == Variant::Swarm
+        self.screens() || self.design().scripts == Scripts::Swarm
     }
 
     /// Whether all timeouts beside a quick reference are equal. The reference's milliseconds vary
     /// from run to run.
     pub(crate) fn ties_timeouts(self) -> bool {
-        self.is_ours() || self == Variant::Niches
+        self.is_ours() || self.has_niches()
     }
 
     /// Whether objectives decide which scripts have offspring.
     pub(crate) fn breeds_by_objectives(self) -> bool {
-        self.is_work() || !(self.screens() || self.is_stringfuzz() || self == Variant::Random)
+        let Design { scripts, selection, .. } = self.design();
+        scripts != Scripts::Fresh
+            && matches!(selection, Selection::Nsga2(_) | Selection::Lineages(_) | Selection::Niches)
+    }
+
+    /// Whether candidates are told apart by the names in their traces.
+    pub(crate) fn has_niches(self) -> bool {
+        self.design().selection == Selection::Niches
     }
 
     /// Whether it maximises the target's time, and not the runtime difference.
     pub(crate) fn ignores_reference(self) -> bool {
-        matches!(self, Variant::OnlyTime | Variant::StringFuzz)
+        self.design().slowness == Some(Slowness::TargetTime)
     }
 
     /// Whether the lines of an instrumented target are an objective.
     pub(crate) fn uses_lines(self) -> bool {
-        !(self.screens() || self.is_stringfuzz() || self == Variant::NoCoverage)
+        matches!(self.design().coverage, Some(Coverage::Lines | Coverage::RareLines))
     }
 
     /// Whether a line scores by its rarity among parents and offspring, and not by Algorithm 2.
     pub(crate) fn scores_rarity(self) -> bool {
-        self == Variant::Swarm
+        self.design().coverage == Some(Coverage::RareLines)
     }
 
     /// Whether the similarity of traces decides who survives.
     pub(crate) fn uses_traces(self) -> bool {
-        !(self.screens() || self.is_stringfuzz() || self == Variant::DefaultCrowding)
+        self.has_niches() || self.design().selection == Selection::Nsga2(Crowded::Traces)
     }
 
     /// The runs that it looks at, and is charged for.
@@ -198,9 +251,10 @@ impl FromStr for Variant {
     type Err = String;
 
     fn from_str(name: &str) -> Result<Self, String> {
-        let found = NAMES.iter().find(|(_, it)| *it == name).map(|(variant, _)| *variant);
-        found.ok_or_else(|| {
-            format!("`{name}` is no variant; choose one of {}", NAMES.map(|(_, it)| it).join(", "))
+        let found = VARIANTS.iter().find(|(_, it, _)| *it == name);
+        found.map(|(variant, ..)| *variant).ok_or_else(|| {
+            let names = VARIANTS.map(|(_, it, _)| it).join(", ");
+            format!("`{name}` is no variant; choose one of {names}")
         })
     }
 }
@@ -225,7 +279,7 @@ mod tests {
 
     #[test]
     fn names_read_back_and_serde_agrees_with_display() {
-        for (variant, name) in NAMES {
+        for (variant, name, _) in VARIANTS {
             assert_eq!(name.parse(), Ok(variant));
             assert_eq!(serde_json::to_value(variant).unwrap(), variant.to_string());
         }
@@ -235,16 +289,17 @@ mod tests {
     #[test]
     fn what_is_ours_is_in_none_of_the_papers_variants() {
         let ours =
-            NAMES.into_iter().filter(|(variant, _)| variant.is_ours() && !variant.is_guided());
+            VARIANTS.into_iter().filter(|(variant, ..)| variant.is_ours() && !variant.is_guided());
         assert_eq!(
-            ours.map(|(_, name)| name).collect::<Vec<_>>(),
+            ours.map(|(_, name, _)| name).collect::<Vec<_>>(),
             ["swarm", "diverse", "fresh", "smallest"]
         );
     }
 
     #[test]
     fn an_ablation_of_work_lacks_only_its_own_objective() {
-        let objectives = |variant: Variant| (variant.follows_work(), variant.prefers_simple());
+        let objectives =
+            |variant: Variant| (variant.follows_work(), variant.design().prefers_simple);
         assert_eq!(objectives(Variant::Work), (true, true));
         assert_eq!(objectives(Variant::WorkNoDifference), (false, true));
         assert_eq!(objectives(Variant::WorkNoComplexity), (true, false));
@@ -252,9 +307,9 @@ mod tests {
 
     #[test]
     fn objectives_decide_nothing_in_a_search_without_nsga2() {
-        let others = NAMES.into_iter().filter(|(variant, _)| !variant.breeds_by_objectives());
+        let others = VARIANTS.into_iter().filter(|(variant, ..)| !variant.breeds_by_objectives());
         assert_eq!(
-            others.map(|(_, name)| name).collect::<Vec<_>>(),
+            others.map(|(_, name, _)| name).collect::<Vec<_>>(),
             [
                 "stringfuzz",
                 "stringfuzz-runtime-difference",

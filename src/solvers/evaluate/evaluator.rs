@@ -227,19 +227,41 @@ impl Evaluator {
         } else {
             target_limit.min(reference_limit)
         };
-        let (target, target_seconds) = match undecided_operator(script, &self.target) {
-            Some(operator) => (refused(Answer::Unsupported(operator.to_owned())), 0.0),
-            None => median(self.timings, || time(script, &self.target, target_limit, interrupt))?,
-        };
+        let (target, target_seconds) = self.time_target(script, target_limit, interrupt)?;
         let is_given_up = target_limit < self.limit && target.answer == Answer::Timeout;
         let observed = if is_valid(&target) && !is_given_up {
             self.observe.run(script, &self.target, interrupt)?
         } else {
             Observed::default()
         };
-        let solver_seconds = reference.cpu_seconds + target_seconds + observed.cpu_seconds;
-        let Observed { coverage, trace, cpu_seconds: _ } = observed;
-        Ok(Observation { target, reference, coverage, trace, solver_seconds })
+        Ok(observed.with_timings(target, target_seconds, reference))
+    }
+
+    /// The target's run that counts, and the CPU seconds of all its timings.
+    pub(super) fn time_target(
+        &self,
+        script: &Script,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<(Timed, f64), EvaluateError> {
+        match undecided_operator(script, &self.target) {
+            Some(operator) => Ok((refused(Answer::Unsupported(operator.to_owned())), 0.0)),
+            None => median(self.timings, || time(script, &self.target, limit, interrupt)),
+        }
+    }
+}
+
+impl Observed {
+    /// The whole observation of a script whose timings took the target so many CPU seconds.
+    pub(super) fn with_timings(
+        self,
+        target: Timed,
+        target_seconds: f64,
+        reference: Timed,
+    ) -> Observation {
+        let Observed { coverage, trace, cpu_seconds } = self;
+        let solver_seconds = reference.cpu_seconds + target_seconds + cpu_seconds;
+        Observation { target, reference, coverage, trace, solver_seconds }
     }
 }
 

@@ -5,6 +5,7 @@ pub(crate) mod behaviour;
 pub mod complexity;
 pub mod individual;
 pub mod runtime;
+pub(crate) mod separate;
 pub mod written;
 
 mod batch;

@@ -45,8 +45,8 @@ pub(crate) use sanitizer::is_sanitized;
 pub use scratch::Scratch;
 pub(crate) use server::{Fork, NotServed, SCRIPT, Server, servers_cpu_seconds};
 pub use shortage::patiently;
+pub(crate) use watch::Pause;
 use watch::Started;
-pub(crate) use watch::{Pause, runs_in_flight};
 
 /// When a run's CPU clocks are looked at first.
 const FIRST_LOOK: Duration = Duration::from_millis(1);

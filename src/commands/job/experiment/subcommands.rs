@@ -16,7 +16,7 @@ use crate::defects::reports::List;
 use crate::defects::store::CountedCause;
 use crate::defects::store::import::Scope;
 use crate::experiments::task::{HuntOrder, Jobs};
-use crate::fuzzing::campaign::{Extensions, Reserve};
+use crate::fuzzing::campaign::Extensions;
 use crate::fuzzing::config::RunOptions;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::installed::Solver;
@@ -69,7 +69,8 @@ impl Jobs for Subcommands<'_> {
             known: &[],
             scope: Scope::Unrefuted,
             jobs: threads.get(),
-            reserve: Reserve::default(),
+            triages: false,
+            hunts: false,
         };
         let console = Console::new(threads.get());
         let report = if RunDirectory::is_begun(root) {

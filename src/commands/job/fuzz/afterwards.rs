@@ -1,23 +1,22 @@
-//! What a run does after its search, within its budget: a triage of what it suspects, a hunt among
-//! its suspects, and one summary of all.
+//! What a run does after its search: it lists its defects and writes one summary of all. A search
+//! that has ended before its budget leaves time to finish the triage and the hunt.
 
 use std::num::NonZeroUsize;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
 use super::aftermath::{Failures, recount};
-use super::suspects::{judge_suspects, unjudged};
+use super::suspects::{judge_suspects, say_unchecked, unjudged};
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::triage::{TriageRequest, triaged};
 use crate::defects::store::views::RunFolders;
-use crate::fuzzing::campaign::{Report, Reserve, StopReason, grace};
+use crate::fuzzing::campaign::{Report, StopReason};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::Summary;
 use crate::solvers::solver::process::Interrupt;
-use crate::support::stderr::say;
 use crate::support::storage::{RunDirectory, names};
 
-/// The part of the budget, or of the core time of a run without one, that its triage may take.
+/// The part of the core time of a run without a budget of wall time that its triage may take.
 const TRIAGE_SHARE: f64 = 0.1;
 /// And its hunt.
 const HUNT_SHARE: f64 = 0.05;
@@ -56,15 +55,6 @@ pub(crate) struct Afterwards<'a> {
 }
 
 impl Afterwards<'_> {
-    /// The parts of the budget that the search leaves to what comes after it; `confirms` says
-    /// whether anything is confirmed.
-    pub(crate) fn reserve(&self, confirms: bool) -> Reserve {
-        Reserve {
-            triage: if self.triages && confirms { TRIAGE_SHARE } else { 0.0 },
-            hunt: if self.hunts { HUNT_SHARE } else { 0.0 },
-        }
-    }
-
     /// Triages and hunts as far as there is time, and completes the summary by what came of it, or
     /// of what an earlier process did.
     ///
@@ -138,7 +128,7 @@ impl Afterwards<'_> {
                 Some(allowance) => {
                     judge_suspects(root, &suspects, allowance, self.profiles, interrupt)?;
                 }
-                None => say!("hunt: skipped, because the budget is used up"),
+                None => say_unchecked(suspects.len()),
             }
         }
         Ok(())
@@ -158,13 +148,8 @@ impl Time {
     fn of(jobs: NonZeroUsize, config: &RunConfig, summary: &Summary) -> Self {
         let seconds =
             |seconds: f64| Duration::try_from_secs_f64(seconds.max(0.0)).unwrap_or_default();
-        // What came after the search before the run was resumed counts, so that no resumption has
-        // the grace anew.
         let spent = summary.wall_seconds + summary.afterwards_seconds;
-        let left = config
-            .stop
-            .budget
-            .map(|budget| (budget + grace(budget)).saturating_sub(seconds(spent)));
+        let left = config.stop.budget.map(|budget| budget.saturating_sub(seconds(spent)));
         Time {
             end: left.and_then(|left| Instant::now().checked_add(left)),
             spent: seconds(summary.total_core_seconds),

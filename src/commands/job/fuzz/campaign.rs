@@ -5,15 +5,18 @@ use std::path::{Path, PathBuf};
 use super::earlier::Earlier;
 use super::roles::Roles;
 use super::seeds;
+use super::suspects::SuspectChecks;
 use crate::commands::console::Console;
 use crate::commands::job::known::add_known;
 use crate::commands::job::recorded::{load_theories, recorded};
+use crate::commands::job::solvers::open_explainer;
 use crate::compat::run::{migration, old_replay};
 use crate::defects::store::import::Scope;
 use crate::defects::store::{Examine, Store};
+use crate::fuzzing::bench::Bench;
 use crate::fuzzing::campaign::{
-    Campaign, CampaignError, Extensions, Generators, Report, Reserve, Setup, Source, fragment_of,
-    restore,
+    Campaign, CampaignError, CheckSuspects, Extensions, Generators, Report, Setup, Source,
+    fragment_of, restore,
 };
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::blocks::{read_code, write_code};
@@ -45,10 +48,12 @@ pub(crate) struct Asked<'a> {
     pub(crate) scope: Scope,
     /// A file of further solver profiles.
     pub(crate) profiles: Option<&'a Path>,
-    /// Evaluations in flight.
+    /// How many solvers may run at once.
     pub(crate) jobs: usize,
-    /// The part of a budget of wall time that is kept for what comes after the search.
-    pub(crate) reserve: Reserve,
+    /// Whether the run completes the reports of its defects.
+    pub(crate) triages: bool,
+    /// Whether it checks its suspect answers.
+    pub(crate) hunts: bool,
 }
 
 impl Asked<'_> {
@@ -74,7 +79,6 @@ struct Ground<'a> {
     breakpoints: Option<&'a Breakpoints>,
     seeds: &'a [(String, Script)],
     jobs: usize,
-    reserve: Reserve,
     interrupt: &'a Interrupt,
     console: &'a Console,
 }
@@ -94,7 +98,6 @@ impl Ground<'_> {
             breakpoints,
             seeds,
             jobs,
-            reserve,
             interrupt,
             console,
         } = self;
@@ -115,7 +118,6 @@ impl Ground<'_> {
             code,
             breakpoints,
             source,
-            reserve,
             similarity: &trace::similarity,
             pool: &thread_pool(jobs)?,
             interrupt,
@@ -131,7 +133,7 @@ pub(crate) fn begin(
     interrupt: &Interrupt,
     console: &Console,
 ) -> anyhow::Result<Report> {
-    let Asked { options, has_default_variant, extensions, known, scope, profiles, jobs, reserve } =
+    let Asked { options, has_default_variant, extensions, known, scope, profiles, jobs, .. } =
         asked;
     let mut earlier = Earlier::at(known, scope)?;
     let mut config =
@@ -171,7 +173,10 @@ pub(crate) fn begin(
         .ladder
         .then(|| bench.calibrated(&config, &general, earlier.small_scripts, interrupt))
         .transpose()?;
-    let bench = bench.screening(&config, interrupt);
+    let mut bench = bench.screening(&config, interrupt);
+    if asked.triages {
+        add_explainer(&mut bench, &config, profiles, interrupt)?;
+    }
     earlier.recheck(&mut store, &bench.session, interrupt)?;
     seeds.splice(0..0, seeds::of_earlier(&earlier, &config, &accepted, console)?);
     let directory = RunDirectory::create(out)?;
@@ -189,6 +194,8 @@ pub(crate) fn begin(
     }
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
     let (code, breakpoints) = (code.as_ref(), bench.breakpoints.as_ref());
+    let checks = SuspectChecks::new(out, profiles, console);
+    let checks = asked.hunts.then_some(&checks as &dyn CheckSuspects);
     Ground {
         config,
         extensions,
@@ -198,11 +205,10 @@ pub(crate) fn begin(
         breakpoints,
         seeds,
         jobs,
-        reserve,
         interrupt,
         console,
     }
-    .setup(bench.source(config), |setup| {
+    .setup(bench.source(config, checks), |setup| {
         let recorder =
             Recorder::begin(directory, config, &environment, lines, &seeds::texts(seeds))?;
         Campaign::new(setup, recorder).run().map_err(CampaignError::into_cause)
@@ -224,6 +230,19 @@ fn complete(config: &mut RunConfig, roles: &Roles, console: &Console) -> anyhow:
     Ok(())
 }
 
+/// Lets a run that confirms defects also explain them.
+fn add_explainer(
+    bench: &mut Bench,
+    config: &RunConfig,
+    profiles: Option<&Path>,
+    interrupt: &Interrupt,
+) -> anyhow::Result<()> {
+    if config.confirm.enabled {
+        bench.session.explainer = open_explainer(&bench.session, profiles, interrupt)?;
+    }
+    Ok(())
+}
+
 /// Says so if the session's own limits would end solver runs before ours do.
 fn warn_of_inherited_limits(config: &RunConfig, console: &Console) {
     let longest = config.limit.max(config.confirm.limit);
@@ -239,7 +258,7 @@ pub(crate) fn resume(
     interrupt: &Interrupt,
     console: &Console,
 ) -> anyhow::Result<Report> {
-    let Asked { mut options, extensions, profiles, jobs, reserve, .. } = asked;
+    let Asked { mut options, extensions, profiles, jobs, triages, hunts, .. } = asked;
     let (before, environment) = recorded(root)?;
     check_ladder(&before, root)?;
     // This is no error, because a release's default had that name.
@@ -272,8 +291,13 @@ pub(crate) fn resume(
     let mut bench = roles.into_bench(&config, jobs)?.screening(&config, interrupt);
     let code = read_code(root)?;
     bench.cover_again(code.as_ref(), interrupt);
+    if triages {
+        add_explainer(&mut bench, &config, profiles, interrupt)?;
+    }
     let (code, breakpoints) = (code.as_ref(), bench.breakpoints.as_ref());
     let general = bench.general(&config, &mut Answers::read(root), interrupt)?;
+    let checks = SuspectChecks::new(root, profiles, console);
+    let checks = hunts.then_some(&checks as &dyn CheckSuspects);
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
     Ground {
         config,
@@ -284,11 +308,10 @@ pub(crate) fn resume(
         breakpoints,
         seeds,
         jobs,
-        reserve,
         interrupt,
         console,
     }
-    .setup(bench.source(config), |setup| {
+    .setup(bench.source(config, checks), |setup| {
         let directory = migration::migrate(setup, directory).map_err(CampaignError::into_cause)?;
         let (mut recorder, checkpoint) = Recorder::reopen(directory, config)?;
         recorder.notes().iter().for_each(|note| console.warn(note));
@@ -340,7 +363,7 @@ pub(crate) fn replay(
     environment.command = std::env::args().collect();
     environment.jobs = jobs;
     let general = General::unasked(&config.generator, &fragment_of(&config)?);
-    let (config, lines, seeds, reserve) = (&config, &lines, &seeds, Reserve::default());
+    let (config, lines, seeds) = (&config, &lines, &seeds);
     Ground {
         config,
         extensions,
@@ -350,7 +373,6 @@ pub(crate) fn replay(
         breakpoints,
         seeds,
         jobs,
-        reserve,
         interrupt,
         console,
     }

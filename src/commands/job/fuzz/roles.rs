@@ -127,12 +127,8 @@ impl Roles {
             &reference,
             generator::logic_of(&config.generator).unwrap_or(LOGIC),
         )?;
-        Bench::new(
-            Solvers { target, reference, further, verifiers, between, fragment },
-            instrumented,
-            config,
-            jobs,
-        )
+        let solvers = Solvers { target, reference, further, verifiers, between, fragment };
+        Ok(Bench::new(solvers, instrumented, config, jobs))
     }
 
     /// What the user should know of the solvers before the run begins.

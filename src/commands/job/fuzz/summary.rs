@@ -72,6 +72,7 @@ impl Fuzzed {
         let config = read_config(&self.root).ok();
 
         let mut searched = vec![self.search()];
+        searched.extend(self.speed());
         searched.extend(self.result_set());
         searched.extend(self.reach().unwrap_or_default());
         searched.extend(config.as_ref().and_then(|config| self.trivial(config)));
@@ -104,6 +105,16 @@ impl Fuzzed {
             );
         }
         format!("tried {scripts} in {wall_seconds:.0} s; stopped by: {stop_reason}")
+    }
+
+    /// Scripts in a second, busy cores, and where their time went.
+    fn speed(&self) -> Option<String> {
+        let cores = self.usage.busy_cores().filter(|_| self.replayed.is_none())?;
+        let rate = self.summary.evaluations_per_minute / 60.0;
+        Some(format!(
+            "speed: {rate:.1} scripts a second, {cores}: {}",
+            self.usage.shares().join(", ")
+        ))
     }
 
     fn defects(&self) -> String {

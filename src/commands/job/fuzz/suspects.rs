@@ -1,22 +1,28 @@
 //! What a run does with the scripts on which a solver may be wrong: a hunt of its own.
 
+use std::collections::BTreeSet;
+use std::num::NonZeroUsize;
 use std::path::Path;
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
 
 use anyhow::Context;
 
 use super::afterwards::Allowance;
-use crate::commands::job::hunt::{Keeping, Unwatched, hunted};
+use crate::commands::console::Console;
+use crate::commands::job::hunt::{Keeping, Unwatched, Watch, hunted};
 use crate::commands::job::input::read_script;
 use crate::commands::job::recorded::{load_theories, recorded};
 use crate::commands::job::solvers::verifiers;
 use crate::defects::hunt::choices::Minimise;
 use crate::defects::hunt::outcome::{Outcome, names as hunt_names};
 use crate::defects::hunt::source::Themselves;
-use crate::defects::hunt::{Plan, Position, Screening};
+use crate::defects::hunt::{Plan, Position, Screening, Tally};
 use crate::defects::oracle::model::remove_printing;
 use crate::defects::oracle::model_search;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::shape::shape;
+use crate::fuzzing::campaign::CheckSuspects;
 use crate::fuzzing::record::format::SuspectRow;
 use crate::fuzzing::record::{read_suspects, suspect_path};
 use crate::smt::operator::storm::Bounds;
@@ -30,9 +36,55 @@ use crate::support::number::counted;
 use crate::support::stderr::say;
 use crate::support::storage::{names, read_json};
 
-/// Judges the suspects of the run in `root` of which no earlier hunt has judged, within
-/// `allowance`, the strongest suspicions first: a run that is resumed goes on with its hunt, and
-/// keeps what it has found.
+/// CPU time for one suspect beside the search. Only a finding takes that long, to be minimised.
+const MOST_FOR_ONE: Duration = Duration::from_mins(1);
+
+/// Checks the suspects of a run while it searches.
+pub(super) struct SuspectChecks<'a> {
+    root: &'a Path,
+    profiles: Option<&'a Path>,
+    console: &'a Console,
+    /// The suspects that this process has tried. The hunt does not list one that it cannot ask
+    /// about.
+    tried: Mutex<BTreeSet<u32>>,
+}
+
+impl<'a> SuspectChecks<'a> {
+    pub(super) fn new(root: &'a Path, profiles: Option<&'a Path>, console: &'a Console) -> Self {
+        SuspectChecks { root, profiles, console, tried: Mutex::default() }
+    }
+}
+
+impl CheckSuspects for SuspectChecks<'_> {
+    fn check_next(&self, interrupt: &Interrupt) -> anyhow::Result<Option<f64>> {
+        let mut tried = self.tried.lock().unwrap_or_else(PoisonError::into_inner);
+        let next = unjudged(self.root)?.into_iter().find(|row| tried.insert(row.id));
+        let Some(next) = next else { return Ok(None) };
+
+        let allowance = Allowance { cpu: MOST_FOR_ONE, deadline: None, jobs: NonZeroUsize::MIN };
+        let (before, after) = hunt(self.root, &[next], allowance, self.profiles, self, interrupt)?;
+
+        if let Some(failures) = describe_failures(self.root, &before, &after) {
+            self.console.warn(&failures);
+        }
+        Ok(Some(after.spent().saturating_sub(before.spent()).as_secs_f64()))
+    }
+
+    fn seconds_spent(&self) -> f64 {
+        read_outcome(self.root).map_or(0.0, |outcome| outcome.tally.spent().as_secs_f64())
+    }
+}
+
+impl Watch for SuspectChecks<'_> {
+    // They are about all checks together, so they would be repeated for each.
+    fn warn(&self, _line: &str) {}
+
+    fn say(&self, line: &str) {
+        self.console.say(&format!("wrong result {line}"));
+    }
+}
+
+/// Checks these suspects of the run in `root` within `allowance`, and says what is left.
 ///
 /// # Errors
 /// When a solver is missing, or results cannot be written; those of the run itself are safe
@@ -44,6 +96,46 @@ pub(super) fn judge_suspects(
     profiles: Option<&Path>,
     interrupt: &Interrupt,
 ) -> anyhow::Result<()> {
+    let (before, after) = hunt(root, suspects, allowance, profiles, &Unwatched, interrupt)?;
+
+    let left = unjudged(root)?.len();
+    if left > 0 && !interrupt.is_set() {
+        say_unchecked(left);
+    }
+    if let Some(failures) = describe_failures(root, &before, &after) {
+        say!("{failures}");
+    }
+    if let Some(why) = after.nothing_compared() {
+        say!("hunt: {why}");
+    }
+    Ok(())
+}
+
+fn describe_failures(root: &Path, before: &Tally, after: &Tally) -> Option<String> {
+    let failed = after.internal_errors.len() - before.internal_errors.len();
+    let folder = root.join(names::HUNT).join(names::INTERNAL_ERRORS);
+
+    let errors = counted(failed, "internal error");
+    (failed > 0).then(|| format!("hunt: {errors}, please report: {}", folder.display()))
+}
+
+fn read_outcome(root: &Path) -> anyhow::Result<Outcome> {
+    Ok(read_json(&root.join(names::HUNT).join(hunt_names::HUNT))?.unwrap_or_default())
+}
+
+pub(super) fn say_unchecked(count: usize) {
+    say!("hunt: {} not checked, because the budget was used up", counted(count, "suspect answer"));
+}
+
+/// Goes on with the run's hunt on these suspects. Returns its tally before and after.
+fn hunt(
+    root: &Path,
+    suspects: &[SuspectRow],
+    allowance: Allowance,
+    profiles: Option<&Path>,
+    watch: &dyn Watch,
+    interrupt: &Interrupt,
+) -> anyhow::Result<(Tally, Tally)> {
     let (config, _) = recorded(root)?;
     load_theories(&config)?;
     let resolved = config
@@ -52,10 +144,7 @@ pub(super) fn judge_suspects(
         .context("the configuration does not say what the solvers accept")?;
     let out = root.join(names::HUNT);
     // Those that were judged are no more among the suspects: it begins with the first.
-    let mut before = Outcome {
-        position: Position::default(),
-        ..read_json::<Outcome>(&out.join(hunt_names::HUNT))?.unwrap_or_default()
-    };
+    let mut before = Outcome { position: Position::default(), ..read_outcome(root)? };
     // Format 1 has no shapes, by which a defect is recognised when its suspect is judged again.
     for defect in before.defects.iter_mut().filter(|defect| defect.shape.is_empty()) {
         let (mut script, _) = read_script(&defect.folder(&out).join(hunt_names::REDUCED))?;
@@ -71,9 +160,9 @@ pub(super) fn judge_suspects(
     // The allowance is for this process: what an earlier one spent does not count.
     let budget = Some(cpu.saturating_add(before.tally.spent()));
     let plan = Plan { budget, by_seed: true, ..Plan::new(config.limit, &pool) };
-    let failures_before = before.tally.internal_errors.len();
+    let tally_before = before.tally.clone();
     let keeping = Keeping {
-        out: out.clone(),
+        out,
         limit: config.limit,
         minimise: Minimise::Reduction,
         bounds: Bounds::default(),
@@ -84,24 +173,9 @@ pub(super) fn judge_suspects(
     };
     let source = Themselves::new(&suspects);
     let (outcome, result) =
-        hunted(&source, &provers, &plan, &Screening::Off, keeping, &Unwatched, interrupt)?;
+        hunted(&source, &provers, &plan, &Screening::Off, keeping, watch, interrupt)?;
     result?;
-    let left = unjudged(root)?.len();
-    if left > 0 && !interrupt.is_set() {
-        say!(
-            "hunt: {} not checked, because the budget was used up",
-            counted(left, "suspect answer")
-        );
-    }
-    let failed = outcome.tally.internal_errors.len() - failures_before;
-    if failed > 0 {
-        let folder = out.join(names::INTERNAL_ERRORS);
-        say!("hunt: {}, please report: {}", counted(failed, "internal error"), folder.display());
-    }
-    if let Some(why) = outcome.tally.nothing_compared() {
-        say!("hunt: {why}");
-    }
-    Ok(())
+    Ok((tally_before, outcome.tally))
 }
 
 /// The suspects of the run in `root` that no hunt has judged yet, the strongest suspicions first.
@@ -109,8 +183,7 @@ pub(super) fn judge_suspects(
 /// # Errors
 /// When a record cannot be read.
 pub(super) fn unjudged(root: &Path) -> anyhow::Result<Vec<SuspectRow>> {
-    let before =
-        read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))?.unwrap_or_default();
+    let before = read_outcome(root)?;
     let mut rows = read_suspects(root)?;
     rows.retain(|row| !before.tally.asked.contains_key(&name_of(root, row)));
     rows.sort_by_key(|row| (row.suspicion, row.id));

@@ -58,6 +58,9 @@ pub(crate) struct Request {
     /// Use at least the limit, or 0s to skip these runs [default: twice the limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub(crate) confirm_limit: Option<Duration>,
+    /// Stop after this much elapsed time, with the smallest verified script
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
+    pub(crate) budget: Option<Duration>,
     /// Stop after N attempts
     #[arg(
         long,

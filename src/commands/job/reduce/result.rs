@@ -56,6 +56,15 @@ impl Reduced {
     pub fn is_interrupted(&self) -> bool {
         self.summary.ended == Ended::Interrupted
     }
+
+    /// The end of the budget stops the solvers as an interrupt does, but it is none.
+    pub(super) fn stopped_by_budget(mut self) -> Self {
+        if self.summary.ended != Ended::Fixpoint {
+            self.summary.ended = Ended::Limits;
+            self.summary.is_out_of_time = true;
+        }
+        self
+    }
 }
 
 impl Workshop<'_> {
@@ -90,6 +99,7 @@ impl Workshop<'_> {
             file: self.args.file.clone(),
             kept: self.good.good.iter().fold(kept, |kept, good| format!("{kept}, {good} answers")),
             ended: reduction.ended,
+            is_out_of_time: false,
             before: reduction.before,
             after: reduction.after,
             unsure: None,

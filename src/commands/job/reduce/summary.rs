@@ -20,6 +20,9 @@ pub(super) struct Summary {
     pub(super) kept: String,
     /// Why it ended.
     pub(super) ended: Ended,
+    /// Whether the limit that ended it is the budget.
+    #[serde(skip)]
+    pub(super) is_out_of_time: bool,
     /// The size of the input.
     pub(super) before: Size,
     /// The size of the result.
@@ -142,6 +145,9 @@ pub(super) fn described(summary: &Summary) -> String {
     }
     match summary.ended {
         Ended::Fixpoint => {}
+        Ended::Limits if summary.is_out_of_time => {
+            say("stopped at --budget: reduce the result to continue\n".to_owned());
+        }
         Ended::Limits => say("stopped at --max-tests\n".to_owned()),
         Ended::Interrupted => {
             say("interrupted: this is the smallest script that is verified to have the property\n"

@@ -3,8 +3,7 @@
 use super::TriageRequest;
 use super::gather::runs_of_these_solvers;
 use crate::commands::job::instances::holds_defects;
-use crate::commands::job::solvers::{further_references, provers, verifiers};
-use crate::defects::explain::explainer::{Explainer, Limits, Observed};
+use crate::commands::job::solvers::{further_references, open_explainer, provers, verifiers};
 use crate::defects::known::Pattern;
 use crate::defects::oracle::performance::ConfirmSettings;
 use crate::defects::store::{Session, Solvers};
@@ -51,25 +50,12 @@ pub(super) fn session(
     };
     let limits =
         ConfirmSettings::new(args.confirm_limit.unwrap_or(args.limit * CONFIRM_FACTOR), args.limit);
-    let mut session = Session::new(solvers, limits, known, args.jobs.get())?;
+    let mut session = Session::new(solvers, limits, known, args.jobs.get());
     session.has_users_scripts = !args.inputs.iter().all(|input| holds_defects(input));
     session.has_fuzzed_scripts = args.inputs.iter().any(|input| holds_defects(input));
     session.also = provers(&args.also, &profiles, interrupt)?;
     if !args.no_explain {
-        let observed = Observed { cpu: args.limit, soft: 0 };
-        let scaled = Limits { each: session.short_limit(), all: args.limit };
-        match Explainer::open(
-            session.target.solver(),
-            None,
-            observed,
-            scaled,
-            &profiles,
-            &cache,
-            interrupt,
-        ) {
-            Err(_) if interrupt.is_set() => {}
-            explainer => session.explainer = Some(explainer?),
-        }
+        session.explainer = open_explainer(&session, args.profiles.as_deref(), interrupt)?;
     }
     Ok(session)
 }

@@ -29,8 +29,9 @@ impl Session {
         script: &Script,
         depth: Depth,
         runs: Runs<'_>,
-        interrupt: &Interrupt,
+        work: &Work<'_>,
     ) -> Result<Verdict, OracleError> {
+        let interrupt = work.interrupt;
         // A run of format 2 has left all runs of a full confirmation.
         let is_full = depth == Depth::Full || runs.known.len() >= self.limits.usual_runs() as usize;
         let confirmation = Confirmation {
@@ -38,7 +39,7 @@ impl Session {
             reference: self.references.answering(script, self.limit(), interrupt)?.prover(),
             verifiers: &self.verifiers(),
             settings: if is_full { self.limits } else { self.first_limits() },
-            pool: &self.pool,
+            pool: work.threads,
         };
         let limits = PerScript {
             seeds: if is_full { self.limit() } else { self.short_limit() },

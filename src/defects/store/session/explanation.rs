@@ -47,7 +47,7 @@ impl Session {
             let limit = self.short_limit();
             explained.limit_seconds = limit.as_secs_f64();
             explained.variants =
-                variants::run(script, &self.target, limit, &self.pool, work.interrupt)?;
+                variants::run(script, &self.target, limit, work.threads, work.interrupt)?;
             for variant in &explained.variants {
                 work.meter.add(&variant.timed, false);
             }
@@ -87,7 +87,7 @@ impl Session {
 
         let measure = (Measure::Time, self.limit());
         let matrix =
-            Matrix::of(&[subject], &provers, measure, &self.pool, &|_, _, _| {}, work.interrupt);
+            Matrix::of(&[subject], &provers, measure, work.threads, &|_, _, _| {}, work.interrupt);
         for cell in matrix.rows.iter().flat_map(|row| &row.cells) {
             work.meter.charge(cell.seconds);
         }
@@ -129,7 +129,7 @@ impl Session {
         let reference = self.references.answering(script, self.limit(), work.interrupt)?.prover();
 
         let growth =
-            explainer.growth(script, &self.target, reference, &self.pool, work.interrupt)?;
+            explainer.growth(script, &self.target, reference, work.threads, work.interrupt)?;
         for point in growth.dimensions.iter().flat_map(|along| &along.points) {
             work.meter.charge(point.target.seconds + point.reference.seconds);
         }

@@ -1,11 +1,12 @@
 //! Niches of timeouts, by the names in their traces, and NSGA-II for all other scripts.
 
-use super::{Contest, Crowded, Nsga2, Scheduler, ranked};
+use super::{Contest, Nsga2, Scheduler, ranked};
 use crate::fuzzing::campaign::error::CampaignError;
 use crate::fuzzing::campaign::population::Known;
 use crate::fuzzing::campaign::retrace::retrace;
 use crate::fuzzing::campaign::state::State;
 use crate::fuzzing::config::RunConfig;
+use crate::fuzzing::search::design::Crowded;
 use crate::fuzzing::search::niches;
 use crate::fuzzing::search::nsga2::Ranked;
 use crate::support::random::FuzzRng;

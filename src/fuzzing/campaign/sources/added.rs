@@ -9,11 +9,9 @@ use crate::smt::operator::mutation::mutate_once;
 impl ScriptSource for AddedGenerator {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let fragment = generation.setup.fragment;
-        for slot in slots {
-            generation.draw(slot, |rng| {
-                Some(Bred::new(slot, self.script(fragment, rng).ok()?, &self.name))
-            });
-        }
+        generation.draw(slots, |slot, rng| {
+            Some(Bred::new(slot, self.script(fragment, rng).ok()?, &self.name))
+        });
     }
 }
 

@@ -32,22 +32,24 @@ impl<'a> Generation<'a> {
     pub(super) fn mutate(
         &mut self,
         slots: Range<u32>,
-        change: impl Fn(&mut Script, &mut FuzzRng) -> Option<&'static str>,
+        change: impl Fn(&mut Script, &mut FuzzRng) -> Option<&'static str> + Sync,
     ) {
         // Few members may be costly enough to be parents.
         let of_corpus =
             self.state.exploration.parents(slots.len(), &mut self.rng_of_parents(&slots));
-        for (parent, slot) in self.parents(&slots).into_iter().chain(of_corpus).zip(slots) {
-            self.draw(slot, |rng| {
-                let mut script = parent.script.clone();
-                let operator = change(&mut script, rng)?;
-                Some(Bred {
-                    origin: Origin::Mutation,
-                    parents: vec![parent.id],
-                    ..Bred::new(slot, script, operator)
-                })
-            });
-        }
+        let parents = [self.parents(&slots), of_corpus].concat();
+
+        let first = slots.start;
+        self.draw(slots, |slot, rng| {
+            let parent = parents.get((slot - first) as usize)?;
+            let mut script = parent.script.clone();
+            let operator = change(&mut script, rng)?;
+            Some(Bred {
+                origin: Origin::Mutation,
+                parents: vec![parent.id],
+                ..Bred::new(slot, script, operator)
+            })
+        });
     }
 }
 

@@ -11,7 +11,7 @@ use crate::smt::generator::general::parts::{LOGIC, SEEDS};
 use crate::smt::generator::small::Small;
 use crate::smt::operator::local::extend_leaves;
 use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Origin;
+use crate::solvers::evaluate::individual::{Individual, Origin};
 use crate::support::random::{below, between, chance};
 
 /// An extended script begins as one of the first 2^k small ones, for a k between these, and gets so
@@ -26,13 +26,7 @@ pub(in crate::fuzzing::campaign) struct Fresh;
 impl ScriptSource for Fresh {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let fresh = generation.setup.fresh;
-        for slot in slots {
-            generation.draw(slot, |rng| Some(Bred::new(slot, fresh.generate(rng), "")));
-        }
-    }
-
-    fn is_independent(&self) -> bool {
-        true
+        generation.draw(slots, |slot, rng| Some(Bred::new(slot, fresh.generate(rng), "")));
     }
 }
 
@@ -43,13 +37,8 @@ pub(in crate::fuzzing::campaign) struct Immigrants;
 impl ScriptSource for Immigrants {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let fresh = generation.setup.fresh;
-        for slot in slots {
-            generation.draw_unexplained(slot, |rng| Some(Bred::new(slot, fresh.generate(rng), "")));
-        }
-    }
-
-    fn is_independent(&self) -> bool {
-        true
+        generation
+            .draw_unexplained(slots, |slot, rng| Some(Bred::new(slot, fresh.generate(rng), "")));
     }
 }
 
@@ -75,10 +64,6 @@ impl ScriptSource for Smallest {
             }
         }
     }
-
-    fn is_independent(&self) -> bool {
-        true
-    }
 }
 
 /// Small scripts whose leaves become short concatenations, sums or products. Most reduced defects
@@ -89,25 +74,17 @@ pub(in crate::fuzzing::campaign) struct Extended;
 impl ScriptSource for Extended {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let Generation { setup, state, .. } = *generation;
-        let mut small = small_scripts(setup, state);
-        for slot in slots {
-            generation.draw_unexplained(slot, |rng| {
-                let among = 1 << between(rng, EXTENDED_AMONG.0, EXTENDED_AMONG.1);
-                let mut script = small.nth(below(rng, among))?;
-                let literals = small.literals(&mut script.terms);
-                extend_leaves(
-                    &mut script,
-                    between(rng, FURTHER_LEAVES.0, FURTHER_LEAVES.1),
-                    &literals,
-                    rng,
-                )?;
-                setup.fragment.admits(&script).is_ok().then(|| Bred::new(slot, script, "extended"))
-            });
-        }
-    }
+        generation.draw_unexplained(slots, |slot, rng| {
+            let among = 1 << between(rng, EXTENDED_AMONG.0, EXTENDED_AMONG.1);
+            let mut small = small_scripts(setup, state);
+            let mut script = small.nth(below(rng, among))?;
+            let literals = small.literals(&mut script.terms);
+            drop(small);
 
-    fn is_independent(&self) -> bool {
-        true
+            let leaves = between(rng, FURTHER_LEAVES.0, FURTHER_LEAVES.1);
+            extend_leaves(&mut script, leaves, &literals, rng)?;
+            setup.fragment.admits(&script).is_ok().then(|| Bred::new(slot, script, "extended"))
+        });
     }
 }
 
@@ -140,7 +117,11 @@ pub(in crate::fuzzing::campaign) struct Seeds;
 
 impl ScriptSource for Seeds {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
-        let mut seeds = generation.setup.seeds.iter().skip(generation.state.next_seed);
+        let Generation { setup, state, .. } = *generation;
+        let is_seed = |it: &&Individual| matches!(it.origin, Origin::Seed(_));
+        let unfinished = state.unfinished_individuals().filter(is_seed).count();
+
+        let mut seeds = setup.seeds.iter().skip(state.next_seed + unfinished);
         for slot in slots {
             // A seed that is like an earlier one leaves its slot to the next.
             let bred = |(file, script): &(String, Script)| Bred {
@@ -164,17 +145,20 @@ impl ScriptSource for Theories {
             return;
         };
         let knowledge = &generation.state.knowledge;
-        for (slot, source) in slots.clone().zip(schedule.turns(slots.len() as u32)) {
-            generation.draw(slot, |rng| {
-                let (mut script, name) = schedule.script(source, setup, rng);
-                for _ in 0..REDRAWS {
-                    if chance(rng, knowledge.worth(&script)) {
-                        break;
-                    }
-                    (script, _) = schedule.script(source, setup, rng);
+        let unfinished = generation.state.unfinished_individuals().map(|it| it.operator.as_str());
+        let turns = schedule.turns(slots.len() as u32, unfinished);
+
+        let first = slots.start;
+        generation.draw(first..first + turns.len() as u32, |slot, rng| {
+            let source = turns[(slot - first) as usize];
+            let (mut script, name) = schedule.script(source, setup, rng);
+            for _ in 0..REDRAWS {
+                if chance(rng, knowledge.worth(&script)) {
+                    break;
                 }
-                Some(Bred::new(slot, script, name))
-            });
-        }
+                (script, _) = schedule.script(source, setup, rng);
+            }
+            Some(Bred::new(slot, script, name))
+        });
     }
 }

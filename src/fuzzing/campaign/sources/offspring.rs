@@ -60,32 +60,25 @@ impl ScriptSource for Offspring {
                 (setup.seeds.is_empty() || chance(rng, 0.5)).then(|| generated(rng)).flatten();
             Some((generated.or_else(|| Some(pick(rng, setup.seeds)?.1.clone()))?, None))
         };
-        for slot in slots {
-            generation.draw_unexplained(slot, |rng| {
-                let (script, first) = parent(rng)?;
-                let guest = chance(rng, CROSSED).then(|| parent(rng)).flatten();
-                // A swarm keeps to one logic, which a received term may leave.
-                let fragment = (!setup.config.is_scheduled()).then_some(setup.fragment);
-                let crossed = guest
-                    .and_then(|(guest, id)| Some((spliced(&script, &guest, fragment, rng)?, id)));
-                let is_crossed = crossed.is_some();
-                let (mut script, second) = crossed.unwrap_or((script, None));
-                let count =
-                    usize::from(!is_crossed) + repeats(rng, ONE_MORE, MOST_FURTHER_MUTATIONS);
-                let operator = mutate(&mut script, count, setup, rng);
-                let origin = match (is_crossed, operator) {
-                    (true, Some(_)) => Origin::CrossoverMutation,
-                    (true, None) => Origin::Crossover,
-                    (false, _) => Origin::Mutation,
-                };
-                let parents = first.into_iter().chain(second).collect();
-                Some(Bred {
-                    origin,
-                    parents,
-                    ..Bred::new(slot, script, operator.unwrap_or_default())
-                })
-            });
-        }
+        generation.draw_unexplained(slots, |slot, rng| {
+            let (script, first) = parent(rng)?;
+            let guest = chance(rng, CROSSED).then(|| parent(rng)).flatten();
+            // A swarm keeps to one logic, which a received term may leave.
+            let fragment = (!setup.config.is_scheduled()).then_some(setup.fragment);
+            let crossed =
+                guest.and_then(|(guest, id)| Some((spliced(&script, &guest, fragment, rng)?, id)));
+            let is_crossed = crossed.is_some();
+            let (mut script, second) = crossed.unwrap_or((script, None));
+            let count = usize::from(!is_crossed) + repeats(rng, ONE_MORE, MOST_FURTHER_MUTATIONS);
+            let operator = mutate(&mut script, count, setup, rng);
+            let origin = match (is_crossed, operator) {
+                (true, Some(_)) => Origin::CrossoverMutation,
+                (true, None) => Origin::Crossover,
+                (false, _) => Origin::Mutation,
+            };
+            let parents = first.into_iter().chain(second).collect();
+            Some(Bred { origin, parents, ..Bred::new(slot, script, operator.unwrap_or_default()) })
+        });
     }
 }
 

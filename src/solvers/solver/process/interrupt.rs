@@ -57,6 +57,18 @@ impl Interrupt {
         self.0.store(true, Ordering::Relaxed);
     }
 
+    /// Sets the flag when the result is dropped, so that other threads stop however this one ends.
+    pub(crate) fn set_on_drop(&self) -> impl Drop {
+        struct Setting<'a>(&'a Interrupt);
+
+        impl Drop for Setting<'_> {
+            fn drop(&mut self) {
+                self.0.set();
+            }
+        }
+        Setting(self)
+    }
+
     /// Lets the next signal end our process at once, as a second one does: for work that starts no
     /// process and never looks at the flag. A file that it is writing may be left incomplete. The
     /// flag is set afterwards. Returns whether it was set before: then a signal has come already,

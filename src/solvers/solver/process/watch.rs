@@ -4,7 +4,6 @@ use std::io;
 use std::os::fd::{AsFd, AsRawFd, OwnedFd, RawFd};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use nix::errno::Errno;
@@ -29,13 +28,6 @@ const LONGEST_REST: Duration = Duration::from_millis(200);
 /// look.
 const SAME_SIGNAL_PATIENCE: Duration = Duration::from_millis(500);
 const SAME_SIGNAL_LOOK: Duration = Duration::from_millis(5);
-
-static IN_FLIGHT: AtomicUsize = AtomicUsize::new(0);
-
-/// How many runs this process watches now.
-pub(crate) fn runs_in_flight() -> usize {
-    IN_FLIGHT.load(Ordering::Relaxed)
-}
 
 /// A point at which a run is stopped until somebody has decided whether it goes on. That saves
 /// starting it again.
@@ -85,9 +77,7 @@ pub(super) fn to_its_end(
         stopping: None,
         pause,
     };
-    IN_FLIGHT.fetch_add(1, Ordering::Relaxed);
     let watched = watch.until_exit(started.first_look);
-    IN_FLIGHT.fetch_sub(1, Ordering::Relaxed);
     // Whatever happened, nothing of the run may live on.
     let usage = watch.group.kill_and_reap();
     let wall_seconds = watch.started.elapsed().as_secs_f64();
@@ -243,13 +233,11 @@ impl Watch<'_> {
     fn goes_on_after(&mut self, pause: Pause<'_>) -> bool {
         let paused = Instant::now();
         self.group.signal(Signal::SIGSTOP);
-        IN_FLIGHT.fetch_sub(1, Ordering::Relaxed);
         // A panic in the decision must not leave a stopped solver behind.
         let goes_on = catch_unwind(AssertUnwindSafe(pause.goes_on)).unwrap_or_else(|panic| {
             self.group.kill_and_reap().ok();
             resume_unwind(panic)
         });
-        IN_FLIGHT.fetch_add(1, Ordering::Relaxed);
         if goes_on {
             self.group.signal(Signal::SIGCONT);
         }

@@ -2,6 +2,7 @@ use std::fs;
 use std::path::Path;
 
 use super::*;
+use crate::fuzzing::campaign::Usage;
 
 fn summary() -> Summary {
     serde_json::from_value(serde_json::json!({
@@ -24,11 +25,27 @@ fn fuzzed(summary: &Summary, root: &Path, is_interrupted: bool) -> Fuzzed {
         replayed: None,
         is_interrupted,
         failures: super::super::aftermath::Failures::default(),
+        usage: Usage::default(),
     }
 }
 
 fn text(summary: &Summary, is_interrupted: bool) -> String {
     fuzzed(summary, Path::new("runs/first"), is_interrupted).text()
+}
+
+#[test]
+fn a_run_says_how_it_has_used_its_cores() {
+    let elapsed = Duration::from_mins(1);
+    let usage = Usage { elapsed, all: 114.0, searching: 80.0, examining: 23.0, checking: 0.0 };
+    let fuzzed = Fuzzed { usage, ..fuzzed(&summary(), Path::new("runs/first"), false) };
+
+    assert_eq!(
+        fuzzed.text().lines().nth(1),
+        Some(
+            "speed: 1.0 scripts a second, 1.9 cores busy: 70 % search, 20 % slow scripts, 10 % \
+             overhead"
+        )
+    );
 }
 
 #[test]

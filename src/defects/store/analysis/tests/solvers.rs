@@ -119,6 +119,7 @@ impl Releases {
     pub(super) fn analyse<T>(&self, step: impl FnOnce(Analysis<'_>) -> Result<T>) -> T {
         let setting = empty(Path::new("")).setting().clone();
         let interrupt = Interrupt::new();
+        let threads = crate::support::threads::thread_pool(1).expect("a thread");
         let analysis = Analysis {
             solvers: self,
             setting: &Setting { has_versions: true, family: "z3".into(), ..setting },
@@ -130,8 +131,7 @@ impl Releases {
             has_users_scripts: false,
             known: &[],
             fragment: &Fragment::standard(),
-            pool: &crate::support::threads::thread_pool(1).expect("a thread"),
-            work: &Work::new(&[], f64::INFINITY, &interrupt),
+            work: &Work::new(&threads, &interrupt),
         };
         step(analysis).expect("no interrupt")
     }

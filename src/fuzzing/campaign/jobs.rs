@@ -1,0 +1,153 @@
+//! The jobs of a run. Evaluations, probing, the defect store's steps and the checks of suspects
+//! share one pool, and the campaign's thread takes in what they finish.
+
+use std::sync::Arc;
+use std::time::Instant;
+
+use super::error::CampaignError;
+use super::monitor::{Doing, Monitor};
+use super::setup::{Examiner, Setup, Source};
+use crate::defects::oracle::OracleError;
+use crate::defects::reports::expenses::Expense;
+use crate::defects::store::{self, Prober, no_thread};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::{Individual, IndividualId, Screened};
+use crate::solvers::evaluate::separate::{Role, SeparateRuns};
+use crate::solvers::evaluate::{Evaluate, EvaluateError, Evaluator};
+use crate::solvers::solver::process::Interrupt;
+use crate::support::isolate::isolated;
+use crate::support::pool::{Pool, Priority};
+
+/// Separate runs begin by their role among so many scripts for each job. With more, a stop would
+/// find most evaluations unfinished.
+const SCRIPTS_PER_JOB: usize = 3;
+
+/// What came of a script. The outer error is the message of a failure of this program itself.
+pub(super) type Evaluation = Result<Result<Screened, EvaluateError>, String>;
+
+/// A script to evaluate.
+pub(super) struct Order {
+    pub(super) individual: Arc<Individual>,
+    /// Whether a known defect occurs in it.
+    pub(super) is_known: bool,
+}
+
+pub(super) enum Finished {
+    /// By the individual's number.
+    Evaluation(u32, Box<Evaluation>),
+    /// One run of an evaluation that has further ones.
+    Run,
+    Probing(Probed),
+    Step(store::Outcome),
+    /// The CPU seconds of the check; `None` if no suspect was waiting.
+    Suspect(anyhow::Result<Option<f64>>),
+}
+
+pub(super) struct Probed {
+    pub(super) prober: Prober,
+    pub(super) probes: Result<Vec<Script>, OracleError>,
+    pub(super) expense: Expense,
+}
+
+pub(super) struct Jobs<'p, 'a> {
+    pub(super) pool: &'p Pool<'a, Finished>,
+    pub(super) count: usize,
+    pub(super) examiner: Examiner<'a>,
+    /// Stops all jobs. It is set by the user, and at the end of the budget.
+    pub(super) halt: &'p Interrupt,
+    /// Stops only the search's.
+    pub(super) search_halt: &'p Interrupt,
+    evaluate: &'a dyn Evaluate,
+    separately: Option<&'a Evaluator>,
+    monitor: &'a dyn Monitor,
+}
+
+impl<'a> Jobs<'_, 'a> {
+    /// Lends `campaign` the jobs. When this returns, no solver runs any more.
+    pub(super) fn with<T>(
+        setup: &Setup<'a>,
+        evaluate: &'a dyn Evaluate,
+        examiner: Examiner<'a>,
+        deadline: Option<Instant>,
+        campaign: impl FnOnce(&Jobs<'_, 'a>) -> Result<T, CampaignError>,
+    ) -> Result<T, CampaignError> {
+        let count = setup.pool.current_num_threads();
+        let monitor = setup.monitor;
+        let separately = match setup.source {
+            Source::Solvers { separately, .. } if count > 1 => separately,
+            _ => None,
+        };
+
+        let ended = setup.interrupt.until(deadline, |halt| {
+            setup.interrupt.until(deadline, |search_halt| {
+                Pool::with(count, |pool| {
+                    let _stop = [halt.set_on_drop(), search_halt.set_on_drop()];
+                    campaign(&Jobs {
+                        pool,
+                        count,
+                        examiner,
+                        halt,
+                        search_halt,
+                        evaluate,
+                        separately,
+                        monitor,
+                    })
+                })
+            })
+        });
+        ended.map_err(no_thread)?
+    }
+
+    /// Each script ends in one [`Finished::Evaluation`].
+    pub(super) fn submit_scripts(&self, orders: Vec<Order>) {
+        let mut separate = Vec::new();
+        for order in orders {
+            match self.separately.filter(|_| !order.is_known) {
+                Some(evaluator) => {
+                    separate.push(Arc::new(SeparateRuns::new(evaluator, order.individual)));
+                }
+                None => self.submit_whole(order),
+            }
+        }
+
+        for scripts in separate.chunks(SCRIPTS_PER_JOB * self.count) {
+            for role in Role::ALL {
+                scripts.iter().for_each(|runs| self.submit_run(Arc::clone(runs), role));
+            }
+        }
+    }
+
+    fn submit_whole(&self, Order { individual, is_known }: Order) {
+        let evaluate = self.evaluate;
+        self.submit_evaluating(individual.id, move |halt| {
+            if halt.is_set() {
+                return Some(Err(EvaluateError::Interrupted));
+            }
+            Some(evaluate.screen(&individual, is_known, halt))
+        });
+    }
+
+    fn submit_run(&self, runs: Arc<SeparateRuns<'a>>, role: Role) {
+        self.submit_evaluating(runs.individual.id, move |halt| {
+            Some(runs.run(role, halt)?.map(Screened::from))
+        });
+    }
+
+    /// `work` returns `None` if the evaluation has further runs.
+    fn submit_evaluating(
+        &self,
+        id: IndividualId,
+        work: impl FnOnce(&Interrupt) -> Option<Result<Screened, EvaluateError>> + Send + 'a,
+    ) {
+        let monitor = self.monitor;
+        let halt = self.search_halt.clone();
+
+        self.pool.submit(Priority::Ordinary, move |job| {
+            monitor.job(job, Doing::Evaluating(id));
+            let evaluation = isolated(|| work(&halt)).transpose();
+            monitor.job(job, Doing::Waiting);
+
+            evaluation.map_or(Finished::Run, |it| Finished::Evaluation(id.0, Box::new(it)))
+        });
+    }
+}

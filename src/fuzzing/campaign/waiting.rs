@@ -1,0 +1,71 @@
+//! The campaign's thread waits for its jobs, and takes in whatever ends first.
+
+use super::error::CampaignError;
+use super::jobs::{Finished, Jobs};
+use super::run::{Campaign, Phase};
+use super::setup::Pace;
+use super::stopping::StopReason;
+
+impl<'a> Campaign<'a> {
+    /// Waits until one job ends. Some job must be unfinished.
+    pub(super) fn take_result(&mut self, jobs: &Jobs<'_, 'a>) -> Result<(), CampaignError> {
+        match jobs.pool.wait() {
+            Finished::Evaluation(id, evaluation) => {
+                self.submitted.insert(id, Some(evaluation));
+                return Ok(());
+            }
+            Finished::Run => return Ok(()),
+            Finished::Probing(probed) => return self.finish_probing(probed),
+            Finished::Step(outcome) => self.finish_step(outcome, jobs.examiner)?,
+            Finished::Suspect(checked) => self.finish_check(checked),
+        }
+        self.begin_examinations(jobs)
+    }
+
+    /// Before a generation: learns from the steps that have ended, and begins further ones.
+    pub(super) fn examine(&mut self, jobs: &Jobs<'_, 'a>) -> Result<(), CampaignError> {
+        // A generation that is recorded, if only a part of it, was bred without anything new.
+        if self.is_next_begun() {
+            return Ok(());
+        }
+
+        if jobs.examiner.pace == Pace::BetweenGenerations {
+            self.examine_until_idle(Phase::Paused, jobs)?;
+            self.phase = Phase::Evaluating;
+        }
+        self.learn(jobs.examiner)?;
+
+        self.begin_probing(jobs);
+        while self.is_probing() && self.overlap() == 0 {
+            self.take_result(jobs)?;
+        }
+        self.begin_examinations(jobs)
+    }
+
+    /// After the last generation, all jobs confirm what the budget allows.
+    pub(super) fn examine_rest(
+        &mut self,
+        reason: StopReason,
+        jobs: &Jobs<'_, 'a>,
+    ) -> Result<(), CampaignError> {
+        jobs.search_halt.set();
+
+        let phase = if reason == StopReason::Budget { Phase::Spent } else { Phase::Over };
+        self.examine_until_idle(phase, jobs)?;
+        self.write_folders(jobs.examiner)
+    }
+
+    fn examine_until_idle(
+        &mut self,
+        phase: Phase,
+        jobs: &Jobs<'_, 'a>,
+    ) -> Result<(), CampaignError> {
+        self.phase = phase;
+        self.begin_examinations(jobs)?;
+
+        while self.is_examining() || self.is_probing() {
+            self.take_result(jobs)?;
+        }
+        Ok(())
+    }
+}
