@@ -32,7 +32,7 @@ impl Reported<'_> {
 /// Each cause, with the defects of all runs that found it.
 pub(super) fn of(study: &Study) -> Vec<Vec<Reported<'_>>> {
     let mut defects: Vec<Reported<'_>> = study.runs().flat_map(of_run).collect();
-    defects.sort_by_key(Reported::fold);
+    defects.sort_by_key(|it| (it.fold(), it.cause.map(|cause| cause.rank)));
 
     let compared: Vec<_> = defects
         .iter()

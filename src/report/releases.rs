@@ -21,14 +21,14 @@ pub(super) struct Releases {
 impl Releases {
     /// From the run's two solvers, the search for the first bad version, and `triage --also`.
     pub(super) fn of(defect: &Reported<'_>) -> Self {
-        #[derive(Deserialize)]
+        #[derive(Default, Deserialize)]
         struct Report {
             versions: Option<Matrix>,
             comparison: Option<Comparison>,
+            answer_verified: Option<bool>,
         }
         let report = read_json::<Report>(&defect.folder.join(REPORT_JSON)).ok().flatten();
-        let (versions, comparison) =
-            report.map(|it| (it.versions, it.comparison)).unwrap_or_default();
+        let Report { versions, comparison, answer_verified } = report.unwrap_or_default();
         let lucky = comparison.filter(Comparison::may_be_luck).map(|it| it.other);
         let (run, mut releases) = (defect.run, Releases { lucky, ..Releases::default() });
         let label = |role: &str, named: &str| {
@@ -43,6 +43,11 @@ impl Releases {
         defect.cause.into_iter().for_each(|cause| releases.note_beginning(cause));
         if let Some(matrix) = &versions {
             releases.note_matrix(matrix);
+        }
+
+        // A release whose answer nobody has verified may be wrong, and not unaffected.
+        if answer_verified == Some(false) {
+            releases.unaffected.clear();
         }
         releases
     }

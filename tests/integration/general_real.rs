@@ -30,6 +30,7 @@ fn solvers_of_any_age_refuse_few_scripts() {
         assert!(refused < 15, "{target} or {reference} refuses {refused}: {rows}");
         has(&rows, &["mixed-BitVec", "mixed-FloatingPoint"]);
         assert_eq!(rows.contains("mixed-String"), target != "bitwuzla");
+        assert!(!folder.read("run/vocabulary.json").contains("smtfd"), "Z3 does not support it");
     }
 }
 

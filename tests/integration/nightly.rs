@@ -131,6 +131,9 @@ fn a_script_that_a_fix_has_missed_becomes_a_defect_again() {
     folder.ends(1, &format!("{fuzz} --seeds in --no-triage --out nights/1"));
     has(&folder.read("nights/1/summary.md"), &["# 1 new defect", "str.prefixof"]);
 
+    // The pattern of the defect occurs in the missed script too.
+    folder.write("nights/1/defects/001/pattern.smt2", "(define-fun fixed ((a Bool)) Bool (not a))");
+
     let good = solver("z3@5.4.2").executable;
     disturbed(&folder, "z3@5.5.0", "str.prefixof", &format!("exec '{}' \"$@\"", good.display()));
     std::fs::rename(folder.path("z3"), folder.path("build/z3")).expect("a build");

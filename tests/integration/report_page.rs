@@ -465,6 +465,11 @@ fn a_defect_links_to_the_files_that_it_has_and_shows_its_releases() {
         compared.contains("The difference to z3@1 may be luck.")
             && !compared.contains("Not affected")
     );
+
+    let json = serde_json::json!({ "versions": versions, "answer_verified": false }).to_string();
+    fs::write(root.join("triage/clusters/001/report.json"), json).unwrap();
+    let unverified = page();
+    assert!(unverified.contains(", z3@3.") && !unverified.contains("Not affected"));
 }
 
 #[test]

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::test::{self, Test};
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::reports::Fold;
-use crate::defects::store::{Dismissal, Fact, Origin, Session, Store};
+use crate::defects::store::{Dismissal, Fact, Origin, Session, Signature, Store};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 
@@ -62,7 +62,7 @@ pub(crate) fn recheck(
             .map(|&id| &store.entries()[id])
             .filter_map(|it| it.signature())
             .min_by_key(|it| it.vagueness())
-            .map(|it| it.key().to_string())
+            .map(Signature::headline)
             .unwrap_or_default();
         let (was_fixed, checks) = before.get(&name).map_or((false, 0), |it| (it.fixed, it.checks));
         let mut failing = None;

@@ -62,17 +62,9 @@ pub(crate) struct CauseReport {
 impl CauseReport {
     /// The cause in a line of Markdown: the change in the solver, and what the example needs.
     pub(crate) fn headline(&self) -> String {
-        let summary = &self.summary;
-        let Some(diagnosis) = &self.diagnosis else { return summary.clone() };
-
-        let summary = match (&diagnosis.cure, diagnosis.undoing_cure()) {
-            (Some(cure), None) => format!("{summary}; {} avoids it", code(&cure.argument)),
-            _ => summary.clone(),
-        };
-        let component = if self.sufficient { None } else { diagnosis.component.as_ref() };
-        match diagnosis.describe_cure().or_else(|| component.map(ToString::to_string)) {
-            Some(change) => format!("{change} ({}): {summary}", diagnosis.range()),
-            None => format!("{summary} ({})", diagnosis.range()),
+        match &self.diagnosis {
+            Some(diagnosis) => diagnosis.headline(&self.summary, self.sufficient),
+            None => self.summary.clone(),
         }
     }
 

@@ -51,6 +51,21 @@ impl Diagnosis {
         self.cure.as_ref().filter(|it| it.kind != OptionChangeKind::NewSwitchOff)
     }
 
+    /// The change in the solver in a line of Markdown, with a `summary` of what the example needs.
+    /// A rewrite that is sufficient says more than the component.
+    pub(crate) fn headline(&self, summary: &str, has_sufficient_rewrite: bool) -> String {
+        let summary = match (&self.cure, self.undoing_cure()) {
+            (Some(cure), None) => format!("{summary}; {} avoids it", code(&cure.argument)),
+            _ => summary.to_owned(),
+        };
+
+        let component = if has_sufficient_rewrite { None } else { self.component.as_ref() };
+        match self.describe_cure().or_else(|| component.map(ToString::to_string)) {
+            Some(change) => format!("{change} ({}): {summary}", self.range()),
+            None => format!("{summary} ({})", self.range()),
+        }
+    }
+
     /// The two versions, as Markdown.
     pub(super) fn range(&self) -> String {
         plain(&format!("{} \u{2192} {}", self.last_good, self.first_bad))

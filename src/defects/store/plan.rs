@@ -51,11 +51,14 @@ pub(crate) struct Plan {
 
 /// Where a run stands.
 #[derive(Clone, Copy, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "each holds or not whatever the others do")]
 pub(crate) struct Searched {
     /// CPU seconds of its evaluations.
     pub(crate) seconds: f64,
     /// Whether it learns from its candidates now.
     pub(crate) learns: bool,
+    /// Whether it attributes them by a diagnosis.
+    pub(crate) diagnoses: bool,
     /// Whether its share for confirmations lasts.
     pub(crate) confirms: bool,
     /// Whether it completes the reports of its defects.
@@ -79,8 +82,8 @@ pub(crate) enum Goal {
 
 impl Plan {
     /// The plan beside a search. What leads to the report of a new defect is always allowed.
-    pub(crate) fn of_search(store: &Store, examiner: &dyn Examine, searched: Searched) -> Self {
-        let Searched { seconds, learns, confirms, reports, generation } = searched;
+    pub(crate) fn of_search(store: &Store, searched: Searched) -> Self {
+        let Searched { seconds, learns, diagnoses, confirms, reports, generation } = searched;
         let longest = longest_reduction(store);
         let is_first = store.causes().next().is_none();
         let reduces = learns || confirms;
@@ -88,10 +91,8 @@ impl Plan {
         let analyses = learns || completes;
 
         let routine = ROUTINE_SHARE * seconds;
-        let diagnoses_wait = analyses
-            && !is_first
-            && examiner.diagnoses()
-            && store.seconds_for(Purpose::Attribution) > routine;
+        let diagnoses_wait =
+            analyses && !is_first && diagnoses && store.seconds_for(Purpose::Attribution) > routine;
         // A search that has had the time of one reduction may have found a simpler script.
         let has_searched = if analyses { seconds > longest } else { is_first && confirms };
         // Further scripts of a cause are not reduced while a new one waits.

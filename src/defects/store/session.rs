@@ -125,6 +125,12 @@ impl Session {
         }
     }
 
+    /// Replaces the patterns of `--known`.
+    pub(crate) fn set_known(&mut self, known: Vec<Pattern>) {
+        self.setting.conditions.known = known.iter().map(ToString::to_string).collect();
+        self.known = known;
+    }
+
     pub(crate) fn short_limit(&self) -> Duration {
         short_limit(self.limit())
     }

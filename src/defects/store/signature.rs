@@ -146,6 +146,15 @@ impl Signature {
         Signature { operators: operators.collect(), ..self.clone() }
     }
 
+    /// The cause in a line of Markdown, as the row of its defect has it.
+    pub(crate) fn headline(&self) -> String {
+        let summary = self.key().to_string();
+        match &self.diagnosis {
+            Some(diagnosis) => diagnosis.headline(&summary, self.rewrites.sufficient),
+            None => summary,
+        }
+    }
+
     /// The operators that the cause is named after.
     pub(super) fn naming_operators(&self) -> &Operators {
         if self.rewrites.is_empty() { &self.operators } else { &self.rewrites.operators }

@@ -122,11 +122,12 @@ impl<'a> Campaign<'a> {
         let searched = Searched {
             seconds,
             learns,
+            diagnoses: solvers.diagnoses(),
             confirms: confirms && (is_owed || spent.confirm_seconds < share),
             reports: reports && is_searching,
             generation: is_searching.then(|| self.state.next_generation()),
         };
-        (has_time && (learns || confirms)).then(|| Plan::of_search(store, solvers, searched))
+        (has_time && (learns || confirms)).then(|| Plan::of_search(store, searched))
     }
 
     fn begin_steps(&mut self, plan: &Plan, jobs: &Jobs<'_, 'a>) -> Result<(), CampaignError> {

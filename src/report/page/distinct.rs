@@ -98,9 +98,7 @@ fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &
     let _ = write!(out, "<article><h3>{}{summary}</h3>", name(defect));
     copyable(out, "smt", &smt::highlight(defect.script));
     let _ = write!(out, "<p>{}</p>", facts(cause).join(" "));
-    // A release whose answer nobody has verified may be wrong, and not unaffected.
-    if defect.triaged.is_none_or(Distinct::is_confirmed) && defect.fold() != Some(Fold::Unverified)
-    {
+    if defect.triaged.is_none_or(Distinct::is_confirmed) {
         write_releases(out, &Releases::of(defect), study);
     }
     write_links(out, defect, page);

@@ -178,6 +178,10 @@ pub(crate) fn begin(
         add_explainer(&mut bench, &config, profiles, interrupt)?;
     }
     earlier.recheck(&mut store, &bench.session, interrupt)?;
+    let outdated = earlier.outdated_patterns(&store)?;
+    config.known.retain(|text| !outdated.contains(text));
+    bench.session.set_known(config.known_patterns());
+    store.set(bench.session.setting());
     seeds.splice(0..0, seeds::of_earlier(&earlier, &config, &accepted, console)?);
     let directory = RunDirectory::create(out)?;
     for note in &notes {

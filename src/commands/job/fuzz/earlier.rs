@@ -9,6 +9,7 @@ use super::mark::{Across, Mark};
 use super::news::is_unreduced;
 use crate::commands::job::folders::{Results, entries};
 use crate::commands::job::known::whole_record;
+use crate::commands::job::patterns::patterns_within;
 use crate::commands::job::recorded::recorded;
 use crate::defects::guard::recheck::{KnownDefect, recheck};
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
@@ -176,6 +177,29 @@ impl Earlier {
             }
         }
         Ok(())
+    }
+
+    /// The patterns that the runs have learned only from defects which must hide nothing: fixed
+    /// ones, and folded ones if only a regression fails the job. It follows [`Self::recheck`].
+    pub(super) fn outdated_patterns(&self, store: &Store) -> anyhow::Result<BTreeSet<String>> {
+        let mut outdated = Vec::new();
+        let mut standing = Vec::new();
+        for entry in store.entries() {
+            let Some(defect) = self.defects.get(&entry.found.name) else { continue };
+            let is_folded = defect.folded.is_some() && self.scope == Scope::Confirmed;
+            if defect.fixed || is_folded { &mut outdated } else { &mut standing }.push(entry);
+        }
+        if outdated.is_empty() {
+            return Ok(BTreeSet::new());
+        }
+
+        let roots: Vec<PathBuf> = self.runs.iter().map(|run| run.root.clone()).collect();
+        let mut patterns = patterns_within(&roots, self.scope)?;
+        patterns.retain(|pattern| {
+            let has_it = |entry: &&Entry| pattern.occurs(entry.script());
+            outdated.iter().any(has_it) && !standing.iter().any(has_it)
+        });
+        Ok(patterns.iter().map(ToString::to_string).collect())
     }
 
     pub(super) fn returned(&self) -> impl Iterator<Item = (&String, &KnownDefect)> {

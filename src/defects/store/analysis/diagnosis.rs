@@ -92,7 +92,7 @@ impl Analysis<'_> {
         let (rewritten, missing) = analysis.find_missing_rewrites(script.clone(), &is_slow)?;
         let mut signature = analysis.measure_signature(&rewritten, missing)?;
 
-        signature.onset = analysis.find_onset(script, baseline.trial_limit, Scan::ToLastGood)?;
+        signature.onset = analysis.find_onset(&baseline, Scan::ToLastGood)?;
         signature.set_diagnosis(self.diagnose(&baseline, failure, trust, &signature)?);
         Ok(Some(Fact::Diagnosed(Box::new(signature))))
     }
@@ -108,7 +108,7 @@ impl Analysis<'_> {
             return Ok(());
         };
 
-        signature.onset = self.find_onset(script, baseline.trial_limit, Scan::All)?;
+        signature.onset = self.find_onset(&baseline, Scan::All)?;
         if let Outcome::Fails(failure) = self.observe_target(&baseline)? {
             let trust = self.check_reference(&baseline)?;
             signature.set_diagnosis(self.diagnose(&baseline, failure, trust, signature)?);

@@ -1,12 +1,10 @@
 //! Finds the releases between the reference and the target in which a script fails.
 
-use std::time::Duration;
-
+use super::diagnosis::Baseline;
 use super::{Analysis, Result};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reduce::property::Symptom;
 use crate::defects::reports::Onset;
-use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::profile::Version;
 
@@ -22,12 +20,8 @@ pub(super) enum Scan {
 impl Analysis<'_> {
     /// The onset of a script that the reference answers; `None` if no release between the two
     /// solvers is set up.
-    pub(super) fn find_onset(
-        &self,
-        script: &Script,
-        limit: Duration,
-        scan: Scan,
-    ) -> Result<Option<Onset>> {
+    pub(super) fn find_onset(&self, baseline: &Baseline<'_>, scan: Scan) -> Result<Option<Onset>> {
+        let limit = baseline.trial_limit;
         let releases = self.solvers.releases();
         if releases.is_empty() {
             return Ok(None);
@@ -37,10 +31,12 @@ impl Analysis<'_> {
         let mut failing = Vec::new();
         // Bisection would miss a release that answers between two that fail.
         for release in releases.into_iter().rev() {
-            let timed = self.run(release, script, limit)?;
-            // A refusal tells nothing, and neither does an `unknown` on a slow script.
-            let gives_up = self.symptom == Symptom::GivesUp && !timed.answer.is_refusal();
-            if timed.answer.is_solved() {
+            let timed = self.run(release, baseline.script, limit)?;
+            // A refusal tells nothing. Neither does the opposite answer, nor an `unknown` on a slow
+            // script.
+            let is_telling = !timed.answer.is_refusal() && !timed.answer.is_solved();
+            let gives_up = self.symptom == Symptom::GivesUp && is_telling;
+            if timed.answer == baseline.run.answer {
                 answering.extend(version_of(release));
                 if scan == Scan::ToLastGood {
                     break;

@@ -52,6 +52,15 @@ fn a_diagnosis_names_the_last_release_that_answers_and_the_component() {
 }
 
 #[test]
+fn a_release_with_the_opposite_answer_is_not_the_last_good_one() {
+    let diagnosis = diagnose(|it| match it.release {
+        3 => Answer::Unsat,
+        release => slow_if(release == 4),
+    });
+    assert_eq!([diagnosis.last_good, diagnosis.first_bad], ["2.0", "4.0"]);
+}
+
+#[test]
 fn a_cure_is_found_among_many_switches_but_a_changed_default_comes_first() {
     assert_eq!(cure(|it| slow_if(it.release == 4 && !it.has("27"))).as_deref(), Some("27"));
 

@@ -1,5 +1,6 @@
 //! Grouping and ranking between two releases.
 
+use super::super::steps::Occasion;
 use super::*;
 use crate::defects::explain::Component;
 use crate::defects::oracle::performance::Verdict;
@@ -184,6 +185,37 @@ fn doubtful_defects_are_counted_after_the_others_and_claim_nothing() {
     assert_eq!(unverified.cause.folded, Some(Fold::Unverified));
     let issue = list.issue(unverified).expect("an issue");
     assert!(!issue.contains("Expected") && !issue.contains("regression"), "{issue}");
+}
+
+#[test]
+fn a_search_reduces_no_further_script_of_a_cause_while_a_new_one_waits() {
+    let searched = Searched {
+        seconds: 1e3,
+        learns: true,
+        diagnoses: true,
+        confirms: true,
+        reports: true,
+        generation: Some(9),
+    };
+    let reduces_further = |store: &Store| {
+        let steps = Plan::of_search(store, searched).steps;
+        [Occasion::Doubtful, Occasion::Promising, Occasion::Example, Occasion::Spare]
+            .map(|occasion| steps.contains(&Step::Reduce(occasion)))
+    };
+
+    let mut store = of(&[]);
+    add_reduced(&mut store, AT, strings_since("2"));
+    add_unreduced(&mut store, NUMBER, strings_since("2"));
+    assert_eq!(reduces_further(&store), [true; 4]);
+
+    store.add(Found { script: Stored(script(BOTH)), ..Found::default() });
+    assert_eq!(reduces_further(&store), [false; 4]);
+}
+
+#[test]
+fn a_known_defect_is_named_by_its_change() {
+    let headline = signature(AT, strings_since("2")).headline();
+    assert_eq!(headline, "the string solver (1 → 2): `str.at`");
 }
 
 #[test]
