@@ -153,6 +153,36 @@ fn a_killed_campaign_resumes_yields_its_record_and_a_replay_reproduces_it() {
     }
 }
 
+#[test]
+fn the_three_runs_of_a_script_observe_the_same_as_one_job_and_as_three() {
+    let folder = tempfile::tempdir().expect("a scratch folder");
+    let seeds = folder.path().join("seeds");
+    fs::create_dir(&seeds).expect("a folder");
+    let assertions = ["(= s t)", "(< (str.len s) 0)", "(= (str.++ s t) \"ab\")"];
+    for (number, assertion) in assertions.iter().enumerate() {
+        let script = format!("{DECLARED}(assert {assertion})\n(check-sat)\n");
+        fs::write(seeds.join(format!("{number}.smt2")), script).expect("a seed");
+    }
+
+    let observe = |jobs: &str| {
+        let run = folder.path().join(jobs);
+        let search = "fuzz --variant default --target z3str3 --reference cvc4 --pop 3 \
+                      --generations 0 --limit 20s --observe-limit 20s --quiet --no-learn \
+                      --no-confirm --no-triage --no-hunt";
+        let places = ["--seeds", text(&seeds), "--out", text(&run), "--jobs", jobs];
+        succeeds(program().args(search.split_whitespace()).args(places));
+
+        let columns = ["target_result", "reference_result", "lines_covered", "trace_lines"];
+        let rows = rows(&run.join("evaluations.csv"));
+        rows.iter().map(|row| columns.map(|column| row[column].clone())).collect::<Vec<_>>()
+    };
+
+    let _instrumented = built("z3str3-gcov");
+    let whole = observe("1");
+    assert_eq!(whole.iter().map(|row| &row[0]).collect::<Vec<_>>(), ["sat", "unsat", "sat"]);
+    assert_eq!(observe("3"), whole);
+}
+
 /// Waits until `rows` evaluations are recorded.
 fn wait_for_rows(child: &mut std::process::Child, evaluations: &Path, rows: usize) {
     wait_until("evaluations that are recorded as they happen", || {

@@ -155,6 +155,33 @@ fn a_search_with_a_ladder_screens_records_work_and_is_replayed_and_resumed() {
 }
 
 #[test]
+fn generations_that_overlap_are_recorded_in_order_and_any_jobs_resume_and_replay_them() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let folder = folder.path();
+    let _installed = [solver("z3@5.4.1"), solver("cvc4")];
+    let alone = "--no-triage --no-hunt --no-confirm";
+    let search = "--variant diverse --target z3@5.4.1 --no-learn --pop 8";
+
+    told(folder, &format!("fuzz {search} {alone} --generations 8 -j 5 -o run"));
+    let before = rows(&folder.join("run"));
+    told(folder, &format!("fuzz --resume run {alone} --generations 11 -j 2"));
+    let after = rows(&folder.join("run"));
+    assert_eq!(after[..before.len()], before);
+
+    let numbers = |column: &str| -> Vec<usize> {
+        after.iter().map(|row| row[column].parse().expect("a number")).collect()
+    };
+    assert!(numbers("id").into_iter().eq(0..after.len()));
+    assert!(numbers("generation").is_sorted());
+    assert_eq!(numbers("generation").last(), Some(&11));
+
+    for jobs in [1, 3] {
+        told(folder, &format!("fuzz --replay run -o again-{jobs} -j {jobs}"));
+        assert_eq!(rows(&folder.join(format!("again-{jobs}"))), after, "{jobs} jobs");
+    }
+}
+
+#[test]
 fn the_first_reference_that_answers_counts_and_a_wrong_model_is_noticed() {
     let slow = [r#"(= (str.at var0 1) "a")"#, r#"(= (str.at var0 0) "no")"#];
     let folder = with_shell_solvers(&[slow[0], slow[1], r#"(= var0 "wrong")"#]);

@@ -3,6 +3,7 @@
 use std::fs;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::sync::LazyLock;
 use std::time::Duration;
 
@@ -123,6 +124,34 @@ fn a_slow_assertion_is_found_among_others_and_made_small() {
     // Judged again, by the solvers alone, at the limit that was asked for.
     assert_eq!(answer("z3str3", &result, limit), Answer::Timeout);
     assert_eq!(answer("cvc4", &result, *LIMIT), Answer::Sat);
+}
+
+#[test]
+fn a_budget_ends_a_reduction_with_a_script_that_is_still_slow() {
+    let _installed = [solver("z3str3"), solver("cvc4")];
+    let folder = tempfile::tempdir().expect("a folder");
+    write(folder.path(), "in.smt2", &script(HIDDEN));
+    let reduce = |limit: Duration, budget: Duration| {
+        Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"))
+            .current_dir(folder.path())
+            .args("reduce in.smt2 --keep slow --target z3str3 --reference cvc4".split(' '))
+            .args("--confirm-limit 0s --jobs 1 --out out.smt2 --json".split(' '))
+            .args(["--limit", &option(limit), "--budget", &option(budget)])
+            .output()
+            .expect("the program starts")
+    };
+
+    let refused = reduce(Duration::from_secs(600), Duration::from_secs(1));
+    let said = String::from_utf8_lossy(&refused.stderr);
+    assert!(said.contains("--budget 1s ended before the input was checked"), "{said}");
+    assert!(!refused.status.success() && !folder.path().join("out.smt2").exists());
+
+    // The whole reduction takes about 20 slow runs.
+    let stopped = reduce(*LIMIT, 10 * *LIMIT);
+    assert!(stopped.status.success(), "{stopped:?}");
+    let summary: serde_json::Value = serde_json::from_slice(&stopped.stdout).expect("JSON");
+    assert_eq!(summary["ended"], "limits", "{summary}");
+    assert_eq!(answer("z3str3", &read(&folder.path().join("out.smt2")), *LIMIT), Answer::Timeout);
 }
 
 #[test]

@@ -112,7 +112,9 @@ impl<'a> Jobs<'_, 'a> {
 
         for scripts in separate.chunks(SCRIPTS_PER_JOB * self.count) {
             for role in Role::ALL {
-                scripts.iter().for_each(|runs| self.submit_run(Arc::clone(runs), role));
+                for runs in scripts {
+                    self.submit_run(Arc::clone(runs), role);
+                }
             }
         }
     }
