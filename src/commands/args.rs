@@ -138,7 +138,7 @@ enum Verb {
         #[command(flatten)]
         good: GoodVersion,
     },
-    /// Reduce, deduplicate, confirm and explain slow scripts
+    /// Group slow scripts by cause, and report each cause once
     Triage(cmd::triage::TriageArgs),
     /// Run the same scripts on many versions of a solver
     Matrix {

@@ -43,7 +43,10 @@ fn a_new_string_solver_is_one_defect_and_a_wrong_reference_is_none() {
     assert!(members.iter().map(|it| it["reduced"].is_object()).eq([true, false, false]), "{list}");
     has(
         &folder.read("t/triage.md"),
-        &["| the string solver (5.4.2 → 5.5.0): `str.prefixof` |", "wrong: the reference is wrong"],
+        &[
+            "| the string solver (5.4.2 → 5.5.0): `str.prefixof` |",
+            "wrong: the reference has a fault",
+        ],
     );
     has(&folder.read("t/issue.md"), &["### Further examples", "the target gives up with"]);
 }
@@ -69,7 +72,7 @@ fn a_changed_default_is_named_and_an_experimental_operator_is_ranked_last() {
     assert_eq!(list["defects"][1]["cause"]["folded"], "experimental");
     has(
         &folder.read("t/issue.md"),
-        &["| yes | a changed default, which was `--sat-solver=minisat`"],
+        &["| yes | a changed default, formerly `--sat-solver=minisat`"],
     );
 }
 

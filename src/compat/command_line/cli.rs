@@ -50,7 +50,7 @@ pub enum Verb {
     Similarity(SimilarityArgs),
     /// Reduce a script while a property holds
     Reduce(ReduceArgs),
-    /// Reduce, deduplicate, confirm and explain slow scripts
+    /// Group slow scripts by cause, and report each cause once
     Triage(cmd::triage::TriageArgs),
     /// Run the same scripts on many versions of a solver
     Matrix(cmd::matrix::MatrixArgs),

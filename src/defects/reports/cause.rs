@@ -79,7 +79,7 @@ impl CauseReport {
         let own = self
             .own_function
             .as_ref()
-            .map(|name| format!(", unlike the others in {}", code(&cell(name))));
+            .map(|name| format!(", and more than the others in {}", code(&cell(name))));
         self.function
             .as_ref()
             .map_or_else(|| "-".to_owned(), |name| code(&cell(name)) + &own.unwrap_or_default())
@@ -105,6 +105,9 @@ impl CauseReport {
         };
         if let Some(change) = self.diagnosis.as_ref().and_then(Diagnosis::describe_cure) {
             let _ = write!(cause, " It depends on {change}.");
+        }
+        if let Some(workaround) = self.diagnosis.as_ref().and_then(Diagnosis::describe_workaround) {
+            let _ = write!(cause, " The option {workaround}.");
         }
         if let Some(fold) = self.folded {
             let _ = write!(cause, "\n\nThis defect is ranked last, because {}.", fold.reason());

@@ -54,9 +54,9 @@ impl Diagnosis {
     /// The change in the solver in a line of Markdown, with a `summary` of what the example needs.
     /// A rewrite that is sufficient says more than the component.
     pub(crate) fn headline(&self, summary: &str, has_sufficient_rewrite: bool) -> String {
-        let summary = match (&self.cure, self.undoing_cure()) {
-            (Some(cure), None) => format!("{summary}; {} avoids it", code(&cure.argument)),
-            _ => summary.to_owned(),
+        let summary = match self.describe_workaround() {
+            Some(workaround) => format!("{summary}; {workaround}"),
+            None => summary.to_owned(),
         };
 
         let component = if has_sufficient_rewrite { None } else { self.component.as_ref() };
@@ -71,11 +71,17 @@ impl Diagnosis {
         plain(&format!("{} \u{2192} {}", self.last_good, self.first_bad))
     }
 
+    /// A cure that undoes no change, as Markdown.
+    pub(super) fn describe_workaround(&self) -> Option<String> {
+        let cure = self.cure.as_ref().filter(|_| self.undoing_cure().is_none())?;
+        Some(format!("{} avoids it", code(&cure.argument)))
+    }
+
     /// The change that the cure undoes, as Markdown.
     pub(super) fn describe_cure(&self) -> Option<String> {
         let argument = code(&self.undoing_cure()?.argument);
         Some(match self.changed_default() {
-            Some(_) => format!("a changed default, which was {argument}"),
+            Some(_) => format!("a changed default, formerly {argument}"),
             None => format!("a new feature, which {argument} turns off"),
         })
     }

@@ -50,7 +50,7 @@ impl Reason {
             Reason::SameAs(_) => "the same as another",
             Reason::Answered => "not slow at the whole limit",
             Reason::Luck => "luck",
-            Reason::WrongReference => "the reference is wrong",
+            Reason::WrongReference => "the reference has a fault",
             Reason::KnownPattern(_) | Reason::KnownCause(_) => "known",
             Reason::NotConfirmed(_) | Reason::WitnessNotConfirmed(_) => "not confirmed",
             Reason::Unfit(_) => "unreadable, refused, or not slow for the target alone",
@@ -70,7 +70,7 @@ impl fmt::Display for Reason {
                 write!(f, "{kind}: with other seeds or orders, the reference does no better")
             }
             Reason::WrongReference => {
-                write!(f, "{kind}: its model does not hold, or its `unsat` script has a model")
+                write!(f, "{kind}: its model is invalid, or a model refutes its `unsat`")
             }
             Reason::KnownPattern(name) => write!(f, "explained by the known pattern {name}"),
             Reason::KnownCause(name) => write!(f, "the same defect as the known {name}"),

@@ -157,11 +157,16 @@ impl List {
         if all == 0 {
             return format!("No distinct defect in {instances}");
         }
+
+        let (_, folded) = split_folded(&self.defects, |it| it.cause.folded);
+        let folded = folded.iter().filter(|it| it.is_confirmed()).count();
+        let last = (folded > 0).then(|| format!(", {folded} of them ranked last"));
         let others = (all > confirmed)
             .then(|| format!(", {} not confirmed", counted(all - confirmed, "possible cause")));
         format!(
-            "{} in {instances}: {confirmed} confirmed{}",
+            "{} in {instances}: {confirmed} confirmed{}{}",
             counted(confirmed, "distinct defect"),
+            last.unwrap_or_default(),
             others.unwrap_or_default()
         )
     }

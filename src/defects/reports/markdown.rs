@@ -68,8 +68,8 @@ impl DefectReport {
         }
 
         let mut out = format!(
-            "\n{level} Further examples\n\n{} scripts seem to have this cause. These fail in other \
-             places, and had only short runs.\n",
+            "\n{level} Further examples\n\n{} scripts seem to have this cause. Each example below \
+             fails in another place, and had only short runs.\n",
             self.members.len()
         );
         for example in &self.examples {

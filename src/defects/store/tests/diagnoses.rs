@@ -167,7 +167,7 @@ fn doubtful_defects_are_counted_after_the_others_and_claim_nothing() {
 
     let list = List::of(&store, None);
     insta::assert_snapshot!(list.brief(), @r"
-    # 5 distinct defects in 5 instances: 5 confirmed
+    # 5 distinct defects in 5 instances: 5 confirmed, 4 of them ranked last
 
     | defect | class | times slower | instances | cause | stuck in | assertions |
     | ---: | --- | ---: | ---: | --- | --- | --- |
