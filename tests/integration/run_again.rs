@@ -111,7 +111,7 @@ fn a_quiet_run_is_quiet_about_its_hunt_too() {
         let (said, printed) =
             (stderr(&output), String::from_utf8_lossy(&output.stdout).into_owned());
         assert!(printed.contains("invalid model"), "{printed}\n{said}");
-        assert_eq!(said.lines().any(|line| line.starts_with("001: ")), !quiet, "{said}");
+        assert_eq!(said.lines().any(|line| line.contains("001: ")), !quiet, "{said}");
         assert!(!quiet || said.is_empty(), "{said}");
     }
 }

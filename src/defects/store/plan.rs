@@ -57,6 +57,8 @@ pub(crate) struct Searched {
     pub(crate) seconds: f64,
     /// Whether it learns from its candidates now.
     pub(crate) learns: bool,
+    /// Whether its causes get patterns.
+    pub(crate) generalises: bool,
     /// Whether it attributes them by a diagnosis.
     pub(crate) diagnoses: bool,
     /// Whether its share for confirmations lasts.
@@ -83,7 +85,8 @@ pub(crate) enum Goal {
 impl Plan {
     /// The plan beside a search. What leads to the report of a new defect is always allowed.
     pub(crate) fn of_search(store: &Store, searched: Searched) -> Self {
-        let Searched { seconds, learns, diagnoses, confirms, reports, generation } = searched;
+        let Searched { seconds, learns, generalises, diagnoses, confirms, reports, generation } =
+            searched;
         let longest = longest_reduction(store);
         let is_first = store.causes().next().is_none();
         let reduces = learns || confirms;
@@ -102,7 +105,7 @@ impl Plan {
         let is_allowed = |step: &Step| match step {
             Step::Confirm => confirms,
             Step::Locate => true,
-            Step::Generalise => analyses,
+            Step::Generalise => generalises,
             Step::Attribute => reduces && !diagnoses_wait,
             Step::Narrow | Step::Reduce(Occasion::New) => reduces,
             Step::Reduce(Occasion::Vague) => {

@@ -105,6 +105,7 @@ impl<'a> Campaign<'a> {
         let config = self.setup.config;
         let store = &self.store;
         let is_searching = self.phase.is_searching();
+        let generalises = learns || (reports && is_searching);
         let learns = learns && is_searching;
 
         // A run that has used up its solver time still owes one confirmation.
@@ -122,6 +123,7 @@ impl<'a> Campaign<'a> {
         let searched = Searched {
             seconds,
             learns,
+            generalises,
             diagnoses: solvers.diagnoses(),
             confirms: confirms && (is_owed || spent.confirm_seconds < share),
             reports: reports && is_searching,

@@ -51,7 +51,7 @@ pub(crate) struct Campaign<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Phase {
     Evaluating,
-    /// It waits between two generations.
+    /// It waits between two generations, or after the last one.
     Paused,
     /// It has used up its budget.
     Spent,

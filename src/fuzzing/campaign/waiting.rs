@@ -50,6 +50,12 @@ impl<'a> Campaign<'a> {
     ) -> Result<(), CampaignError> {
         jobs.search_halt.set();
 
+        // A short search can end before its candidates have had their turn.
+        let has_bred = self.state.next_generation() > 1;
+        if jobs.examiner.learns && has_bred && reason != StopReason::Budget {
+            self.examine_until_idle(Phase::Paused, jobs)?;
+        }
+
         let phase = if reason == StopReason::Budget { Phase::Spent } else { Phase::Over };
         self.examine_until_idle(phase, jobs)?;
         self.write_folders(jobs.examiner)
