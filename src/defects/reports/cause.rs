@@ -48,7 +48,6 @@ pub(crate) struct CauseReport {
     /// The function in which the target loops.
     pub(crate) function: Option<String>,
     /// Where it spends more time than the other defects that are stuck in that function.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) own_function: Option<String>,
     /// Whether the target fails in its safe mode too, if it has one and was tried in it.
     #[serde(skip_serializing_if = "Option::is_none")]
