@@ -117,9 +117,10 @@ fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
 #[ignore = "a long check"]
 fn the_search_aims_at_the_rewrites_that_the_target_has_lost() {
     let folder = planted(&[]);
-    let size = format!("--limit {} --pop 4 --generations 2", limit());
+    // With more jobs, so few generations would end before the first probes are built.
+    let size = format!("--limit {} --pop 4 --generations 2 --jobs 1", limit());
     folder.run(&format!("fuzz {SOLVERS} {size} --no-confirm --no-hunt --out run"));
-    folder.run("fuzz --resume run --generations 4 --no-triage --no-hunt");
+    folder.run("fuzz --resume run --generations 4 --jobs 1 --no-triage --no-hunt");
     folder.run("fuzz --replay run --out again");
     let [run, again] = ["run", "again"].map(|run| folder.read(&format!("{run}/evaluations.csv")));
     let probes: Vec<&str> = run.lines().filter(|row| row.contains(",probe,")).collect();
