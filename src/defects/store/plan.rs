@@ -112,7 +112,7 @@ impl Plan {
                 has_searched || (is_first && reduces && seconds > longest / 3.0)
             }
             Step::Reduce(Occasion::Doubtful | Occasion::Promising) => {
-                analyses && has_searched && has_no_queue
+                analyses && has_searched && has_no_queue && store.seconds() <= seconds
             }
             Step::Reduce(Occasion::Unfinished) | Step::Explain => completes,
             Step::Reduce(Occasion::Retry | Occasion::Example) | Step::Repeat => {

@@ -12,6 +12,9 @@ use crate::support::pool::Priority;
 
 /// Bringing `candidates/` up to date takes a pass over all of them, so it is done only so often.
 const FOLDER_INTERVAL: Duration = Duration::from_secs(2);
+/// A single job may examine for so many times as long as it searches. Only the steps that lead to
+/// new defects ever want that much.
+const TURN_FACTOR: f64 = 3.0;
 
 impl From<store::Error> for CampaignError {
     fn from(error: store::Error) -> Self {
@@ -83,7 +86,7 @@ impl<'a> Campaign<'a> {
         let allowed = match self.phase {
             Phase::Spent | Phase::Over => jobs.count,
             Phase::Evaluating if jobs.count > 1 => jobs.count / 2,
-            // The search stands still meanwhile, so it keeps its half by taking turns.
+            // The search stands still meanwhile, so the two take turns.
             _ if self.is_turn_of_examination(jobs.examiner) => jobs.count,
             _ => 0,
         };
@@ -95,7 +98,7 @@ impl<'a> Campaign<'a> {
         let is_result = |entry: &Entry| {
             if examiner.confirms { entry.judged.is_some() } else { entry.reduced.is_some() }
         };
-        self.store.seconds() + self.checks.seconds <= self.searched_seconds()
+        self.store.seconds() + self.checks.seconds <= TURN_FACTOR * self.searched_seconds()
             || !self.store.entries().iter().any(is_result)
     }
 
