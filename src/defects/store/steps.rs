@@ -2,7 +2,7 @@
 
 use crate::defects::reports::expenses::Purpose;
 
-/// What can be done with a candidate. A [`Plan`] lists the steps that may begin, in order.
+/// What can be done with a candidate. A plan lists the steps that may begin, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Step {
     /// Gathers the evidence by which a new candidate is grouped. Most need no further step.
