@@ -17,6 +17,12 @@ static const struct {
 static uintptr_t base;
 static uint8_t *original;
 
+/* Which breakpoints are missing from the code. Like the code, this lies outside of a snapshot. */
+static struct {
+  uint64_t removed, hit;
+  uint32_t hits[];
+} *lifted;
+
 static uint8_t *code_of(size_t block) { return (uint8_t *)(base + blocks->words[block]); }
 
 static void on_breakpoint(int signal_number, siginfo_t *info, void *context) {
@@ -36,6 +42,8 @@ static void on_breakpoint(int signal_number, siginfo_t *info, void *context) {
     return;
   }
   *place = original[low];
+  /* Two threads may hit one block, but a child with threads is not restored. */
+  lifted->hits[lifted->hit++ % blocks->count] = (uint32_t)low;
   *next = (greg_t)place;
   int error = errno;
   if (hits < 0) hits = openat(AT_FDCWD, HITS, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
@@ -64,8 +72,11 @@ static void set_breakpoints(int descriptor) {
   uintptr_t first = (uintptr_t)code_of(0) & -(uintptr_t)getpagesize(), end = (uintptr_t)code_of(blocks->count - 1) + 1;
   if (mprotect((void *)first, end - first, PROT_READ | PROT_WRITE | PROT_EXEC)) return;
   if (sigaction(SIGTRAP, &(struct sigaction){.sa_sigaction = on_breakpoint, .sa_flags = SA_SIGINFO}, NULL)) return;
-  original = malloc(blocks->count);
-  for (size_t block = 0; original && block < blocks->count; block++) {
+  size_t room = sizeof *lifted + blocks->count * (sizeof(uint32_t) + 1);
+  lifted = mmap(NULL, room, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (lifted == MAP_FAILED) return;
+  original = (uint8_t *)&lifted->hits[blocks->count];
+  for (size_t block = 0; block < blocks->count; block++) {
     original[block] = *code_of(block);
     *code_of(block) = BREAKPOINT;
   }
@@ -73,14 +84,19 @@ static void set_breakpoints(int descriptor) {
 
 /* Catches up with the client, which has listed so many. */
 static void remove_breakpoints(uint64_t listed) {
-  static uint64_t removed;
-  for (; original && removed < listed; removed++) {
-    uint32_t block = blocks->words[blocks->count + removed];
+  for (; original && lifted->removed < listed; lifted->removed++) {
+    uint32_t block = blocks->words[blocks->count + lifted->removed];
     *code_of(block) = original[block];
   }
+}
+
+/* Sets the breakpoints again that this child has hit, for its next script. */
+static void renew_breakpoints(void) {
+  while (original && lifted->hit) *code_of(lifted->hits[--lifted->hit]) = BREAKPOINT;
 }
 
 #else
 static void set_breakpoints(int descriptor) { close(descriptor); }
 static void remove_breakpoints(uint64_t listed) { (void)listed; }
+static void renew_breakpoints(void) {}
 #endif

@@ -3,7 +3,7 @@
  * The solver starts with its usual command line. Its script file holds a preamble. When the solver has read all of that, or
  * opens an empty file, this library stops it and forks once for each request. A child goes on with the script of its request.
  * Children are made with CLONE_PARENT, so the client waits for them, measures and kills them as it does any solver process.
- * src/solvers/solver/process/server.rs is the client. */
+ * In persistent mode a child takes further requests itself. src/solvers/solver/process/server.rs is the client. */
 
 #define _GNU_SOURCE
 /* These would rename or inline the functions that are replaced below. */
@@ -29,17 +29,38 @@
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
+#include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
+/* Our descriptors lie above those of the solver. */
+enum { BLOCKS = 197, CONTROL = 198, LIBRARY = 199 };
+
+static bool has_timer(void) {
+  for (int which = ITIMER_REAL; which <= ITIMER_PROF; which++) {
+    struct itimerval timer;
+    if (!getitimer(which, &timer) && timerisset(&timer.it_value)) return true;
+  }
+  return false;
+}
+
+/* Where the C library keeps the thread's id, which must be right in each child. NULL if the kernel does not say. */
+static int *find_thread_id(void) {
+  int *thread_id = NULL;
+  return prctl(PR_GET_TID_ADDRESS, &thread_id) ? NULL : thread_id;
+}
+
 #include "breakpoints.h"
+#include "snapshot.h"
 
 #define SCRIPT "instance.smt2"
-enum { BLOCKS = 197, CONTROL = 198, LIBRARY = 199 };
 /* The first reply. Each request gets a child's process id, or a negative error number. */
 enum { READY = 0, HAS_THREADS = 1, HAS_TIMER = 2 };
 enum { LIMITS = 6, HUGE_PAGE = 2 << 20 };
-/* The descriptors of a request. The last one may be missing. */
-enum { OUTPUT, ERRORS, CGROUP, DESCRIPTORS };
+/* The descriptors of a request. Only the server gets a socket for the child's own requests, and perhaps a control group. */
+enum { OUTPUT, ERRORS, CHILD_CONTROL, CGROUP, DESCRIPTORS };
+/* It asks a persistent child to give its script up. The child replies with this status in place of an exit code. */
+enum { GIVE_UP = SIGUSR2, GIVEN_UP = -1 };
 
 struct request {
   struct {
@@ -57,6 +78,9 @@ struct request {
 /* False in children, and in whatever else inherits the library. */
 static bool is_server;
 static bool has_breakpoints;
+static bool is_persistent;
+/* The persistent child that runs a script now, or 0. A process that the solver forks has another id. */
+static pid_t running;
 /* The descriptor from which the solver reads the preamble. */
 static int preamble = -1;
 static struct request request;
@@ -65,7 +89,9 @@ __attribute__((constructor)) static void begin(void) {
   const char *kind = getenv("MULSTRINGFUZZ_SERVER");
   is_server = kind != NULL;
   if (!is_server) return;
-  has_breakpoints = !strcmp(kind, "breakpoints");
+  has_breakpoints = strstr(kind, "breakpoints");
+  is_persistent = strstr(kind, "persistent");
+  if (is_persistent) fix_heap();
   unsetenv("MULSTRINGFUZZ_SERVER");
   unsetenv("LD_PRELOAD");
   unsetenv("LD_BIND_NOW");
@@ -109,11 +135,7 @@ static void reply(int32_t word) {
 static int32_t obstacle(void) {
   struct stat threads;
   if (stat("/proc/self/task", &threads) || threads.st_nlink > 3) return HAS_THREADS;
-  for (int which = ITIMER_REAL; which <= ITIMER_PROF; which++) {
-    struct itimerval timer;
-    if (!getitimer(which, &timer) && timerisset(&timer.it_value)) return HAS_TIMER;
-  }
-  return READY;
+  return has_timer() ? HAS_TIMER : READY;
 }
 
 /* Waits for a request. Exits when the client is gone. */
@@ -128,18 +150,22 @@ static void receive(int descriptors[DESCRIPTORS]) {
   do length = recvmsg(CONTROL, &message, 0);
   while (length < 0 && errno == EINTR);
   struct cmsghdr *passed = length > 0 ? CMSG_FIRSTHDR(&message) : NULL;
-  if (!passed || passed->cmsg_len < CMSG_LEN(CGROUP * sizeof(int))) _exit(0);
+  if (!passed || passed->cmsg_len < CMSG_LEN(CHILD_CONTROL * sizeof(int))) _exit(0);
   size_t count = (passed->cmsg_len - CMSG_LEN(0)) / sizeof(int);
-  descriptors[CGROUP] = -1;
+  descriptors[CHILD_CONTROL] = descriptors[CGROUP] = -1;
   memcpy(descriptors, CMSG_DATA(passed), (count < DESCRIPTORS ? count : DESCRIPTORS) * sizeof(int));
+}
+
+static void close_all(const int descriptors[DESCRIPTORS]) {
+  for (int i = 0; i < DESCRIPTORS; i++)
+    if (descriptors[i] >= 0) close(descriptors[i]);
 }
 
 /* As fork(), but the child is the client's, and starts in the control group if the kernel allows that. */
 static long fork_into(int cgroup) {
-  /* The C library keeps the thread's id, and fork() has the kernel renew it. */
-  int *thread_id = NULL;
+  int *thread_id = find_thread_id();
   uint64_t flags = CLONE_PARENT;
-  if (!prctl(PR_GET_TID_ADDRESS, &thread_id) && thread_id) flags |= CLONE_CHILD_SETTID | CLONE_CHILD_CLEARTID;
+  if (thread_id) flags |= CLONE_CHILD_SETTID | CLONE_CHILD_CLEARTID;
 #ifdef SYS_clone3
   /* struct clone_args, which old headers lack: flags with CLONE_INTO_CGROUP, child_tid, cgroup. */
   uint64_t arguments[11] = {[0] = flags | (uint64_t)1 << 33, [2] = (uintptr_t)thread_id, [10] = (uint64_t)cgroup};
@@ -150,44 +176,114 @@ static long fork_into(int cgroup) {
   return syscall(SYS_clone, (long)flags | SIGCHLD, NULL, NULL, thread_id, thread_id);
 }
 
-/* Makes a child what a new process would be. A failure ends it by SIGKILL, which says nothing about the solver. */
-static void enter(const int descriptors[DESCRIPTORS], pid_t client) {
-  is_server = false;
-  bool failed = setpgid(0, 0) || prctl(PR_SET_PDEATHSIG, SIGKILL) || getppid() != client;
-  /* Only now: the client kills by process group. */
-  reply(getpid());
-  close(CONTROL);
-  failed = failed || chdir(request.folder) || dup2(descriptors[OUTPUT], 1) < 0 || dup2(descriptors[ERRORS], 2) < 0;
-  if (failed) kill(getpid(), SIGKILL);
+/* A failure ends a child by SIGKILL, which says nothing about the solver. */
+static void ensure(bool holds) {
+  if (!holds) kill(getpid(), SIGKILL);
+}
+
+static void set_limits(void) {
   for (int i = 0; i < LIMITS; i++) {
+    int resource = (int)request.limits[i].resource;
+    uint64_t soft = request.limits[i].soft;
+    uint64_t hard = request.limits[i].hard;
+    /* The clock of a persistent child runs on, and a hard limit could never be raised again. */
+    if (snapshot && resource == RLIMIT_CPU && soft != RLIM_INFINITY) {
+      soft += (uint64_t)(clock() / CLOCKS_PER_SEC);
+      hard = RLIM_INFINITY;
+    }
+
     struct rlimit limit;
-    if (getrlimit((int)request.limits[i].resource, &limit)) continue;
-    if (request.limits[i].hard < limit.rlim_max) limit.rlim_max = request.limits[i].hard;
-    limit.rlim_cur = request.limits[i].soft < limit.rlim_max ? request.limits[i].soft : limit.rlim_max;
-    setrlimit((int)request.limits[i].resource, &limit);
+    if (getrlimit(resource, &limit)) continue;
+    if (hard < limit.rlim_max) limit.rlim_max = hard;
+    limit.rlim_cur = soft < limit.rlim_max ? soft : limit.rlim_max;
+    setrlimit(resource, &limit);
   }
 }
 
-/* Returns only in a child. */
+/* Ends a script of a persistent child, and does not return if the child can take another one. */
+static void finish_script(int32_t status) {
+  if (running != getpid()) return;
+  /* That also discards a request that has come too late. */
+  signal(GIVE_UP, SIG_IGN);
+  if (!can_be_restored()) return;
+
+  snapshot->status = status;
+  renew_breakpoints();
+  restore_snapshot();
+}
+
+static void give_up(int signal_number) {
+  (void)signal_number;
+  finish_script(GIVEN_UP);
+  kill(getpid(), SIGKILL);
+}
+
+static void finish_on_exit(int status, void *unused) {
+  (void)unused;
+  fflush(NULL);
+  finish_script(status & 0xff);
+}
+
+void _exit(int status) {
+  finish_script(status & 0xff);
+  for (;;) syscall(SYS_exit_group, status);
+}
+
+/* Makes a child what a new process for this request would be. */
+static void begin_script(const int descriptors[DESCRIPTORS]) {
+  is_server = false;
+  ensure(!chdir(request.folder) && dup2(descriptors[OUTPUT], 1) >= 0 && dup2(descriptors[ERRORS], 2) >= 0);
+  close_all(descriptors);
+  set_limits();
+
+  if (!snapshot) return;
+  running = getpid();
+  on_exit(finish_on_exit, NULL);
+  signal(GIVE_UP, give_up);
+}
+
+/* Returns only in a child, with the descriptors of its first request. */
+static void fork_for_requests(int descriptors[DESCRIPTORS]) {
+  pid_t client = getppid();
+  reply(READY);
+
+  for (;;) {
+    receive(descriptors);
+    remove_breakpoints(request.removed);
+    long child = fork_into(descriptors[CGROUP]);
+    if (!child) break;
+    if (child < 0) reply(-errno);
+    close_all(descriptors);
+  }
+
+  bool is_watched = !setpgid(0, 0) && !prctl(PR_SET_PDEATHSIG, SIGKILL) && getppid() == client;
+  /* Only now: the client kills by process group. */
+  reply(getpid());
+  ensure(is_watched && dup3(descriptors[CHILD_CONTROL], CONTROL, O_CLOEXEC) >= 0);
+}
+
+/* Returns only in a child: once for each of its scripts. */
 static void serve(void) {
   /* The client checks what the preamble printed, and no child prints it again. */
   fflush(NULL);
   int32_t state = obstacle();
-  if (state == READY) dl_iterate_phdr(copy_code, NULL);
-  if (state == READY && has_breakpoints) set_breakpoints(BLOCKS);
-  reply(state);
-  if (state != READY) _exit(0);
-  for (pid_t client = getppid();;) {
-    int descriptors[DESCRIPTORS];
+  if (state != READY) {
+    reply(state);
+    _exit(0);
+  }
+  dl_iterate_phdr(copy_code, NULL);
+  if (is_persistent) plan_snapshot();
+  if (has_breakpoints) set_breakpoints(BLOCKS);
+
+  int descriptors[DESCRIPTORS];
+  if (snapshot && take_snapshot()) {
+    reply(snapshot->status);
     receive(descriptors);
     remove_breakpoints(request.removed);
-    long child = fork_into(descriptors[CGROUP]);
-    if (child < 0) reply(-errno);
-    if (!child) enter(descriptors, client);
-    for (int i = 0; i < DESCRIPTORS; i++)
-      if (descriptors[i] >= 0) close(descriptors[i]);
-    if (!child) return;
+  } else {
+    fork_for_requests(descriptors);
   }
+  begin_script(descriptors);
 }
 
 /* ---- where the solver is stopped ---- */
@@ -247,8 +343,8 @@ ssize_t read(int descriptor, void *buffer, size_t size) {
   if (!is_server) return request.blanks ? blanks(buffer, size) : 0;
   serve();
   int script = openat(AT_FDCWD, SCRIPT, O_RDONLY);
-  if (script < 0 || lseek(script, (off_t)request.skipped, SEEK_SET) < 0 || dup2(script, descriptor) < 0)
-    kill(getpid(), SIGKILL);
-  close(script);
+  ensure(script >= 0 && lseek(script, (off_t)request.skipped, SEEK_SET) >= 0 && dup2(script, descriptor) >= 0);
+  /* An earlier script may have closed the descriptor. */
+  if (script != descriptor) close(script);
   return next(descriptor, buffer, size);
 }

@@ -79,6 +79,14 @@ int main(int count, char **arguments) {
     }
 #define MODE(name) if (strcmp(mode, name) == 0)
     MODE("busy") burn();
+    /* Its process, and what earlier scripts have left in its data, its heap and its descriptors. */
+    MODE("remembers") {
+        static int runs;
+        int *block = calloc(1 << 20, sizeof *block);
+        int closed = dup(1);
+        printf("%d\n%d %d %d\n", (int)getpid(), runs++, block[1 << 19]++, dup(1));
+        close(closed);
+    }
     MODE("sleeps") rest();
     MODE("ignores-signals") {
         for (int number = 1; number < 32; number++) signal(number, SIG_IGN);

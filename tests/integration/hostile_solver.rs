@@ -59,14 +59,14 @@ impl Hostile {
             .expect("it is there")
     }
 
-    /// It with a fork server that runs.
+    /// It with a fork server that runs, and a child of that which waits for a script.
     fn served(&self) -> Solver {
         let solver = self.solver("").for_screening(&Interrupt::new());
         assert!(solver.is_served());
         for _ in 0..3 {
             solver.solve("(check-sat)", &patient(), &Interrupt::new()).expect("a run");
         }
-        assert_eq!(self.alive().len(), 1);
+        assert_eq!(self.alive().len(), 2);
         solver
     }
 
@@ -176,11 +176,26 @@ fn each_limit_holds_for_the_children_of_a_fork_server() {
     }
     let hostile = Hostile::compiled();
     let solver = hostile.served();
+    let solve = |text: &str, limits: &Limits| {
+        solver.solve(text, limits, &Interrupt::new()).expect("it starts").1
+    };
+    // A child that is stopped for its elapsed time is never kept.
+    let end_waiting_child = |limits: &Limits| {
+        solve("mode-sleeps\n", &Limits { wall_seconds: 0.01, ..*limits });
+    };
+    end_waiting_child(&patient());
+
     let (servers, cgroups) = (hostile.alive(), cgroups_of(std::process::id()));
     let run = |mode: &str, limits: &Limits| {
         let held = Held::now();
-        let (_, run) =
-            solver.solve(&format!("mode-{mode}\n"), limits, &Interrupt::new()).expect("it starts");
+        // The script is not the first of its child.
+        solve("(check-sat)", limits);
+        let run = solve(&format!("mode-{mode}\n"), limits);
+
+        let may_wait = ["busy", "closes", "prints-binary", "locks-its-folder", "reads"];
+        if may_wait.contains(&mode) {
+            end_waiting_child(limits);
+        }
         assert_eq!(
             (hostile.alive(), cgroups_of(std::process::id())),
             (servers.clone(), cgroups.clone()),
@@ -203,6 +218,30 @@ fn each_limit_holds_for_the_children_of_a_fork_server() {
     }
     drop(solver);
     assert_eq!((hostile.alive(), cgroups_of(std::process::id())), (BTreeSet::new(), Vec::new()));
+}
+
+#[test]
+fn a_persistent_child_outlives_a_timeout_and_remembers_nothing() {
+    if passed_in_own_process() {
+        return;
+    }
+    let hostile = Hostile::compiled();
+    let solver = hostile.served();
+    let solve = |mode: &str, limits: &Limits| {
+        solver.solve(&format!("mode-{mode}\n"), limits, &Interrupt::new()).expect("a run").1
+    };
+
+    let first = solve("remembers", &patient()).stdout_text();
+    assert!(first.contains("\n0 0 "), "{first}");
+    assert_eq!(solve("remembers", &patient()).stdout_text(), first);
+
+    // Each script has the whole limit, and is charged only its own time.
+    for _ in 0..2 {
+        let busy = solve("busy", &cpu(0.3));
+        assert!(busy.stopped == Some(Stopped::Cpu) && busy.cpu_seconds >= 0.3, "{busy:?}");
+    }
+    let last = solve("remembers", &cpu(0.3));
+    assert_eq!((last.stopped, last.stdout_text()), (None, first));
 }
 
 #[test]
@@ -229,7 +268,7 @@ fn a_server_that_dies_is_started_again_and_no_run_is_lost() {
         );
     }
     let after = hostile.alive();
-    assert!(after.len() == 1 && after != before, "{before:?} {after:?}");
+    assert!(after.len() == 2 && after.is_disjoint(&before), "{before:?} {after:?}");
 }
 
 #[test]

@@ -101,6 +101,29 @@ fn a_forked_solver_prints_what_a_new_process_prints() {
 }
 
 #[test]
+fn no_option_or_declaration_outlives_its_script_in_persistent_mode() {
+    let plain = "(declare-const a Int)(assert (= a 7))(check-sat)(echo \"end\")\n";
+    let with_option = format!("(set-option :print-success true)\n{plain}");
+
+    for name in ["z3@5.4.1", "cvc5@1.4.2"] {
+        let served = solver(name).for_screening(&Interrupt::new());
+        let print = |text: &str| {
+            served.solve(text, &Limits::cpu(5.0), &Interrupt::new()).expect("a run").1.stdout_text()
+        };
+
+        let expected = [print(plain), print(&with_option)];
+        assert!(
+            expected[0].starts_with("sat") && expected[1].starts_with("success"),
+            "{expected:?}"
+        );
+        // That is often enough for each header to get a server.
+        for round in 0..50 {
+            assert_eq!([print(plain), print(&with_option)], expected, "{name}, round {round}");
+        }
+    }
+}
+
+#[test]
 fn a_search_with_a_ladder_screens_records_work_and_is_replayed_and_resumed() {
     let folder = tempfile::tempdir().expect("a folder");
     let (folder, alone) = (folder.path(), "--no-triage --no-hunt --no-confirm");

@@ -9,7 +9,7 @@ mod preamble;
 
 use std::fmt::Debug;
 use std::panic::RefUnwindSafe;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, PoisonError};
 
 pub(super) use check::fastest;
 
@@ -20,7 +20,7 @@ use super::process::{
 /// Runs a solver's command on a script.
 pub(super) trait Executor: Debug + Send + Sync + RefUnwindSafe {
     /// Runs `command` in a scratch folder in which `script` is the file [`SCRIPT`]. Every limit
-    /// holds, and no process of the run is left.
+    /// holds, and no process that the solver has started is left.
     fn execute(
         &self,
         task: Task<'_>,
@@ -98,14 +98,16 @@ impl Executor for NewProcess {
 /// Which executor screens scripts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
 pub(crate) enum Choice {
-    /// A fork server where the solver allows one, else new processes
+    /// The first that the solver allows: a fork server in persistent mode, one without it, or none
     #[default]
     Auto,
+    /// A fork server without persistent mode where the solver allows one
+    Fork,
     /// A new process for each run
     Process,
 }
 
-static ONLY_PROCESSES: AtomicBool = AtomicBool::new(false);
+static CHOICE: Mutex<Choice> = Mutex::new(Choice::Auto);
 
 impl Choice {
     /// The variable that stands for `--executor`, also for the processes of an experiment.
@@ -113,18 +115,19 @@ impl Choice {
 
     /// Makes this the choice for all solvers of this process.
     pub(crate) fn apply(self) {
-        ONLY_PROCESSES.store(self == Choice::Process, Ordering::Relaxed);
+        *CHOICE.lock().unwrap_or_else(PoisonError::into_inner) = self;
     }
 
     /// The choice of this process.
     pub(crate) fn current() -> Self {
-        if ONLY_PROCESSES.load(Ordering::Relaxed) { Choice::Process } else { Choice::Auto }
+        *CHOICE.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// The word on the command line.
     pub(crate) fn name(self) -> &'static str {
         match self {
             Choice::Auto => "auto",
+            Choice::Fork => "fork",
             Choice::Process => "process",
         }
     }

@@ -6,7 +6,7 @@
 //! clocks of the child and its descendants. What is over within a millisecond is not looked at:
 //! that costs as much as such a run itself.
 //! At the end the whole group is killed and reaped, whatever happened, so that no process outlives
-//! its run.
+//! its run. Only a persistent child of a fork server lives on, if it has started no other.
 
 mod brand;
 mod breakpoints;
@@ -15,6 +15,7 @@ mod cgroup;
 mod clone;
 mod command;
 mod folder;
+mod forked;
 mod group;
 mod inherited;
 mod interrupt;
@@ -28,6 +29,7 @@ mod status;
 mod watch;
 
 use std::io;
+use std::os::fd::AsFd;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
@@ -37,16 +39,17 @@ use brand::Brand;
 pub(crate) use breakpoints::{Breakpoints, Covering, RARE};
 use cgroup::Cgroup;
 pub use command::{Command, Limits, Observer};
+pub(crate) use forked::servers_cpu_seconds;
 pub use group::Following;
 use group::Group;
 pub use inherited::inherited_limits_below;
 pub use interrupt::Interrupt;
 pub(crate) use sanitizer::is_sanitized;
 pub use scratch::Scratch;
-pub(crate) use server::{Fork, NotServed, SCRIPT, Server, servers_cpu_seconds};
+pub(crate) use server::{Fork, Mode, NotServed, SCRIPT, Server};
 pub use shortage::patiently;
 pub(crate) use watch::Pause;
-use watch::Started;
+use watch::{Started, Watched};
 
 /// When a run's CPU clocks are looked at first.
 const FIRST_LOOK: Duration = Duration::from_millis(1);
@@ -212,17 +215,21 @@ pub(crate) fn run_pausing(
     Group::prepare();
     let (brand, cgroup) = (Brand::next(), Cgroup::next());
     let at = Instant::now();
-    let child = spawn::spawn(command, limits, brand, cgroup.as_ref())?;
+    let spawn::Child { pid, pidfd, stdout, stderr, observer } =
+        spawn::spawn(command, limits, brand, cgroup.as_ref())?;
+
+    let mut group = Group::new(pid, brand, cgroup);
+    let watched = Watched { group: &mut group, pidfd: pidfd.as_fd(), control: None };
     let started = Started {
-        child,
+        stdout,
+        stderr,
+        observer,
         program: &program,
         at,
-        brand,
-        cgroup,
         folder,
         graceful,
         first_look: FIRST_LOOK,
         pause,
     };
-    watch::to_its_end(started, limits, interrupt)
+    watch::to_its_end(watched, started, limits, interrupt)
 }

@@ -11,7 +11,7 @@ use super::preamble::WarmUp;
 use super::{Choice, Executor, NewProcess};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::{RunOptions, Solver};
-use crate::solvers::solver::process::{Interrupt, Limits, Run};
+use crate::solvers::solver::process::{Interrupt, Limits, Mode, Run};
 use crate::solvers::solver::profile::Source;
 use crate::support::note::NOTE;
 
@@ -86,8 +86,8 @@ fn names_a_loader(head: &[u8]) -> bool {
     })
 }
 
-/// Servers with the family's warm-up if that changes nothing, else servers that fork before they
-/// read anything.
+/// The fastest servers under which the solver prints what it prints in a new process. Servers
+/// without a warm-up fork before they read anything.
 fn checked(solver: &Solver, interrupt: &Interrupt) -> Result<Forking, String> {
     let limits = Limits::cpu(LIMIT);
     let shown =
@@ -102,20 +102,33 @@ fn checked(solver: &Solver, interrupt: &Interrupt) -> Result<Forking, String> {
         );
         expected.push((text, model, shown(run.map_err(|error| error.to_string())?)));
     }
-    let check = |warm_up| {
-        let forking = Forking::new(warm_up);
-        for (text, model, expected) in &expected {
+    let check = |warm_up, mode| {
+        let forking = Forking::new(warm_up, mode);
+        // In the second round, a persistent child runs each question after another script.
+        let rounds = if mode == Mode::Persistent { 2 } else { 1 };
+
+        for (text, model, expected) in std::iter::repeat_n(&expected, rounds).flatten() {
             let task = solver.task(text, RunOptions { model: *model, ..RunOptions::default() });
             let run = forking.fork_now(&task, &limits, interrupt).map_err(|why| why.to_string())?;
             if shown(run) != *expected {
                 return Err("a forked run prints different output from a new process".to_owned());
             }
         }
+        if mode == Mode::Persistent && !forking.has_waiting_child() {
+            return Err("its children cannot be restored".to_owned());
+        }
         // The servers of the check end here: later scripts have other headers.
-        Ok(Forking::new(warm_up))
+        Ok(Forking::new(warm_up, mode))
     };
-    let warmed = WarmUp::of(solver.profile.family()).and_then(|warm_up| check(Some(warm_up)).ok());
-    warmed.map_or_else(|| check(None), Ok)
+    let in_fastest_mode = |warm_up| {
+        let may_persist = Choice::current() == Choice::Auto;
+        let persistent = may_persist.then(|| check(warm_up, Mode::Persistent).ok()).flatten();
+        persistent.map_or_else(|| check(warm_up, Mode::SingleScript), Ok)
+    };
+
+    let warm_up = WarmUp::of(solver.profile.family());
+    let warmed = warm_up.and_then(|warm_up| in_fastest_mode(Some(warm_up)).ok());
+    warmed.map_or_else(|| in_fastest_mode(None), Ok)
 }
 
 /// Scripts for each kind of output, and whether each asks for a model.

@@ -8,11 +8,13 @@ use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 use super::preamble::{WarmUp, header};
 use super::{Executor, NewProcess, Task, Watching};
 use crate::solvers::solver::process::{
-    Command, Fork, Interrupt, Limits, NotServed, ProcessError, Run, Server,
+    Command, Fork, Interrupt, Limits, Mode, NotServed, ProcessError, Run, Server,
 };
 
 /// A server costs about two runs to start, so it is started for the third run of its kind.
 const RUNS_BEFORE_SERVER: u32 = 2;
+/// A persistent child reads a header in a millisecond or two, so few headers are worth a server.
+const RUNS_BEFORE_HEADER_SERVER: u32 = 40;
 /// Kinds of run with a server for each lane, and as many without. The least recently used one goes
 /// first, but never a server for a kind without: scripts with random options would leave no server
 /// alive. Kinds with breakpoints have as many again.
@@ -28,6 +30,7 @@ const THREADS_PER_LANE: usize = 8;
 #[derive(Debug)]
 pub(super) struct Forking {
     warm_up: Option<WarmUp>,
+    mode: Mode,
     /// The most recently used last.
     kinds: Mutex<Vec<(Kind, Arc<Mutex<State>>)>>,
 }
@@ -54,8 +57,8 @@ enum State {
 }
 
 impl Forking {
-    pub(super) fn new(warm_up: Option<WarmUp>) -> Self {
-        Forking { warm_up, kinds: Mutex::default() }
+    pub(super) fn new(warm_up: Option<WarmUp>, mode: Mode) -> Self {
+        Forking { warm_up, mode, kinds: Mutex::default() }
     }
 
     /// Runs a task in a child, and starts its server at once if there is none: for the check at the
@@ -67,6 +70,25 @@ impl Forking {
         interrupt: &Interrupt,
     ) -> Result<Run, NotServed> {
         self.fork(task, self.header_of(task), 0, limits, interrupt)?.ok_or(NotServed::Ended)
+    }
+
+    /// Whether a persistent child has outlived its script.
+    pub(super) fn has_waiting_child(&self) -> bool {
+        self.servers().iter().any(|server| server.has_waiting_child())
+    }
+
+    /// Those that no thread is starting or looking up.
+    fn servers(&self) -> Vec<Arc<Server>> {
+        let server = |(_, state): &(Kind, Arc<Mutex<State>>)| match &*state.try_lock().ok()? {
+            State::Serving(server) => Some(Arc::clone(server)),
+            _ => None,
+        };
+        self.kinds
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .iter()
+            .filter_map(server)
+            .collect()
     }
 
     fn header_of<'a>(&self, task: &Task<'a>) -> Option<&'a str> {
@@ -84,7 +106,11 @@ impl Forking {
         let header = self.header_of(task);
         // A new process has no breakpoints.
         let last_patience = if task.watching.covering.is_some() { 0 } else { RUNS_BEFORE_SERVER };
-        let patience = if header.is_some() { RUNS_BEFORE_SERVER } else { last_patience };
+        let patience = match (header, self.mode) {
+            (None, _) => last_patience,
+            (Some(_), Mode::SingleScript) => RUNS_BEFORE_SERVER,
+            (Some(_), Mode::Persistent) => RUNS_BEFORE_HEADER_SERVER,
+        };
         match self.fork(task, header, patience, limits, interrupt)? {
             None if header.is_some() => self.fork(task, None, last_patience, limits, interrupt),
             run => Ok(run),
@@ -175,6 +201,7 @@ impl Forking {
         };
         let started = Server::start(
             command,
+            self.mode,
             task.watching.covering.map(|it| it.breakpoints),
             &preamble,
             interrupt,
@@ -200,6 +227,10 @@ impl Executor for Forking {
         limits: &Limits,
         interrupt: &Interrupt,
     ) -> Result<Run, ProcessError> {
+        for server in self.servers() {
+            server.end_unused_children();
+        }
+
         let Command { inherited, graceful, observer, .. } = &task.command;
         if inherited.is_empty() && graceful.is_none() && observer.is_none() {
             match self.fork_if_served(&task, limits, interrupt) {

@@ -4,13 +4,14 @@
 use std::path::PathBuf;
 
 use super::{RunOptions, Solver};
-use crate::solvers::solver::process::{Interrupt, Server};
+use crate::solvers::solver::process::{Interrupt, Mode, Server};
 
 impl Solver {
     /// The largest of the executable and the loaded files that are named after the solver.
     pub(crate) fn code_file(&self, interrupt: &Interrupt) -> PathBuf {
         let start = || {
-            Server::start(self.task("", RunOptions::default()).command, None, "", interrupt).ok()
+            let command = self.task("", RunOptions::default()).command;
+            Server::start(command, Mode::SingleScript, None, "", interrupt).ok()
         };
         let loaded =
             self.is_served().then(start).flatten().map(|it| it.mapped_files()).unwrap_or_default();

@@ -72,6 +72,10 @@ pub(super) struct Group {
     was_looked_at: bool,
     /// The longest that one process was seen to have waited for a core.
     longest_wait: Duration,
+    /// What the earlier scripts of a persistent leader have taken: CPU time, and waiting.
+    earlier_cpu: Duration,
+    earlier_wait: Duration,
+    has_ended: bool,
 }
 
 /// What the processes use at one moment.
@@ -154,6 +158,9 @@ impl Group {
             oom_kills: None,
             was_looked_at: false,
             longest_wait: Duration::ZERO,
+            earlier_cpu: Duration::ZERO,
+            earlier_wait: Duration::ZERO,
+            has_ended: false,
         }
     }
 
@@ -214,7 +221,8 @@ impl Group {
     /// The CPU seconds of the run, given the sum of its processes' clocks. That sum lacks children
     /// that nobody waited for, and the control group's count lags by up to a clock tick.
     fn cpu_seconds(&self, summed: f64) -> f64 {
-        self.cgroup.as_ref().map_or(summed, |cgroup| summed.max(cgroup.cpu_time().as_secs_f64()))
+        let counted = self.cgroup.as_ref().map_or(0.0, |cgroup| cgroup.cpu_time().as_secs_f64());
+        (summed.max(counted) - self.earlier_cpu.as_secs_f64()).max(0.0)
     }
 
     /// Those whose parents are gone, so that they are our children, and what runs of dead processes
@@ -289,11 +297,49 @@ impl Group {
         };
         let all = self.descendants.keys().copied().chain([self.leader.as_raw()]);
         self.longest_wait = all.filter_map(waited).fold(self.longest_wait, Duration::max);
-        self.longest_wait.as_secs_f64()
+        self.longest_wait.saturating_sub(self.earlier_wait).as_secs_f64()
+    }
+
+    /// What a persistent leader has used for the script that it has just finished. Its next script
+    /// is measured from here.
+    pub(super) fn finish_script(&mut self, exit: Exit) -> Usage {
+        let clock = cpu_clock(self.leader.as_raw()).unwrap_or_default().max(self.earlier_cpu);
+        let used = clock.saturating_sub(self.earlier_cpu);
+        self.earlier_cpu = clock;
+
+        self.seconds_waiting_for_a_core();
+        self.earlier_wait = self.longest_wait;
+        self.was_looked_at = false;
+
+        Usage {
+            exit,
+            cpu_seconds: used.as_secs_f64(),
+            peak_memory_bytes: std::mem::take(&mut self.peak_resident),
+            preemptions: 0,
+            peak_address_space: std::mem::take(&mut self.peak_address_space),
+            kernel_killed: false,
+        }
+    }
+
+    pub(super) fn earlier_cpu_time(&self) -> Duration {
+        self.earlier_cpu
+    }
+
+    pub(super) fn has_ended(&self) -> bool {
+        self.has_ended
+    }
+
+    /// Kills and reaps whatever still lives. The leader's number may be another process's
+    /// afterwards, so a second call does nothing.
+    pub(super) fn end(&mut self) {
+        if !self.has_ended {
+            self.kill_and_reap().ok();
+        }
     }
 
     /// Kills every process of the run, waits for their end, and sums up what they used.
     pub(super) fn kill_and_reap(&mut self) -> io::Result<Usage> {
+        self.has_ended = true;
         self.signal(Signal::SIGKILL);
         let (status, mut total) = wait4(self.leader.as_raw())?;
         let exit = if libc::WIFSIGNALED(status) {

@@ -4,31 +4,30 @@
 //! limited and cleaned up by the same code as a new process.
 
 use std::fs::File;
-use std::io::{self, IoSlice, Write};
-use std::os::fd::{AsFd, AsRawFd, FromRawFd, OwnedFd, RawFd};
+use std::io::{self, Write};
+use std::os::fd::{AsFd, AsRawFd, OwnedFd, RawFd};
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
-use std::sync::{LazyLock, Mutex, PoisonError, mpsc};
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError, mpsc};
 use std::time::{Duration, Instant};
 
 use nix::errno::Errno;
 use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
 use nix::sys::memfd::{MFdFlags, memfd_create};
-use nix::sys::socket::{
-    AddressFamily, ControlMessage, MsgFlags, SockFlag, SockType, recv, sendmsg, socketpair,
-};
+use nix::sys::socket::{AddressFamily, MsgFlags, SockFlag, SockType, recv, socketpair};
 use nix::unistd::Pid;
 
 use super::brand::Brand;
 use super::breakpoints::{Breakpoints, Covering};
 use super::capture::Capture;
 use super::cgroup::Cgroup;
+use super::forked::{self, Forked, Unreaped};
 use super::group::Group;
 use super::spawn::{self, Child};
 use super::status::{children, cpu_clock};
-use super::watch::{self, LONGEST_SLEEP, Pause, Started};
-use super::{Command, Interrupt, Limits, Run, Scratch, patiently};
+use super::watch::{LONGEST_SLEEP, Pause, Started};
+use super::{Command, Exit, Interrupt, Limits, Run, Scratch, Stopped, patiently};
 
 /// The script's name in a run's folder: short and fixed, because some solvers print it in their
 /// messages.
@@ -43,15 +42,18 @@ const LIBRARY_DESCRIPTOR: RawFd = 199;
 const TUNABLES: &str = "GLIBC_TUNABLES";
 /// How long a server may take to reply before it counts as dead.
 const PATIENCE: Duration = Duration::from_secs(10);
+/// A persistent child that has waited so long is ended, to free its memory.
+const LONGEST_WAIT: Duration = Duration::from_secs(5);
 
-/// CPU time of living servers, which the kernel adds to that of our children only when they have
-/// ended.
-static UNREAPED_NANOSECONDS: AtomicU64 = AtomicU64::new(0);
 static LIVING: AtomicUsize = AtomicUsize::new(0);
 
-/// CPU seconds of the servers that live now.
-pub(crate) fn servers_cpu_seconds() -> f64 {
-    UNREAPED_NANOSECONDS.load(Ordering::Relaxed) as f64 / 1e9
+/// What a child does after its script.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mode {
+    /// It ends.
+    SingleScript,
+    /// It restores the server's memory if it can, and waits for another script.
+    Persistent,
 }
 
 /// Why a server did not start, or did not fork. It says nothing about a script.
@@ -92,6 +94,8 @@ pub(crate) struct Server {
     /// What it printed before it was ready.
     printed: Vec<u8>,
     line: Mutex<Line>,
+    /// The persistent children without a script, the most recently used last.
+    waiting: Mutex<Vec<Forked>>,
     _scratch: Scratch,
 }
 
@@ -99,8 +103,7 @@ pub(crate) struct Server {
 struct Line {
     control: OwnedFd,
     group: Group,
-    /// The server's CPU time that is counted already.
-    counted: Duration,
+    unreaped: Unreaped,
     /// A reply that comes late would be taken for that to the next request.
     is_broken: bool,
 }
@@ -118,6 +121,7 @@ impl Server {
     /// Starts `command`, whose script is [`SCRIPT`], and waits until it has read `preamble`.
     pub(crate) fn start(
         command: Command,
+        mode: Mode,
         breakpoints: Option<&Breakpoints>,
         preamble: &str,
         interrupt: &Interrupt,
@@ -127,19 +131,21 @@ impl Server {
         }
         let mut scratch = Scratch::new().map_err(io::Error::other)?;
         scratch.write(SCRIPT, preamble.as_bytes()).map_err(io::Error::other)?;
-        let pair =
-            socketpair(AddressFamily::Unix, SockType::SeqPacket, None, SockFlag::SOCK_CLOEXEC);
-        let (control, theirs) = pair.map_err(io::Error::from)?;
+        let (control, theirs) = control_sockets()?;
         let mut library = File::from(
             memfd_create("fork_server.so", MFdFlags::MFD_CLOEXEC).map_err(io::Error::from)?,
         );
         library.write_all(LIBRARY)?;
         let program = command.program.clone();
+        let features = [
+            if breakpoints.is_some() { "breakpoints" } else { "" },
+            if mode == Mode::Persistent { "persistent" } else { "" },
+        ];
         let mut command = command
             .in_folder(scratch.path())
             .inherit(CONTROL_DESCRIPTOR, theirs)
             .inherit(LIBRARY_DESCRIPTOR, library.into())
-            .env("MULSTRINGFUZZ_SERVER", if breakpoints.is_some() { "breakpoints" } else { "1" })
+            .env("MULSTRINGFUZZ_SERVER", features.join(" "))
             .env("LD_PRELOAD", format!("/proc/self/fd/{LIBRARY_DESCRIPTOR}"))
             // Or each child would look the same symbols up again.
             .env("LD_BIND_NOW", "1");
@@ -154,27 +160,33 @@ impl Server {
         } else {
             command
         };
-        let (Child { pid, stdout, stderr, .. }, cgroup) = spawn_lasting(command)?;
+        let (Child { pid, stdout, stderr: _open, .. }, cgroup) = spawn_lasting(command)?;
         let line = Line {
             control,
             group: Group::new(pid, None, cgroup),
-            counted: Duration::ZERO,
+            unreaped: Unreaped::default(),
             is_broken: false,
         };
         LIVING.fetch_add(1, Ordering::Relaxed);
-        let mut server =
-            Server { program, pid, printed: Vec::new(), line: Mutex::new(line), _scratch: scratch };
+        let mut server = Server {
+            program,
+            pid,
+            printed: Vec::new(),
+            line: Mutex::new(line),
+            waiting: Mutex::default(),
+            _scratch: scratch,
+        };
         let line = server.line.get_mut().unwrap_or_else(PoisonError::into_inner);
         match line.reply(interrupt)? {
             0 if children(pid.as_raw()).is_empty() => {}
             0 | 1 => return Err(NotServed::Threads),
             _ => return Err(NotServed::Timer),
         }
-        for pipe in [stdout, stderr] {
-            let mut capture = Capture::new(pipe, usize::MAX, None);
-            capture.drain();
-            server.printed.extend(capture.into_kept());
-        }
+
+        // Standard error has only warnings, such as cvc5's about a missing logic.
+        let mut capture = Capture::new(stdout, usize::MAX, None);
+        capture.drain();
+        server.printed = capture.into_kept();
         Ok(server)
     }
 
@@ -183,7 +195,7 @@ impl Server {
         LIVING.load(Ordering::Relaxed)
     }
 
-    /// What it printed on both outputs for its preamble.
+    /// What it printed on standard output for its preamble.
     pub(crate) fn printed(&self) -> &[u8] {
         &self.printed
     }
@@ -194,49 +206,106 @@ impl Server {
         maps.lines().filter_map(|line| Some(line[line.find('/')?..].into())).collect()
     }
 
-    /// Forks, and watches the child as [`run`](super::run) does. The run's CPU time includes that
-    /// of the fork.
+    /// Gives a script to a waiting child or a new one, and watches it as [`run`](super::run) does.
+    /// The run's CPU time includes that of the fork, or of restoring the child.
     pub(crate) fn run(
         &self,
         fork: Fork<'_>,
         limits: &Limits,
         interrupt: &Interrupt,
     ) -> Result<Run, NotServed> {
-        let (brand, cgroup) = (Brand::next(), Cgroup::next());
+        if let Some(child) = self.take_waiting(limits)
+            && let Ok(run) = self.run_in(Some(child), fork, limits, interrupt)
+        {
+            // A crash counts only in a child that has run nothing else. 1 is an error in the script.
+            let has_crashed = matches!(run.stopped, None | Some(Stopped::Killed))
+                && !matches!(run.exit, Exit::Code(0 | 1));
+            if !has_crashed {
+                return Ok(run);
+            }
+        }
+        self.run_in(None, fork, limits, interrupt)
+    }
+
+    fn run_in(
+        &self,
+        waiting: Option<Forked>,
+        fork: Fork<'_>,
+        limits: &Limits,
+        interrupt: &Interrupt,
+    ) -> Result<Run, NotServed> {
         let [(stdout, their_stdout), (stderr, their_stderr)] = patiently(spawn::outputs)?;
-        let mut descriptors = vec![their_stdout.as_raw_fd(), their_stderr.as_raw_fd()];
-        descriptors.extend(cgroup.as_ref().map(|cgroup| cgroup.descriptor().as_raw_fd()));
-        let request = request(fork, limits, brand);
-        let (pid, forking) = {
-            let mut line = self.line.lock().unwrap_or_else(PoisonError::into_inner);
-            let pid = line.ask(&request, &descriptors)?;
-            (pid, line.newly_used(self.pid))
+        let outputs = [their_stdout.as_raw_fd(), their_stderr.as_raw_fd()];
+        let (child, forking) = match waiting {
+            Some(child) => {
+                child.send(&request(fork, limits, child.brand), &outputs)?;
+                (child, Duration::ZERO)
+            }
+            None => self.fork(fork, limits, outputs)?,
         };
         drop((their_stdout, their_stderr));
-        let pidfd = match patiently(|| pidfd_open(pid)) {
-            Ok(pidfd) => pidfd,
-            Err(error) => {
-                Group::new(pid, brand, cgroup).kill_and_reap()?;
-                return Err(error.into());
-            }
-        };
+
         let started = Started {
-            child: Child { pid, pidfd, stdout, stderr, observer: None },
+            stdout,
+            stderr,
+            observer: None,
             program: &self.program,
             at: Instant::now(),
-            brand,
-            cgroup,
             folder: Some(fork.folder.to_owned()),
             graceful: None,
             // Most children end before that, and a look costs a tenth of such a run.
             first_look: LONGEST_SLEEP,
             pause: fork.pause,
         };
-        let run = watch::to_its_end(started, limits, interrupt).map_err(io::Error::other)?;
+        let (run, child) = child.watch(started, limits, interrupt).map_err(io::Error::other)?;
+        self.waiting().extend(child);
+
         if let Some(covering) = fork.covering {
             covering.collect(fork.folder);
         }
         Ok(Run { cpu_seconds: run.cpu_seconds + forking.as_secs_f64(), ..run })
+    }
+
+    /// A new child that runs this script, and the server's CPU time for it.
+    fn fork(
+        &self,
+        fork: Fork<'_>,
+        limits: &Limits,
+        outputs: [RawFd; 2],
+    ) -> Result<(Forked, Duration), NotServed> {
+        let brand = Brand::next();
+        let cgroup = Cgroup::next();
+        let (control, theirs) = patiently(control_sockets)?;
+
+        let mut descriptors = outputs.to_vec();
+        descriptors.push(theirs.as_raw_fd());
+        descriptors.extend(cgroup.as_ref().map(|cgroup| cgroup.descriptor().as_raw_fd()));
+
+        let mut line = self.line.lock().unwrap_or_else(PoisonError::into_inner);
+        let pid = line.ask(&request(fork, limits, brand), &descriptors)?;
+        let forking = line.newly_used(self.pid);
+        drop(line);
+
+        Ok((Forked::new(pid, control, brand, cgroup, limits)?, forking))
+    }
+
+    /// The most recently used child that can run under these limits.
+    fn take_waiting(&self, limits: &Limits) -> Option<Forked> {
+        let mut waiting = self.waiting();
+        let place = waiting.iter().rposition(|child| child.can_keep(limits))?;
+        Some(waiting.remove(place))
+    }
+
+    pub(crate) fn has_waiting_child(&self) -> bool {
+        !self.waiting().is_empty()
+    }
+
+    pub(crate) fn end_unused_children(&self) {
+        self.waiting().retain(|child| child.last_used.elapsed() < LONGEST_WAIT);
+    }
+
+    fn waiting(&self) -> MutexGuard<'_, Vec<Forked>> {
+        self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -246,9 +315,7 @@ impl Line {
         if std::mem::replace(&mut self.is_broken, true) {
             return Err(NotServed::Ended);
         }
-        let (parts, passed) = ([IoSlice::new(request)], [ControlMessage::ScmRights(descriptors)]);
-        sendmsg::<()>(self.control.as_raw_fd(), &parts, &passed, MsgFlags::MSG_NOSIGNAL, None)
-            .map_err(io::Error::from)?;
+        forked::send(&self.control, request, descriptors)?;
         // No interrupt: a child that nobody learns of would run on.
         let reply = self.reply(&Interrupt::new())?;
         self.is_broken = false;
@@ -283,21 +350,22 @@ impl Line {
     /// The server's CPU time since the last fork. Its start is no script's cost, so the first fork
     /// gets none.
     fn newly_used(&mut self, server: Pid) -> Duration {
-        let now = cpu_clock(server.as_raw()).unwrap_or_default().max(self.counted);
-        let before = std::mem::replace(&mut self.counted, now);
-        let used = now.saturating_sub(before);
-        UNREAPED_NANOSECONDS.fetch_add(used.as_nanos() as u64, Ordering::Relaxed);
-        if before.is_zero() { Duration::ZERO } else { used }
+        let now = cpu_clock(server.as_raw()).unwrap_or_default();
+        let before = self.unreaped.advance_to(now);
+        if before.is_zero() { Duration::ZERO } else { now.saturating_sub(before) }
     }
 }
 
 impl Drop for Line {
     fn drop(&mut self) {
         LIVING.fetch_sub(1, Ordering::Relaxed);
-        // It fails only if the server is reaped already.
-        self.group.kill_and_reap().ok();
-        UNREAPED_NANOSECONDS.fetch_sub(self.counted.as_nanos() as u64, Ordering::Relaxed);
+        self.group.end();
     }
+}
+
+/// Our end and the other one of a socket for requests and replies.
+fn control_sockets() -> io::Result<(OwnedFd, OwnedFd)> {
+    Ok(socketpair(AddressFamily::Unix, SockType::SeqPacket, None, SockFlag::SOCK_CLOEXEC)?)
 }
 
 /// The bytes of the library's `struct request`.
@@ -342,14 +410,4 @@ fn spawn_lasting(command: Command) -> io::Result<(Child, Option<Cgroup>)> {
     let (result, received) = mpsc::channel();
     ORDERS.send((command, result)).ok();
     received.recv().map_err(|_| io::Error::other("no thread could be started for it"))?
-}
-
-#[expect(unsafe_code, reason = "pidfd_open has no safe interface")]
-fn pidfd_open(pid: Pid) -> io::Result<OwnedFd> {
-    // SAFETY: the call reads no memory, and returns a new descriptor that nobody else owns.
-    unsafe {
-        Ok(OwnedFd::from_raw_fd(
-            Errno::result(libc::syscall(libc::SYS_pidfd_open, pid.as_raw(), 0))? as RawFd,
-        ))
-    }
 }

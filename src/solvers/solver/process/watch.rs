@@ -1,21 +1,19 @@
 //! Watches a started process until it ends or reaches a limit, whoever started it.
 
 use std::io;
-use std::os::fd::{AsFd, AsRawFd, OwnedFd, RawFd};
+use std::os::fd::{AsFd, AsRawFd, BorrowedFd, OwnedFd, RawFd};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use nix::errno::Errno;
 use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
+use nix::sys::socket::{MsgFlags, recv};
 
-use super::brand::Brand;
 use super::capture::Capture;
-use super::cgroup::Cgroup;
 use super::folder::Folder;
 use super::group::Group;
-use super::spawn::Child;
-use super::{Exit, Interrupt, Limits, ProcessError, Run, Signal, Stopped};
+use super::{Exit, Interrupt, Limits, Observer, ProcessError, Run, Signal, Stopped};
 
 /// How long a run sleeps at most between two looks at its CPU clocks: the overshoot of the CPU
 /// limit, per thread.
@@ -28,6 +26,8 @@ const LONGEST_REST: Duration = Duration::from_millis(200);
 /// look.
 const SAME_SIGNAL_PATIENCE: Duration = Duration::from_millis(500);
 const SAME_SIGNAL_LOOK: Duration = Duration::from_millis(5);
+/// The signal that asks a persistent child to give its script up, and how long it may take.
+const GIVE_UP: (Signal, Duration) = (Signal::SIGUSR2, Duration::from_millis(100));
 
 /// A point at which a run is stopped until somebody has decided whether it goes on. That saves
 /// starting it again.
@@ -39,13 +39,21 @@ pub(crate) struct Pause<'a> {
     pub(crate) goes_on: &'a dyn Fn() -> bool,
 }
 
-/// A child that has just started.
+/// The processes of a run.
+pub(super) struct Watched<'a> {
+    pub(super) group: &'a mut Group,
+    pub(super) pidfd: BorrowedFd<'a>,
+    /// The socket on which a persistent child reports the end of its script.
+    pub(super) control: Option<BorrowedFd<'a>>,
+}
+
+/// A run that has just started.
 pub(super) struct Started<'a> {
-    pub(super) child: Child,
+    pub(super) stdout: OwnedFd,
+    pub(super) stderr: OwnedFd,
+    pub(super) observer: Option<Observer>,
     pub(super) program: &'a Path,
     pub(super) at: Instant,
-    pub(super) brand: Option<Brand>,
-    pub(super) cgroup: Option<Cgroup>,
     /// Where it runs.
     pub(super) folder: Option<PathBuf>,
     /// As [`Command::graceful`](super::Command::graceful).
@@ -55,19 +63,22 @@ pub(super) struct Started<'a> {
     pub(super) pause: Option<Pause<'a>>,
 }
 
-/// Watches a child to its end, then kills and reaps all processes of its run.
+/// Watches a run to its end, then kills and reaps all its processes. A persistent child that has
+/// reported the end of its script lives on.
 pub(super) fn to_its_end(
+    Watched { group, pidfd, control }: Watched<'_>,
     started: Started<'_>,
     limits: &Limits,
     interrupt: &Interrupt,
 ) -> Result<Run, ProcessError> {
-    let Started { child, program, brand, cgroup, folder, graceful, pause, .. } = started;
-    let Child { pid, pidfd, stdout, stderr, observer } = child;
+    let Started { stdout, stderr, observer, program, folder, graceful, pause, .. } = started;
     let folder = folder.filter(|_| limits.file_bytes < u64::MAX);
     let mut watch = Watch {
-        group: Group::new(pid, brand, cgroup),
+        group,
         folder: folder.map(|folder| Folder::new(folder, limits.file_bytes)),
         pidfd,
+        control,
+        reported: None,
         stdout: Capture::new(stdout, limits.output_bytes, observer),
         stderr: Capture::new(stderr, limits.output_bytes, None),
         limits,
@@ -78,8 +89,11 @@ pub(super) fn to_its_end(
         pause,
     };
     let watched = watch.until_exit(started.first_look);
-    // Whatever happened, nothing of the run may live on.
-    let usage = watch.group.kill_and_reap();
+    let is_killed = watch.stopping.as_ref().is_some_and(|stopping| stopping.killed);
+    let usage = match watch.reported {
+        Some(exit) if !is_killed => Ok(watch.group.finish_script(exit)),
+        _ => watch.group.kill_and_reap(),
+    };
     let wall_seconds = watch.started.elapsed().as_secs_f64();
     let failed = |source: io::Error| ProcessError::Watch { program: program.to_owned(), source };
     watched.map_err(|errno| failed(errno.into()))?;
@@ -137,9 +151,13 @@ struct Stopping {
 
 /// A run being watched.
 struct Watch<'a> {
-    group: Group,
+    group: &'a mut Group,
     folder: Option<Folder>,
-    pidfd: OwnedFd,
+    pidfd: BorrowedFd<'a>,
+    /// Until the child has closed it.
+    control: Option<BorrowedFd<'a>>,
+    /// How a persistent child's script has ended.
+    reported: Option<Exit>,
     stdout: Capture,
     stderr: Capture,
     limits: &'a Limits,
@@ -153,7 +171,7 @@ struct Watch<'a> {
 }
 
 impl Watch<'_> {
-    /// Returns when the child has ended (it is not reaped yet), by itself or stopped by us.
+    /// Returns when the child or its script has ended, by itself or stopped by us.
     fn until_exit(&mut self, first_look: Duration) -> Result<(), Errno> {
         let mut next_look = self.started
             + first_look.min(Duration::try_from_secs_f64(self.next_limit()).unwrap_or(first_look));
@@ -235,7 +253,7 @@ impl Watch<'_> {
         self.group.signal(Signal::SIGSTOP);
         // A panic in the decision must not leave a stopped solver behind.
         let goes_on = catch_unwind(AssertUnwindSafe(pause.goes_on)).unwrap_or_else(|panic| {
-            self.group.kill_and_reap().ok();
+            self.group.end();
             resume_unwind(panic)
         });
         if goes_on {
@@ -251,20 +269,30 @@ impl Watch<'_> {
 
     /// Begins to stop the run: gently first if the command asks for it and the user does not wait.
     fn stop(&mut self, reason: Stopped, now: Instant) {
-        let gentle = self.graceful.filter(|_| reason != Stopped::Interrupted);
+        let gentle = match reason {
+            Stopped::Interrupted => None,
+            Stopped::Cpu if self.control.is_some() => Some(GIVE_UP),
+            _ => self.graceful,
+        };
         let (signal, grace) = gentle.unwrap_or((Signal::SIGKILL, Duration::ZERO));
+
         self.group.signal(signal);
+        if gentle.is_some() {
+            // A paused run handles no signal.
+            self.group.signal(Signal::SIGCONT);
+        }
         self.stopping = Some(Stopping { reason, kill_at: now + grace, killed: gentle.is_none() });
     }
 
     /// Sleeps until the child ends, `sleep` has passed, or, if it `reads`, the child prints. True
     /// when it has ended.
     fn wait(&mut self, sleep: Duration, reads: bool) -> Result<bool, Errno> {
-        let mut sources = vec![PollFd::new(self.pidfd.as_fd(), PollFlags::POLLIN)];
+        let mut sources = vec![PollFd::new(self.pidfd, PollFlags::POLLIN)];
         let open = [&self.stdout, &self.stderr]
             .into_iter()
             .filter(|_| reads)
-            .filter_map(Capture::descriptor);
+            .filter_map(Capture::descriptor)
+            .chain(self.control);
         sources.extend(open.map(|descriptor| PollFd::new(descriptor, PollFlags::POLLIN)));
         // Rounded up: poll counts milliseconds, and a sleep of none would spin.
         let timeout =
@@ -287,6 +315,20 @@ impl Watch<'_> {
                 capture.read_some();
             }
         }
-        Ok(ended)
+        if let Some(control) = self.control.take_if(|it| ready.contains(&it.as_raw_fd())) {
+            self.reported = read_report(control).filter(|_| !ended);
+        }
+        Ok(ended || self.reported.is_some())
     }
+}
+
+/// How a persistent child's script has ended; `None` if the child itself is ending.
+fn read_report(control: BorrowedFd<'_>) -> Option<Exit> {
+    let mut word = [0; 4];
+    let length = recv(control.as_raw_fd(), &mut word, MsgFlags::MSG_DONTWAIT);
+
+    (length == Ok(word.len())).then(|| match i32::from_ne_bytes(word) {
+        ..0 => Exit::Signal(libc::SIGKILL),
+        code => Exit::Code(code),
+    })
 }
