@@ -41,7 +41,7 @@ pub(crate) use event::{
     Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Origin, Reduced,
     Setting, Stored,
 };
-pub(crate) use examine::{Depth, Error, Examine, Runs, Work, no_thread};
+pub(crate) use examine::{Depth, Error, Examine, Runs, Work};
 pub(crate) use masking::without_cause;
 pub(crate) use operators::Operators;
 pub(crate) use plan::{Goal, Plan, Searched};

@@ -1,9 +1,11 @@
 //! Hunting wrong answers: instances made of seeds, what solvers say about them, and who is wrong,
 //! each defect once.
 
+mod asking;
 pub mod chains;
 pub mod choices;
 pub mod configurations;
+mod dispatch;
 pub mod fresh;
 mod hearing;
 pub mod kept;
@@ -31,18 +33,20 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::{Finding, Kind};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::Testimony;
+use crate::defects::oracle::{OracleError, no_thread};
 use crate::solvers::solver::answer::crash::place_of_crash;
 use crate::solvers::solver::process::Interrupt;
+use crate::support::pool::Pool;
+use asking::{Allowance, Asking};
 use configurations::Configurations;
+use dispatch::Dispatch;
 use lists::Lists;
 pub use refusals::Refusals;
 pub(crate) use screening::{Ladder, Screening};
 use source::{Case, Source};
-use step::Step;
 pub use tally::{InternalError, Tally};
 
 /// One finding, and the case that it was found on.
@@ -83,7 +87,7 @@ pub struct Plan<'a> {
     pub until: Option<Kind>,
     /// CPU time of each run.
     pub limit: Duration,
-    /// Instances that are asked about at once.
+    /// Makes instances. As many are asked about at once as it has threads.
     pub pool: &'a rayon::ThreadPool,
     /// The seeds in the order of their turns; that of their numbers if none.
     pub order: Option<&'a [usize]>,
@@ -143,6 +147,18 @@ pub struct Position {
     pub case: usize,
     /// Whether a seed gave an instance in the steps of this round before.
     pub fruitful: bool,
+}
+
+impl Position {
+    /// This position, or the next round if all so many seeds have had their turns. `None` if they
+    /// gave no instance.
+    fn or_next_round(self, seeds: usize) -> Option<Self> {
+        if self.turn < seeds {
+            return Some(self);
+        }
+        self.fruitful
+            .then(|| Position { round: self.round.saturating_add(1), ..Position::default() })
+    }
 }
 
 /// What a hunt has come to, and where it is: one that was stopped goes on from there.
@@ -226,26 +242,27 @@ pub(crate) fn hunt_screened<E: From<OracleError>>(
     state: &mut State,
     interrupt: &Interrupt,
 ) -> Result<Ended, E> {
-    loop {
-        if let Some(ended) = state.end(plan, interrupt) {
-            return Ok(ended);
-        }
-        let position = state.position;
-        if position.turn < source.seeds() {
-            Step { source, provers, plan, screening, interrupt }.make(state, keeper)?;
-        } else if position.fruitful {
-            state.position =
-                Position { round: position.round.saturating_add(1), ..Position::default() };
-        } else {
-            return Ok(Ended::Seeds);
-        }
-    }
+    let allowance = &Allowance::new(state.tally.left_of(plan.budget));
+
+    let hunted = interrupt.until(None, |halt| {
+        let asking = Asking { provers, plan, screening, allowance, interrupt: halt };
+        Pool::with(plan.pool.current_num_threads(), |pool| {
+            let _stop = halt.set_on_drop();
+            Dispatch::new(pool, source, asking, state, interrupt).run(state, keeper)
+        })
+    });
+    hunted.map_err(no_thread)?
 }
 
 impl State {
+    /// Whether it has a finding of the kind that ends the hunt.
+    fn has_found(&self, plan: &Plan<'_>) -> bool {
+        plan.until.is_some_and(|kind| self.tally.findings.contains_key(&kind))
+    }
+
     /// Why the hunt is over, if it is.
     fn end(&self, plan: &Plan<'_>, interrupt: &Interrupt) -> Option<Ended> {
-        if plan.until.is_some_and(|kind| self.tally.findings.contains_key(&kind)) {
+        if self.has_found(plan) {
             return Some(Ended::Found);
         }
         if interrupt.is_set() {

@@ -1,6 +1,8 @@
 //! Hunts with solvers made up of rules.
 
 use std::sync::LazyLock;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Instant;
 
 use super::minimise::{by_bounds, shrunk};
 use super::source::{Storm, StormSettings, Themselves};
@@ -161,6 +163,28 @@ fn a_hunt_does_not_depend_on_the_number_of_threads() {
             .collect::<Vec<_>>()
     };
     assert_eq!(texts(1), texts(4));
+}
+
+#[test]
+fn later_steps_are_asked_about_while_one_instance_waits() {
+    static ASKED: AtomicUsize = AtomicUsize::new(0);
+    let waits_for_the_others = |text: &str| {
+        ASKED.fetch_add(1, Ordering::Relaxed);
+        let patience = Instant::now() + Duration::from_mins(1);
+        while text.contains("slow") && ASKED.load(Ordering::Relaxed) < 100 {
+            assert!(Instant::now() < patience, "the other job has waited too");
+            std::thread::sleep(Duration::from_millis(1));
+        }
+        Answer::Unknown(String::new())
+    };
+
+    let script = |name| parsed(&format!("(declare-const {name} Bool)(assert {name})(check-sat)"));
+    let names = std::iter::once("slow").chain(["quick"; 99]);
+    let seeds: Vec<_> = names.flat_map(script).collect();
+
+    let prover = Scripted::new("waiting", waits_for_the_others);
+    let (tally, _) = run(&Themselves::new(&seeds), &[&prover], u64::MAX, 2);
+    assert_eq!((tally.instances, tally.internal_errors.len()), (100, 0));
 }
 
 #[test]

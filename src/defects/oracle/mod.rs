@@ -29,3 +29,4 @@ pub mod verification;
 pub mod worth;
 
 pub use prover::OracleError;
+pub(crate) use prover::no_thread;

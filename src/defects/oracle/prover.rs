@@ -30,6 +30,11 @@ pub enum OracleError {
     Run(#[from] ProcessError),
 }
 
+/// The error of a thread that cannot be started.
+pub(crate) fn no_thread(source: std::io::Error) -> OracleError {
+    ProcessError::Start { program: "a further thread".into(), source }.into()
+}
+
 /// A script to be decided.
 #[derive(Clone, Copy, Debug)]
 pub struct Question<'a> {

@@ -1,12 +1,13 @@
 //! Begins the most useful steps on the jobs that are free. No step waits for another one.
 
 use super::event::Event;
-use super::examine::{Error, Examine, no_thread, start_threads};
+use super::examine::{Error, Examine, start_threads};
 use super::pending::Pending;
 use super::plan::Plan;
 use super::state::Store;
 use super::steps::{Running, Step};
 use super::task::Task;
+use crate::defects::oracle::no_thread;
 use crate::defects::reduce::property::Spent;
 use crate::defects::reports::expenses::Expense;
 use crate::solvers::solver::process::Interrupt;

@@ -7,14 +7,14 @@ use super::judging::Judging;
 use super::probes::Rewrite;
 use super::steps::Step;
 use crate::defects::known::Pattern;
-use crate::defects::oracle::OracleError;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
+use crate::defects::oracle::{OracleError, no_thread};
 use crate::defects::reduce::property::Meter;
 use crate::defects::reports::Evidence;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::EvaluateError;
-use crate::solvers::solver::process::{Interrupt, ProcessError};
+use crate::solvers::solver::process::Interrupt;
 use crate::support::storage::RecordError;
 use crate::support::threads::thread_pool;
 
@@ -45,11 +45,6 @@ impl Error {
             Error::Evaluate(error) => error.into(),
         }
     }
-}
-
-/// The error of a thread that cannot be started.
-pub(crate) fn no_thread(source: std::io::Error) -> OracleError {
-    ProcessError::Start { program: "a further thread".into(), source }.into()
 }
 
 pub(super) fn start_threads(count: usize) -> Result<rayon::ThreadPool, OracleError> {

@@ -55,10 +55,8 @@ pub(crate) struct Plan {
 pub(crate) struct Searched {
     /// CPU seconds of its evaluations.
     pub(crate) seconds: f64,
-    /// Whether it learns from its candidates now.
+    /// Whether it learns from its candidates.
     pub(crate) learns: bool,
-    /// Whether its causes get patterns.
-    pub(crate) generalises: bool,
     /// Whether it attributes them by a diagnosis.
     pub(crate) diagnoses: bool,
     /// Whether its share for confirmations lasts.
@@ -85,8 +83,13 @@ pub(crate) enum Goal {
 impl Plan {
     /// The plan beside a search. What leads to the report of a new defect is always allowed.
     pub(crate) fn of_search(store: &Store, searched: Searched) -> Self {
-        let Searched { seconds, learns, generalises, diagnoses, confirms, reports, generation } =
-            searched;
+        let Searched { seconds, diagnoses, confirms, generation, .. } = searched;
+
+        // After the search, only the patterns for a later run are still of use.
+        let learns = searched.learns && generation.is_some();
+        let reports = searched.reports && generation.is_some();
+        let generalises = searched.learns || reports;
+
         let longest = longest_reduction(store);
         let is_first = store.causes().next().is_none();
         let reduces = learns || confirms;

@@ -108,14 +108,12 @@ impl<'a> Campaign<'a> {
         let config = self.setup.config;
         let store = &self.store;
         let is_searching = self.phase.is_searching();
-        let generalises = learns || (reports && is_searching);
-        let learns = learns && is_searching;
 
         // A run that has used up its solver time still owes one confirmation.
         let seconds = self.searched_seconds();
         let is_owed = store.entries().iter().all(|entry| entry.judged.is_none());
-        let is_spent =
-            |budget: Duration| learns && seconds + store.learning_seconds() >= budget.as_secs_f64();
+        let charged = seconds + store.learning_seconds();
+        let is_spent = |budget: Duration| learns && is_searching && charged >= budget.as_secs_f64();
         let has_time = match self.phase {
             Phase::Spent => is_owed,
             _ => !config.stop.solver_budget.is_some_and(is_spent),
@@ -126,13 +124,13 @@ impl<'a> Campaign<'a> {
         let searched = Searched {
             seconds,
             learns,
-            generalises,
             diagnoses: solvers.diagnoses(),
             confirms: confirms && (is_owed || spent.confirm_seconds < share),
-            reports: reports && is_searching,
+            reports,
             generation: is_searching.then(|| self.state.next_generation()),
         };
-        (has_time && (learns || confirms)).then(|| Plan::of_search(store, searched))
+        let is_wanted = confirms || (learns && is_searching);
+        (has_time && is_wanted).then(|| Plan::of_search(store, searched))
     }
 
     fn begin_steps(&mut self, plan: &Plan, jobs: &Jobs<'_, 'a>) -> Result<(), CampaignError> {
@@ -149,7 +147,7 @@ impl<'a> Campaign<'a> {
         Ok(())
     }
 
-    fn submit_step(&mut self, task: Task, jobs: &Jobs<'_, 'a>) {
+    fn submit_step(&self, task: Task, jobs: &Jobs<'_, 'a>) {
         let monitor = self.setup.monitor;
         let examiner = jobs.examiner.solvers;
         let halt = jobs.halt.clone();
@@ -157,12 +155,11 @@ impl<'a> Campaign<'a> {
         let threads = (self.phase != Phase::Evaluating).then_some(self.setup.pool);
 
         let number = task.entry.found.name.parse().unwrap_or(0);
-        self.numbers_told.insert(task.id, number);
         self.tell_step(task.step, number, None);
 
         jobs.pool.submit(Priority::Urgent, move |_| {
             let on_runs = |runs| monitor.confirmation_run(runs, examiner.usual_runs());
-            Finished::Step(task.run(examiner, threads, &on_runs, &halt))
+            Finished::Step(task.run(examiner, threads, &on_runs, &halt), number)
         });
     }
 
@@ -170,6 +167,7 @@ impl<'a> Campaign<'a> {
     pub(super) fn finish_step(
         &mut self,
         outcome: store::Outcome,
+        number: u32,
         examiner: Examiner<'_>,
     ) -> Result<(), CampaignError> {
         // What a run does not learn from counts as confirmation.
@@ -180,7 +178,6 @@ impl<'a> Campaign<'a> {
         let defects_before = numbered_defects(&self.store);
 
         let step = outcome.step;
-        let number = self.numbers_told.remove(&outcome.id).unwrap_or(0);
         let result = self.store.finish_task(outcome)?;
         self.tell_step(step, number, Some(&result.unwrap_or_default()));
         self.clock.add_confirmation(unlearned(&self.store) - seconds_before);

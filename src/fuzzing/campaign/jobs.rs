@@ -7,9 +7,9 @@ use std::time::Instant;
 use super::error::CampaignError;
 use super::monitor::{Doing, Monitor};
 use super::setup::{Examiner, Setup, Source};
-use crate::defects::oracle::OracleError;
+use crate::defects::oracle::{OracleError, no_thread};
 use crate::defects::reports::expenses::Expense;
-use crate::defects::store::{self, Prober, no_thread};
+use crate::defects::store::{self, Prober};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::{Individual, IndividualId, Screened};
 use crate::solvers::evaluate::separate::{Role, SeparateRuns};
@@ -38,7 +38,8 @@ pub(super) enum Finished {
     /// One run of an evaluation that has further ones.
     Run,
     Probing(Probed),
-    Step(store::Outcome),
+    /// With the number under which the monitor knows its candidate.
+    Step(store::Outcome, u32),
     /// The CPU seconds of the check; `None` if no suspect was waiting.
     Suspect(anyhow::Result<Option<f64>>),
 }

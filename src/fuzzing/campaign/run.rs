@@ -43,8 +43,6 @@ pub(crate) struct Campaign<'a> {
     pub(super) folders_written: Instant,
     /// Whether the store has facts that the search has not learned from.
     pub(super) has_news: bool,
-    /// The number under which the monitor knows each candidate of a running step.
-    pub(super) numbers_told: BTreeMap<usize, u32>,
 }
 
 /// What the search does while candidates are examined.
@@ -103,7 +101,6 @@ impl<'a> Campaign<'a> {
             folders: RunFolders::new(root),
             folders_written: Instant::now(),
             has_news: true,
-            numbers_told: BTreeMap::new(),
             setup,
             recorder,
         }

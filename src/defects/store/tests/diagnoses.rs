@@ -192,7 +192,6 @@ fn a_search_reduces_no_further_script_of_a_cause_while_a_new_one_waits() {
     let searched = Searched {
         seconds: 1e3,
         learns: true,
-        generalises: true,
         diagnoses: true,
         confirms: true,
         reports: true,

@@ -1,0 +1,120 @@
+//! What one job of a hunt does: it asks all solvers about a block of instances.
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use super::hearing::Heard;
+use super::source::Case;
+use super::together;
+use super::{Plan, Screening};
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::each_query::Judge;
+use crate::defects::oracle::prover::Prover;
+use crate::solvers::solver::process::Interrupt;
+use crate::support::isolate::isolated;
+
+/// What was heard of an instance, or the message of our own failure. `None` if nobody was asked.
+pub(super) type Asked = Option<Result<Result<Heard, OracleError>, String>>;
+
+/// The CPU time that is left if the hunt has a budget. Instances cost it before they are counted.
+pub(super) struct Allowance(Mutex<Option<Duration>>);
+
+impl Allowance {
+    pub(super) fn new(left: Option<Duration>) -> Self {
+        Allowance(Mutex::new(left))
+    }
+
+    pub(super) fn is_used_up(&self) -> bool {
+        self.left() == Some(Duration::ZERO)
+    }
+
+    pub(super) fn left(&self) -> Option<Duration> {
+        *self.lock()
+    }
+
+    pub(super) fn charge(&self, seconds: f64) {
+        let spent = Duration::try_from_secs_f64(seconds).unwrap_or(Duration::MAX);
+        let mut left = self.lock();
+        *left = left.map(|left| left.saturating_sub(spent));
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Option<Duration>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Asking<'a> {
+    pub(super) provers: &'a [&'a dyn Prover],
+    pub(super) plan: &'a Plan<'a>,
+    pub(super) screening: &'a Screening,
+    pub(super) allowance: &'a Allowance,
+    pub(super) interrupt: &'a Interrupt,
+}
+
+/// Which instances a job gets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Blocks {
+    Single,
+    /// At most so many, which are first asked about in one process.
+    Together(usize),
+}
+
+impl Blocks {
+    pub(super) fn size(self) -> usize {
+        match self {
+            Blocks::Single => 1,
+            Blocks::Together(most) => most,
+        }
+    }
+}
+
+impl Asking<'_> {
+    /// Asks about these instances in their order, while the hunt goes on.
+    pub(super) fn ask_block(self, cases: &[Case], blocks: Blocks) -> Vec<Asked> {
+        let agreed = if blocks == Blocks::Single { None } else { self.ask_together(cases) };
+        let mut agreed = agreed.into_iter().flatten();
+
+        let ask = |case| {
+            let asked = agreed.next().flatten().map(|heard| Ok(Ok(heard)));
+            let asked = asked.or_else(|| self.ask_alone(case));
+            if let Some(Ok(Ok(heard))) = &asked {
+                (self.plan.heard)(&heard.testimonies);
+            }
+            asked
+        };
+        cases.iter().map(ask).collect()
+    }
+
+    fn goes_on(self) -> bool {
+        !self.interrupt.is_set() && !self.allowance.is_used_up()
+    }
+
+    /// What was heard of those instances that all solvers agree on. A failure is met again when
+    /// an instance is asked about alone.
+    fn ask_together(self, cases: &[Case]) -> Option<Vec<Option<Heard>>> {
+        let ask = || together::agreed(cases, self.provers, self.plan.limit, self.interrupt);
+        let (agreed, seconds) = self.goes_on().then(|| isolated(ask))?.ok()?.ok()?;
+
+        self.allowance.charge(seconds);
+        Some(agreed)
+    }
+
+    fn ask_alone(self, case: &Case) -> Asked {
+        if !self.goes_on() {
+            return None;
+        }
+
+        let provers: Vec<&dyn Prover> = match self.plan.configurations {
+            Some(all) => all.of(case).into_iter().map(|at| self.provers[at]).collect(),
+            None => self.provers.to_vec(),
+        };
+        let judge = Judge { provers: &provers, limit: self.plan.limit, interrupt: self.interrupt };
+        let result = isolated(|| judge.hear(case, self.screening));
+
+        if let Ok(Ok(heard)) = &result {
+            self.allowance.charge(heard.seconds);
+        }
+        Some(result)
+    }
+}
