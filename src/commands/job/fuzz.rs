@@ -12,6 +12,7 @@ mod roles;
 mod seeds;
 mod summary;
 mod suspects;
+mod unchecked;
 
 use std::path::{Path, PathBuf};
 

@@ -7,6 +7,7 @@ use std::path::Path;
 use super::earlier::Earlier;
 use super::job_summary;
 use super::news::{self, Pair};
+use super::unchecked::Unchecked;
 use crate::commands::job::recorded::recorded;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::store::views::{LIST, Tally};
@@ -62,7 +63,7 @@ pub(in crate::commands::job) fn recount(
         aftermath.wrong_answers = Some(outcome.wrong_answers() as u64);
         aftermath.other_findings = Some(outcome.other_findings() as u64);
         aftermath.alike_findings = Some(outcome.alike_findings() as u64);
-        aftermath.unjudged_suspects = Some(super::suspects::unjudged(root)?.len() as u64);
+        aftermath.unjudged_suspects = Some(Unchecked::read(root)?.notable as u64);
         aftermath.hunt = Some(names::HUNT.to_owned());
     }
     summary.aftermath = aftermath;

@@ -6,7 +6,8 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use super::aftermath::{Failures, recount};
-use super::suspects::{judge_suspects, say_unchecked, unjudged};
+use super::suspects::{judge_suspects, say_unchecked};
+use super::unchecked::Unchecked;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::triage::{TriageRequest, triaged};
 use crate::defects::store::views::RunFolders;
@@ -111,7 +112,8 @@ impl Afterwards<'_> {
         let root = &run.root().to_owned();
         let (config, _) = recorded(root)?;
         let time = Time::of(self.jobs, &config, summary);
-        let suspects = if self.hunts { unjudged(root)? } else { Vec::new() };
+        let unchecked = self.hunts.then(|| Unchecked::read(root)).transpose()?;
+        let unchecked = unchecked.filter(|it| !it.suspects.is_empty());
         // A list that is there must not fall behind the run.
         let wants_list = (self.triages && summary.defects + summary.candidates > 0)
             || root.join(names::TRIAGE).is_dir();
@@ -119,16 +121,16 @@ impl Afterwards<'_> {
             self.triage(
                 run,
                 &config,
-                time.for_triage(suspects.is_empty()).filter(|_| self.triages),
+                time.for_triage(unchecked.is_none()).filter(|_| self.triages),
                 interrupt,
             )?;
         }
-        if !suspects.is_empty() && !interrupt.is_set() {
+        if let Some(unchecked) = unchecked.filter(|_| !interrupt.is_set()) {
             match time.for_hunt() {
                 Some(allowance) => {
-                    judge_suspects(root, &suspects, allowance, self.profiles, interrupt)?;
+                    judge_suspects(root, &unchecked.suspects, allowance, self.profiles, interrupt)?;
                 }
-                None => say_unchecked(suspects.len()),
+                None => say_unchecked(&unchecked),
             }
         }
         Ok(())

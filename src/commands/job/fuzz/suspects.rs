@@ -9,6 +9,7 @@ use std::time::Duration;
 use anyhow::Context;
 
 use super::afterwards::Allowance;
+use super::unchecked::{Unchecked, name_of, read_outcome};
 use crate::commands::console::Console;
 use crate::commands::job::hunt::{Keeping, Unwatched, Watch, hunted};
 use crate::commands::job::input::read_script;
@@ -23,8 +24,9 @@ use crate::defects::oracle::model_search;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::shape::shape;
 use crate::fuzzing::campaign::CheckSuspects;
+use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::SuspectRow;
-use crate::fuzzing::record::{read_suspects, suspect_path};
+use crate::fuzzing::record::suspect_path;
 use crate::smt::operator::storm::Bounds;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
@@ -34,7 +36,7 @@ use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, find, known_profiles};
 use crate::support::number::counted;
 use crate::support::stderr::say;
-use crate::support::storage::{names, read_json};
+use crate::support::storage::names;
 
 /// CPU time for one suspect beside the search. Only a finding takes that long, to be minimised.
 const MOST_FOR_ONE: Duration = Duration::from_mins(1);
@@ -44,25 +46,36 @@ pub(super) struct SuspectChecks<'a> {
     root: &'a Path,
     profiles: Option<&'a Path>,
     console: &'a Console,
+    progress: Mutex<Progress<'a>>,
+}
+
+#[derive(Default)]
+struct Progress<'a> {
+    /// It is opened for the first check.
+    hunt: Option<RunsHunt<'a>>,
     /// The suspects that this process has tried. The hunt does not list one that it cannot ask
     /// about.
-    tried: Mutex<BTreeSet<u32>>,
+    tried: BTreeSet<u32>,
 }
 
 impl<'a> SuspectChecks<'a> {
     pub(super) fn new(root: &'a Path, profiles: Option<&'a Path>, console: &'a Console) -> Self {
-        SuspectChecks { root, profiles, console, tried: Mutex::default() }
+        SuspectChecks { root, profiles, console, progress: Mutex::default() }
     }
 }
 
 impl CheckSuspects for SuspectChecks<'_> {
     fn check_next(&self, interrupt: &Interrupt) -> anyhow::Result<Option<f64>> {
-        let mut tried = self.tried.lock().unwrap_or_else(PoisonError::into_inner);
-        let next = unjudged(self.root)?.into_iter().find(|row| tried.insert(row.id));
-        let Some(next) = next else { return Ok(None) };
+        let mut progress = self.progress.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut waiting = Unchecked::read(self.root)?.suspects.into_iter();
+        let Some(next) = waiting.find(|row| progress.tried.insert(row.id)) else { return Ok(None) };
 
+        let hunt = match &mut progress.hunt {
+            Some(hunt) => hunt,
+            unopened => unopened.insert(RunsHunt::open(self.root, self.profiles)?),
+        };
         let allowance = Allowance { cpu: MOST_FOR_ONE, deadline: None, jobs: NonZeroUsize::MIN };
-        let (before, after) = hunt(self.root, &[next], allowance, self.profiles, self, interrupt)?;
+        let (before, after) = hunt.check(&[next], allowance, self, interrupt)?;
 
         if let Some(failures) = describe_failures(self.root, &before, &after) {
             self.console.warn(&failures);
@@ -96,11 +109,11 @@ pub(super) fn judge_suspects(
     profiles: Option<&Path>,
     interrupt: &Interrupt,
 ) -> anyhow::Result<()> {
-    let (before, after) = hunt(root, suspects, allowance, profiles, &Unwatched, interrupt)?;
+    let hunt = RunsHunt::open(root, profiles)?;
+    let (before, after) = hunt.check(suspects, allowance, &Unwatched, interrupt)?;
 
-    let left = unjudged(root)?.len();
-    if left > 0 && !interrupt.is_set() {
-        say_unchecked(left);
+    if !interrupt.is_set() {
+        say_unchecked(&Unchecked::read(root)?);
     }
     if let Some(failures) = describe_failures(root, &before, &after) {
         say!("{failures}");
@@ -119,81 +132,86 @@ fn describe_failures(root: &Path, before: &Tally, after: &Tally) -> Option<Strin
     (failed > 0).then(|| format!("hunt: {errors}, please report: {}", folder.display()))
 }
 
-fn read_outcome(root: &Path) -> anyhow::Result<Outcome> {
-    Ok(read_json(&root.join(names::HUNT).join(hunt_names::HUNT))?.unwrap_or_default())
-}
-
-pub(super) fn say_unchecked(count: usize) {
-    say!("hunt: {} not checked, because the budget was used up", counted(count, "suspect answer"));
-}
-
-/// Goes on with the run's hunt on these suspects. Returns its tally before and after.
-fn hunt(
-    root: &Path,
-    suspects: &[SuspectRow],
-    allowance: Allowance,
-    profiles: Option<&Path>,
-    watch: &dyn Watch,
-    interrupt: &Interrupt,
-) -> anyhow::Result<(Tally, Tally)> {
-    let (config, _) = recorded(root)?;
-    load_theories(&config)?;
-    let resolved = config
-        .resolved
-        .as_ref()
-        .context("the configuration does not say what the solvers accept")?;
-    let out = root.join(names::HUNT);
-    // Those that were judged are no more among the suspects: it begins with the first.
-    let mut before = Outcome { position: Position::default(), ..read_outcome(root)? };
-    // Format 1 has no shapes, by which a defect is recognised when its suspect is judged again.
-    for defect in before.defects.iter_mut().filter(|defect| defect.shape.is_empty()) {
-        let (mut script, _) = read_script(&defect.folder(&out).join(hunt_names::REDUCED))?;
-        remove_printing(&mut script);
-        defect.shape = format!("{:032x}", shape(&script));
+pub(super) fn say_unchecked(unchecked: &Unchecked) {
+    if unchecked.notable > 0 {
+        let answers = counted(unchecked.notable, "suspect answer");
+        say!("hunt: {answers} not checked, because the budget was used up");
     }
-    let suspects = scripts(root, suspects, resolved.target_dialect)?;
-    let (provers, helpers) =
-        provers(&config.target, &config.reference, &config.further_references, profiles)?;
-    let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
-    let Allowance { cpu, deadline, jobs } = allowance;
-    let pool = crate::support::threads::thread_pool(jobs.get())?;
-    // The allowance is for this process: what an earlier one spent does not count.
-    let budget = Some(cpu.saturating_add(before.tally.spent()));
-    let plan = Plan { budget, by_seed: true, ..Plan::new(config.limit, &pool) };
-    let tally_before = before.tally.clone();
-    let keeping = Keeping {
-        out,
-        limit: config.limit,
-        minimise: Minimise::Reduction,
-        bounds: Bounds::default(),
-        seed: config.seed,
-        before,
-        helpers,
-        deadline,
-    };
-    let source = Themselves::new(&suspects);
-    let (outcome, result) =
-        hunted(&source, &provers, &plan, &Screening::Off, keeping, watch, interrupt)?;
-    result?;
-    Ok((tally_before, outcome.tally))
 }
 
-/// The suspects of the run in `root` that no hunt has judged yet, the strongest suspicions first.
-///
-/// # Errors
-/// When a record cannot be read.
-pub(super) fn unjudged(root: &Path) -> anyhow::Result<Vec<SuspectRow>> {
-    let before = read_outcome(root)?;
-    let mut rows = read_suspects(root)?;
-    rows.retain(|row| !before.tally.asked.contains_key(&name_of(root, row)));
-    rows.sort_by_key(|row| (row.suspicion, row.id));
-    Ok(rows)
+/// The hunt in a run's folder, with the run's solvers.
+struct RunsHunt<'a> {
+    root: &'a Path,
+    config: RunConfig,
+    provers: Vec<InstalledProver>,
+    /// The names of the provers that only verify answers.
+    helpers: Vec<String>,
 }
 
-/// What a suspect is called: its path in the run directory.
-fn name_of(root: &Path, row: &SuspectRow) -> String {
-    let path = suspect_path(root, row.id);
-    path.strip_prefix(root).unwrap_or(&path).display().to_string()
+impl<'a> RunsHunt<'a> {
+    fn open(root: &'a Path, profiles: Option<&Path>) -> anyhow::Result<Self> {
+        let (config, _) = recorded(root)?;
+        load_theories(&config)?;
+
+        let (provers, helpers) =
+            provers(&config.target, &config.reference, &config.further_references, profiles)?;
+        Ok(RunsHunt { root, config, provers, helpers })
+    }
+
+    /// Goes on with the hunt on these suspects. Returns its tally before and after.
+    fn check(
+        &self,
+        suspects: &[SuspectRow],
+        Allowance { cpu, deadline, jobs }: Allowance,
+        watch: &dyn Watch,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<(Tally, Tally)> {
+        let config = &self.config;
+        let resolved = config
+            .resolved
+            .as_ref()
+            .context("the configuration does not say what the solvers accept")?;
+        let suspects = scripts(self.root, suspects, resolved.target_dialect)?;
+        let before = self.read_progress()?;
+        let tally_before = before.tally.clone();
+
+        // The allowance is for this process: what an earlier one spent does not count.
+        let budget = Some(cpu.saturating_add(before.tally.spent()));
+        let pool = crate::support::threads::thread_pool(jobs.get())?;
+        let plan = Plan { budget, by_seed: true, ..Plan::new(config.limit, &pool) };
+        let keeping = Keeping {
+            out: self.root.join(names::HUNT),
+            limit: config.limit,
+            minimise: Minimise::Reduction,
+            bounds: Bounds::default(),
+            seed: config.seed,
+            before,
+            helpers: self.helpers.clone(),
+            deadline,
+        };
+
+        let source = Themselves::new(&suspects);
+        let provers: Vec<&dyn Prover> = self.provers.iter().map(|it| it as &dyn Prover).collect();
+        let (outcome, result) =
+            hunted(&source, &provers, &plan, &Screening::Off, keeping, watch, interrupt)?;
+        result?;
+        Ok((tally_before, outcome.tally))
+    }
+
+    /// What earlier checks have come to. Their scripts are no suspects any more, so the position is
+    /// the first.
+    fn read_progress(&self) -> anyhow::Result<Outcome> {
+        let mut before = Outcome { position: Position::default(), ..read_outcome(self.root)? };
+
+        // Format 1 has no shapes, by which a defect is recognised when its suspect is judged again.
+        for defect in before.defects.iter_mut().filter(|defect| defect.shape.is_empty()) {
+            let folder = defect.folder(&self.root.join(names::HUNT));
+            let (mut script, _) = read_script(&folder.join(hunt_names::REDUCED))?;
+            remove_printing(&mut script);
+            defect.shape = format!("{:032x}", shape(&script));
+        }
+        Ok(before)
+    }
 }
 
 /// The scripts of these suspects, by their names.

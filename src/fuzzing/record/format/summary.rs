@@ -112,7 +112,7 @@ pub struct Aftermath {
     /// Findings of the hunt that are probably the same as an earlier one, and are not among those
     /// counts.
     pub alike_findings: Option<u64>,
-    /// Suspects that no hunt has judged.
+    /// Suspects that no hunt has judged. Unseen models count once for each group without a check.
     pub unjudged_suspects: Option<u64>,
     /// The folder of the hunt, below the run directory.
     pub hunt: Option<String>,
