@@ -24,6 +24,7 @@ use crate::solvers::solver::provision::{ProvisionError, probe};
 use crate::support::failure::SolverUnusable;
 use crate::support::note;
 use crate::support::random::rng_for;
+use crate::support::threads::thread_pool;
 
 /// Scripts on which the ladder is calibrated. They are the same for every random seed.
 const CALIBRATION_SCRIPTS: u32 = 18;
@@ -89,7 +90,7 @@ impl Bench {
 
     /// The general generator for the parts that the run's generator names, with what its solvers
     /// accept.
-    pub(crate) fn general(
+    fn general(
         &self,
         config: &RunConfig,
         answers: &mut Answers,
@@ -166,43 +167,61 @@ impl Bench {
         Bench { screening: config.screening, follows_work: config.variant.follows_work(), ..self }
     }
 
-    /// Sets breakpoints in the target of a new run that wants block coverage. The user is told if
-    /// it cannot have any.
-    pub(crate) fn cover(
+    /// Asks the solvers of a new run what they accept, and meanwhile sets breakpoints in the target
+    /// if the run wants block coverage. The user is told if it cannot have any.
+    pub(crate) fn prepare(
         &mut self,
         config: &RunConfig,
+        answers: &mut Answers,
         interrupt: &Interrupt,
-    ) -> Result<Option<CodeMap>, EvaluateError> {
-        if !config.wants_blocks() {
-            return Ok(None);
-        }
-        let (target, references) = (
-            self.session.target.screening(interrupt),
-            self.session.references.screening(interrupt),
-        );
-        let other_build = references.first().filter(|_| self.session.setting().has_versions);
-        let covered = blocks::cover(target.solver(), other_build, interrupt);
+    ) -> anyhow::Result<(General, Option<CodeMap>)> {
+        let cover = |bench: &Bench| {
+            let target = bench.session.target.screening(interrupt).solver();
+            let references = bench.session.references.screening(interrupt);
+            let other_build = references.first().filter(|_| bench.session.setting().has_versions);
+            blocks::cover(target, other_build, interrupt)
+        };
+        let prepared =
+            self.prepare_with(config.wants_blocks().then_some(cover), config, answers, interrupt)?;
+
         // Or the run would go without blocks for good.
-        if interrupt.is_set() {
-            Err(EvaluateError::Interrupted)
-        } else {
-            Ok(self.keep_breakpoints(covered, interrupt))
-        }
+        anyhow::ensure!(!(config.wants_blocks() && interrupt.is_set()), EvaluateError::Interrupted);
+        Ok(prepared)
     }
 
     /// The same for a run that goes on, and has this map.
-    pub(crate) fn cover_again(&mut self, recorded: Option<&CodeMap>, interrupt: &Interrupt) {
-        let Some(recorded) = recorded else { return };
-        let covered =
-            blocks::cover(self.session.target.screening(interrupt).solver(), None, interrupt)
-                .and_then(|it| {
-                    anyhow::ensure!(
-                        it.0.functions == recorded.functions,
-                        "its code has changed since the run began"
-                    );
-                    Ok(it)
-                });
-        self.keep_breakpoints(covered, interrupt);
+    pub(crate) fn prepare_again(
+        &mut self,
+        config: &RunConfig,
+        answers: &mut Answers,
+        recorded: Option<&CodeMap>,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<General> {
+        let cover = |recorded: &CodeMap, bench: &Bench| {
+            let target = bench.session.target.screening(interrupt).solver();
+            let (code, breakpoints) = blocks::cover(target, None, interrupt)?;
+            anyhow::ensure!(
+                code.functions == recorded.functions,
+                "its code has changed since the run began"
+            );
+            Ok((code, breakpoints))
+        };
+        let cover = recorded.map(|recorded| move |bench: &Bench| cover(recorded, bench));
+        Ok(self.prepare_with(cover, config, answers, interrupt)?.0)
+    }
+
+    fn prepare_with(
+        &mut self,
+        cover: Option<impl FnOnce(&Bench) -> anyhow::Result<(CodeMap, Breakpoints)> + Send>,
+        config: &RunConfig,
+        answers: &mut Answers,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<(General, Option<CodeMap>)> {
+        let bench = &*self;
+        let (general, covered) = thread_pool(self.session.jobs())?
+            .join(|| bench.general(config, answers, interrupt), || cover.map(|cover| cover(bench)));
+
+        Ok((general?, covered.and_then(|covered| self.keep_breakpoints(covered, interrupt))))
     }
 
     fn keep_breakpoints(

@@ -25,8 +25,12 @@ pub(crate) fn cover(
     interrupt: &Interrupt,
 ) -> anyhow::Result<(CodeMap, Breakpoints)> {
     ensure!(target.is_served(), "it has no fork server");
-    let (file, code) = Code::of(target, interrupt)?;
-    let other = other_build.and_then(|solver| Code::of(solver, interrupt).ok());
+    let (own, other) = rayon::join(
+        || Code::of(target, interrupt),
+        || other_build.and_then(|solver| Code::of(solver, interrupt).ok()),
+    );
+    let (file, code) = own?;
+
     let named = |function: &Function| (function.addresses.start, function_of(&function.symbol));
     let map = CodeMap {
         file: name_of(&file),

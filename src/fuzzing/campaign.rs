@@ -48,6 +48,7 @@ mod batch;
 mod selection;
 mod result;
 
+pub(crate) use clock::Clock;
 pub use clock::own_cpu_seconds;
 pub use error::CampaignError;
 pub(crate) use extensions::Extensions;

@@ -1,8 +1,8 @@
 //! Asks the solvers of a run what the general generator may write.
 
-use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::{Mutex, OnceLock, PoisonError};
 
 use serde::{Deserialize, Serialize};
 
@@ -63,19 +63,24 @@ impl Answers {
         let safe = if parts.len() > 1 { solvers[0].in_safe_mode() } else { None };
         let target = safe.as_ref().unwrap_or(solvers[0]);
         let trials = [Trial::of(target, interrupt)?, Trial::of(solvers[1], interrupt)?];
-        let (accepted, failure) = (RefCell::new(&mut self.accepted), RefCell::new(None));
+
+        let failure = OnceLock::new();
         let ask = |script: &Script| {
             let by_both = trials.iter().try_fold(!interrupt.is_set(), |so_far, trial| {
                 Ok(so_far && trial.accepts(script)?)
             });
-            by_both.map_err(|error| failure.replace(Some(error))).unwrap_or(false)
+            by_both.map_err(|error| failure.set(error)).unwrap_or(false)
         };
+
+        let accepted = Mutex::new(&mut self.accepted);
+        let answers = || accepted.lock().unwrap_or_else(PoisonError::into_inner);
         let accepts = |script: &Script| {
-            *accepted
-                .borrow_mut()
-                .entry(format!("{:032x}", canonical_hash(script)))
-                .or_insert_with(|| ask(script))
+            let fingerprint = format!("{:032x}", canonical_hash(script));
+            let known = answers().get(&fingerprint).copied();
+            let answer = known.unwrap_or_else(|| ask(script));
+            *answers().entry(fingerprint).or_insert(answer)
         };
+
         let vocabulary = Vocabulary::accepted(fragment, parts, settings, &accepts);
         failure.into_inner().map_or(Ok(vocabulary), Err)
     }
@@ -121,12 +126,19 @@ fn shared_settings(
     [target, reference]: [&Solver; 2],
     interrupt: &Interrupt,
 ) -> Result<Settings, ProcessError> {
-    let (mut options, theirs) =
-        (target.regular_options(interrupt)?, reference.regular_options(interrupt)?);
-    options.retain(|ours| theirs.iter().any(|it| it.name == ours.name));
-    let (mut tactics, theirs) =
-        (target.listed_tactics(interrupt)?, reference.listed_tactics(interrupt)?);
-    tactics.retain(|ours| theirs.contains(ours));
+    let list = |solver: &Solver| {
+        Ok::<_, ProcessError>((
+            solver.regular_options(interrupt)?,
+            solver.listed_tactics(interrupt)?,
+        ))
+    };
+    let (ours, theirs) = rayon::join(|| list(target), || list(reference));
+    let (mut options, mut tactics) = ours?;
+    let (their_options, their_tactics) = theirs?;
+
+    options.retain(|ours| their_options.iter().any(|it| it.name == ours.name));
+    tactics.retain(|ours| their_tactics.contains(ours));
+
     let keeps_meaning = |command: &String| {
         !has_option_of_meaning(&Script {
             commands: vec![Command::Other(Symbol::new(command))],

@@ -9,7 +9,7 @@ use crate::solvers::solver::process::servers_cpu_seconds;
 
 /// Counts on from what earlier processes of the same run used.
 #[derive(Debug)]
-pub(super) struct Clock {
+pub(crate) struct Clock {
     before: Spent,
     started: Instant,
     /// CPU seconds of this process, and of its children, when the clock started: not the run's.
@@ -18,6 +18,10 @@ pub(super) struct Clock {
 }
 
 impl Clock {
+    pub(crate) fn start() -> Self {
+        Clock::after(Spent::default())
+    }
+
     /// Starts a clock that counts on from `before`.
     pub(super) fn after(before: Spent) -> Self {
         Clock {
@@ -39,6 +43,18 @@ impl Clock {
             solver_seconds: self.before.solver_seconds + children,
             confirm_seconds: self.confirm_seconds,
         }
+    }
+
+    /// Adds what `set_up` has measured, but at most half of what is left of the budget: a short run
+    /// must still search.
+    pub(super) fn add_set_up(&mut self, set_up: &Clock, budget: Duration) {
+        let taken = set_up.spent();
+        let left = budget.as_secs_f64() - self.before.wall_seconds;
+        let share = (left / 2.0 / taken.wall_seconds.max(f64::EPSILON)).clamp(0.0, 1.0);
+
+        self.before.wall_seconds += share * taken.wall_seconds;
+        self.before.core_seconds += share * taken.core_seconds;
+        self.before.solver_seconds += share * taken.solver_seconds;
     }
 
     /// Adds CPU seconds of a confirmation.
@@ -75,4 +91,24 @@ fn cpu_seconds() -> (f64, f64) {
         })
     };
     (of(UsageWho::RUSAGE_SELF), of(UsageWho::RUSAGE_CHILDREN) + servers_cpu_seconds())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn setting_up_counts_but_leaves_half_of_the_budget() {
+        let spent = |wall_seconds| Spent { wall_seconds, ..Spent::default() };
+        let counted = |earlier, budget| {
+            let mut clock = Clock::after(spent(earlier));
+            clock.add_set_up(&Clock::after(spent(1e6)), Duration::from_secs_f64(budget));
+            (clock.before.wall_seconds / 1e5).round()
+        };
+
+        assert_eq!(counted(0.0, 60e5), 10.0);
+        assert_eq!(counted(0.0, 8e5), 4.0);
+        assert_eq!(counted(6e5, 8e5), 7.0);
+        assert_eq!(counted(9e5, 8e5), 9.0);
+    }
 }

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use super::clock::Clock;
 use super::run::Campaign;
 use super::setup::Source;
 
@@ -46,6 +47,14 @@ impl StopReason {
 }
 
 impl Campaign<'_> {
+    /// Counts the time that this process took to set the run up towards a budget of wall time.
+    pub(crate) fn after(mut self, set_up: &Clock) -> Self {
+        if let Some(budget) = self.budget() {
+            self.clock.add_set_up(set_up, budget);
+        }
+        self
+    }
+
     /// Whether the run is over, before a generation begins.
     pub(super) fn reason_to_stop(&self) -> Option<StopReason> {
         let stop = &self.setup.config.stop;

@@ -15,7 +15,7 @@ use crate::defects::store::import::Scope;
 use crate::defects::store::{Examine, Store};
 use crate::fuzzing::bench::Bench;
 use crate::fuzzing::campaign::{
-    Campaign, CampaignError, CheckSuspects, Extensions, Generators, Report, Setup, Source,
+    Campaign, CampaignError, CheckSuspects, Clock, Extensions, Generators, Report, Setup, Source,
     fragment_of, restore,
 };
 use crate::fuzzing::config::{RunConfig, RunOptions};
@@ -151,6 +151,7 @@ pub(crate) fn begin(
     RunDirectory::check_free(out)?;
     config.check_new()?;
     let roles = Roles::find(&config, profiles, interrupt)?;
+    let set_up = Clock::start();
     complete(&mut config, &roles, console)?;
     let accepted = fragment_of(&config)?;
     extensions.check_generators(&accepted)?;
@@ -163,8 +164,7 @@ pub(crate) fn begin(
     let mut store = Store::new(out, bench.session.setting());
     known.iter().try_for_each(|path| add_known(&mut store, path, scope))?;
     let mut answers = Answers::default();
-    let general = bench.general(&config, &mut answers, interrupt)?;
-    let code = bench.cover(&config, interrupt)?;
+    let (general, code) = bench.prepare(&config, &mut answers, interrupt)?;
     if has_default_variant && config.variant == Variant::Corpus && code.is_none() {
         // It would have no feedback, and `work` can follow the solver's counters.
         config.variant = Variant::Work;
@@ -215,7 +215,7 @@ pub(crate) fn begin(
     .setup(bench.source(config, checks), |setup| {
         let recorder =
             Recorder::begin(directory, config, &environment, lines, &seeds::texts(seeds))?;
-        Campaign::new(setup, recorder).run().map_err(CampaignError::into_cause)
+        Campaign::new(setup, recorder).after(&set_up).run().map_err(CampaignError::into_cause)
     })
 }
 
@@ -283,6 +283,7 @@ pub(crate) fn resume(
     let directory = RunDirectory::open(root)?;
     extensions.check_same_as(&config.added)?;
     let roles = Roles::find(&config, profiles, interrupt)?;
+    let set_up = Clock::start();
     warn_of_inherited_limits(&config, console);
     roles.check_same_as(&environment)?;
     let (lines, seeds) = (read_lines(root)?, seeds::parse_recorded(&read_seeds(root)?)?);
@@ -294,12 +295,12 @@ pub(crate) fn resume(
     Journal::open(&directory)?;
     let mut bench = roles.into_bench(&config, jobs)?.screening(&config, interrupt);
     let code = read_code(root)?;
-    bench.cover_again(code.as_ref(), interrupt);
+    let general =
+        bench.prepare_again(&config, &mut Answers::read(root), code.as_ref(), interrupt)?;
     if triages {
         add_explainer(&mut bench, &config, profiles, interrupt)?;
     }
     let (code, breakpoints) = (code.as_ref(), bench.breakpoints.as_ref());
-    let general = bench.general(&config, &mut Answers::read(root), interrupt)?;
     let checks = SuspectChecks::new(root, profiles, console);
     let checks = hunts.then_some(&checks as &dyn CheckSuspects);
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
@@ -326,7 +327,7 @@ pub(crate) fn resume(
         });
         let state = restore::resumed(checkpoint.as_ref(), &setup, &mut recorder);
         state
-            .and_then(|state| Campaign::in_state(setup, recorder, state).run())
+            .and_then(|state| Campaign::in_state(setup, recorder, state).after(&set_up).run())
             .map_err(CampaignError::into_cause)
     })
 }

@@ -15,7 +15,7 @@ fn text(script: &Script) -> String {
 }
 
 /// Scripts of a generator, for solvers that accept what `accepts` says.
-fn scripts(name: &str, count: u32, accepts: &dyn Fn(&Script) -> bool) -> Vec<Script> {
+fn scripts(name: &str, count: u32, accepts: &(dyn Fn(&Script) -> bool + Sync)) -> Vec<Script> {
     let settings =
         Settings { options: vec!["(set-option :a.b true)".into()], tactics: vec!["qe".into()] };
     let parts = parts::of(name);

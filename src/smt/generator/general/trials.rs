@@ -1,6 +1,8 @@
 //! Finds out what solvers accept, with one tiny script for each sort, operator and construct. Lists
 //! by hand would be wrong for most releases, and for a developer's own build.
 
+use rayon::prelude::*;
+
 use super::construct::Construct;
 use super::draft::Draft;
 use super::parts::{self, Part};
@@ -23,16 +25,17 @@ struct Trials<'a> {
     vocabulary: Vocabulary,
     /// The sort inside other sorts.
     base: Sort,
-    accepts: &'a dyn Fn(&Script) -> bool,
+    accepts: &'a (dyn Fn(&Script) -> bool + Sync),
 }
 
 impl Vocabulary {
-    /// What these parts need of the whole vocabulary, as far as the solvers accept it.
+    /// What these parts need of the whole vocabulary, as far as the solvers accept it. Trials that
+    /// do not depend on each other run side by side.
     pub(crate) fn accepted(
         fragment: &Fragment,
         parts: &[&Part],
         settings: Settings,
-        accepts: &dyn Fn(&Script) -> bool,
+        accepts: &(dyn Fn(&Script) -> bool + Sync),
     ) -> Self {
         let mut vocabulary = Vocabulary::whole(fragment, settings);
         let needed: Vec<Vocabulary> =
@@ -50,7 +53,7 @@ impl Vocabulary {
         trials.try_constructs();
         let is_known = |part: &&&Part| trials.knows_logic(part, fragment);
         Vocabulary {
-            logics: parts.iter().filter(is_known).map(|part| part.logic).collect(),
+            logics: parts.par_iter().filter(is_known).map(|part| part.logic).collect(),
             ..trials.vocabulary
         }
     }
@@ -128,7 +131,7 @@ impl Trials<'_> {
         // Without variables, the other trials need constructors that are accepted.
         kind.constructors = kind
             .constructors
-            .iter()
+            .par_iter()
             .filter_map(|&it| self.tried(&kind, it, has_variables))
             .collect();
         if !has_variables && kind.constructors.is_empty() {
@@ -144,7 +147,7 @@ impl Trials<'_> {
         self.vocabulary.kinds[place] = kind.clone();
         kind.operators = kind
             .operators
-            .chunks(AT_ONCE)
+            .par_chunks(AT_ONCE)
             .flat_map(|some| self.tried_together(&kind, some))
             .collect();
         kind.find_constructors();
@@ -196,7 +199,7 @@ impl Trials<'_> {
         if are_accepted {
             operators.to_vec()
         } else {
-            operators.iter().filter_map(|&it| self.tried(kind, it, true)).collect()
+            operators.par_iter().filter_map(|&it| self.tried(kind, it, true)).collect()
         }
     }
 
@@ -243,7 +246,7 @@ impl Trials<'_> {
     }
 
     fn try_core(&mut self) {
-        let core = self.vocabulary.core.iter().filter_map(|&operator| {
+        let core = self.vocabulary.core.par_iter().filter_map(|&operator| {
             if operator.signature.extension {
                 self.tried_at(Sort::BOOL, operator, true)
             } else {
