@@ -17,10 +17,11 @@ use crate::smt::operator::objectives::with_defined_objectives;
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::table;
 use crate::solvers::evaluate::runtime::is_solved_as_recorded;
+use crate::solvers::solver::answer::Answer;
 use crate::support::random::{FuzzRng, below, chance};
 
-/// What a candidate or a refused script is charged beside its runs, in limits. Finding a
-/// candidate's cause takes about that.
+/// What a candidate is charged beside its runs, in limits. Finding its cause takes about that. A
+/// script that is refused, or that neither solver answers in time, shows nothing and costs the same.
 const PENALTY: f64 = 0.25;
 /// Most reported regressions are in these theories, where a tiny script can be hard. They begin
 /// with so many times the share.
@@ -198,8 +199,9 @@ impl Schedule {
 
 /// The CPU seconds that an evaluation is charged, in a run with this limit.
 pub(super) fn cost(row: &EvaluationRow, limit: Duration) -> f64 {
-    row.solver_seconds
-        + if is_candidate(row) || !row.valid { PENALTY * limit.as_secs_f64() } else { 0.0 }
+    let is_penalised =
+        is_candidate(row) || !row.valid || row.target_result == Answer::Timeout.name();
+    row.solver_seconds + if is_penalised { PENALTY * limit.as_secs_f64() } else { 0.0 }
 }
 
 /// Whether only the reference has answered.
