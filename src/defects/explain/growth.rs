@@ -7,6 +7,7 @@
 //! what the target gave up on. The trivial script's time is taken off the others, so that a law is
 //! of the work, not of the start.
 
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use rayon::prelude::*;
@@ -36,8 +37,8 @@ pub struct Scaling<'a> {
     pub reference: &'a dyn Prover,
     /// CPU time of each run.
     pub limit: Duration,
-    /// CPU time of all runs together; the dimensions have equal parts of it, and a run that has
-    /// begun is finished.
+    /// CPU time of all runs together; the dimensions have equal parts of it. A run that has begun
+    /// is finished, and the script itself is always measured.
     pub budget: Duration,
     /// The threads on which the dimensions are measured.
     pub pool: &'a rayon::ThreadPool,
@@ -97,6 +98,23 @@ pub struct Growth {
     pub dimensions: Vec<Along>,
 }
 
+/// CPU seconds for the scaled copies.
+struct Budget {
+    /// Of each dimension. Its last size may exceed that, at the cost of the others.
+    share: f64,
+    left: Mutex<f64>,
+}
+
+impl Budget {
+    fn charge(&self, seconds: f64) {
+        *self.left.lock().unwrap_or_else(PoisonError::into_inner) -= seconds;
+    }
+
+    fn is_used_up(&self) -> bool {
+        *self.left.lock().unwrap_or_else(PoisonError::into_inner) <= 0.0
+    }
+}
+
 impl Scaling<'_> {
     /// Measures the growth of `script`.
     ///
@@ -115,10 +133,15 @@ impl Scaling<'_> {
             .collect();
         let script = without_status(script);
         // The instance itself is a size of every dimension.
-        let (itself, spent) = self.ask_both(&script, interrupt)?;
-        let share = (self.budget.as_secs_f64() - spent) / copies.len().max(1) as f64;
+        let of_reference = self.ask_reference(&script, interrupt)?;
+        let of_target = self.ask(self.target, &script, interrupt)?;
+        let left =
+            self.budget.as_secs_f64() - of_target.seconds - seconds_of(of_reference.as_ref());
+        let itself = (of_target.clone(), of_reference.unwrap_or(of_target));
+
+        let budget = Budget { share: left / copies.len().max(1) as f64, left: Mutex::new(left) };
         let along = |(dimension, copies): (Dimension, Vec<Scaled>)| {
-            self.along(dimension, &copies, &itself, share, trivial, interrupt)
+            self.along(dimension, &copies, &itself, &budget, trivial, interrupt)
         };
         let dimensions = self
             .pool
@@ -137,24 +160,27 @@ impl Scaling<'_> {
         dimension: Dimension,
         copies: &[Scaled],
         itself: &(Measured, Measured),
-        budget: f64,
+        budget: &Budget,
         trivial: f64,
         interrupt: &Interrupt,
     ) -> Result<Along, OracleError> {
         let mut points = Vec::with_capacity(copies.len());
-        let (mut spent, mut out_in_a_row, mut budget_ended) = (0.0, 0, false);
+        let mut spent = 0.0;
+        let mut out_in_a_row = 0;
+        let mut budget_ended = false;
+
         for copy in copies {
-            let is_itself = copy.factor == 1.0;
-            if !is_itself && (out_in_a_row >= PATIENCE || spent >= budget) {
-                budget_ended |= out_in_a_row < PATIENCE;
-                continue;
-            }
-            let (target, reference) = if is_itself {
+            let (target, reference) = if copy.factor == 1.0 {
                 itself.clone()
-            } else {
-                let (both, seconds) = self.ask_both(&copy.script, interrupt)?;
-                spent += seconds;
+            } else if out_in_a_row >= PATIENCE {
+                continue;
+            } else if spent < budget.share
+                && let Some(both) = self.ask_both(&copy.script, budget, &mut spent, interrupt)?
+            {
                 both
+            } else {
+                budget_ended = true;
+                continue;
             };
             out_in_a_row = if target.ran_out { out_in_a_row + 1 } else { 0 };
             points.push(Point { factor: copy.factor, size: copy.size, target, reference });
@@ -163,24 +189,38 @@ impl Scaling<'_> {
         Ok(Along { dimension, points, budget_ended, law })
     }
 
-    /// The runs of target and reference, and the CPU seconds that they took. A solver that has both
-    /// roles runs once.
+    /// The runs of target and reference, whose CPU seconds are added to `spent`. `None` if the
+    /// budget has ended before either.
     fn ask_both(
         &self,
         script: &Script,
+        budget: &Budget,
+        spent: &mut f64,
         interrupt: &Interrupt,
-    ) -> Result<((Measured, Measured), f64), OracleError> {
-        let target = self.ask(self.target, script, interrupt)?;
-        let mut seconds = target.seconds;
+    ) -> Result<Option<(Measured, Measured)>, OracleError> {
+        if budget.is_used_up() {
+            return Ok(None);
+        }
+        let reference = self.ask_reference(script, interrupt)?;
+        budget.charge(seconds_of(reference.as_ref()));
+        if budget.is_used_up() {
+            return Ok(None);
+        }
 
-        let reference = if self.reference.name() == self.target.name() {
-            target.clone()
-        } else {
-            let reference = self.ask(self.reference, script, interrupt)?;
-            seconds += reference.seconds;
-            reference
-        };
-        Ok(((target, reference), seconds))
+        let target = self.ask(self.target, script, interrupt)?;
+        budget.charge(target.seconds);
+        *spent += target.seconds + seconds_of(reference.as_ref());
+        Ok(Some((target.clone(), reference.unwrap_or(target))))
+    }
+
+    /// `None` if one solver has both roles: it runs once.
+    fn ask_reference(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<Option<Measured>, OracleError> {
+        let is_other = self.reference.name() != self.target.name();
+        is_other.then(|| self.ask(self.reference, script, interrupt)).transpose()
     }
 
     fn ask(
@@ -198,6 +238,10 @@ impl Scaling<'_> {
             solved: timed.answer.is_solved(),
         })
     }
+}
+
+fn seconds_of(run: Option<&Measured>) -> f64 {
+    run.map_or(0.0, |run| run.seconds)
 }
 
 /// What the target's points say, with the trivial script's seconds and the limit.

@@ -155,6 +155,17 @@ fn the_budget_ends_the_measurement() {
 }
 
 #[test]
+fn all_dimensions_together_exceed_the_budget_by_one_run_at_most() {
+    // Of 9 s the instance takes 8 s. The reference's run on the first copy uses up the rest.
+    let growth = growth(&Fake::new("target", |_| 4.0), &Fake::new("reference", |_| 4.0), 9);
+
+    assert!(growth.dimensions.len() > 1);
+    for along in &growth.dimensions {
+        assert!(along.budget_ended && along.points.iter().all(|point| point.factor == 1.0));
+    }
+}
+
+#[test]
 fn a_target_that_is_its_own_reference_runs_once_on_each_size() {
     let reference = Fake::new("solver", |_| 0.001);
     let growth = growth(&Fake::new("solver", |_| 0.001), &reference, 1000);
