@@ -10,7 +10,7 @@ use std::sync::{Arc, OnceLock};
 use super::ExperimentError;
 use super::plan::{Plan, Task};
 use super::state::TaskState;
-use crate::support::storage::{RecordError, version, write_atomically};
+use crate::support::storage::{RecordError, RunDirectory, version, write_atomically};
 
 /// The names in an experiment's folder.
 pub mod names {
@@ -79,6 +79,17 @@ impl ExperimentFolder {
         let plan = toml::from_str(&text)
             .map_err(|source| ExperimentError::Parse { path, source: Box::new(source) })?;
         Ok(Self::with_plan(root, plan))
+    }
+
+    /// The run directories of the searches that have begun; `None` if `root` holds no experiment.
+    pub(crate) fn searches_in(root: &Path) -> Result<Option<Vec<PathBuf>>, ExperimentError> {
+        if !root.join(names::PLAN).is_file() {
+            return Ok(None);
+        }
+
+        let folder = Self::read(root)?;
+        let runs = folder.plan.tasks().map(|task| folder.run_of(&task));
+        Ok(Some(runs.filter(|run| RunDirectory::is_begun(run)).collect()))
     }
 
     /// The folder.

@@ -82,6 +82,30 @@ fn several_jobs_search_and_then_measure_each_missing_member_once() {
 }
 
 #[test]
+fn the_runs_of_an_experiment_are_triaged_into_one_list() {
+    let folder = Folder::new(SLOW, &["z3str3", "cvc4"]);
+    let night = r#"
+title = "Night"
+baseline = "search"
+compute = ["results"]
+settings = { instrumented = "none", generator = "seeds", seeds = "a.smt2", limit = "500ms" }
+scale.workstation = { repeats = 2, measure-limit = "50ms", triage = { budget = "5m" } }
+arm = [{ name = "search", settings = { variant = "diverse", ladder = true, population = 2, evaluations = 1 } }]
+"#;
+    folder.write("night.toml", night);
+    folder.run("experiment run night.toml --out out");
+
+    // The runs have confirmed the defect, so the list needs no solver time.
+    let list = folder.json("triage out --out defects --budget 1ms --no-explain");
+    assert_eq!(list["instances"], 2, "{list}");
+    assert_eq!(list["solver_seconds"].as_f64().map(f64::round), Some(0.0), "{list}");
+    has(&folder.read("defects/triage.md"), &["1 distinct defect", "1 confirmed"]);
+
+    fs::remove_dir_all(folder.path("out/runs")).expect("a folder");
+    has(&folder.ends(2, "triage out --out none"), &["has begun no search"]);
+}
+
+#[test]
 fn a_mistyped_folder_is_named_as_it_was_typed() {
     let folder = Folder::new("", &[]);
     has(

@@ -39,7 +39,8 @@ const OUTPUT: &str = "Output";
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct TriageArgs {
-    /// Run directories (their candidates and defects), folders of scripts, or scripts
+    /// Run directories (their candidates and defects), experiments (their runs), folders of scripts,
+    /// or scripts
     #[arg(value_name = "DIR", required = true)]
     pub inputs: Vec<PathBuf>,
     /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3
@@ -100,12 +101,13 @@ pub struct TriageArgs {
 impl TriageArgs {
     fn request(&self) -> anyhow::Result<TriageRequest> {
         let is_named = self.target.is_some() && self.reference.is_some() && self.limit.is_some();
-        let usual = job::usual_config(if is_named { &[] } else { &self.inputs })?;
+        let inputs = job::with_runs_of_experiments(&self.inputs)?;
+        let usual = job::usual_config(if is_named { &[] } else { &inputs })?;
         let or = |named: &Option<SolverSpec>, usual: &str| {
             named.clone().map_or_else(|| SolverSpec::parse(usual), Ok)
         };
         Ok(TriageRequest {
-            inputs: self.inputs.clone(),
+            inputs,
             out: self.out.clone(),
             target: or(&self.target, &usual.target)?.seeded(self.seed),
             reference: or(&self.reference, &usual.reference)?,

@@ -18,6 +18,7 @@ use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
 use crate::defects::store::{
     CountedCause, Dismissal, Ended, Examine, Goal, Plan, Session, Step, Store, census, import,
 };
+use crate::experiments::ExperimentFolder;
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::read_summary;
 use crate::report;
@@ -99,6 +100,22 @@ pub enum Extent {
     /// triage has reduced costs what it did, so that one that was stopped comes to what it would
     /// have come to without the stop.
     Counts,
+}
+
+/// These inputs, with the searches of each experiment in its place.
+pub(crate) fn with_runs_of_experiments(inputs: &[PathBuf]) -> anyhow::Result<Vec<PathBuf>> {
+    let mut all = Vec::new();
+    for input in inputs {
+        let runs = ExperimentFolder::searches_in(input)?.unwrap_or_else(|| vec![input.clone()]);
+        anyhow::ensure!(
+            !runs.is_empty(),
+            "the experiment in {} has begun no search: continue it with `experiment run`, or name \
+             a folder of scripts",
+            input.display()
+        );
+        all.extend(runs);
+    }
+    Ok(all)
 }
 
 /// Where solvers and limit come from if the user names none: the first run among the inputs, else

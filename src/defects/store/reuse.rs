@@ -18,6 +18,8 @@ pub(crate) struct Inputs {
     first: HashMap<u128, String>,
     /// The stores of the runs among them that had the triage's solvers.
     runs: Vec<Store>,
+    /// The stores of the triages that an experiment has made of those runs.
+    triages: Vec<Store>,
     /// The run and entry of each folder's script, by its path.
     of_runs: HashMap<String, (usize, usize)>,
 }
@@ -38,6 +40,14 @@ impl Inputs {
                 .insert(run.entries[id].found.path.clone(), (self.runs.len(), run.whole(id)));
         }
         self.runs.push(run);
+    }
+
+    /// Takes in the triage that an experiment has made of its run in `root`, if there is one.
+    pub(crate) fn add_triage_of(&mut self, root: &Path) -> Result<(), RecordError> {
+        if root.join(names::TRIAGED).is_file() {
+            self.triages.extend(Store::read(&root.join(names::TRIAGE))?);
+        }
+        Ok(())
     }
 
     /// The text and script that the store of a run has for this file.
@@ -69,6 +79,7 @@ impl Inputs {
     pub(crate) fn lack(&self) -> Option<&str> {
         self.first.is_empty().then(|| match self.scripts.first() {
             Some((_, Some(Dismissal::Unfit(why)))) => why.as_str(),
+            _ if !self.runs.is_empty() => "no run has found a slow script",
             _ => "found no .smt2 files",
         })
     }
@@ -118,7 +129,9 @@ impl Inputs {
                 }
             }
         }
-        for run in &self.runs {
+        // A triage has gone further than its run, so it comes first.
+        self.triages.retain(|triage| session.has_made(triage, interrupt));
+        for run in self.triages.iter().chain(&self.runs) {
             import::adopt(&mut store, run, &session.known);
         }
         store.group();

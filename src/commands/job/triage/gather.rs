@@ -24,6 +24,9 @@ use crate::support::duration::format_duration;
 use crate::support::stderr::say;
 use crate::support::storage::{names, rendered, version};
 
+/// Inputs that a message names. An experiment may have hundreds of runs.
+const MOST_NAMED: usize = 3;
+
 /// Refuses limits that would confirm nothing, and a folder for the result that has something else
 /// in it.
 pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
@@ -117,6 +120,7 @@ pub(super) fn inputs(args: &TriageRequest, interrupt: &Interrupt) -> anyhow::Res
     let (instances, mut inputs) = (instances_of(&args.inputs, true)?, Inputs::default());
     for root in runs_of_these_solvers(args) {
         inputs.add_run(import::of_run(&root, &recorded(&root)?.0.store_setting())?);
+        inputs.add_triage_of(&root)?;
     }
     let reader =
         Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
@@ -134,8 +138,9 @@ pub(super) fn inputs(args: &TriageRequest, interrupt: &Interrupt) -> anyhow::Res
         }
     }
     if let Some(why) = inputs.lack() {
-        let named: Vec<String> =
-            args.inputs.iter().map(|input| input.display().to_string()).collect();
+        let mut named: Vec<String> =
+            args.inputs.iter().take(MOST_NAMED).map(|input| input.display().to_string()).collect();
+        named.extend((args.inputs.len() > MOST_NAMED).then(|| "…".to_owned()));
         bail!("there are no scripts to triage in {}: {why}", named.join(", "));
     }
     Ok(inputs)
