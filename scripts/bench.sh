@@ -4,6 +4,7 @@
 #   scripts/bench.sh                              our own parts (divan); coverage beside gcov and fastcov; traces
 #                                                 beside cat and GNU diff; evaluations beside the naive pipeline
 #   scripts/bench.sh search [PART…] [OPTION…]     the search beside release 6aea6c8 and the floor: results/speed/README.md
+#   scripts/bench.sh jobs FOLDER [PART…]          whole runs beside release df47eb4a: results/jobs/README.md
 #   scripts/bench.sh ddsmt DDSMT QUERY…           reduce beside ddSMT (pip install ddsmt==2.0.6): docs/reference/reduce.md
 #   STRINGFUZZ=path/to/a/checkout scripts/bench.sh     also StringFuzz's generator and fuzzer, in scripts per CPU second
 #   YINYANG=path/to/a/venv scripts/bench.sh            also the published TypeFuzz and OpFuzz (pip install yinyang==0.3.0),
@@ -18,16 +19,17 @@ cd "$(dirname "$0")/.."
 cargo build --locked --profile bench
 program=${CARGO_TARGET_DIR:-target}/release/mulstringfuzz
 [ "${1:-}" != ddsmt ] || exec python3 -B benches/ddsmt.py "$program" "${@:2}"
-if [ "${1:-}" = search ]; then
-    shift
-    release=${CARGO_TARGET_DIR:-target}/release-6aea6c8
+if [ "${1:-}" = search ] || [ "${1:-}" = jobs ]; then
+    commit=$([ "$1" = search ] && echo 6aea6c8 || echo df47eb4a)
+    release=${CARGO_TARGET_DIR:-target}/release-$commit
     if [ ! -x "$release/target/release/mulstringfuzz" ]; then
         mkdir -p "$release"
-        git archive 6aea6c8 | tar -x -C "$release"
-        (cd "$release" && cargo build --locked --release --target-dir target)
+        git archive "$commit" | tar -x -C "$release"
+        # The first release's own profile optimises fully, and the later one has `bench` for that.
+        (cd "$release" && cargo build --locked --profile "$([ "$1" = search ] && echo release || echo bench)" --target-dir target)
     fi
-    "$program" setup cvc5@1.4.2 z3@5.4.2 z3@5.5.0 z3str3 cvc4 >/dev/null
-    exec python3 benches/search.py "$program" "$release/target/release/mulstringfuzz" "$@"
+    "$program" setup cvc5@1.4.2 cvc5@1.5.0 z3@5.4.2 z3@5.5.0 z3str3 cvc4 >/dev/null
+    exec python3 -B "benches/$1.py" "$program" "$release/target/release/mulstringfuzz" "${@:2}"
 fi
 "$program" setup
 "$program" setup z3str3-libgcov

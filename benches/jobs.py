@@ -1,0 +1,220 @@
+"""Whole runs of this build beside those of release df47eb4a. `scripts/bench.sh jobs` runs it."""
+
+import argparse
+import csv
+import random
+import shutil
+import struct
+import subprocess
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+from statistics import mean
+
+from search import ROOT, read_json, row, rows, run, table
+
+PAIRS = {"z3": ("z3@5.5.0", "z3@5.4.2"), "cvc5": ("cvc5@1.5.0", "cvc5@1.4.2")}
+SEARCH_ALONE = ["--no-learn", "--no-confirm", "--no-triage", "--no-hunt"]
+
+
+def name_solvers(pair: str) -> list[str]:
+    target, reference = PAIRS[pair]
+    return ["--target", target, "--reference", reference]
+
+
+def find_processes_of(owner: int) -> list[Path]:
+    """The living processes that work in a scratch folder of this process."""
+    found = []
+    for process in Path("/proc").glob("[0-9]*"):
+        try:
+            if f"mulstringfuzz-run-{owner}-" in str((process / "cwd").readlink()):
+                found.append(process)
+        except OSError:
+            continue
+    return found
+
+
+def read_defects(out: Path) -> set[str]:
+    return {folder.parent.name for folder in out.glob("defects/[0-9]*/defect.json")}
+
+
+@dataclass
+class Bench:
+    ours: Path
+    release: Path
+    folder: Path
+    seconds: int
+    seeds: list[int]
+
+    def run_whole(self, which: str, pair: str, seed: int) -> Path:
+        """A default search with two jobs. One that is in the folder already is not made again."""
+        out = self.folder / f"{which}-{pair}-{seed}-{self.seconds}"
+        times = out / "times.txt"
+        if not times.exists():
+            shutil.rmtree(out, ignore_errors=True)
+            program = self.ours if which == "ours" else self.release
+            options = ["--generator", "all", "--seed", seed, "--budget", f"{self.seconds}s", "--jobs", 2]
+            used = run(program, "fuzz", *name_solvers(pair), *options, "--out", out)
+            times.write_text(f"{used.cpu} {used.wall}\n")
+        return out
+
+    def compare_scripts(self) -> None:
+        table("solver, seed, program", "scripts", "mean bytes", "offspring", "defects", "wrong", "busy cores", "seconds")
+        for seed in self.seeds:
+            for pair in PAIRS:
+                for which in ("release", "ours"):
+                    out = self.run_whole(which, pair, seed)
+                    cpu, wall = map(float, (out / "times.txt").read_text().split())
+                    summary = read_json(out / "summary.json")
+                    scripts = rows(out / "evaluations.csv")
+                    row(
+                        f"{pair}, {seed}, {which}",
+                        f"{len(scripts):,}",
+                        f"{mean(int(each['bytes']) for each in scripts):.0f}",
+                        f"{100 * mean(each['origin'] != 'generated' for each in scripts):.0f} %",
+                        summary["defects"],
+                        summary["wrong_answers"] or 0,
+                        f"{cpu / wall:.2f}",
+                        f"{wall:.0f}",
+                    )
+
+    def simulate_jobs(self) -> None:
+        """Solvers that sleep for the times of a real run, or a multiple of them, need no cores."""
+        recorded = rows(self.run_whole("ours", "z3", self.seeds[0]) / "evaluations.csv")
+        program = self.folder / "stand-in"
+        run("gcc", "-O2", ROOT / "benches/stand_in.c", "-o", program)
+
+        table("times", "scripts a second, one job", "64 jobs", "ratio", "busy cores")
+        for factor in (1, 10):
+            times = self.folder / "times.bin"
+            microseconds = [int(1e6 * factor * float(each["solver_seconds"])) for each in recorded]
+            times.write_bytes(struct.pack(f"{len(microseconds)}I", *microseconds))
+            one, _ = self.sleep_with(program, times, 1)
+            many, cores = self.sleep_with(program, times, 64)
+            row(f"{factor}×", f"{one:.1f}", f"{many:.0f}", f"{many / one:.1f}", f"{cores:.1f}")
+
+    def sleep_with(self, program: Path, times: Path, jobs: int) -> tuple[float, float]:
+        """Scripts a second and busy cores."""
+        profiles = self.folder / "stand-in.toml"
+        profiles.write_text(
+            f'[[solver]]\nname = "stand-in"\nversion = "1.0"\nsource = {{ kind = "path", path = "{program}" }}\n'
+            f'probe = ["--version"]\ndialect = "smtlib-2.6"\narguments = ["{times}"]\n'
+        )
+        out = self.folder / f"sleeping-{jobs}"
+        shutil.rmtree(out, ignore_errors=True)
+
+        solvers = ["--profiles", profiles, "--target", "stand-in", "--reference", "stand-in"]
+        limits = ["--seed", 1, "--jobs", jobs, "--budget", "60s"]
+        used = run(self.ours, "fuzz", *solvers, *SEARCH_ALONE, *limits, "--out", out)
+        return read_json(out / "summary.json")["evaluations"] / used.wall, used.cpu / used.wall
+
+    def count_missed(self) -> None:
+        """How many of 200 slow scripts the ladder does not take for candidates."""
+        slow = self.collect_slow(200)
+        table("executor", "slow in a new process", "missed")
+        for executor in ("fork", "auto"):
+            out = self.folder / f"missed-{executor}"
+            shutil.rmtree(out, ignore_errors=True)
+            options = ["--generator", "seeds", "--seeds", slow, "--pop", 200, "--generations", 0, "--jobs", 2]
+            run(self.ours, "fuzz", *name_solvers("z3"), *SEARCH_ALONE, *options, "--executor", executor, "--out", out)
+
+            seeds = [each for each in rows(out / "evaluations.csv") if each["origin"] == "seed"]
+            found = [each for each in seeds if each["target_result"] == "timeout"]
+            found = [each for each in found if each["reference_result"] in ("sat", "unsat")]
+            row(executor, len(seeds), len(seeds) - len(found))
+
+    def collect_slow(self, count: int) -> Path:
+        """A folder of the release's candidates, then ours, that a new process does not answer in half a second."""
+        tried = self.folder / "tried"
+        slow = self.folder / "slow"
+        for folder in (tried, slow, self.folder / "matrix"):
+            shutil.rmtree(folder, ignore_errors=True)
+        tried.mkdir()
+        slow.mkdir()
+
+        runs = [self.run_whole(which, "z3", seed) for which in ("release", "ours") for seed in self.seeds]
+        scripts = [script for out in runs for script in sorted(out.glob("candidates/*/instance.smt2"))]
+        for number, script in enumerate(scripts[: 2 * count]):
+            shutil.copy(script, tried / f"{number:04}.smt2")
+
+        options = ["--solver", PAIRS["z3"][0], "--limit", "500ms", "--jobs", 2]
+        run(self.release, "matrix", tried, *options, "--out", self.folder / "matrix")
+        with (self.folder / "matrix/matrix.csv").open() as verdicts:
+            names = sorted(line[0] for line in csv.reader(verdicts) if line[2] == "timeout")
+        for name in names[:count]:
+            shutil.copy(tried / f"{name}.smt2", slow)
+        return slow
+
+    def kill_at_random(self) -> None:
+        out = self.folder / "killed"
+        shutil.rmtree(out, ignore_errors=True)
+        shutil.copytree(self.run_whole("ours", "z3", self.seeds[0]), out)
+        moments = random.Random(1)
+        resume = [str(self.ours), "fuzz", "--resume", str(out), "--jobs", "16", "--quiet"]
+
+        seen = read_defects(out)
+        at_first = len(seen)
+        left = 0
+        for _ in range(20):
+            child = subprocess.Popen([*resume, "--budget", "1h"], stdout=subprocess.DEVNULL)
+            time.sleep(moments.uniform(0.5, 15))
+            if child.poll() is not None:
+                raise SystemExit(f"the run ended by itself, with {child.returncode}")
+            child.kill()
+            child.wait()
+            time.sleep(0.5)
+            left += len(find_processes_of(child.pid))
+            seen |= read_defects(out)
+
+        run(*resume, "--budget", "1s")
+        table("kills", "defects at first", "seen in all", "lost", "processes left")
+        row(20, at_first, len(seen), len(seen - read_defects(out)), left)
+
+    def exceed_budgets(self) -> None:
+        """The budget of `fuzz` is elapsed time, and the others are CPU time of solvers."""
+        scripts = sorted((ROOT / "benches/slow/z3").glob("*.smt2"))
+        solvers = ["--target", "z3@5.5.0", "--reference", "cvc5@1.4.2"]
+        commands: dict[str, list[object]] = {
+            "fuzz": [*name_solvers("z3"), "--generator", "all"],
+            "triage": [scripts[0].parent, *solvers],
+            "hunt": ["--seeds", ROOT / "experiments/storm", "--solver", "z3@5.5.0", "-n", 1_000_000],
+            "explain": [scripts[0], *solvers],
+            "reduce": [scripts[0], "--keep", "slow", *solvers],
+        }
+
+        table("command with `--budget 10s --jobs 1`", "elapsed seconds", "CPU seconds")
+        for name, options in commands.items():
+            out = self.folder / f"budget-{name}"
+            run("rm", "-rf", out)
+            used = run(self.ours, name, *options, "--budget", "10s", "--jobs", 1, "--out", out)
+            row(name, f"{used.wall:.1f}", f"{used.cpu:.1f}")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("ours", type=Path)
+    parser.add_argument("release", type=Path)
+    parser.add_argument("folder", type=Path, help="keeps the runs, so that the parts can be made one by one")
+    parser.add_argument("parts", nargs="*", help="scripts, simulation, missed, kills, budgets; default: all")
+    parser.add_argument("--seconds", type=int, default=600, help="the budget of each whole run")
+    parser.add_argument("--seed", type=int, action="append", help="default: 1, 2 and 3")
+    args = parser.parse_args()
+
+    args.folder.mkdir(parents=True, exist_ok=True)
+    bench = Bench(args.ours.resolve(), args.release.resolve(), args.folder.resolve(), args.seconds, args.seed or [1, 2, 3])
+    parts: dict[str, Callable[[], None]] = {
+        "scripts": bench.compare_scripts,
+        "simulation": bench.simulate_jobs,
+        "missed": bench.count_missed,
+        "kills": bench.kill_at_random,
+        "budgets": bench.exceed_budgets,
+    }
+    if unknown := set(args.parts) - set(parts):
+        parser.error(f"there is no part {unknown.pop()}; choose among {', '.join(parts)}")
+    for part in args.parts or parts:
+        parts[part]()
+
+
+if __name__ == "__main__":
+    main()
