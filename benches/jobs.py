@@ -1,7 +1,6 @@
 """Whole runs of this build beside those of release df47eb4a. `scripts/bench.sh jobs` runs it."""
 
 import argparse
-import csv
 import random
 import shutil
 import struct
@@ -59,25 +58,42 @@ class Bench:
             times.write_text(f"{used.cpu} {used.wall}\n")
         return out
 
+    def count_changes(self, out: Path, pair: str) -> int:
+        """The release lists one change many times, so our triage groups the defects of both programs."""
+        scripts = sorted(out.glob("defects/[0-9]*/reduced.smt2"))
+        if not scripts:
+            return 0
+
+        grouped = out.with_name(f"{out.name}-grouped")
+        options = ["--limit", "1s", "--confirm-limit", "5s", "--no-explain", "--jobs", 2]
+        run(self.ours, "triage", *scripts, *name_solvers(pair), *options, "--out", grouped)
+        return sum(bool(defect["confirmed"]) for defect in read_json(grouped / "triage.json")["defects"])
+
+    def compare_changes(self) -> None:
+        table("solver, seed, program", "defects", "changes", "wrong answers and crashes")
+        for pair, seed, which in self.list_runs():
+            out = self.run_whole(which, pair, seed)
+            summary = read_json(out / "summary.json")
+            changes = self.count_changes(out, pair)
+            row(f"{pair}, {seed}, {which}", summary["defects"], changes, summary["wrong_answers"] or 0)
+
+    def list_runs(self) -> list[tuple[str, int, str]]:
+        return [(pair, seed, which) for seed in self.seeds for pair in PAIRS for which in ("release", "ours")]
+
     def compare_scripts(self) -> None:
-        table("solver, seed, program", "scripts", "mean bytes", "offspring", "defects", "wrong", "busy cores", "seconds")
-        for seed in self.seeds:
-            for pair in PAIRS:
-                for which in ("release", "ours"):
-                    out = self.run_whole(which, pair, seed)
-                    cpu, wall = map(float, (out / "times.txt").read_text().split())
-                    summary = read_json(out / "summary.json")
-                    scripts = rows(out / "evaluations.csv")
-                    row(
-                        f"{pair}, {seed}, {which}",
-                        f"{len(scripts):,}",
-                        f"{mean(int(each['bytes']) for each in scripts):.0f}",
-                        f"{100 * mean(each['origin'] != 'generated' for each in scripts):.0f} %",
-                        summary["defects"],
-                        summary["wrong_answers"] or 0,
-                        f"{cpu / wall:.2f}",
-                        f"{wall:.0f}",
-                    )
+        table("solver, seed, program", "scripts", "mean bytes", "offspring", "busy cores", "seconds")
+        for pair, seed, which in self.list_runs():
+            out = self.run_whole(which, pair, seed)
+            cpu, wall = map(float, (out / "times.txt").read_text().split())
+            scripts = rows(out / "evaluations.csv")
+            row(
+                f"{pair}, {seed}, {which}",
+                f"{len(scripts):,}",
+                f"{mean(int(each['bytes']) for each in scripts):.0f}",
+                f"{100 * mean(each['origin'] != 'generated' for each in scripts):.0f} %",
+                f"{cpu / wall:.2f}",
+                f"{wall:.0f}",
+            )
 
     def simulate_jobs(self) -> None:
         """Solvers that sleep for the times of a real run, or a multiple of them, need no cores."""
@@ -111,40 +127,41 @@ class Bench:
 
     def count_missed(self) -> None:
         """How many of 200 slow scripts the ladder does not take for candidates."""
-        slow = self.collect_slow(200)
+        seeds = self.collect_candidates(800)
+
+        # A seed loses its options, so only a run can tell whether it is still slow. This ladder ends at 0.5 s.
+        slow = sorted(self.find_candidates(seeds, "process", "--limit", "4s"))[:200]
+
         table("executor", "slow in a new process", "missed")
         for executor in ("fork", "auto"):
-            out = self.folder / f"missed-{executor}"
-            shutil.rmtree(out, ignore_errors=True)
-            options = ["--generator", "seeds", "--seeds", slow, "--pop", 200, "--generations", 0, "--jobs", 2]
-            run(self.ours, "fuzz", *name_solvers("z3"), *SEARCH_ALONE, *options, "--executor", executor, "--out", out)
+            found = self.find_candidates(seeds, executor)
+            row(executor, len(slow), len(set(slow) - found))
 
-            seeds = [each for each in rows(out / "evaluations.csv") if each["origin"] == "seed"]
-            found = [each for each in seeds if each["target_result"] == "timeout"]
-            found = [each for each in found if each["reference_result"] in ("sat", "unsat")]
-            row(executor, len(seeds), len(seeds) - len(found))
-
-    def collect_slow(self, count: int) -> Path:
-        """A folder of the release's candidates, then ours, that a new process does not answer in half a second."""
-        tried = self.folder / "tried"
-        slow = self.folder / "slow"
-        for folder in (tried, slow, self.folder / "matrix"):
-            shutil.rmtree(folder, ignore_errors=True)
-        tried.mkdir()
-        slow.mkdir()
+    def collect_candidates(self, most: int) -> Path:
+        """A folder of the release's candidates on Z3, and then ours."""
+        folder = self.folder / "candidates"
+        shutil.rmtree(folder, ignore_errors=True)
+        folder.mkdir()
 
         runs = [self.run_whole(which, "z3", seed) for which in ("release", "ours") for seed in self.seeds]
         scripts = [script for out in runs for script in sorted(out.glob("candidates/*/instance.smt2"))]
-        for number, script in enumerate(scripts[: 2 * count]):
-            shutil.copy(script, tried / f"{number:04}.smt2")
+        for number, script in enumerate(scripts[:most]):
+            shutil.copy(script, folder / f"{number:04}.smt2")
+        return folder
 
-        options = ["--solver", PAIRS["z3"][0], "--limit", "500ms", "--jobs", 2]
-        run(self.release, "matrix", tried, *options, "--out", self.folder / "matrix")
-        with (self.folder / "matrix/matrix.csv").open() as verdicts:
-            names = sorted(line[0] for line in csv.reader(verdicts) if line[2] == "timeout")
-        for name in names[:count]:
-            shutil.copy(tried / f"{name}.smt2", slow)
-        return slow
+    def find_candidates(self, seeds: Path, executor: str, *further: str) -> set[str]:
+        """The files among these seeds that only the reference answers."""
+        out = self.folder / f"missed-{executor}"
+        shutil.rmtree(out, ignore_errors=True)
+
+        population = len(list(seeds.iterdir()))
+        search = ["--generator", "seeds", "--seeds", seeds, "--pop", population, "--generations", 0]
+        options = ["--jobs", 2, "--executor", executor, *further]
+        run(self.ours, "fuzz", *name_solvers("z3"), *SEARCH_ALONE, *search, *options, "--out", out)
+
+        tried = [each for each in rows(out / "evaluations.csv") if each["origin"] == "seed"]
+        slow = [each for each in tried if each["target_result"] == "timeout"]
+        return {each["seed_file"] for each in slow if each["reference_result"] in ("sat", "unsat")}
 
     def kill_at_random(self) -> None:
         out = self.folder / "killed"
@@ -196,15 +213,17 @@ def main() -> None:
     parser.add_argument("ours", type=Path)
     parser.add_argument("release", type=Path)
     parser.add_argument("folder", type=Path, help="keeps the runs, so that the parts can be made one by one")
-    parser.add_argument("parts", nargs="*", help="scripts, simulation, missed, kills, budgets; default: all")
+    parser.add_argument("parts", nargs="*", help="scripts, changes, simulation, missed, kills, budgets; default: all")
     parser.add_argument("--seconds", type=int, default=600, help="the budget of each whole run")
     parser.add_argument("--seed", type=int, action="append", help="default: 1, 2 and 3")
     args = parser.parse_args()
 
     args.folder.mkdir(parents=True, exist_ok=True)
-    bench = Bench(args.ours.resolve(), args.release.resolve(), args.folder.resolve(), args.seconds, args.seed or [1, 2, 3])
+    seeds = args.seed or [1, 2, 3]
+    bench = Bench(args.ours.resolve(), args.release.resolve(), args.folder.resolve(), args.seconds, seeds)
     parts: dict[str, Callable[[], None]] = {
         "scripts": bench.compare_scripts,
+        "changes": bench.compare_changes,
         "simulation": bench.simulate_jobs,
         "missed": bench.count_missed,
         "kills": bench.kill_at_random,
