@@ -45,6 +45,7 @@ class Bench:
     folder: Path
     seconds: int
     seeds: list[int]
+    pairs: list[str]
 
     def run_whole(self, which: str, pair: str, seed: int) -> Path:
         """A default search with two jobs. One that is in the folder already is not made again."""
@@ -78,7 +79,7 @@ class Bench:
             row(f"{pair}, {seed}, {which}", summary["defects"], changes, summary["wrong_answers"] or 0)
 
     def list_runs(self) -> list[tuple[str, int, str]]:
-        return [(pair, seed, which) for seed in self.seeds for pair in PAIRS for which in ("release", "ours")]
+        return [(pair, seed, which) for seed in self.seeds for pair in self.pairs for which in ("release", "ours")]
 
     def compare_scripts(self) -> None:
         table("solver, seed, program", "scripts", "mean bytes", "offspring", "busy cores", "seconds")
@@ -127,7 +128,7 @@ class Bench:
 
     def count_missed(self) -> None:
         """How many of 200 slow scripts the ladder does not take for candidates."""
-        seeds = self.collect_candidates(800)
+        seeds = self.collect_candidates(700)
 
         # A seed loses its options, so only a run can tell whether it is still slow. This ladder ends at 0.5 s.
         slow = sorted(self.find_candidates(seeds, "process", "--limit", "4s"))[:200]
@@ -216,11 +217,13 @@ def main() -> None:
     parser.add_argument("parts", nargs="*", help="scripts, changes, simulation, missed, kills, budgets; default: all")
     parser.add_argument("--seconds", type=int, default=600, help="the budget of each whole run")
     parser.add_argument("--seed", type=int, action="append", help="default: 1, 2 and 3")
+    parser.add_argument("--pair", choices=PAIRS, action="append", help="for scripts and changes; default: both")
     args = parser.parse_args()
 
     args.folder.mkdir(parents=True, exist_ok=True)
     seeds = args.seed or [1, 2, 3]
-    bench = Bench(args.ours.resolve(), args.release.resolve(), args.folder.resolve(), args.seconds, seeds)
+    pairs = args.pair or list(PAIRS)
+    bench = Bench(args.ours.resolve(), args.release.resolve(), args.folder.resolve(), args.seconds, seeds, pairs)
     parts: dict[str, Callable[[], None]] = {
         "scripts": bench.compare_scripts,
         "changes": bench.compare_changes,
