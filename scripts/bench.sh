@@ -18,15 +18,19 @@ cd "$(dirname "$0")/.."
 # Fully optimised, as the release that it is compared with.
 cargo build --locked --profile bench
 program=${CARGO_TARGET_DIR:-target}/release/mulstringfuzz
-[ "${1:-}" != ddsmt ] || exec python3 -B benches/ddsmt.py "$program" "${@:2}"
-if [ "${1:-}" = search ] || [ "${1:-}" = jobs ]; then
-    commit=$([ "$1" = search ] && echo 6aea6c8 || echo df47eb4a)
+case ${1:-} in
+    ddsmt) exec python3 -B benches/ddsmt.py "$program" "${@:2}" ;;
+    # The first release's own profile optimises fully, and the later one has `bench` for that.
+    search) commit=6aea6c8 profile=release ;;
+    jobs) commit=df47eb4a profile=bench ;;
+    *) commit= ;;
+esac
+if [ -n "$commit" ]; then
     release=${CARGO_TARGET_DIR:-target}/release-$commit
     if [ ! -x "$release/target/release/mulstringfuzz" ]; then
         mkdir -p "$release"
         git archive "$commit" | tar -x -C "$release"
-        # The first release's own profile optimises fully, and the later one has `bench` for that.
-        (cd "$release" && cargo build --locked --profile "$([ "$1" = search ] && echo release || echo bench)" --target-dir target)
+        (cd "$release" && cargo build --locked --profile "$profile" --target-dir target)
     fi
     "$program" setup cvc5@1.4.2 cvc5@1.5.0 z3@5.4.2 z3@5.5.0 z3str3 cvc4 >/dev/null
     exec python3 -B "benches/$1.py" "$program" "$release/target/release/mulstringfuzz" "${@:2}"

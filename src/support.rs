@@ -1,5 +1,6 @@
 //! Small tools that know nothing of SMT.
 
+pub(crate) mod allowance; // CPU time that threads spend together
 pub(crate) mod digest; // names for contents
 pub mod duration; // `10m`, `500ms`
 pub(crate) mod failure; // errors that decide an exit code

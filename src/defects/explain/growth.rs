@@ -7,7 +7,6 @@
 //! what the target gave up on. The trivial script's time is taken off the others, so that a law is
 //! of the work, not of the start.
 
-use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use rayon::prelude::*;
@@ -20,6 +19,7 @@ use crate::defects::oracle::prover::{Prover, Question};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::process::Interrupt;
+use crate::support::allowance::Allowance;
 
 /// CPU seconds beyond the trivial script's below which a time says nothing of growth.
 pub const NOISE_SECONDS: f64 = 0.05;
@@ -102,17 +102,7 @@ pub struct Growth {
 struct Budget {
     /// Of each dimension. Its last size may exceed that, at the cost of the others.
     share: f64,
-    left: Mutex<f64>,
-}
-
-impl Budget {
-    fn charge(&self, seconds: f64) {
-        *self.left.lock().unwrap_or_else(PoisonError::into_inner) -= seconds;
-    }
-
-    fn is_used_up(&self) -> bool {
-        *self.left.lock().unwrap_or_else(PoisonError::into_inner) <= 0.0
-    }
+    all: Allowance,
 }
 
 impl Scaling<'_> {
@@ -135,11 +125,12 @@ impl Scaling<'_> {
         // The instance itself is a size of every dimension.
         let of_reference = self.ask_reference(&script, interrupt)?;
         let of_target = self.ask(self.target, &script, interrupt)?;
-        let left =
-            self.budget.as_secs_f64() - of_target.seconds - seconds_of(of_reference.as_ref());
+        let all = Allowance::new(Some(self.budget));
+        all.charge(of_target.seconds + seconds_of(of_reference.as_ref()));
         let itself = (of_target.clone(), of_reference.unwrap_or(of_target));
 
-        let budget = Budget { share: left / copies.len().max(1) as f64, left: Mutex::new(left) };
+        let share = all.left().unwrap_or_default().as_secs_f64() / copies.len().max(1) as f64;
+        let budget = Budget { share, all };
         let along = |(dimension, copies): (Dimension, Vec<Scaled>)| {
             self.along(dimension, &copies, &itself, &budget, trivial, interrupt)
         };
@@ -175,7 +166,7 @@ impl Scaling<'_> {
             } else if out_in_a_row >= PATIENCE {
                 continue;
             } else if spent < budget.share
-                && let Some(both) = self.ask_both(&copy.script, budget, &mut spent, interrupt)?
+                && let Some(both) = self.ask_both(&copy.script, &budget.all, &mut spent, interrupt)?
             {
                 both
             } else {
@@ -194,7 +185,7 @@ impl Scaling<'_> {
     fn ask_both(
         &self,
         script: &Script,
-        budget: &Budget,
+        budget: &Allowance,
         spent: &mut f64,
         interrupt: &Interrupt,
     ) -> Result<Option<(Measured, Measured)>, OracleError> {

@@ -1,8 +1,5 @@
 //! What one job of a hunt does: it asks all solvers about a block of instances.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
-use std::time::Duration;
-
 use super::hearing::Heard;
 use super::source::Case;
 use super::together;
@@ -11,43 +8,18 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::Judge;
 use crate::defects::oracle::prover::Prover;
 use crate::solvers::solver::process::Interrupt;
+use crate::support::allowance::Allowance;
 use crate::support::isolate::isolated;
 
 /// What was heard of an instance, or the message of our own failure. `None` if nobody was asked.
 pub(super) type Asked = Option<Result<Result<Heard, OracleError>, String>>;
-
-/// The CPU time that is left if the hunt has a budget. Instances cost it before they are counted.
-pub(super) struct Allowance(Mutex<Option<Duration>>);
-
-impl Allowance {
-    pub(super) fn new(left: Option<Duration>) -> Self {
-        Allowance(Mutex::new(left))
-    }
-
-    pub(super) fn is_used_up(&self) -> bool {
-        self.left() == Some(Duration::ZERO)
-    }
-
-    pub(super) fn left(&self) -> Option<Duration> {
-        *self.lock()
-    }
-
-    pub(super) fn charge(&self, seconds: f64) {
-        let spent = Duration::try_from_secs_f64(seconds).unwrap_or(Duration::MAX);
-        let mut left = self.lock();
-        *left = left.map(|left| left.saturating_sub(spent));
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Option<Duration>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
 
 #[derive(Clone, Copy)]
 pub(super) struct Asking<'a> {
     pub(super) provers: &'a [&'a dyn Prover],
     pub(super) plan: &'a Plan<'a>,
     pub(super) screening: &'a Screening,
+    /// Instances cost it before they are counted.
     pub(super) allowance: &'a Allowance,
     pub(super) interrupt: &'a Interrupt,
 }

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use rayon::prelude::*;
 
-use super::asking::{Allowance, Asked};
+use super::asking::Asked;
+use crate::support::allowance::Allowance;
 use super::hearing::Heard;
 use super::seeds::Unusable;
 use super::source::{Case, Source};

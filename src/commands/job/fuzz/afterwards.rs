@@ -33,7 +33,7 @@ const HUNT_OF_REST: f64 = 0.3;
 
 /// What a triage or a hunt may take.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Allowance {
+pub(super) struct Share {
     /// CPU time of solvers.
     pub(super) cpu: Duration,
     /// When it has to end.
@@ -80,17 +80,17 @@ impl Afterwards<'_> {
         Ok((summary, failures))
     }
 
-    /// Lets the run's store advance within the allowance, and writes `triage/`. Without an
-    /// allowance, it only writes.
+    /// Lets the run's store advance within the share, and writes `triage/`. Without a
+    /// share, it only writes.
     fn triage(
         &self,
         run: &mut RunFolders,
         config: &RunConfig,
-        allowance: Option<Allowance>,
+        share: Option<Share>,
         interrupt: &Interrupt,
     ) -> anyhow::Result<()> {
         let request = TriageRequest {
-            budget: Some(allowance.map_or(Duration::ZERO, |allowance| allowance.cpu)),
+            budget: Some(share.map_or(Duration::ZERO, |share| share.cpu)),
             jobs: self.jobs,
             ..TriageRequest::of_run(run.root(), config, self.profiles)?
         };
@@ -98,7 +98,7 @@ impl Afterwards<'_> {
             &request,
             Some(run),
             interrupt,
-            allowance.map_or(Some(Instant::now()), |it| it.deadline),
+            share.map_or(Some(Instant::now()), |it| it.deadline),
         )
         .map(drop)
     }
@@ -127,8 +127,8 @@ impl Afterwards<'_> {
         }
         if let Some(unchecked) = unchecked.filter(|_| !interrupt.is_set()) {
             match time.for_hunt() {
-                Some(allowance) => {
-                    judge_suspects(root, &unchecked.suspects, allowance, self.profiles, interrupt)?;
+                Some(share) => {
+                    judge_suspects(root, &unchecked.suspects, share, self.profiles, interrupt)?;
                 }
                 None => say_unchecked(&unchecked),
             }
@@ -160,26 +160,26 @@ impl Time {
     }
 
     /// What the triage may take; `is_last` if no hunt follows. `None` if too little is left.
-    fn for_triage(&self, is_last: bool) -> Option<Allowance> {
+    fn for_triage(&self, is_last: bool) -> Option<Share> {
         let part = if is_last { 1.0 } else { 1.0 - HUNT_OF_REST };
-        self.allowance(part, self.spent.mul_f64(TRIAGE_SHARE).max(LEAST_TRIAGE))
+        self.share(part, self.spent.mul_f64(TRIAGE_SHARE).max(LEAST_TRIAGE))
     }
 
     /// What the hunt may take; `None` if too little is left.
-    fn for_hunt(&self) -> Option<Allowance> {
-        self.allowance(1.0, self.spent.mul_f64(HUNT_SHARE).max(LEAST_HUNT))
+    fn for_hunt(&self) -> Option<Share> {
+        self.share(1.0, self.spent.mul_f64(HUNT_SHARE).max(LEAST_HUNT))
     }
 
     /// This part of the time that is left, or without a budget of wall time `otherwise` of CPU
     /// time.
-    fn allowance(&self, part: f64, otherwise: Duration) -> Option<Allowance> {
+    fn share(&self, part: f64, otherwise: Duration) -> Option<Share> {
         let Some(end) = self.end else {
-            return Some(Allowance { cpu: otherwise, deadline: None, jobs: self.jobs });
+            return Some(Share { cpu: otherwise, deadline: None, jobs: self.jobs });
         };
         let now = Instant::now();
         let left = end.saturating_duration_since(now).mul_f64(part);
         let cpu = left * u32::try_from(self.jobs.get()).unwrap_or(u32::MAX);
-        (left >= TOO_LITTLE).then(|| Allowance {
+        (left >= TOO_LITTLE).then(|| Share {
             cpu,
             deadline: now.checked_add(left),
             jobs: self.jobs,
@@ -222,6 +222,6 @@ mod tests {
         assert_eq!((triage.cpu, triage.deadline), (Duration::from_mins(10), None));
         assert_eq!((hunt.cpu, hunt.deadline), (Duration::from_mins(5), None));
         let short = Time { spent: Duration::ZERO, ..free };
-        assert_eq!(short.for_hunt().map(|allowance| allowance.cpu), Some(LEAST_HUNT));
+        assert_eq!(short.for_hunt().map(|share| share.cpu), Some(LEAST_HUNT));
     }
 }

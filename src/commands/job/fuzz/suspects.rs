@@ -1,14 +1,14 @@
 //! What a run does with the scripts on which a solver may be wrong: a hunt of its own.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 use std::num::NonZeroUsize;
 use std::path::Path;
 use std::sync::{Mutex, PoisonError};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::Context;
 
-use super::afterwards::Allowance;
+use super::afterwards::Share;
 use super::unchecked::{Unchecked, name_of, read_outcome};
 use crate::commands::console::Console;
 use crate::commands::job::hunt::{Keeping, Unwatched, Watch, hunted};
@@ -40,6 +40,9 @@ use crate::support::storage::names;
 
 /// CPU time for one suspect beside the search. Only a finding takes that long, to be minimised.
 const MOST_FOR_ONE: Duration = Duration::from_mins(1);
+/// The queue of suspects is sorted again after this time, so that a new crash overtakes it. A night
+/// has too many suspects to do that for each check.
+const QUEUE_LIFETIME: Duration = Duration::from_secs(10);
 
 /// Checks the suspects of a run while it searches.
 pub(super) struct SuspectChecks<'a> {
@@ -53,9 +56,25 @@ pub(super) struct SuspectChecks<'a> {
 struct Progress<'a> {
     /// It is opened for the first check.
     hunt: Option<RunsHunt<'a>>,
+    queue: VecDeque<SuspectRow>,
+    sorted_at: Option<Instant>,
     /// The suspects that this process has tried. The hunt does not list one that it cannot ask
     /// about.
     tried: BTreeSet<u32>,
+}
+
+impl Progress<'_> {
+    fn take_next(&mut self, root: &Path) -> anyhow::Result<Option<SuspectRow>> {
+        if self.queue.is_empty() || self.sorted_at.is_none_or(|it| it.elapsed() > QUEUE_LIFETIME) {
+            self.queue = Unchecked::read(root)?.suspects.into();
+            self.queue.retain(|row| !self.tried.contains(&row.id));
+            self.sorted_at = Some(Instant::now());
+        }
+
+        let next = self.queue.pop_front();
+        self.tried.extend(next.as_ref().map(|row| row.id));
+        Ok(next)
+    }
 }
 
 impl<'a> SuspectChecks<'a> {
@@ -67,15 +86,14 @@ impl<'a> SuspectChecks<'a> {
 impl CheckSuspects for SuspectChecks<'_> {
     fn check_next(&self, interrupt: &Interrupt) -> anyhow::Result<Option<f64>> {
         let mut progress = self.progress.lock().unwrap_or_else(PoisonError::into_inner);
-        let mut waiting = Unchecked::read(self.root)?.suspects.into_iter();
-        let Some(next) = waiting.find(|row| progress.tried.insert(row.id)) else { return Ok(None) };
+        let Some(next) = progress.take_next(self.root)? else { return Ok(None) };
 
         let hunt = match &mut progress.hunt {
             Some(hunt) => hunt,
             unopened => unopened.insert(RunsHunt::open(self.root, self.profiles)?),
         };
-        let allowance = Allowance { cpu: MOST_FOR_ONE, deadline: None, jobs: NonZeroUsize::MIN };
-        let (before, after) = hunt.check(&[next], allowance, self, interrupt)?;
+        let share = Share { cpu: MOST_FOR_ONE, deadline: None, jobs: NonZeroUsize::MIN };
+        let (before, after) = hunt.check(&[next], share, self, interrupt)?;
 
         if let Some(failures) = describe_failures(self.root, &before, &after) {
             self.console.warn(&failures);
@@ -97,7 +115,7 @@ impl Watch for SuspectChecks<'_> {
     }
 }
 
-/// Checks these suspects of the run in `root` within `allowance`, and says what is left.
+/// Checks these suspects of the run in `root` within `share`, and says what is left.
 ///
 /// # Errors
 /// When a solver is missing, or results cannot be written; those of the run itself are safe
@@ -105,12 +123,12 @@ impl Watch for SuspectChecks<'_> {
 pub(super) fn judge_suspects(
     root: &Path,
     suspects: &[SuspectRow],
-    allowance: Allowance,
+    share: Share,
     profiles: Option<&Path>,
     interrupt: &Interrupt,
 ) -> anyhow::Result<()> {
-    let hunt = RunsHunt::open(root, profiles)?;
-    let (before, after) = hunt.check(suspects, allowance, &Unwatched, interrupt)?;
+    let mut hunt = RunsHunt::open(root, profiles)?;
+    let (before, after) = hunt.check(suspects, share, &Unwatched, interrupt)?;
 
     if !interrupt.is_set() {
         say_unchecked(&Unchecked::read(root)?);
@@ -146,6 +164,8 @@ struct RunsHunt<'a> {
     provers: Vec<InstalledProver>,
     /// The names of the provers that only verify answers.
     helpers: Vec<String>,
+    /// What the checks so far have come to.
+    outcome: Outcome,
 }
 
 impl<'a> RunsHunt<'a> {
@@ -155,14 +175,14 @@ impl<'a> RunsHunt<'a> {
 
         let (provers, helpers) =
             provers(&config.target, &config.reference, &config.further_references, profiles)?;
-        Ok(RunsHunt { root, config, provers, helpers })
+        Ok(RunsHunt { root, config, provers, helpers, outcome: read_progress(root)? })
     }
 
     /// Goes on with the hunt on these suspects. Returns its tally before and after.
     fn check(
-        &self,
+        &mut self,
         suspects: &[SuspectRow],
-        Allowance { cpu, deadline, jobs }: Allowance,
+        Share { cpu, deadline, jobs }: Share,
         watch: &dyn Watch,
         interrupt: &Interrupt,
     ) -> anyhow::Result<(Tally, Tally)> {
@@ -172,10 +192,11 @@ impl<'a> RunsHunt<'a> {
             .as_ref()
             .context("the configuration does not say what the solvers accept")?;
         let suspects = scripts(self.root, suspects, resolved.target_dialect)?;
-        let before = self.read_progress()?;
+        // Earlier scripts are no suspects any more, so the position is the first.
+        let before = Outcome { position: Position::default(), ..std::mem::take(&mut self.outcome) };
         let tally_before = before.tally.clone();
 
-        // The allowance is for this process: what an earlier one spent does not count.
+        // The share is for this process: what an earlier one spent does not count.
         let budget = Some(cpu.saturating_add(before.tally.spent()));
         let pool = crate::support::threads::thread_pool(jobs.get())?;
         let plan = Plan { budget, by_seed: true, ..Plan::new(config.limit, &pool) };
@@ -195,23 +216,24 @@ impl<'a> RunsHunt<'a> {
         let (outcome, result) =
             hunted(&source, &provers, &plan, &Screening::Off, keeping, watch, interrupt)?;
         result?;
-        Ok((tally_before, outcome.tally))
-    }
 
-    /// What earlier checks have come to. Their scripts are no suspects any more, so the position is
-    /// the first.
-    fn read_progress(&self) -> anyhow::Result<Outcome> {
-        let mut before = Outcome { position: Position::default(), ..read_outcome(self.root)? };
-
-        // Format 1 has no shapes, by which a defect is recognised when its suspect is judged again.
-        for defect in before.defects.iter_mut().filter(|defect| defect.shape.is_empty()) {
-            let folder = defect.folder(&self.root.join(names::HUNT));
-            let (mut script, _) = read_script(&folder.join(hunt_names::REDUCED))?;
-            remove_printing(&mut script);
-            defect.shape = format!("{:032x}", shape(&script));
-        }
-        Ok(before)
+        self.outcome = outcome;
+        Ok((tally_before, self.outcome.tally.clone()))
     }
+}
+
+/// What the checks of earlier processes have come to.
+fn read_progress(root: &Path) -> anyhow::Result<Outcome> {
+    let mut outcome = read_outcome(root)?;
+
+    // Format 1 has no shapes, by which a defect is recognised when its suspect is judged again.
+    for defect in outcome.defects.iter_mut().filter(|defect| defect.shape.is_empty()) {
+        let folder = defect.folder(&root.join(names::HUNT));
+        let (mut script, _) = read_script(&folder.join(hunt_names::REDUCED))?;
+        remove_printing(&mut script);
+        defect.shape = format!("{:032x}", shape(&script));
+    }
+    Ok(outcome)
 }
 
 /// The scripts of these suspects, by their names.

@@ -4,6 +4,7 @@
 use std::ffi::OsString;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
+use std::time::{Duration, Instant};
 
 use super::preamble::{WarmUp, header};
 use super::{Executor, NewProcess, Task, Watching};
@@ -24,6 +25,8 @@ const MOST_KINDS: usize = 8;
 const MOST_SERVERS: usize = 16;
 /// Threads that share a server. A fork takes it for about a tenth of a short run.
 const THREADS_PER_LANE: usize = 8;
+/// How often the servers are searched for children that nobody uses.
+const CLEANING_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Runs scripts in children of servers. A run that no server can make is a new process, so nothing
 /// is lost.
@@ -33,6 +36,7 @@ pub(super) struct Forking {
     mode: Mode,
     /// The most recently used last.
     kinds: Mutex<Vec<(Kind, Arc<Mutex<State>>)>>,
+    cleaned_at: Mutex<Instant>,
 }
 
 /// What the runs of one server have in common.
@@ -58,7 +62,7 @@ enum State {
 
 impl Forking {
     pub(super) fn new(warm_up: Option<WarmUp>, mode: Mode) -> Self {
-        Forking { warm_up, mode, kinds: Mutex::default() }
+        Forking { warm_up, mode, kinds: Mutex::default(), cleaned_at: Mutex::new(Instant::now()) }
     }
 
     /// Runs a task in a child, and starts its server at once if there is none: for the check at the
@@ -75,6 +79,17 @@ impl Forking {
     /// Whether a persistent child has outlived its script.
     pub(super) fn has_waiting_child(&self) -> bool {
         self.servers().iter().any(|server| server.has_waiting_child())
+    }
+
+    fn end_unused_children(&self) {
+        if let Ok(mut cleaned_at) = self.cleaned_at.try_lock()
+            && cleaned_at.elapsed() >= CLEANING_INTERVAL
+        {
+            *cleaned_at = Instant::now();
+            for server in self.servers() {
+                server.end_unused_children();
+            }
+        }
     }
 
     /// Those that no thread is starting or looking up.
@@ -227,9 +242,7 @@ impl Executor for Forking {
         limits: &Limits,
         interrupt: &Interrupt,
     ) -> Result<Run, ProcessError> {
-        for server in self.servers() {
-            server.end_unused_children();
-        }
+        self.end_unused_children();
 
         let Command { inherited, graceful, observer, .. } = &task.command;
         if inherited.is_empty() && graceful.is_none() && observer.is_none() {
