@@ -4,6 +4,16 @@
 use std::path::PathBuf;
 
 fn main() {
+    let [system, processor] = ["OS", "ARCH"]
+        .map(|key| std::env::var(format!("CARGO_CFG_TARGET_{key}")).unwrap_or_default());
+    if system != "linux" || processor != "x86_64" {
+        println!(
+            "cargo::error=mulstringfuzz runs only on Linux on x86-64, and this build is for \
+             {system} on {processor}."
+        );
+        return;
+    }
+
     // The experiments are built into the program, so a new file among them must compile it again.
     println!("cargo::rerun-if-changed=experiments");
     println!("cargo::rerun-if-changed=launchers");

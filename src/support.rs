@@ -8,6 +8,7 @@ pub mod isolate; // a panic in the work on one script, as data
 pub mod markdown; // others' text in the Markdown that we write
 pub(crate) mod note; // what a user is told once
 pub mod number; // numbers as people read them
+pub(crate) mod offer; // commands that we print for the user to run
 pub(crate) mod pool; // work by priority on a fixed number of threads
 pub mod random; // one portable random generator for each place of a run
 pub mod shell; // words for the shell

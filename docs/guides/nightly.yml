@@ -14,6 +14,7 @@ jobs:
       NIGHT: nights/${{ github.run_number }}-${{ github.run_attempt }}
       URL: ${{ vars.MULSTRINGFUZZ_URL }}
       COMMIT: ${{ vars.MULSTRINGFUZZ_COMMIT }}
+      REFERENCE: z3-5.4.2
     steps:
       - uses: actions/checkout@v5
       # Z3 keeps its tests in another repository.
@@ -22,6 +23,26 @@ jobs:
           repository: Z3Prover/z3test
           path: z3test
       - run: cmake -B build -DCMAKE_BUILD_TYPE=Release && cmake --build build -j 4
+      # Only a reference from the same compiler shows which functions have changed.
+      - id: reference
+        run: echo "key=$REFERENCE-$(c++ -dumpfullversion)" >>"$GITHUB_OUTPUT"
+      - id: built
+        uses: actions/cache/restore@v5
+        with:
+          path: reference/build/z3
+          key: ${{ steps.reference.outputs.key }}
+      - if: steps.built.outputs.cache-hit != 'true'
+        uses: actions/checkout@v5
+        with:
+          ref: ${{ env.REFERENCE }}
+          path: reference
+      - if: steps.built.outputs.cache-hit != 'true'
+        run: cmake -S reference -B reference/build -DCMAKE_BUILD_TYPE=Release && cmake --build reference/build -j 4
+      - if: steps.built.outputs.cache-hit != 'true'
+        uses: actions/cache/save@v5
+        with:
+          path: reference/build/z3
+          key: ${{ steps.reference.outputs.key }}
       - id: program
         uses: actions/cache/restore@v5
         with:
@@ -41,13 +62,13 @@ jobs:
           restore-keys: nights/
       - id: fuzz
         run: |
-          mulstringfuzz setup z3@5.4.2 cvc5@1.4.2
+          mulstringfuzz setup cvc5@1.4.2
           mkdir -p nights
           # Nights pass on what they know, except for fixed defects. So an old night stays only if it has a defect.
           find nights -mindepth 1 -maxdepth 1 | sort -V | head -n -7 | while read -r night; do
               compgen -G "$night/defects/[0-9]*" >/dev/null || rm -r "$night"
           done
-          mulstringfuzz fuzz --target ./build/z3 --reference z3@5.4.2 --generator all --seeds z3test/regressions/smt2 \
+          mulstringfuzz fuzz --target ./build/z3 --reference ./reference/build/z3 --generator all --seeds z3test/regressions/smt2 \
               --budget 1h --known nights --fail-on-regression --out "$NIGHT"
       # A night that fails must be known to the next one.
       - if: ${{ !cancelled() && steps.fuzz.outcome != 'skipped' }}
@@ -60,7 +81,7 @@ jobs:
       - if: ${{ failure() && steps.fuzz.outcome == 'failure' }}
         run: |
           test -d "$NIGHT" || exit 0
-          mulstringfuzz export "$NIGHT" --format z3 --reference z3@5.4.2 --out new-tests
+          mulstringfuzz export "$NIGHT" --format z3 --out new-tests
       - if: failure()
         uses: actions/upload-artifact@v6
         with:

@@ -4,8 +4,9 @@
 pub(crate) mod bisection;
 pub(crate) mod culprits;
 pub(crate) mod export;
+pub(crate) mod fitting;
 pub(crate) mod history;
 pub(crate) mod recheck;
 pub(crate) mod suite;
 pub(crate) mod test;
-mod work_limit;
+mod suite_test;

@@ -59,7 +59,7 @@ impl Verdict {
         match &timed.answer {
             _ if ran_out(timed, limit) => Verdict::Slow,
             Answer::Sat | Answer::Unsat => Verdict::Answers,
-            Answer::Unknown(_) => Verdict::GivesUp,
+            answer if answer.gives_up() => Verdict::GivesUp,
             // By a limit of its own.
             Answer::Timeout if !is_starved(timed, limit) => Verdict::GivesUp,
             Answer::Crash(_) | Answer::InvalidModel(_) => Verdict::Fails,
@@ -228,7 +228,7 @@ impl Matrix {
                     .map(|(run, prover)| told(run, *prover))
                     .collect(),
             };
-            let mut row = Row::of(&subject.name, &runs, provers, measure);
+            let mut row = Row::of(subject, &runs, provers, measure);
             if row
                 .contradiction
                 .take_if(|_| measure == Measure::Time && has_option_of_meaning(&subject.script))

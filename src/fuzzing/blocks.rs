@@ -32,11 +32,12 @@ pub(crate) fn cover(
     let (file, code) = own?;
 
     let named = |function: &Function| (function.addresses.start, function_of(&function.symbol));
+    let changed = other.and_then(|(_, other)| code.compare_with(&other));
     let map = CodeMap {
         file: name_of(&file),
         blocks: code.blocks.len() as u64,
         functions: code.main_functions().map(|it| it.addresses.clone()).collect(),
-        changed: other.map(|(_, other)| code.changed_from(&other).into_iter().map(named).collect()),
+        changed: changed.map(|functions| functions.into_iter().map(named).collect()),
     };
     let breakpoints = Breakpoints::new(&file, code.blocks)?;
     try_out(target, &breakpoints, interrupt)?;

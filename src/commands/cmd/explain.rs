@@ -7,12 +7,13 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use super::closing::{Next, see};
+use super::closing::{offer, see};
 use crate::commands::job::explain::{self as job, ExplainRequest};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::parse_duration;
 use crate::support::number::positive;
+use crate::support::offer::Offer;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
@@ -126,17 +127,18 @@ pub fn run(
     interrupt: &Interrupt,
     output: &mut dyn Write,
 ) -> anyhow::Result<()> {
-    let explained = job::explained(&args.request(), interrupt)?;
+    let request = args.request();
+    let explained = job::explained(&request, interrupt)?;
     let printed =
         if args.json { explained.json()? } else { explained.markdown(args.out.is_some()) };
     output.write_all(printed.as_bytes()).context("cannot write the result")?;
     if let Some(out) = &args.out {
         see([job::EXPLANATION, crate::defects::explain::FLAME_GRAPH, "growth.svg"]
             .map(|name| out.join(name)));
-        let next = Next::on("triage --out triaged", &args.file);
-        next.with("--target", [&args.target])
-            .with("--reference", [&args.reference])
-            .tell(args.profiles.as_deref());
+        let triage =
+            Offer::of_runs("triage", args.limit, args.profiles.as_deref()).on([&args.file]);
+        let reference = Some(&args.reference).filter(|it| **it != args.target);
+        offer(&triage.with("--target", [&request.target]).with("--reference", reference));
     }
     Ok(())
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use super::closing::{Next, see};
+use super::closing::{offer, see};
 use crate::commands::exit::Status;
 use crate::commands::job::hunt::{self as job, HuntRequest};
 use crate::defects::hunt::choices::{Minimise, StrategyName};
@@ -19,6 +19,7 @@ use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::parse_duration;
 use crate::support::failure::SolverUnusable;
 use crate::support::number::positive;
+use crate::support::offer::Offer;
 use crate::support::stderr::say;
 
 /// What `--help` prints below the options.
@@ -262,7 +263,10 @@ pub fn run(
         if args.json { serde_json::to_string_pretty(outcome)? + "\n" } else { outcome.text() };
     output.write_all(text.as_bytes()).context("cannot write the result")?;
     if is_interrupted {
-        say!("interrupted; resume with: mulstringfuzz hunt --resume {}", hunted.out.display());
+        say!(
+            "interrupted; resume with: {}",
+            Offer::of("hunt").with_paths("--resume", [&hunted.out])
+        );
     }
     if let Some(why) = outcome.tally.nothing_compared().filter(|_| !is_interrupted) {
         return Err(SolverUnusable(why).into());
@@ -270,11 +274,14 @@ pub fn run(
     if !is_interrupted {
         see(outcome.pages(&hunted.out));
         if outcome.defects.is_empty() {
-            Next::on("status", &hunted.out).tell(None);
+            offer(&Offer::of("status").on([&hunted.out]));
         } else {
-            Next::on("matrix --answers", &hunted.out)
-                .with("--solver", outcome.solvers_to_compare())
-                .tell(args.profiles.as_deref());
+            let matrix = Offer::of("matrix")
+                .on([&hunted.out])
+                .with_flag(Some("--answers"))
+                .with_time("--limit", args.limit)
+                .with_paths("--profiles", &args.profiles);
+            offer(&matrix.with("--solver", outcome.solvers_to_compare()));
         }
     }
     Ok(match outcome.defects.is_empty() {

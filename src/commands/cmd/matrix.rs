@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use super::closing::{Next, see};
+use super::closing::{offer, see};
 use crate::commands::exit::Status;
 use crate::commands::job::matrix::{self as job, MatrixRequest};
 use crate::commands::job::stability;
@@ -16,6 +16,7 @@ use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::parse_duration;
 use crate::support::number::positive;
+use crate::support::offer::Offer;
 use crate::support::stderr::progress;
 
 /// What `--help` prints below the options.
@@ -111,10 +112,9 @@ impl Perturbing {
             (Some(row), Some(out)) => {
                 let ([quickest, slowest], solver) =
                     (stability::files_of(&all, row, out), &all.rows[row].solver);
-                let next = Next::on("explain", &slowest).with("--against", [quickest.display()]);
-                next.with("--target", [solver])
-                    .with("--reference", [solver])
-                    .tell(args.profiles.as_deref());
+                let explain =
+                    args.offer("explain").on([slowest]).with_paths("--against", [quickest]);
+                offer(&explain.with("--target", [solver]).with("--reference", [solver]));
             }
             (Some(_), None) => {
                 progress!("add --out DIR to get the quickest and the slowest form as files");
@@ -126,6 +126,10 @@ impl Perturbing {
 }
 
 impl MatrixArgs {
+    fn offer(&self, verb: &str) -> Offer {
+        Offer::of_runs(verb, self.limit, self.profiles.as_deref())
+    }
+
     fn request(&self) -> MatrixRequest {
         MatrixRequest {
             defects: self.defects.clone(),
@@ -156,10 +160,8 @@ pub fn run(
     if let Some(out) = &args.out {
         see(["matrix.md", "matrix.png", "releases.png"].map(|name| out.join(name)));
         if let Some((slow, quick)) = matrix.slow_and_quick() {
-            let next = Next::on("triage --out triaged", &args.defects[0]);
-            next.with("--target", [slow])
-                .with("--reference", [quick])
-                .tell(args.profiles.as_deref());
+            let triage = args.offer("triage").on(&args.defects);
+            offer(&triage.with("--target", [slow]).with("--reference", [quick]));
         }
     }
     Ok(if interrupt.is_set() { Status::Interrupted } else { Status::Done })

@@ -1,11 +1,15 @@
 //! `reduce`: a small script that keeps what is wrong with a large one.
 
 use std::io::Write;
+use std::path::Path;
 
-use super::closing::{Next, see};
+use super::closing::{from_old_to_new, offer, see};
 use crate::commands::exit::Status;
-use crate::commands::job::reduce::{self as job, Goal, GoodVersion, OUTPUT, Request};
+use crate::commands::job::reduce::{self as job, Goal, GoodVersion, OUTPUT, Reduced, Request};
+use crate::commands::job::reference::default_reference;
+use crate::defects::reduce::property::Keeps;
 use crate::solvers::solver::process::Interrupt;
+use crate::support::offer::Offer;
 use crate::support::stderr::say;
 
 /// What `--help` prints below the options.
@@ -49,13 +53,28 @@ pub(crate) fn run(
 
     if let Some(out) = &request.out {
         see([out.clone()]);
-        let next = if request.keep == Goal::Unstable {
-            Next::on("matrix --perturb 10", out).with("--solver", [&request.target])
-        } else {
-            let reference = request.trusted.first().unwrap_or(&request.reference);
-            Next::on("matrix", out).with_solvers(&request.target, reference)
-        };
-        next.tell(request.profiles.as_deref());
+        next(request, &reduced, out).iter().for_each(offer);
     }
     Ok(Status::Done)
+}
+
+/// The command that shows the kept property on the result. A user's own test has none.
+fn next(request: &Request, reduced: &Reduced, out: &Path) -> Option<Offer> {
+    let Request { target, trusted, profiles, .. } = request;
+    let limit = reduced.run_limit().unwrap_or(request.limit());
+    let matrix = Offer::of_runs("matrix", limit, profiles.as_deref()).on([out]);
+
+    let named = trusted.first().or(request.reference.as_ref()).or(reduced.reference());
+    let reference = named.cloned().unwrap_or_else(default_reference);
+    let both = from_old_to_new(target, &reference);
+
+    Some(match request.keep {
+        Goal::Script(_) => return None,
+        Goal::Unstable => matrix.with("--perturb", [10]).with("--solver", [target]),
+        Goal::Slow | Goal::Memory | Goal::Answer(Keeps::Result) => matrix.with("--solver", both),
+        Goal::Answer(Keeps::Crash) => matrix.with("--solver", [target]),
+        Goal::Answer(Keeps::InvalidModel) => {
+            matrix.with_flag(Some("--answers")).with("--solver", [target])
+        }
+    })
 }

@@ -8,25 +8,31 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use super::closing::{Next, see};
+use super::closing::{from_old_to_new, offer, see};
 use crate::commands::exit::Status;
+use crate::commands::job::reference::default_reference;
+use crate::commands::job::triage::defaults::{Defaults, choose_reference};
 use crate::commands::job::triage::{self as job, Extent, TriageRequest};
-use crate::defects::store::views::pages;
+use crate::defects::store::views::{List, pages};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::parse_duration;
 use crate::support::number::positive;
+use crate::support::offer::Offer;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
 Examples:
   # the cause of one slow script
-  mulstringfuzz triage slow.smt2 --target z3 --reference cvc5 --out cause
+  mulstringfuzz triage slow.smt2 --target z3
   # all that a run has found
   mulstringfuzz triage runs/z3 --out triaged
   # scripts of others, and whether an older version is slow as well
   mulstringfuzz triage benchmarks --also z3@4.13.4 --target z3@5.4.1 --reference cvc5@1.4.2 \
                         --limit 2s --out triaged";
+
+/// The limit of the offered `matrix`, which shows whether the target answers at all.
+const LONG_LIMIT: Duration = Duration::from_mins(1);
 
 /// The headings of the options.
 const SOLVERS: &str = "Solvers";
@@ -39,15 +45,17 @@ const OUTPUT: &str = "Output";
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct TriageArgs {
-    /// Run directories (their candidates and defects), experiments (their runs), folders of scripts,
-    /// or scripts
+    /// Run directories (their candidates and defects), experiments (their runs), folders of
+    /// scripts, or scripts
     #[arg(value_name = "DIR", required = true)]
     pub inputs: Vec<PathBuf>,
     /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3
-    /// like=NAME" [default: that of the first run among the inputs, else z3str3]
+    /// like=NAME" [default: that of the first run among the inputs or of the triage in --out, else
+    /// z3str3]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
     pub target: Option<SolverSpec>,
-    /// The solver that answers quickly [default: the run's, else cvc4]
+    /// The solver that answers quickly [default: the run's or triage's; else cvc4, or another
+    /// installed solver that is quick]
     #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
     pub reference: Option<SolverSpec>,
     /// Another version of the target to try each defect on; may be repeated
@@ -59,11 +67,12 @@ pub struct TriageArgs {
     /// A file with more solver profiles
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub profiles: Option<PathBuf>,
-    /// CPU time within which the target must not answer [default: the run's, else 5s]
+    /// CPU time within which the target must not answer [default: the run's or triage's, else
+    /// 5s]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub limit: Option<Duration>,
-    /// CPU time of the confirming runs, at least the limit [default: the run's, or four times
-    /// --limit]
+    /// CPU time of the confirming runs, at least the limit [default: the run's or triage's, or
+    /// four times --limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub confirm_limit: Option<Duration>,
     /// Start no new work after this much solver CPU time; the list is still written
@@ -88,7 +97,7 @@ pub struct TriageArgs {
     pub no_explain: bool,
     /// The output folder: a new one, or that of an earlier triage to resume. RUN/triage also
     /// updates the run
-    #[arg(long, short, value_name = "DIR", help_heading = OUTPUT)]
+    #[arg(long, short, value_name = "DIR", default_value = "triaged", help_heading = OUTPUT)]
     pub out: PathBuf,
     /// Exit with code 1 if a defect is confirmed, here or by the run that found it
     #[arg(long, help_heading = OUTPUT)]
@@ -99,31 +108,54 @@ pub struct TriageArgs {
 }
 
 impl TriageArgs {
-    fn request(&self) -> anyhow::Result<TriageRequest> {
-        let is_named = self.target.is_some() && self.reference.is_some() && self.limit.is_some();
+    fn request(&self, interrupt: &Interrupt) -> anyhow::Result<TriageRequest> {
         let inputs = job::with_runs_of_experiments(&self.inputs)?;
-        let usual = job::usual_config(if is_named { &[] } else { &inputs })?;
-        let or = |named: &Option<SolverSpec>, usual: &str| {
-            named.clone().map_or_else(|| SolverSpec::parse(usual), Ok)
+        let defaults = if self.target.is_some() && self.reference.is_some() && self.limit.is_some()
+        {
+            Defaults::of_paper()?
+        } else {
+            Defaults::find(&inputs, &self.out, self.target.as_ref())?
         };
-        Ok(TriageRequest {
+        let reference = self.reference.clone().or(defaults.reference);
+
+        let mut request = TriageRequest {
             inputs,
             out: self.out.clone(),
-            target: or(&self.target, &usual.target)?.seeded(self.seed),
-            reference: or(&self.reference, &usual.reference)?,
+            target: self.target.as_ref().unwrap_or(&defaults.target).seeded(self.seed),
+            reference: reference.clone().unwrap_or_else(default_reference),
             also: self.also.iter().map(|solver| solver.seeded(self.seed)).collect(),
-            limit: self.limit.unwrap_or(usual.limit),
+            limit: self.limit.unwrap_or(defaults.limit),
             confirm_limit: self
                 .confirm_limit
-                .or(self.limit.is_none().then_some(usual.confirm.limit.max(usual.limit))),
+                .or(self.limit.is_none().then_some(defaults.confirm_limit)),
             budget: self.budget,
             known: self.known.clone(),
             no_explain: self.no_explain,
             jobs: self.jobs,
             profiles: self.profiles.clone(),
             extent: Extent::Reports,
-        })
+        };
+        if reference.is_none() {
+            request.reference = choose_reference(&request, interrupt)?;
+        }
+        Ok(request)
     }
+}
+
+/// The command that tells more about this list.
+fn next(request: &TriageRequest, list: &List) -> Option<Offer> {
+    let TriageRequest { inputs, out, target, reference, limit, profiles, .. } = request;
+    let matrix = |limit| Offer::of_runs("matrix", limit, profiles.as_deref());
+
+    if !list.defects.is_empty() {
+        let solvers = from_old_to_new(target, reference);
+        return Some(matrix(LONG_LIMIT.max(*limit)).on([out]).with("--solver", solvers));
+    }
+
+    // This needs no reference that answers.
+    let perturbed = matrix(*limit).on(inputs).with("--perturb", [4]).with("--solver", [target]);
+    let is_one_script = matches!(&inputs[..], [script] if script.is_file());
+    (is_one_script && list.stopped.is_none()).then_some(perturbed)
 }
 
 /// Triages the instances, and prints the list of defects to `output`.
@@ -135,25 +167,14 @@ pub fn run(
     interrupt: &Interrupt,
     output: &mut dyn Write,
 ) -> anyhow::Result<Status> {
-    let request = args.request()?;
+    let request = args.request(interrupt)?;
     let list = job::listed(&request, interrupt)?;
     let printed = if args.json { list.json() + "\n" } else { list.brief() };
 
     output.write_all(printed.as_bytes()).context("cannot print the list")?;
     see(pages(list.defects.iter().map(|defect| defect.number), &args.out));
-    if !list.defects.is_empty() {
-        Next::on("matrix --limit 1m", &args.out)
-            .with_solvers(&request.target, &request.reference)
-            .tell(args.profiles.as_deref());
-    } else if let [script] = &request.inputs[..]
-        && script.is_file()
-        && list.stopped.is_none()
-    {
-        // This needs no reference that answers.
-        Next::on("matrix --perturb 4", script)
-            .with("--solver", [&request.target])
-            .tell(args.profiles.as_deref());
-    }
+    let continuation = list.stopped.map(|_| request.continuation());
+    continuation.iter().chain(&next(&request, &list)).for_each(offer);
     Ok(match () {
         () if interrupt.is_set() => Status::Interrupted,
         () if args.fail_on_defect && list.confirmed() > 0 => Status::DefectsFound,

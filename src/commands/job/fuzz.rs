@@ -49,6 +49,8 @@ pub(crate) struct Fuzzed {
     pub(crate) failures: aftermath::Failures,
     /// Up to the end of the search.
     usage: Usage,
+    /// The file of profiles, which the run does not record.
+    profiles: Option<PathBuf>,
 }
 
 /// The patterns at the paths of `--known`, as settings hold them.
@@ -97,5 +99,7 @@ pub(crate) fn run<'a>(
     };
     let is_interrupted = reason == StopReason::Interrupted || interrupt.is_set();
     let (root, replayed) = (root.to_owned(), replayed.map(Path::to_owned));
-    Ok(Fuzzed { summary, root, replayed, is_interrupted, failures, usage: console.last_usage() })
+    let usage = console.last_usage();
+    let profiles = after.profiles.map(PathBuf::from);
+    Ok(Fuzzed { summary, root, replayed, is_interrupted, failures, usage, profiles })
 }

@@ -23,6 +23,7 @@ pub(crate) mod patterns;
 pub(crate) mod place;
 pub(crate) mod recorded;
 pub(crate) mod reduce;
+pub(crate) mod reference;
 pub mod similarity;
 pub(crate) mod solvers;
 pub(crate) mod stability;

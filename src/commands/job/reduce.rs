@@ -28,9 +28,9 @@ use crate::commands::console::{Console, is_terminal};
 use crate::commands::exit::{self, Status};
 use crate::commands::job::input::{dialect_of, read};
 use crate::commands::job::patterns::patterns_at;
+use crate::commands::job::reference::default_reference;
 use crate::defects::known::{Modulo, Pattern};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::property::{
     CRASH_PATIENCE, ExitCode, Keeps, KeptAnswer, Meter, Property, RunLimit, refusal,
 };
@@ -164,7 +164,7 @@ fn check_trusted(args: &Request) -> anyhow::Result<()> {
 
 impl Request {
     /// CPU time of each run, but for `crash`, where the crash itself decides.
-    fn limit(&self) -> Duration {
+    pub(crate) fn limit(&self) -> Duration {
         self.limit.unwrap_or(LIMIT)
     }
 
@@ -184,17 +184,7 @@ impl Workshop<'_> {
         match &args.keep {
             Goal::Script(command) => self.keep_exit_code(command),
             Goal::Unstable => self.keep_unstable(&self.find(&args.target)?),
-            Goal::Slow | Goal::Memory => {
-                let (target, reference) = (self.find(&args.target)?, self.find(&args.reference)?);
-                let stuck =
-                    stuck_query(self.script, &target, &reference, args.limit(), self.interrupt)?
-                        .inspect(|(query, _)| self.name_query(*query));
-                Workshop {
-                    script: stuck.as_ref().map_or(self.script, |(_, script)| script),
-                    ..*self
-                }
-                .keep_slow(&target, &reference)
-            }
+            Goal::Slow | Goal::Memory => self.keep_slow(),
             Goal::Answer(Keeps::Result) if !args.trusted.is_empty() => {
                 let trusted: anyhow::Result<Vec<_>> =
                     args.trusted.iter().map(|spec| self.find(spec)).collect();
@@ -202,8 +192,8 @@ impl Workshop<'_> {
             }
             Goal::Answer(keeps) => {
                 // Only `result` needs two.
-                let reference =
-                    (*keeps == Keeps::Result).then(|| self.find(&args.reference)).transpose()?;
+                let named = args.reference.clone().unwrap_or_else(default_reference);
+                let reference = (*keeps == Keeps::Result).then(|| self.find(&named)).transpose()?;
                 self.keep_answer(*keeps, &self.find(&args.target)?, reference.as_ref())
             }
         }
@@ -219,6 +209,12 @@ impl Workshop<'_> {
         let cache = Cache::locate()?;
         let profiles = known_profiles(self.args.profiles.as_deref(), &cache)?;
         Ok(InstalledProver::new(find_working(spec, &profiles, &cache, self.interrupt)?))
+    }
+
+    /// Whether the target would refuse the result without a logic.
+    fn needs_logic(&self) -> bool {
+        !matches!(self.args.keep, Goal::Script(_))
+            && self.find(&self.args.target).is_ok_and(|target| target.needs_logic())
     }
 
     fn keep_exit_code(&self, command: &str) -> anyhow::Result<Reduced> {
@@ -336,9 +332,10 @@ impl Workshop<'_> {
                 spent.solver_seconds
             ));
         };
+        let keep_logic = args.keep_logic || self.needs_logic();
         let plan = Plan {
             strategy: args.strategy,
-            freedom: Freedom { keep_logic: args.keep_logic, keep_names: args.keep_names },
+            freedom: Freedom { keep_logic, keep_names: args.keep_names },
             dialect,
             seed: args.seed,
             most_tests: args.max_tests,

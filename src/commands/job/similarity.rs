@@ -9,7 +9,10 @@ use serde::Serialize;
 
 use crate::commands::console::columns;
 use crate::commands::job::input::{open, read_script};
+use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
+use crate::defects::reduce::property::refusal;
 use crate::smt::text;
+use crate::solvers::evaluate::EvaluateError;
 use crate::solvers::evaluate::{Fusion, Observe};
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
@@ -197,9 +200,19 @@ impl<'a> Tracer<'a> {
             max_trace_lines: self.request.max_lines,
         };
         let (script, _) = read_script(file)?;
-        let trace = observe
-            .trace_and_texts(&script, target, texts, self.interrupt)
-            .with_context(|| format!("cannot trace {}", file.display()))?;
+        let trace = observe.trace_and_texts(&script, target, texts, self.interrupt);
+
+        // The solver is fine if it refuses the script without the arguments for a trace too.
+        if matches!(trace, Err(EvaluateError::TraceRefused { .. })) {
+            let limit = self.request.limit;
+            let question = Question { script: &script, seed: None, limit, check_model: false };
+            let reply = InstalledProver::new(target.clone()).ask(&question, self.interrupt)?;
+            if let Some(why) = refusal(&target.label(), &reply.timed.answer) {
+                bail!("{}: {why}", file.display());
+            }
+        }
+
+        let trace = trace.with_context(|| format!("cannot trace {}", file.display()))?;
         trace.with_context(|| format!("{} cannot read {}", target.spec, file.display()))
     }
 }

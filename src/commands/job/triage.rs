@@ -1,6 +1,7 @@
 //! A triage: from the raw findings of runs to few, distinct, confirmed, small defects with a report
 //! each.
 
+pub(crate) mod defaults;
 mod gather;
 mod solvers;
 
@@ -8,8 +9,6 @@ use std::fs;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
-
-use anyhow::Context;
 
 use crate::commands::job::fuzz::aftermath::recount;
 use crate::commands::job::recorded::recorded;
@@ -19,13 +18,14 @@ use crate::defects::store::{
     CountedCause, Dismissal, Ended, Examine, Goal, Plan, Session, Step, Store, census, import,
 };
 use crate::experiments::ExperimentFolder;
-use crate::fuzzing::config::{RunConfig, RunOptions};
+use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::read_summary;
 use crate::report;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::failure::NotWritten;
 use crate::support::number::counted;
+use crate::support::offer::Offer;
 use crate::support::stderr::{progress, say};
 use crate::support::storage::{RunDirectory, names, version};
 
@@ -87,6 +87,21 @@ impl TriageRequest {
             extent: Extent::Reports,
         })
     }
+
+    /// The command that continues it, with as much budget again.
+    pub(crate) fn continuation(&self) -> Offer {
+        Offer::of_runs("triage", self.limit, self.profiles.as_deref())
+            .on(&self.inputs)
+            .with_time("--confirm-limit", self.confirm_limit)
+            .with_time("--budget", self.budget)
+            .with("--target", [&self.target])
+            .with("--reference", [&self.reference])
+            .with("--also", &self.also)
+            .with_paths("--known", &self.known)
+            .with_flag(self.no_explain.then_some("--no-explain"))
+            .with("--jobs", Some(self.jobs).filter(|jobs| jobs.get() > 1))
+            .with_paths("--out", [&self.out])
+    }
 }
 
 /// How far a triage goes.
@@ -116,21 +131,6 @@ pub(crate) fn with_runs_of_experiments(inputs: &[PathBuf]) -> anyhow::Result<Vec
         all.extend(runs);
     }
     Ok(all)
-}
-
-/// Where solvers and limit come from if the user names none: the first run among the inputs, else
-/// the paper.
-///
-/// # Errors
-/// That run's configuration is damaged.
-pub(crate) fn usual_config(inputs: &[PathBuf]) -> anyhow::Result<RunConfig> {
-    inputs.iter().try_for_each(|input| version::check(input))?;
-    match inputs.iter().find(|input| input.join(names::CONFIG).is_file()) {
-        Some(run) => Ok(recorded(run)
-            .context("name --target, --reference and --limit to replace the run's settings")?
-            .0),
-        None => Ok(RunConfig::resolve(RunOptions::default())?),
-    }
 }
 
 /// Triages the instances. A triage of a run into the run's own folder brings that run up to date.

@@ -6,11 +6,13 @@ use std::time::Duration;
 
 use super::input::{dialect_in_run, with_query};
 use super::solvers::provided;
-use crate::defects::oracle::all_commands::{AllCommands, computes, with_only};
-use crate::defects::oracle::model::remove_idle_printing;
+use crate::defects::oracle::all_commands::{AllCommands, computes, further_commands, with_only};
+use crate::defects::oracle::model::{children, remove_idle_printing};
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::smt::smtlib::parser::{ParseOptions, parse_keeping};
-use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::symbol::Symbol;
+use crate::solvers::evaluate::written::with_needed_logic;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
@@ -47,9 +49,7 @@ impl<'a> Reader<'a> {
         let (mut script, unchecked) = parse_keeping(text, &file.display().to_string(), options)?;
         remove_idle_printing(&mut script);
         if let Some(error) = unchecked {
-            let mut unasked = with_only(&script, &[]).into_owned();
-            // A query that does not check stays, because the solver must read that too.
-            unasked.commands.retain(|command| !command.is_query() || command.is_unread_query());
+            let unasked = without_work(&script);
             let question =
                 Question { script: &unasked, seed: None, limit: READING, check_model: false };
             let reads = |solver: &&InstalledProver| {
@@ -59,8 +59,8 @@ impl<'a> Reader<'a> {
             };
             let Some(solver) = self.solvers().iter().find(reads) else { return Err(error.into()) };
             note::once(&format!(
-                "{error}. {} does not refuse its declarations and assertions, so the script runs \
-                 as it is written",
+                "{error}. {} does not refuse its declarations and terms, so the script runs as it \
+                 is written",
                 solver.name()
             ));
         }
@@ -84,10 +84,14 @@ impl<'a> Reader<'a> {
         whole: &Script,
         limit: Duration,
     ) -> anyhow::Result<Script> {
-        let target = whole.commands.iter().any(computes).then(|| self.solvers().first()).flatten();
-        // A short run, because mostly a query is what is slow.
+        let target = self.solvers().first();
+        // The reduced script must run as it is written.
+        let with_logic = target.and_then(|target| with_needed_logic(whole, target.solver()));
+        let whole = with_logic.as_ref().unwrap_or(whole);
+
         let run = target
-            .map(|target| AllCommands::of(whole, target, limit / 4, self.interrupt))
+            .filter(|_| !further_commands(whole).is_empty())
+            .map(|target| AllCommands::of(whole, target, limit, self.interrupt))
             .transpose()?;
         let Some(slow) = run.and_then(|run| run.slow) else {
             return Ok(with_only(whole, &[]).into_owned());
@@ -118,5 +122,23 @@ impl<'a> Reader<'a> {
             installed.or_else(|| provided(spec, &profiles, self.interrupt).ok())
         });
         Some(named.collect())
+    }
+}
+
+/// The script that a solver only has to read. A query that does not check stays. The terms of such
+/// a `get-value` are asserted, because the solver has no model to print.
+fn without_work(script: &Script) -> Script {
+    let assert = |term| Command::Other(Symbol::new(&format!("(assert (= {term} {term}))")));
+    let replace = |command: &Command| match command {
+        Command::Other(text) if command.is_other("get-value") => {
+            let terms = children(text.as_str()).and_then(|parts| children(parts.get(1)?));
+            terms.into_iter().flatten().map(assert).collect()
+        }
+        _ if computes(command) || (command.is_query() && !command.is_unread_query()) => Vec::new(),
+        _ => vec![command.clone()],
+    };
+    Script {
+        commands: script.commands.iter().flat_map(replace).collect(),
+        terms: script.terms.clone(),
     }
 }

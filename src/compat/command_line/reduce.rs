@@ -13,6 +13,7 @@ use super::parse_as;
 use crate::commands::cmd::reduce::{self as cmd, Arguments};
 use crate::commands::exit::Status;
 use crate::commands::job::reduce::{self as job, Goal, GoodVersion, Reduced, Request};
+use crate::commands::job::reference::default_reference;
 use crate::compat::convert;
 use crate::defects::reduce::property::Keeps;
 use crate::defects::reduce::strategy::Strategy;
@@ -123,7 +124,7 @@ pub struct ReduceRequest {
 macro_rules! from_shared_fields {
     ($to:ident, $from:expr, $($further:tt)*) => {
         convert!($to, $from, [
-            file, target, reference, trusted, profiles, limit, reference_limit, confirm_limit,
+            file, target, trusted, profiles, limit, reference_limit, confirm_limit,
             max_tests, seeds, robust, known, keep_status, keep_logic, keep_names, no_model_check,
             strategy, seed, jobs, out, dialect
         ], $($further)*)
@@ -133,7 +134,9 @@ macro_rules! from_shared_fields {
 impl From<ReduceArgs> for Arguments {
     fn from(it: ReduceArgs) -> Self {
         let keep = Goal::from(it.keep);
-        Arguments { request: from_shared_fields!(Request, it, keep, budget: None), json: it.json }
+        let request =
+            from_shared_fields!(Request, it, keep, reference: Some(it.reference), budget: None);
+        Arguments { request, json: it.json }
     }
 }
 
@@ -146,7 +149,8 @@ fn released(arguments: Arguments) -> Result<ReduceArgs, clap::Error> {
 
     let keep = keep_of(request.keep)
         .map_err(|why| clap::Error::raw(ErrorKind::ValueValidation, format!("{why}\n")))?;
-    Ok(from_shared_fields!(ReduceArgs, request, keep, json))
+    let reference = request.reference.unwrap_or_else(default_reference);
+    Ok(from_shared_fields!(ReduceArgs, request, keep, reference, json))
 }
 
 parse_as!(ReduceArgs, Arguments, released);
@@ -172,6 +176,7 @@ pub fn run(
 pub fn run_request(args: &ReduceRequest, interrupt: &Interrupt) -> anyhow::Result<Reduced> {
     let args = args.clone();
     let keep = Goal::from(args.keep);
-    let request = from_shared_fields!(Request, args, keep, budget: None);
+    let request =
+        from_shared_fields!(Request, args, keep, reference: Some(args.reference), budget: None);
     job::run(&request, &GoodVersion::default(), interrupt)
 }

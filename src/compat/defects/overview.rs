@@ -228,7 +228,7 @@ mod tests {
         - f: confirmed by the run, but here not tried: the budget was used up
         - 2 more were not tried: the budget was used up
 
-        The budget is used up: `mulstringfuzz triage INPUT --out TRIAGE_FOLDER --budget 5m` continues. Partial reductions are saved.
+        The budget is used up. A triage of the same inputs into this folder continues, and partial reductions are saved.
         ");
         let json = serde_json::to_value(&triage).expect("JSON");
         assert_eq!(json["dropped"][0]["reason"], "not tried: the budget was used up");

@@ -32,6 +32,11 @@ pub mod triage {
     /// The same script in other words.
     pub mod variants {
         pub use crate::defects::explain::variants::*;
+
+        /// The name of the smallest known logic that has a script's sorts and functions.
+        pub fn logic_name(script: &crate::smt::smtlib::script::Script) -> Option<&'static str> {
+            crate::smt::smtlib::logic::likely_logic(script)
+        }
     }
 
     /// A reduced script of bit-vectors, made slow enough to be confirmed.

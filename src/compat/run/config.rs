@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::settings::Settings;
 use super::variant::{Crowding, Variant};
-use crate::commands::job::triage::usual_config;
+use crate::commands::job::triage::defaults::read_first_run;
 use crate::compat::convert;
 use crate::fuzzing::config::{
     Added, ConfigError, Confirm, CoverageMode, Mutators, Rescore, Resolved, RunConfig, Stop,
@@ -182,5 +182,6 @@ impl Recorder {
 /// # Errors
 /// That run's configuration is damaged.
 pub fn usual_settings(inputs: &[PathBuf]) -> anyhow::Result<Config> {
-    usual_config(inputs).map(Into::into)
+    let of_paper = || RunConfig::resolve(crate::fuzzing::config::RunOptions::default());
+    Ok(read_first_run(inputs)?.map_or_else(of_paper, Ok)?.into())
 }

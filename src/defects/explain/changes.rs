@@ -43,7 +43,7 @@ impl Changes {
         interrupt: &Interrupt,
     ) -> Option<Self> {
         let (file, code) = Code::of(target, interrupt).ok()?;
-        let changed = code.changed_from(&Code::of(reference, interrupt).ok()?.1);
+        let changed = code.compare_with(&Code::of(reference, interrupt).ok()?.1)?;
         if !(1..=MOST_CHANGED).contains(&changed.len())
             || changed.iter().any(|it| it.symbol.is_empty())
         {

@@ -166,7 +166,8 @@ impl Scaling<'_> {
             } else if out_in_a_row >= PATIENCE {
                 continue;
             } else if spent < budget.share
-                && let Some(both) = self.ask_both(&copy.script, &budget.all, &mut spent, interrupt)?
+                && let Some(both) =
+                    self.ask_both(&copy.script, &budget.all, &mut spent, interrupt)?
             {
                 both
             } else {

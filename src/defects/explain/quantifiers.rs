@@ -10,7 +10,8 @@ use serde::Serialize;
 
 use super::contrast::MOST_SHOWN;
 use crate::defects::oracle::OracleError;
-use crate::smt::operator::perturbation::new_name;
+use crate::smt::operator::declarations::renamed_words;
+use crate::smt::operator::perturbation::{names_in, new_name};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::print_term;
 use crate::smt::smtlib::script::{Command, Script};
@@ -28,6 +29,8 @@ const MOST_LISTED: usize = 10;
 /// least.
 const FACTOR: u64 = 4;
 const LEAST: u64 = 20;
+/// A verifier's log has a line for each quantifier and query.
+const PROFILE_BYTES: usize = 32 << 20;
 /// Our renamings up to this number are recognised.
 const MOST_RENAMINGS: u32 = 1000;
 
@@ -135,12 +138,14 @@ fn counted(
         "(set-option :smt.qi.profile true)\n(set-option :timeout {})\n{text}",
         limit.as_millis()
     );
-    let (answer, run) =
-        z3.solve(&text, &Limits::cpu(2.0 * limit.as_secs_f64() + 1.0), interrupt)?;
+    let limits =
+        Limits { output_bytes: PROFILE_BYTES, ..Limits::cpu(2.0 * limit.as_secs_f64() + 1.0) };
+    let (answer, run) = z3.solve(&text, &limits, interrupt)?;
     if answer == Answer::Interrupted {
         Err(OracleError::Interrupted)
     } else {
-        Ok(run.succeeded().then(|| quantifier_instances(&run.stderr_text())))
+        let output = run.whole_output().filter(|_| run.succeeded());
+        Ok(output.map(|[_, errors]| quantifier_instances(&errors)))
     }
 }
 
@@ -159,12 +164,13 @@ pub fn quantifier_instances(printed: &str) -> BTreeMap<String, u64> {
     counts
 }
 
-/// Numbers the declared names that the `other` script lacks, so that a name and its counterpart get
-/// the same number. Both are taken to have one order, unless `other` is one of our renamings.
+/// Numbers the declared and defined names that the `other` script lacks, so that a name and its
+/// counterpart get the same number. Both are taken to have one order, unless `other` is one of our
+/// renamings.
 fn places_of_renamed(script: &Script, other: &Script) -> FxHashMap<Symbol, usize> {
     let only_in = |one: &Script, other: &Script| -> Vec<Symbol> {
-        let shared: FxHashSet<Symbol> = other.declarations().map(|it| it.name).collect();
-        one.declarations().map(|it| it.name).filter(|it| !shared.contains(it)).collect()
+        let shared: FxHashSet<Symbol> = names_in(other).collect();
+        names_in(one).filter(|it| !shared.contains(it)).collect()
     };
     let ours = only_in(script, other);
     let theirs: FxHashMap<&str, usize> =
@@ -183,15 +189,20 @@ fn places_of_renamed(script: &Script, other: &Script) -> FxHashMap<Symbol, usize
 /// would name them by their lines, but these names are the same in the `other` script after a
 /// renaming or in another order.
 fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<String, TermId>) {
-    let places = places_of_renamed(script, other);
+    let numbered = |(name, place)| (name, Symbol::new(&format!("@{place}")));
+    let common_names: FxHashMap<Symbol, Symbol> =
+        places_of_renamed(script, other).into_iter().map(numbered).collect();
+    let common = |name: Symbol| common_names.get(&name).copied().unwrap_or(name);
+
     let (mut named, mut unnamed) = (script.clone(), BTreeMap::new());
     let (mut hashes, mut results) = (Vec::<u64>::new(), Vec::<TermId>::new());
     for term in (0..script.terms.len() as u32).map(TermId) {
         let parts = script.terms.parts(term);
         let head = match parts.head {
-            Head::Constant(name) | Head::Function(name) if places.contains_key(&name) => {
-                places[&name].to_string()
+            Head::Constant(name) | Head::Function(name) | Head::Bound(name) => {
+                common(name).as_str().to_owned()
             }
+            Head::Verbatim(text) => renamed_words(text, &common_names).as_str().to_owned(),
             Head::Annotation(_) => String::new(),
             head => format!("{head:?}"),
         };
@@ -235,7 +246,8 @@ mod tests {
 
     #[test]
     fn a_quantifier_has_one_name_in_all_forms() {
-        let text = "(declare-fun f (Int) Int)(declare-fun g (Int) Int)\
+        let text = "(declare-fun f (Int) Int)(declare-const x Int)\
+                    (define-fun g ((y Int)) Int (f y))\
                     (assert (forall ((x Int)) (> (f x) 0)))\
                     (assert (forall ((x Int)) (! (> (g x) 0) :pattern ((g x)))))\
                     (assert (forall ((x Int)) (! (< x x) :qid own)))";

@@ -26,7 +26,7 @@ pub enum Dimension {
     /// repetition. Literals that an operator demands (the bounds of `re.range`) stay. Size:
     /// characters of all literals together.
     StringLengths,
-    /// Every integer constant, rounded. Size: the largest one.
+    /// Every integer constant and bound of a `re.loop`, rounded. Size: the largest one.
     Integers,
     /// The assertions, again and again with fresh variables: a conjunction of independent problems.
     /// Size: assertions.
@@ -54,7 +54,7 @@ impl Dimension {
     pub fn title(self) -> &'static str {
         match self {
             Dimension::StringLengths => "characters of string literals",
-            Dimension::Integers => "largest integer constant",
+            Dimension::Integers => "largest integer constant or loop bound",
             Dimension::Assertions => "assertions",
             Dimension::Arguments => "arguments of n-ary operators",
             Dimension::Widths => "bits of the widest bit-vector",

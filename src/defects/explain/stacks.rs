@@ -8,6 +8,8 @@ use serde::{Deserialize, Serialize};
 const HOT: f64 = 0.1;
 /// The looping function has this share, unless no function below the search loop has.
 const LOOPING: f64 = 0.25;
+/// A function with this share is on nearly every stack.
+const NEARLY_ALWAYS: f64 = 0.9;
 /// Parts of the names of a solver's general search loop, which is on the stack whatever is slow.
 const SEARCH_LOOP: [&str; 8] = [
     "smt::context::",
@@ -32,6 +34,9 @@ pub(crate) struct Stacks {
     functions: Vec<String>,
     /// Positions in `functions`, the outermost first.
     counts: Vec<(Vec<usize>, u32)>,
+    /// The positions of those that were seen to call themselves.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    recursive: BTreeSet<usize>,
 }
 
 impl Stacks {
@@ -50,7 +55,10 @@ impl Stacks {
                 None => stack.push(function),
                 // A theory that starts a solver of its own must stay on the stack.
                 Some(outer) if !is_theory(&function) && stack[outer..].iter().any(is_theory) => {}
-                Some(outer) => stack.truncate(outer + 1),
+                Some(outer) => {
+                    self.recursive.insert(function);
+                    stack.truncate(outer + 1);
+                }
             }
         }
         match self.counts.iter_mut().find(|(known, _)| *known == stack) {
@@ -128,11 +136,22 @@ impl Stacks {
             name.starts_with(theory) || (theory.ends_with("seq") && name.starts_with("seq::"))
         };
         let specific = || below.iter().filter(|(name, _)| !is_general(name) && is_part(name));
+        // C has no classes that would show a solver's parts. There, a recursion that is always on
+        // the stack drives its callees.
+        let always = specific().rfind(|(_, share)| *share >= NEARLY_ALWAYS).map(|(name, _)| *name);
+        if always.is_some_and(|name| !name.contains("::") && self.is_recursive(name)) {
+            return always;
+        }
+
         let on_path = specific()
             .rfind(|(_, share)| *share >= LOOPING)
             .or(specific().next())
             .map(|(name, _)| *name);
         on_path.or_else(|| self.hottest_of_a_theory()).or(path.last().map(|(name, _)| *name))
+    }
+
+    fn is_recursive(&self, function: &str) -> bool {
+        self.recursive.iter().any(|&it| self.functions.get(it).is_some_and(|it| it == function))
     }
 
     /// The search loop calls a theory in many places, so the theory may be hot and yet not on the
@@ -248,6 +267,18 @@ pub(super) mod tests {
             ("c::theory::strings::check", 3),
         ]);
         assert_eq!(spread.looping_function(), Some("c::theory::strings::check"));
+    }
+
+    #[test]
+    fn a_recursion_on_every_stack_is_named_before_its_callees() {
+        let of = |outer: &str| {
+            let sampled = stacks(&[(&format!("{outer};slice"), 3), (outer, 7)]);
+            sampled.looping_function().map(str::to_owned)
+        };
+
+        assert_eq!(of("main;equal;split;equal").as_deref(), Some("equal"));
+        assert_eq!(of("main;equal").as_deref(), Some("slice"));
+        assert_eq!(of("main;then::run;then::run").as_deref(), Some("slice"));
     }
 
     #[test]

@@ -1,24 +1,19 @@
-//! A test in the formats of Z3's and cvc5's regression suites.
+//! Which tests can go into Z3's or cvc5's regression suite, and with which answers.
 
 use std::collections::BTreeSet;
-use std::fmt::Write;
 use std::time::Duration;
 
+use super::suite_test::without_tactics;
 use super::test::Test;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::{Judge, plain_query};
 use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::oracle::queries::has_warm_up;
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::worth::ModelVerdict;
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintError, PrintOptions, print};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::{Profiles, SolverSpec};
-use crate::solvers::solver::tactic;
+use crate::solvers::solver::profile::Profiles;
 
 /// CPU time in which a solver reads a test.
 const READING: Duration = Duration::from_millis(250);
@@ -33,7 +28,8 @@ pub(crate) enum Format {
 
 impl Test {
     /// The right answer to each query; `None` if one is not known. A `sat` needs a model that
-    /// holds, or two solvers of different families, and an `unsat` the latter.
+    /// holds, or two solvers of different families, and an `unsat` the latter. A warm-up that
+    /// nobody decides gets `unknown`.
     pub(crate) fn verified_answers(
         &self,
         judge: Judge<'_>,
@@ -51,6 +47,10 @@ impl Test {
                     said.insert((testimony.timed.answer.name(), prover.family()));
                 }
             }
+            if query == 0 && said.is_empty() && has_warm_up(&script) {
+                return Ok(Some(Answer::Unknown(String::new())));
+            }
+
             let agreed = said
                 .first()
                 .zip(said.last())
@@ -80,84 +80,11 @@ impl Test {
             return Ok(false);
         }
         let question = Question {
-            script: &self.without_tactics(),
+            script: &without_tactics(&self.queries_alone()),
             seed: None,
             limit: READING,
             check_model: false,
         };
         Ok(own.ask(&question, interrupt)?.timed.answer.is_refusal())
-    }
-
-    fn without_tactics(&self) -> Script {
-        let mut script = self.queries_alone().into_owned();
-        script
-            .commands
-            .iter_mut()
-            .filter(|it| it.has_tactic())
-            .for_each(|it| *it = Command::CheckSat);
-        script
-    }
-
-    /// The name of its files. Numbers of defects repeat from run to run, and the tests of all runs
-    /// go into one suite.
-    pub(crate) fn exported_name(&self) -> String {
-        format!("fuzz-{:08x}", canonical_hash(&self.queries_alone()) as u32)
-    }
-
-    /// The files of the test, each by the end of its name.
-    pub(crate) fn exported(
-        &self,
-        format: Format,
-        answers: &[Answer],
-    ) -> Result<Vec<(&'static str, String)>, PrintError> {
-        let profile = self.found_in.as_ref().and_then(|it| Profiles::built_in().get(it).ok());
-        let checks_model = self.checks_model && self.found_in.is_some() && answers == [Answer::Sat];
-        let arguments = self.found_in.iter().flat_map(SolverSpec::arguments).map(String::as_str);
-        let mut head = String::new();
-        if format == Format::Z3 {
-            let arguments = profile
-                .iter()
-                .flat_map(|(it, _)| &it.arguments)
-                .map(String::as_str)
-                .chain(arguments)
-                .chain(checks_model.then_some("model_validate=true"));
-            for (name, value) in
-                arguments.filter(|it| !it.starts_with('-')).filter_map(|it| it.split_once('='))
-            {
-                let bar = if value.contains(' ') { "|" } else { "" };
-                let _ = writeln!(head, "(set-option :{name} {bar}{value}{bar})");
-            }
-            let text = print(&self.queries_alone(), Dialect::SmtLib26, &PrintOptions::default())?;
-            let text = tactic::asked(&text, self.found_in.as_ref().and_then(SolverSpec::tactic));
-            return Ok(vec![
-                ("smt2", head + &text),
-                ("expected.out", answers.iter().flat_map(|it| [it.name(), "\n"]).collect()),
-            ]);
-        }
-        let mut script = self.without_tactics();
-        // Without a logic cvc5 warns, and its suite compares standard error too.
-        if script.logic().is_none() {
-            script.commands.insert(0, Command::SetLogic(Symbol::new("ALL")));
-        }
-        let text = print(
-            &script,
-            Dialect::SmtLib26,
-            &PrintOptions { logic_names: vec![(Symbol::new("QF_S"), Symbol::new("QF_SLIA"))] },
-        )?;
-        let needed = [
-            (script.is_incremental(), "--incremental"),
-            (text.contains("(as const "), "--arrays-exp"),
-            (checks_model, "--check-models"),
-        ];
-        let line: Vec<&str> = arguments
-            .skip_while(|it| !it.starts_with("--"))
-            .chain(self.options.iter().map(String::as_str))
-            .chain(needed.into_iter().filter_map(|(is_needed, it)| is_needed.then_some(it)))
-            .collect();
-        if !line.is_empty() {
-            let _ = writeln!(head, "; COMMAND-LINE: {}", line.join(" "));
-        }
-        head.extend(answers.iter().flat_map(|it| ["; EXPECT: ", it.name(), "\n"]));
-        Ok(vec![("smt2", head + &text)])
     }
 }

@@ -12,7 +12,7 @@ use crate::defects::oracle::candidate::MUCH_MEMORY;
 use crate::defects::oracle::model::has_option_of_meaning;
 use crate::defects::oracle::model_search::ModelSearch;
 use crate::defects::oracle::prover::{Prover, Question};
-use crate::defects::oracle::queries::{alone, to_query};
+use crate::defects::oracle::queries::{alone, has_warm_up, listed, to_query};
 use crate::defects::oracle::testimony::Testimony;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
@@ -22,7 +22,7 @@ use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 
 /// Options whose work is done for every script that needs it.
-const IMPLIED: [&str; 4] = ["--incremental", "-i", "--arrays-exp", "--check-models"];
+const IMPLIED: [&str; 5] = ["--incremental", "-i", "--arrays-exp", "--check-models", "--quiet"];
 /// The shortest elapsed time after which Z3 leaves a tactic.
 const SHORTEST_SLICE_SECONDS: f64 = 2.0;
 /// Runs of a test whose passing may be due to that.
@@ -120,6 +120,11 @@ impl Test {
             Ok(Tested { outcome, detail, seconds: reply.timed.cpu_seconds })
         });
         let is_judged = self.checks_model && !has_option_of_meaning(script);
+        // A defect's reference has decided all its queries.
+        let is_warm_up_open = self.found_in.is_none()
+            && answers.first().is_some_and(Answer::gives_up)
+            && has_warm_up(script);
+
         for (query, (answer, expected)) in answers.iter().zip(&self.expected).enumerate() {
             let place = to_query(query, answers.len());
             match (answer, expected) {
@@ -148,6 +153,7 @@ impl Test {
                     );
                 }
                 (Answer::Sat | Answer::Unsat, _) => {}
+                (_, None) if query == 0 && is_warm_up_open => {}
                 (Answer::Timeout, _) if ran_out(&reply.timed, *limit) => {
                     return ended(
                         Outcome::Fail,
@@ -160,7 +166,7 @@ impl Test {
                         "the solver slept, or got no CPU time".to_owned(),
                     );
                 }
-                _ if answer.is_refusal() || *answer == Answer::Killed => {
+                _ if answer.is_refusal() || answer.is_cut() || *answer == Answer::Killed => {
                     return ended(Outcome::Error, answer.to_string());
                 }
                 _ => return ended(Outcome::Fail, format!("{answer}{place}")),
@@ -193,6 +199,9 @@ impl Test {
             {
                 return ended(Outcome::Fail, why);
             }
+        }
+        if is_warm_up_open {
+            return ended(Outcome::Pass, format!("{}; query 1 is a warm-up", listed(&answers)));
         }
         ended(Outcome::Pass, reply.timed.answer.name().to_owned())
     }

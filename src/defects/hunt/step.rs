@@ -1,11 +1,11 @@
-//! A step of a hunt: a few seeds have their turns, and what was heard of their instances is counted.
+//! A step of a hunt: a few seeds have their turns, and what was heard of their instances is
+//! counted.
 
 use std::time::Duration;
 
 use rayon::prelude::*;
 
 use super::asking::Asked;
-use crate::support::allowance::Allowance;
 use super::hearing::Heard;
 use super::seeds::Unusable;
 use super::source::{Case, Source};
@@ -13,6 +13,7 @@ use super::tally::{InternalError, Tally};
 use super::{Keeper, Plan, Position, State};
 use crate::defects::oracle::OracleError;
 use crate::solvers::solver::process::Interrupt;
+use crate::support::allowance::Allowance;
 use crate::support::isolate::isolated;
 
 /// Seeds that have their turns at once; not the number of threads, so that nothing depends on that.

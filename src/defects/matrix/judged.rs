@@ -68,7 +68,7 @@ fn judged(
 ) -> Run {
     let answers =
         spread(queries, testimony.answers.iter().map(String::as_str), &testimony.timed.answer);
-    let mut run = Run::of(&testimony.timed, answers, limit);
+    let mut run = Run::of(&testimony.timed, &answers, limit);
     let is_against_it = |it: &&Accusation| {
         it.finding.kind.is_wrong() && it.finding.solvers.contains(&testimony.solver)
     };

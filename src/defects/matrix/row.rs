@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use super::{Cell, Measure, Row, Verdict};
+use super::{Cell, Measure, Row, Subject, Verdict};
 use crate::defects::oracle::all_commands::AllCommands;
 use crate::defects::oracle::prover::Prover;
-use crate::defects::oracle::queries::{NO_QUERY, listed};
+use crate::defects::oracle::queries::{NO_QUERY, has_warm_up, listed};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
@@ -22,17 +22,18 @@ const DONE: &str = "done";
 pub(super) struct Run {
     /// One for each query, or one for all. Never empty.
     pub(super) cells: Vec<Cell>,
-    answers: Vec<Answer>,
+    /// All its answers in words; `None` unless it has run several queries.
+    listed: Option<String>,
 }
 
 impl From<Cell> for Run {
     fn from(cell: Cell) -> Self {
-        Run { cells: vec![cell], answers: Vec::new() }
+        Run { cells: vec![cell], listed: None }
     }
 }
 
 impl Run {
-    pub(super) fn of(timed: &Timed, answers: Vec<Answer>, limit: Duration) -> Self {
+    pub(super) fn of(timed: &Timed, answers: &[Answer], limit: Duration) -> Self {
         if answers.is_empty() {
             return Cell::failed(format!("the script {NO_QUERY}")).into();
         }
@@ -46,7 +47,8 @@ impl Run {
         for cell in cells.iter_mut().skip(end + 1).filter(|cell| cell.verdict != Verdict::Answers) {
             (cell.verdict, cell.detail) = (Verdict::Unclear, "not reached".to_owned());
         }
-        Run { cells, answers }
+        let has_several = answers.len() > 1 && !answers[0].is_refusal();
+        Run { cells, listed: has_several.then(|| listed(answers)) }
     }
 
     pub(super) fn of_all_commands(
@@ -57,7 +59,7 @@ impl Run {
         let mut run = match slow.as_ref().and_then(|it| it.stopped.as_ref()) {
             Some(stopped) => Cell::of(stopped, limit).into(),
             None if script.queries().next().is_some() => {
-                Run::of(&reply.timed, reply.answers(script), limit)
+                Run::of(&reply.timed, &reply.answers(script), limit)
             }
             None if matches!(reply.timed.answer, Answer::Unknown(_)) => Cell {
                 result: DONE,
@@ -82,13 +84,10 @@ impl Run {
     fn at(&self, query: usize) -> Cell {
         let (count, mut cell) =
             (self.cells.len(), self.cells[query.min(self.cells.len() - 1)].clone());
-        if count > 1 && !self.answers[0].is_refusal() {
+        if let Some(listed) = &self.listed {
             let what = if cell.detail.is_empty() { cell.result } else { &cell.detail };
-            cell.detail = format!(
-                "{QUERY}{} of {count}: {what} (all answers: {})",
-                query + 1,
-                listed(&self.answers)
-            );
+            cell.detail =
+                format!("{QUERY}{} of {count}: {what} (all answers: {listed})", query + 1);
         }
         cell
     }
@@ -105,9 +104,9 @@ impl Run {
 
 impl Row {
     /// The row of the first query with a regression, else with a contradiction, a bad solver or no
-    /// answer; else of the last.
+    /// answer; else of the last. A warm-up that nobody decides does not count.
     pub(super) fn of(
-        instance: &str,
+        Subject { name: instance, script, .. }: &Subject,
         runs: &[Run],
         provers: &[&dyn Prover],
         measure: Measure,
@@ -122,15 +121,23 @@ impl Row {
         };
         let mut rows: Vec<Row> =
             (0..runs.iter().map(|run| run.cells.len()).max().unwrap_or(1)).map(at).collect();
-        let signs: [fn(&Row) -> bool; 5] = [
-            |row| row.regressed,
-            |row| row.contradiction.is_some(),
-            |row| {
+        let is_open = |cell: &Cell| matches!(cell.verdict, Verdict::GivesUp | Verdict::Unclear);
+        if rows.len() > 1 && rows[0].cells.iter().all(is_open) && has_warm_up(script) {
+            rows.remove(0);
+        }
+
+        // A solver that refuses the whole script points at no query.
+        let is_unanswered =
+            |(cell, run): (&Cell, &Run)| run.listed.is_some() && cell.verdict != Verdict::Answers;
+        let signs: [&dyn Fn(&Row) -> bool; 5] = [
+            &|row| row.regressed,
+            &|row| row.contradiction.is_some(),
+            &|row| {
                 row.first_bad.is_some()
                     && row.cells.iter().any(|cell| cell.verdict == Verdict::Answers)
             },
-            |row| row.first_bad.is_some(),
-            |row| row.cells.iter().any(|cell| cell.verdict != Verdict::Answers),
+            &|row| row.first_bad.is_some(),
+            &|row| row.cells.iter().zip(runs).any(is_unanswered),
         ];
         let contradiction = rows.iter().find_map(|row| row.contradiction.clone());
         let telling =
@@ -184,7 +191,7 @@ impl Row {
         // That one solver is bad where another is good, or an older version where a newer one is,
         // is no regression.
         let follows = |early: usize, late: usize| {
-            let version = |index: usize| provers[index].version().parse::<Version>().ok();
+            let version = |index: usize| Version::number_in(provers[index].version());
             provers[early].family() == provers[late].family() && version(early) <= version(late)
         };
         let bad = (0..cells.len()).find(|&index| is(index, true));

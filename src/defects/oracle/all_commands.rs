@@ -28,6 +28,25 @@ pub(crate) fn computes(command: &Command) -> bool {
             && !is_any(&["get-info", "get-option", "get-assertions"]))
 }
 
+/// The positions of the commands that change no answer, but may take long: those that compute, and
+/// the definitions and assertions after the last query. Some solvers simplify a term as they read
+/// it.
+pub(crate) fn further_commands(script: &Script) -> Vec<usize> {
+    let last_query = script.queries().next_back().unwrap_or(usize::MAX);
+    let is_further = |&place: &usize| {
+        let command = &script.commands[place];
+        computes(command) || (place > last_query && has_term(command))
+    };
+    (0..script.commands.len()).filter(is_further).collect()
+}
+
+fn has_term(command: &Command) -> bool {
+    matches!(command, Command::Assert(_))
+        || command.is_definition()
+        || command.is_objective()
+        || ["assert", "define-fun", "define-const"].iter().any(|name| command.is_other(name))
+}
+
 /// Whether a solver has anything to do on a script.
 pub(crate) fn asks_anything(script: &Script) -> bool {
     script.commands.iter().any(|command| command.is_query() || computes(command))
@@ -61,8 +80,7 @@ impl AllCommands {
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Self, OracleError> {
-        let further: Vec<usize> =
-            (0..script.commands.len()).filter(|&it| computes(&script.commands[it])).collect();
+        let further = further_commands(script);
         let ask = |kept: &[usize]| {
             let script = with_only(script, kept);
             prover.ask(
@@ -121,20 +139,24 @@ pub(super) fn blocks_models(script: &Script) -> bool {
     script.commands.iter().any(|command| command.is_other("block-model"))
 }
 
-/// The script with only those computing commands that stand at these positions, which are sorted.
+/// The script with only those further commands that stand at these positions, which are sorted, and
+/// with the definitions and assertions before them.
 pub(crate) fn with_only<'a>(script: &'a Script, kept: &[usize]) -> Cow<'a, Script> {
-    let needs_models = !kept.is_empty() || blocks_models(script);
-    let stays = |position: usize, command: &Command| {
-        let is_needless = !needs_models && command.is_other("set-option :produce-models");
-        kept.binary_search(&position).is_ok() || !(computes(command) || is_needless)
+    let is_before_kept = |place: usize| kept.last().is_some_and(|&last| place < last);
+    let stays = |place: usize| {
+        kept.binary_search(&place).is_ok()
+            || (has_term(&script.commands[place]) && is_before_kept(place))
     };
-    if script.commands.iter().enumerate().all(|(position, command)| stays(position, command)) {
+
+    let mut dropped = further_commands(script);
+    dropped.retain(|&place| !stays(place));
+    if dropped.is_empty() {
         return Cow::Borrowed(script);
     }
 
     let mut script = script.clone();
-    let mut positions = 0..;
-    script.commands.retain(|command| positions.next().is_some_and(|it| stays(it, command)));
+    let mut places = 0..;
+    script.commands.retain(|_| places.next().is_some_and(|it| dropped.binary_search(&it).is_err()));
     Cow::Owned(script)
 }
 
@@ -170,5 +192,19 @@ mod tests {
         assert!(refused.slow.is_none() && refused.reply.timed.answer == Answer::Unsat);
         let slow = of("(get-model)(get-value (q))(get-proof)").slow.expect("a command");
         assert_eq!((slow.text.as_str(), slow.script.commands.len()), ("(get-value (q))", 3));
+    }
+
+    #[test]
+    fn a_definition_after_the_query_keeps_those_that_it_may_use() {
+        let script = |commands: &str| {
+            parse(&format!("(check-sat){commands}"), "", &ParseOptions::default())
+                .expect("a script")
+        };
+        let definitions = "(define-fun a () Int 1)(define-fun b () Int a)";
+        let whole = script(&format!("(get-model){definitions}(assert (= b 2))"));
+
+        assert_eq!(further_commands(&whole), [1, 2, 3, 4]);
+        assert_eq!(*with_only(&whole, &[3]), script(definitions));
+        assert_eq!(*with_only(&whole, &[]), script(""));
     }
 }

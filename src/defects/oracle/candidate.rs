@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::runtime::{is_solved_as_recorded, ran_out};
-use crate::solvers::solver::answer::Answer;
 
 /// The reference must answer within this part of the limit: a tenth.
 pub const REFERENCE_SHARE: u32 = 10;
@@ -39,10 +38,10 @@ pub enum Failing {
 /// Running out of memory counts as slow: the script had no answer within the resources that it was
 /// given.
 pub fn failing(target: &Timed, limit: Duration) -> Option<Failing> {
-    match target.answer {
-        _ if ran_out(target, limit) => Some(Failing::Slow),
-        Answer::Unknown(_) => Some(Failing::GivesUp),
-        _ => None,
+    if ran_out(target, limit) {
+        Some(Failing::Slow)
+    } else {
+        target.answer.gives_up().then_some(Failing::GivesUp)
     }
 }
 
@@ -66,6 +65,7 @@ pub fn candidate(target: &Timed, reference: &Timed, limit: Duration) -> Option<F
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::solvers::solver::answer::Answer;
 
     const LIMIT: Duration = Duration::from_secs(5);
 

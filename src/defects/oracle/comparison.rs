@@ -51,6 +51,8 @@ pub(crate) struct Versions<'a> {
     /// CPU time of each run.
     pub(crate) limit: Duration,
     pub(crate) on_run: &'a dyn Fn(&Timed),
+    /// Whether the budget is used up. The comparison then ends with its next test.
+    pub(crate) is_over: &'a dyn Fn() -> bool,
     pub(crate) interrupt: &'a Interrupt,
 }
 
@@ -107,8 +109,8 @@ impl Versions<'_> {
             comparison.count(trial);
 
             let is_due = STAGES.contains(&number) && number >= least_forms.min(STAGES[1]);
-            if is_due && comparison.chance() < LEVEL {
-                comparison.significant = true;
+            comparison.significant = is_due && comparison.chance() < LEVEL;
+            if comparison.significant || (is_due && (self.is_over)()) {
                 break;
             }
         }
@@ -221,6 +223,10 @@ mod tests {
 
     /// Compares a target without seeds to a version that does the same work on every form.
     fn compare(target: fn(&str) -> Answer) -> Comparison {
+        compare_until(target, &|| false)
+    }
+
+    fn compare_until(target: fn(&str) -> Answer, is_over: &dyn Fn() -> bool) -> Comparison {
         let text = "(declare-const a Int)(declare-const p Bool)(assert (= p (> a 0)))(check-sat)";
         let other = Scripted::new("cvc5@1", |_| Answer::Sat)
             .printing("sat\n((\"resource::resourceUnitsUsed\" 9))");
@@ -229,6 +235,7 @@ mod tests {
             other: &other,
             limit: Duration::from_secs(1),
             on_run: &|_| {},
+            is_over,
             interrupt: &Interrupt::new(),
         };
         let script = parse(text, "", &ParseOptions::default()).expect("a script");
@@ -242,6 +249,12 @@ mod tests {
         assert_eq!((comparison.forms, comparison.repeated), (0, 10));
         assert!(!comparison.significant && !comparison.may_be_luck());
         assert!(!comparison.to_string().contains("p ="));
+    }
+
+    #[test]
+    fn without_budget_the_first_test_is_the_last() {
+        let comparison = compare_until(|_| Answer::Timeout, &|| true);
+        assert_eq!(comparison.forms + comparison.repeated, STAGES[0]);
     }
 
     #[test]

@@ -9,6 +9,7 @@ use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
 use crate::solvers::solver::profile::ModelQuestion;
+use crate::solvers::solver::settings::is_solving;
 
 /// A model: the value of each declared constant, as the reference spells both.
 #[derive(Clone, PartialEq, Eq, Debug, Default, serde::Serialize, serde::Deserialize)]
@@ -72,6 +73,17 @@ const OPTIONS_OF_GIVING_UP: [&str; 8] = [
     "arith.solver",
     "max_restarts",
 ];
+/// Options that limit work, time or memory, without their module.
+const LIMITS: [&str; 8] = [
+    "rlimit",
+    "rlimit-per",
+    "reproducible-resource-limit",
+    "timeout",
+    "tlimit",
+    "tlimit-per",
+    "memory_max_size",
+    "max_memory",
+];
 /// Settings under which a solver ignores a theory, or a part of one.
 const THEORIES_OFF: [&str; 6] = [
     "extensional false",
@@ -115,6 +127,24 @@ fn changes_meaning(command: &Command) -> bool {
         ))
 }
 
+/// Removes the options by which a script limits its solver's work, time or memory.
+pub(crate) fn remove_own_limits(script: &mut Script) {
+    let is_limit = |name: &str| LIMITS.contains(&name.rsplit('.').next().unwrap_or(name));
+    script.commands.retain(|command| !command.option_name().is_some_and(is_limit));
+}
+
+/// The options of a script that choose how a solver works, but neither limit it nor change the
+/// question. Those after the first query do not count.
+pub(crate) fn solving_options(script: &Script) -> impl Iterator<Item = &Command> {
+    let before_query = script.commands.iter().take_while(|command| !command.is_query());
+    before_query.filter(|command| {
+        is_option_of_solver(command)
+            && !changes_meaning(command)
+            && !is_option_of_meaning(command)
+            && command.option_name().is_some_and(is_solving)
+    })
+}
+
 /// Whether solvers that know the script's options are asked something else than those that do not.
 pub(crate) fn has_option_of_meaning(script: &Script) -> bool {
     script.commands.iter().any(is_option_of_meaning)
@@ -147,11 +177,14 @@ pub fn remove_printing(script: &mut Script) {
 }
 
 /// The same, but the commands that may take a solver long stay, and so does the option that they
-/// need.
+/// need. It can change an answer too. It moves to the front, where every solver takes it.
 pub(crate) fn remove_idle_printing(script: &mut Script) {
     remove_printing_but(script, |command| {
         computes(command) || command.is_other("set-option :produce-models")
     });
+    for part in script.commands.split_mut(|command| command.is_other("reset)")) {
+        part.sort_by_key(|command| !command.is_other("set-option :produce-models true"));
+    }
 }
 
 fn remove_printing_but(script: &mut Script, stays: impl Fn(&Command) -> bool) {
@@ -316,7 +349,7 @@ impl Model {
 
 /// The texts of the children of the list that `text` begins with; `None` if it begins with none, or
 /// it does not end.
-fn children(text: &str) -> Option<Vec<&str>> {
+pub(crate) fn children(text: &str) -> Option<Vec<&str>> {
     let inside = text.strip_prefix('(')?;
     let mut rest = inside.trim_start();
     let mut found = Vec::new();

@@ -378,6 +378,11 @@ impl Confirmation<'_> {
     }
 }
 
+/// The most CPU time that the reference may take on a user's script.
+pub(crate) fn longest_reference(limit: Duration, confirm_limit: Duration) -> Duration {
+    limit.min(confirm_limit / 2)
+}
+
 /// What a confirmation asks that may differ from script to script.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct PerScript {

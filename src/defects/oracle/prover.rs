@@ -176,6 +176,11 @@ pub trait Prover: fmt::Debug + Sync {
         true
     }
 
+    /// Whether it refuses a script without `set-logic`.
+    fn needs_logic(&self) -> bool {
+        false
+    }
+
     /// The script without the options and tactics that it does not know, as it is asked; `None` if
     /// it knows all.
     fn adapted(&self, _script: &Script) -> Option<Script> {

@@ -6,6 +6,7 @@ use super::OracleError;
 use super::prover::{Prover, Question, Reply};
 use crate::smt::operator::declarations::is_status;
 use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::term::Head;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 
@@ -22,7 +23,9 @@ pub(crate) fn spread<'a>(
     end: &Answer,
 ) -> Vec<Answer> {
     // After these nothing counts that was printed.
-    if count <= 1 || end.is_refusal() || matches!(end, Answer::Killed | Answer::Ignored(_)) {
+    let says_nothing =
+        end.is_refusal() || end.is_cut() || matches!(end, Answer::Killed | Answer::Ignored(_));
+    if count <= 1 || says_nothing {
         return vec![end.clone(); count];
     }
     let mut answers: Vec<Answer> = lines.filter_map(Answer::said).collect();
@@ -81,33 +84,56 @@ pub(crate) fn to_query(query: usize, count: usize) -> String {
 /// The positions of the settings, declarations and assertions that are in force at the command at
 /// `end`.
 pub(crate) fn in_force(script: &Script, end: usize) -> Vec<usize> {
-    // Each command with the number of levels that were open; 0 outlasts them all.
-    let (mut kept, mut level, mut is_global) = (Vec::<(u64, usize)>::new(), 1_u64, false);
+    // Each scoped command has the number of levels that were open. The others outlast all levels.
+    let mut scoped = Vec::<(u64, usize)>::new();
+    let mut lasting = Vec::new();
+    let mut level = 1_u64;
+    let mut is_global = false;
+
     for (position, command) in script.commands[..end].iter().enumerate() {
         is_global = command.sets_global_declarations().unwrap_or(is_global);
         match command {
             Command::Push(count) => level += u64::from(*count),
             Command::Pop(count) => {
                 level = level.saturating_sub(u64::from(*count)).max(1);
-                kept.retain(|(of, _)| *of <= level);
+                scoped.truncate(scoped.partition_point(|(of, _)| *of <= level));
             }
-            _ if command.is_other("reset-assertions") => {
+            _ if command.is_other("reset") => {
                 level = 1;
-                kept.retain(|(of, _)| *of == 0);
+                scoped.clear();
+                if !command.is_other("reset-assertions") {
+                    lasting.clear();
+                    is_global = false;
+                }
             }
-            _ if command.is_other("reset") => (kept, level, is_global) = (Vec::new(), 1, false),
             _ if command.is_query() || states_answer(command) => {}
-            Command::Assert(_) => kept.push((level, position)),
-            _ if is_global
-                || command.is_other("set-")
-                || matches!(command, Command::SetLogic(_)) =>
-            {
-                kept.push((0, position));
-            }
-            _ => kept.push((level, position)),
+            Command::Assert(_) => scoped.push((level, position)),
+            Command::SetLogic(_) => lasting.push(position),
+            _ if is_global || command.is_other("set-") => lasting.push(position),
+            _ => scoped.push((level, position)),
         }
     }
-    kept.into_iter().map(|(_, position)| position).collect()
+
+    lasting.extend(scoped.into_iter().map(|(_, position)| position));
+    lasting.sort_unstable();
+    lasting
+}
+
+/// Whether the first query only checks quantified axioms that the last one has too. Verifiers begin
+/// so, and expect `unknown`.
+pub(crate) fn has_warm_up(script: &Script) -> bool {
+    let mut queries = script.queries();
+    let Some((first, last)) = queries.next().zip(queries.next_back()) else { return false };
+
+    let mut axioms = in_force(script, first);
+    axioms.retain(|&it| matches!(script.commands[it], Command::Assert(_)));
+    let later = in_force(script, last);
+
+    let roots = axioms.iter().flat_map(|&it| script.commands[it].terms());
+    let is_quantifier = |term| matches!(script.terms.head(term), Head::Forall | Head::Exists);
+    script.commands[first] == Command::CheckSat
+        && axioms.iter().all(|it| later.binary_search(it).is_ok())
+        && script.terms.subterms(roots).any(is_quantifier)
 }
 
 /// The script that asks only this query, with what is in force there and without `push` and `pop`.
@@ -194,6 +220,17 @@ mod tests {
             up_to(&script("(check-sat)(assert p)(check-sat)(assert false)"), 1, |_| false),
             script("(assert p)(check-sat)")
         );
+    }
+
+    #[test]
+    fn only_a_check_of_lasting_axioms_is_a_warm_up() {
+        let axiom = "(assert (forall ((q Bool)) (or p q)))";
+        let of = |first: String| has_warm_up(&script(&format!("{first}(assert p)(check-sat)")));
+
+        assert!(of(format!("{axiom}(push 1)(check-sat)(pop 1)")));
+        assert!(!of(format!("{axiom}(push 1)(assert (not p))(check-sat)(pop 1)")));
+        assert!(!of("(assert p)(check-sat)".to_owned()));
+        assert!(!of(axiom.to_owned()));
     }
 
     #[test]

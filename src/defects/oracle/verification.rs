@@ -181,7 +181,21 @@ impl Verifiers<'_> {
                 return Ok(by_model);
             }
         }
-        self.verify_by_agreement(script, claim, ledger, interrupt)
+
+        let by_agreement = self.verify_by_agreement(script, claim, ledger, interrupt)?;
+        let is_open = by_agreement == Verified::Undecided && claim.timed.answer == Answer::Sat;
+        if is_open && self.holds_without_model(script) {
+            return Ok(Verified::Yes(Verification::ModelEvaluated { model: Model::default() }));
+        }
+        Ok(by_agreement)
+    }
+
+    /// A script without variables has no model to ask for.
+    fn holds_without_model(&self, script: &Script) -> bool {
+        let script = &queries::alone(script, script.queries().count().saturating_sub(1));
+        script.declarations().next().is_none()
+            && !model::has_unread_query(script)
+            && verdict("", script, self.reference.dialect()) == ModelVerdict::Satisfies
     }
 
     /// Whether small values satisfy a script that the reference calls `unsat`, or the model of its

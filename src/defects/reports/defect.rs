@@ -36,6 +36,9 @@ pub(crate) struct DefectReport {
     /// Whether a search found the reported script.
     #[serde(skip)]
     pub(crate) is_fuzzed: bool,
+    /// Without a reference, a cause is only described, and never confirmed.
+    #[serde(skip)]
+    pub(crate) has_reference: bool,
     pub(crate) kind: Option<&'static str>,
     pub(crate) answer_verified: Option<bool>,
     pub(crate) not_confirmed: Option<NotConfirmed>,
@@ -142,6 +145,7 @@ impl DefectReport {
     /// nobody tried.
     pub(super) fn label(&self) -> &'static str {
         match (&self.confirmed, &self.not_confirmed) {
+            _ if !self.has_reference => "no reference",
             _ if self.is_unstable_in_both() => "unstable in both",
             (None, _) if self.confirmed_by_run => "by the run",
             (None, None) => "not tried",

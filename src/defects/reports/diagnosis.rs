@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::explain::Component;
 use crate::defects::oracle::verification::Trust;
+use crate::solvers::solver::profile::Version;
 use crate::solvers::solver::settings::{OptionChange, OptionChangeKind};
 use crate::support::markdown::{code, plain};
 
@@ -66,20 +67,28 @@ impl Diagnosis {
         }
     }
 
+    /// Whether the version that answers is the newer one, so that nothing has regressed.
+    fn is_fixed_later(&self) -> bool {
+        Version::number_in(&self.last_good) > Version::number_in(&self.first_bad)
+    }
+
     /// The two versions, as Markdown.
     pub(super) fn range(&self) -> String {
+        if self.is_fixed_later() {
+            return plain(&format!("no longer in {}", self.last_good));
+        }
         plain(&format!("{} \u{2192} {}", self.last_good, self.first_bad))
     }
 
     /// A cure that undoes no change, as Markdown.
     pub(super) fn describe_workaround(&self) -> Option<String> {
-        let cure = self.cure.as_ref().filter(|_| self.undoing_cure().is_none())?;
+        let cure = self.cure.as_ref().filter(|_| self.describe_cure().is_none())?;
         Some(format!("{} avoids it", code(&cure.argument)))
     }
 
     /// The change that the cure undoes, as Markdown.
     pub(super) fn describe_cure(&self) -> Option<String> {
-        let argument = code(&self.undoing_cure()?.argument);
+        let argument = code(&self.undoing_cure().filter(|_| !self.is_fixed_later())?.argument);
         Some(match self.changed_default() {
             Some(_) => format!("a changed default, formerly {argument}"),
             None => format!("a new feature, which {argument} turns off"),

@@ -14,22 +14,32 @@ use crate::smt::smtlib::script::Command;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::support::markdown::{cell, code, fenced, plain};
 
-/// Whether the target is stuck in the last command of `instance`, and that is no query. It may well
-/// answer the queries.
-pub(super) fn is_stuck_after_queries(confirmed: &Confirmed, instance: &str) -> bool {
+const QUERY: &str = "(check-sat";
+
+/// The name of the last command of `instance`, if that is no query and the target is stuck. Such a
+/// command is only kept if it is the slow one.
+pub(super) fn stuck_command<'a>(confirmed: &Confirmed, instance: &'a str) -> Option<&'a str> {
     let mut last = instance.trim();
     while let Some(length) = expression_length(last).filter(|&it| 0 < it && it < last.len()) {
         last = last[length..].trim_start();
     }
-    confirmed.kind() == "no-answer" && computes(&Command::Other(Symbol::new(last)))
+
+    let name = last.split(['(', ')', ' ', '\n']).find(|word| !word.is_empty())?;
+    let has_term =
+        ["assert", "define-", "minimize", "maximize"].iter().any(|it| name.starts_with(it));
+    let is_further =
+        computes(&Command::Other(Symbol::new(last))) || (has_term && instance.contains(QUERY));
+    (confirmed.kind() == "no-answer" && is_further).then_some(name)
 }
 
 /// What a target does that uses up its time on `instance`.
-pub(super) fn words_for_stuck(confirmed: &Confirmed, instance: &str) -> &'static str {
-    if is_stuck_after_queries(confirmed, instance) {
-        "does not finish the last command"
-    } else {
-        "gives no answer"
+pub(super) fn words_for_stuck(confirmed: &Confirmed, instance: &str) -> String {
+    match stuck_command(confirmed, instance).map(code) {
+        Some(name) if instance.contains(QUERY) => {
+            format!("does not finish the {name} after its answer")
+        }
+        Some(name) => format!("does not finish the {name}"),
+        None => "gives no answer".to_owned(),
     }
 }
 
@@ -158,6 +168,9 @@ impl Sections<'_> {
         let answer = self.confirmed.answer.name();
         writeln!(out, "## Is `{answer}` right?\n")?;
         match &self.confirmed.verification {
+            Verification::ModelEvaluated { model } if model.values.is_empty() => {
+                writeln!(out, "Yes: every assertion is true, by the definitions of SMT-LIB.\n")
+            }
             Verification::ModelEvaluated { model } => {
                 writeln!(
                     out,

@@ -9,7 +9,7 @@ mod tracker;
 
 use std::fmt::Write;
 
-use super::evidence::{is_stuck_after_queries, words_for_stuck};
+use super::evidence::{stuck_command, words_for_stuck};
 use crate::defects::matrix::{Cell, Matrix};
 use crate::defects::oracle::candidate::Failing;
 use crate::defects::oracle::machine::Machine;
@@ -51,13 +51,14 @@ impl Issue<'_> {
         let Confirmed { target, reference, answer, failing, profile, settings, .. } =
             self.confirmed;
         let (all, limit) = (profile.seeds, self.confirmed.seed_limit_seconds());
-        let [gives, give] = if is_stuck_after_queries(self.confirmed, self.instance) {
+        let [gives, give] = if stuck_command(self.confirmed, self.instance).is_some() {
             ["does not finish", "do not finish"]
         } else {
             ["gives no answer", "give no answer"]
         };
         let seeds = match (profile.slow, profile.gave_up) {
             _ if all == 0 => String::new(),
+            (0, 0) => format!("; none of {all} other random seeds shows this"),
             (slow, 0) => format!("; with {slow} of {all} random seeds it {gives} in {limit} s"),
             (0, gave_up) => format!("; with {gave_up} of {all} random seeds it gives up"),
             (slow, gave_up) => {
@@ -151,6 +152,9 @@ impl Issue<'_> {
     fn context(&self) -> String {
         let mut text = match self.found_bytes {
             Some(bytes) if bytes > self.instance.len() => format!("Reduced from {bytes} bytes."),
+            Some(bytes) if bytes < self.instance.len() => {
+                format!("It was rewritten from a script of {bytes} bytes.")
+            }
             _ if !self.is_reduced => {
                 "The reduction did not finish, so a smaller script may show this too.".to_owned()
             }
@@ -291,7 +295,7 @@ pub(crate) mod tests {
             |instance| crate::defects::reports::evidence::title(&confirmed("z3@5.4.1"), instance);
         assert!(
             title("(check-sat)\n(apply\n smt)\n")
-                .starts_with("z3@5.4.1 does not finish the last command in 5 s")
+                .starts_with("z3@5.4.1 does not finish the `apply` after its answer in 5 s")
         );
         assert!(title("(check-sat)\n").starts_with("z3@5.4.1 gives no answer in 5 s"));
     }

@@ -64,6 +64,13 @@ pub struct Conditions {
     pub known: Vec<String>,
 }
 
+impl Conditions {
+    /// A solver in both roles stands for no reference. A library's examiner may name neither.
+    pub(crate) fn has_reference(&self) -> bool {
+        self.reference != self.target || self.target.is_empty()
+    }
+}
+
 /// What stopped a triage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -87,12 +94,12 @@ impl Stopped {
     fn advice(self) -> &'static str {
         match self {
             Stopped::Interrupted => {
-                "Interrupted: run `mulstringfuzz triage` with the same inputs, options and `--out` \
-                 to continue. Partial reductions are saved."
+                "Interrupted. A triage of the same inputs into this folder continues, and partial \
+                 reductions are saved."
             }
             Stopped::Budget => {
-                "The budget is used up: `mulstringfuzz triage INPUT --out TRIAGE_FOLDER --budget \
-                 5m` continues. Partial reductions are saved."
+                "The budget is used up. A triage of the same inputs into this folder continues, \
+                 and partial reductions are saved."
             }
         }
     }
@@ -157,6 +164,10 @@ impl List {
         if all == 0 {
             return format!("No distinct defect in {instances}");
         }
+        if !self.conditions.has_reference() {
+            let causes = counted(all, "cause");
+            return format!("No defect without a quick reference, but {causes} in {instances}");
+        }
 
         let (_, folded) = split_folded(&self.defects, |it| it.cause.folded);
         let folded = folded.iter().filter(|it| it.is_confirmed()).count();
@@ -173,8 +184,9 @@ impl List {
 }
 
 fn table(defects: &[&DefectReport]) -> String {
-    let mut out = String::from(
-        "| defect | class | times slower | instances | cause | stuck in | assertions |\n\
+    let first = if defects.iter().all(|it| it.has_reference) { "defect" } else { "number" };
+    let mut out = format!(
+        "| {first} | class | times slower | instances | cause | stuck in | assertions |\n\
          | ---: | --- | ---: | ---: | --- | --- | --- |\n",
     );
     out.extend(defects.iter().map(|defect| row(defect)));

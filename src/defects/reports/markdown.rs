@@ -15,6 +15,10 @@ use crate::support::markdown::{fenced, plain, plain_cell};
 /// A script as it was found is shown up to this many bytes. It lies beside the report in any case.
 const MOST_SHOWN: usize = 4096;
 
+const NO_REFERENCE: &str = "This shows **no defect**, because no quick reference was named or \
+                            found. The script may be hard for every solver, and its reduction may \
+                            have changed its answer.";
+
 impl DefectReport {
     pub(crate) fn markdown(&self) -> String {
         let cause = self.cause.markdown();
@@ -23,6 +27,10 @@ impl DefectReport {
                 evidence::markdown(confirmed, inputs, Some(&cause))
             }
             (Some(Evidence::Markdown(text)), _) => format!("{}\n\n{cause}", text.trim_end()),
+            _ if !self.has_reference => {
+                let script = fenced("smt2", self.instance.trim_end());
+                format!("# {}\n\n{NO_REFERENCE}\n\n{script}\n{cause}", plain(&self.title))
+            }
             _ => {
                 let head = unconfirmed(
                     &self.title,

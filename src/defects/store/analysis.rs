@@ -165,7 +165,7 @@ impl<'a> Analysis<'a> {
     /// does. A tenth of the limit is always allowed.
     fn fit_reference_limit(self, script: &Script) -> Result<Self> {
         let tenth = self.limit / REFERENCE_SHARE;
-        if self.reference_limit <= tenth {
+        if self.reference_limit <= tenth || !self.setting.conditions.has_reference() {
             return Ok(self);
         }
 
@@ -225,6 +225,9 @@ impl<'a> Analysis<'a> {
     pub(super) fn careful_property(&self) -> Slow<'a> {
         let mut slow = self.unlimited_cores().slow().showing(self.symptom);
         slow.settings.reference_limit = self.reference_limit;
+        if !self.setting.conditions.has_reference() {
+            slow = slow.without_reference();
+        }
 
         // A shorter check would stop the target before it gives up.
         let needed = 2 * self.gives_up_after;
@@ -269,8 +272,11 @@ impl<'a> Analysis<'a> {
             support: self.measure_support(script)?,
             changes: self.find_changes(script, &missing)?,
             rewrites: MissingRewrites { sufficient, ..MissingRewrites::of(missing) },
-            // What another version answers quickly is a regression, and no limit of the method.
-            known_limit: plain.known_limit && self.pairing == Pairing::Solvers,
+            // A search makes endless products that one solver happens to simplify. A user's script
+            // is one case, and what another version answers is a regression.
+            known_limit: plain.known_limit
+                && self.pairing == Pairing::Solvers
+                && !self.has_users_scripts,
             ..plain
         })
     }

@@ -78,6 +78,11 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         1
     }
 
+    /// Whether a candidate may be confirmed as it came: it is a user's, and has no known pattern.
+    fn may_report_whole(&self, _script: &Script) -> bool {
+        false
+    }
+
     /// Whether candidates are attributed by a diagnosis, and narrowed only before a reduction.
     fn diagnoses(&self) -> bool {
         false
@@ -174,7 +179,7 @@ pub(crate) struct Work<'a> {
     pub(crate) meter: Meter,
     pub(crate) facts: Vec<Fact>,
     pub(super) parts: Vec<Script>,
-    /// CPU seconds after which a reduction pauses.
+    /// CPU seconds after which a reduction pauses, or a test for luck ends.
     pub(super) most_seconds: f64,
     /// For the runs that do not depend on each other.
     pub(super) threads: &'a rayon::ThreadPool,

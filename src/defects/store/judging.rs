@@ -1,5 +1,6 @@
 //! Confirms a witness: which of its forms are tried, and which judgement stands.
 
+use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
 use super::entry::Entry;
@@ -39,7 +40,8 @@ impl<'a> Judging<'a, '_> {
 
     /// A reduction can end just above its limit, at an answer that nobody verifies, or where the
     /// reference is quick only by luck. Then a wider copy is tried, and then the script before the
-    /// reduction. The whole candidate is not, because it may be slow for another cause.
+    /// reduction. A search's whole candidate is not, because it may be slow for another cause and
+    /// the search finds others. A user's script is also tried as it came.
     fn judge_best_form(&mut self) -> Result<Judgement, OracleError> {
         let entry = self.entry;
         let widened = entry.reduced.as_ref().and_then(|reduced| reduced.widened.as_ref());
@@ -52,11 +54,20 @@ impl<'a> Judging<'a, '_> {
             return Ok(first);
         }
 
-        let before = entry.narrowed.as_ref().map_or(&entry.found.script.0, |form| &form.script.0);
-        let before = (canonical_hash(before) != canonical_hash(script)).then_some(before);
+        let narrowed = entry.narrowed.as_ref().map_or(&entry.found.script.0, |form| &form.script.0);
+        let whole = Some(&entry.found.script.0).filter(|whole| {
+            !is_weakened && entry.found.part_of.is_none() && self.examiner.may_report_whole(whole)
+        });
         let wider =
             if is_answered(&first) { self.examiner.widen(script, self.work)? } else { None };
-        for other in wider.iter().chain(before) {
+
+        // Narrowing declares variables, which can make a script longer.
+        let mut unreduced: Vec<&Script> = [narrowed].into_iter().chain(whole).collect();
+        unreduced.sort_by_cached_key(|script| self.examiner.setting().text(script).len());
+
+        let mut tried = BTreeSet::from([canonical_hash(script)]);
+        let others = wider.iter().chain(unreduced);
+        for other in others.filter(|it| tried.insert(canonical_hash(it))) {
             let judged = self.judge(other, Depth::First)?;
             if judged.evidence().is_some() && !(is_weakened && self.is_weakened(&judged)) {
                 return Ok(judged);

@@ -68,7 +68,9 @@ impl Pending<'_> {
     /// The candidates that wait for a step, the most useful first.
     fn waiting_for(&self, step: Step) -> Vec<usize> {
         let Pending { store, examiner, .. } = self;
+        let has_reference = store.setting().conditions.has_reference();
         let mut ids = match step {
+            Step::Confirm | Step::Generalise if !has_reference => Vec::new(),
             Step::Attribute => self.new_candidates(),
             // It only precedes other steps: see `next_for`.
             Step::Narrow => Vec::new(),
@@ -78,7 +80,8 @@ impl Pending<'_> {
                 self.reported(|it| it.confirmation().is_some_and(|it| it.settings.runs == 1))
             }
             Step::Locate => {
-                self.reported(|it| it.is_confirmed() && it.location.is_none() && examiner.locates())
+                let is_final = |it: &Entry| it.is_confirmed() || !has_reference;
+                self.reported(|it| is_final(it) && it.location.is_none() && examiner.locates())
             }
             Step::Generalise => {
                 store.causes().filter(|it| self.needs_pattern(it)).map(|it| it.best).collect()

@@ -173,9 +173,11 @@ impl Plan {
         self.left - store.running.values().map(promised).sum::<f64>()
     }
 
-    /// CPU seconds after which a reduction pauses, if so many of the budget are left for it.
+    /// CPU seconds after which a reduction pauses or a test for luck ends, if so many of the budget
+    /// are left for it.
     pub(super) fn most_seconds(store: &Store, step: Step, left: f64) -> f64 {
         let longest = match step {
+            Step::Confirm | Step::Repeat => return left,
             Step::Reduce(Occasion::Unfinished) => f64::INFINITY,
             Step::Reduce(Occasion::Doubtful) => longest_reduction(store) / 5.0,
             _ => longest_reduction(store),

@@ -35,7 +35,7 @@ use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::Source;
+use crate::solvers::solver::profile::{Source, Version};
 use access::Measured;
 use widening::Widening;
 
@@ -103,7 +103,7 @@ impl Session {
             builds: Some(format!("{}, {}", build(&target), build(&reference))),
             dialect: target.profile.dialect,
             family: target.profile.family().to_owned(),
-            has_versions: target.is_version_of(&reference),
+            has_versions: target.is_version_of(&reference) && target.label() != reference.label(),
             machine: Machine::this(),
         };
         Session {
@@ -168,7 +168,9 @@ impl Session {
     fn pairing(&self) -> Pairing {
         if !self.setting.has_versions {
             Pairing::Solvers
-        } else if self.target.version() == self.references.version() {
+        } else if Version::number_in(self.target.version())
+            == Version::number_in(self.references.version())
+        {
             Pairing::Builds
         } else {
             Pairing::Releases
@@ -226,6 +228,10 @@ impl Examine for Session {
 
     fn jobs(&self) -> usize {
         self.jobs
+    }
+
+    fn may_report_whole(&self, script: &Script) -> bool {
+        self.has_users_scripts && !self.known.iter().any(|pattern| pattern.occurs(script))
     }
 
     fn diagnoses(&self) -> bool {

@@ -25,10 +25,9 @@ pub(super) fn ask(
         .map_err(|_| ExperimentError::NoSlurm { program: program.to_owned() })?;
     // The list of an array's waiting tasks would otherwise be cut.
     let command = Command::new(path).args(arguments).env("SLURM_BITSTR_LEN", "0");
-    let limits = Limits { output_bytes: 256 << 20, ..Limits::wall(PATIENCE_SECONDS) };
-    let run = run(command, &limits, &Interrupt::new())?;
-    if run.succeeded() {
-        return Ok(Ok(run.stdout_text()));
+    let run = run(command, &Limits::wall(PATIENCE_SECONDS), &Interrupt::new())?;
+    if let Some([output, _]) = run.whole_output().filter(|_| run.succeeded()) {
+        return Ok(Ok(output));
     }
     let printed = run.stderr_text();
     let printed = printed

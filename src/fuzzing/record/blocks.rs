@@ -54,7 +54,8 @@ pub(crate) struct Reached {
     pub(crate) code: String,
     /// The changed functions that it has not, if there was a comparison.
     pub(crate) missed: Option<String>,
-    /// The names of all changed functions, in the order of their addresses.
+    /// The names of all changed functions, in the order of their addresses. One without a name has
+    /// its address.
     pub(crate) changed: Vec<String>,
 }
 
@@ -76,6 +77,9 @@ impl Reached {
         });
         let corpus = tallied(last.corpus, "script");
         let code = format!("reached in {file}: {blocks}, {functions}; corpus of {corpus}");
-        Some(Reached { code, missed, changed: changed.unwrap_or_default().into_values().collect() })
+        let named = |(address, name): (u32, String)| {
+            if name.is_empty() { format!("{address:#x}") } else { name }
+        };
+        Some(Reached { code, missed, changed: changed.into_iter().flatten().map(named).collect() })
     }
 }

@@ -12,7 +12,7 @@ use crate::defects::store::{OfRun, across_runs};
 use crate::fuzzing::search::Variant;
 use crate::support::duration::format_duration;
 use crate::support::number::{counted, tallied};
-use crate::support::shell::quote;
+use crate::support::offer::Offer;
 use crate::support::storage::names::DEFECTS;
 
 /// Columns that a line may have: a terminal's 80.
@@ -104,10 +104,9 @@ fn block(standing: &Standing) -> String {
         )));
         lines.push(format!("  {}", file.display()));
     }
-    let folder = quote(&folder.display().to_string());
     let verb = if matches!(standing.kind, Kind::Fuzz(_)) { "fuzz" } else { "hunt" };
     if *phase == Phase::Stopped {
-        lines.push(format!("  resume with: mulstringfuzz {verb} --resume {folder}"));
+        lines.push(format!("  resume with: {}", Offer::of(verb).with_paths("--resume", [folder])));
     }
     lines.join("\n") + "\n"
 }

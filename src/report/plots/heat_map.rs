@@ -1,6 +1,6 @@
 //! Instances against solvers, as a heat map.
 
-use crate::defects::matrix::{Matrix, Verdict};
+use crate::defects::matrix::{Matrix, Row, Verdict};
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::chart::LETTER;
 use crate::report::figure::letters::text_width;
@@ -9,6 +9,8 @@ use crate::report::figure::{Data, Figure};
 
 /// A cell's width and height, figure units.
 const CELL: (f64, f64) = (92.0, 26.0);
+/// Instances that are drawn. The picture of 10,000 would take gigabytes.
+const MOST_ROWS: usize = 200;
 /// What takes less CPU time than this looks as if it took none, seconds.
 const LEAST_SECONDS: f64 = 0.01;
 /// The paleness of the shortest run, and the strength of one at the limit.
@@ -36,12 +38,22 @@ pub(in crate::report) fn heat_map(matrix: &Matrix) -> Figure {
     }
 }
 
+/// Of too many instances, those on which a solver is bad come first.
+fn choose_rows(matrix: &Matrix) -> Vec<&Row> {
+    let mut rows: Vec<&Row> = matrix.rows.iter().collect();
+    if rows.len() > MOST_ROWS {
+        rows.sort_by_key(|row| (!row.regressed, row.first_bad.is_none()));
+        rows.truncate(MOST_ROWS);
+    }
+    rows
+}
+
 fn draw(matrix: &Matrix) -> Drawing {
-    let names =
-        matrix.rows.iter().map(|row| text_width(&row.instance, LETTER)).fold(0.0, f64::max) + 16.0;
+    let rows = choose_rows(matrix);
+    let names = rows.iter().map(|row| text_width(&row.instance, LETTER)).fold(0.0, f64::max) + 16.0;
     let top = 40.0;
     let width = names + CELL.0 * matrix.solvers.len() as f64 + 10.0;
-    let canvas = Canvas::new(width, top + CELL.1 * matrix.rows.len() as f64 + 34.0);
+    let canvas = Canvas::new(width, top + CELL.1 * rows.len() as f64 + 34.0);
     for (column, solver) in matrix.solvers.iter().enumerate() {
         let middle = names + CELL.0 * (column as f64 + 0.5);
         // Two lines: a name of a version is as long as a cell is wide.
@@ -49,7 +61,7 @@ fn draw(matrix: &Matrix) -> Drawing {
         canvas.text((middle, 16.0), name, LETTER, Align::Middle, Ink::Text);
         canvas.text((middle, 32.0), version, LETTER, Align::Middle, Ink::Text);
     }
-    for (number, row) in matrix.rows.iter().enumerate() {
+    for (number, row) in rows.iter().enumerate() {
         let y = top + CELL.1 * number as f64;
         canvas.text(
             (names - 8.0, y + CELL.1 / 2.0 + 4.0),
@@ -79,13 +91,17 @@ fn draw(matrix: &Matrix) -> Drawing {
             canvas.text(at, label, LETTER, Align::Middle, letters);
         }
     }
-    let bottom = top + CELL.1 * matrix.rows.len() as f64;
+    let bottom = top + CELL.1 * rows.len() as f64;
     canvas.path(
         vec![(names, top), (names, bottom), (width - 10.0, bottom)],
         Stroke::solid(Ink::Text, 1.0),
     );
     let middle = f64::midpoint(names, width);
-    canvas.text((middle, bottom + 24.0), "CPU time [s]", LETTER, Align::Middle, Ink::Text);
+    let label = match matrix.rows.len() {
+        ..=MOST_ROWS => "CPU time [s]".to_owned(),
+        all => format!("CPU s, {MOST_ROWS} of {all}"),
+    };
+    canvas.text((middle, bottom + 24.0), label, LETTER, Align::Middle, Ink::Text);
     canvas.finish()
 }
 

@@ -126,7 +126,8 @@ pub fn tidy(script: &mut Script) {
     script.commands.retain(|command| !matches!(command, Command::Other(text) if is_status(*text)));
 }
 
-/// Drops the declarations and definitions that no assertion needs.
+/// Drops the declarations and definitions that no assertion needs. A definition that ends the
+/// script after a query stays, because it can only be there for its own sake.
 pub fn drop_unused(script: &mut Script) {
     let mut roots: Vec<TermId> = Vec::new();
     let mut verbatim: Vec<Symbol> = Vec::new();
@@ -150,7 +151,11 @@ pub fn drop_unused(script: &mut Script) {
     let is_quoted = |name: &str| {
         name.contains(separates) && verbatim.iter().any(|text| text.as_str().contains(name))
     };
-    let is_named = |name: Symbol| words.contains(name.as_str()) || is_quoted(name.as_str());
+    let last = script.commands.last().filter(|_| script.queries().next().is_some());
+    let last = last.and_then(|command| command.definitions().first()).map(|each| each.name);
+    let is_named = |name: Symbol| {
+        last == Some(name) || words.contains(name.as_str()) || is_quoted(name.as_str())
+    };
 
     for definitions in script.commands.iter().map(Command::definitions) {
         if definitions.iter().any(|each| is_named(each.name)) {

@@ -4,7 +4,7 @@ use std::hash::BuildHasher;
 
 use rustc_hash::{FxBuildHasher, FxHashSet};
 
-use super::declarations::used_symbols;
+use super::declarations::{used_symbols, words_of};
 use crate::smt::smtlib::annotation::name_in;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::lexer::{Lexer, TokenKind};
@@ -41,8 +41,7 @@ pub(crate) fn renamed(script: &Script, number: u32) -> Script {
 /// too.
 fn renamed_text(script: &Script, number: u32) -> Option<String> {
     let text = print(script, Dialect::SmtLib26, &PrintOptions::default()).ok()?;
-    let mut names: FxHashSet<&str> =
-        script.commands.iter().flat_map(names_of).map(Symbol::as_str).collect();
+    let mut names: FxHashSet<&str> = names_in(script).map(Symbol::as_str).collect();
     names.retain(|name| !is_built_in(Symbol::new(name)));
     let (mut lexer, mut words) = (Lexer::new(&text, false), Vec::new());
     let (mut depth, mut command, mut previous) = (0_usize, "", "");
@@ -59,6 +58,10 @@ fn renamed_text(script: &Script, number: u32) -> Option<String> {
                 command = if is_command { word } else { command };
                 if is_command || previous == "_" || OF_OWN_WORDS.contains(&command) {
                     names.remove(word);
+                }
+                // The tester of a constructor would no longer fit its name.
+                if let Some(constructor) = word.strip_prefix("is-") {
+                    names.remove(constructor);
                 }
                 words.push((place, word));
             }
@@ -80,6 +83,11 @@ pub(crate) fn new_name(name: &str, number: u32) -> String {
     format!("v{hash:016x}")
 }
 
+/// The names that a renaming may change, in the order of the script.
+pub(crate) fn names_in(script: &Script) -> impl Iterator<Item = Symbol> {
+    script.commands.iter().flat_map(names_of)
+}
+
 fn names_of(command: &Command) -> Vec<Symbol> {
     match command {
         Command::Declare(declaration) => vec![declaration.name],
@@ -90,8 +98,8 @@ fn names_of(command: &Command) -> Vec<Symbol> {
 }
 
 /// The script with its assertions and its declarations in another order. Assertions move behind
-/// declarations, but past no other command. Order 1 reverses the declarations, so that it differs
-/// even if there are only two.
+/// declarations of new names, but past no other command. Order 1 reverses the declarations, so that
+/// it differs even if there are only two.
 pub(crate) fn shuffled(script: &Script, number: u32) -> Script {
     let (mut rng, gives_name) = (rng_for(u64::from(number), 0, 0), giving_used_names(script));
     let (mut commands, mut waiting) = (Vec::with_capacity(script.commands.len()), Vec::new());
@@ -100,7 +108,15 @@ pub(crate) fn shuffled(script: &Script, number: u32) -> Script {
         choose_front(&mut rng, waiting, count);
         commands.append(waiting);
     };
+    let mut used = FxHashSet::default();
     for command in script.commands.iter().cloned() {
+        // A second meaning of a name would make the assertions before it ambiguous.
+        let introduced = introduced_names(&command);
+        if introduced.iter().any(|name| used.contains(name) || is_built_in(*name)) {
+            add_waiting(&mut commands, &mut waiting);
+        }
+        used.extend(introduced);
+
         match command {
             Command::Assert(term) if !gives_name[term.0 as usize] => {
                 waiting.push(command);
@@ -125,6 +141,18 @@ pub(crate) fn shuffled(script: &Script, number: u32) -> Script {
         }
     }
     Script { commands, terms: script.terms.clone() }
+}
+
+/// The names that a command declares or defines. Of one that is kept as text, it may be any word
+/// but a sort of the standard.
+fn introduced_names(command: &Command) -> Vec<Symbol> {
+    match command {
+        Command::Other(text) if command.is_other("declare-") || command.is_other("define-") => {
+            let words = words_of(*text).skip(1).map(|(_, word)| word);
+            words.filter(|word| !table().sort_names().contains(word)).collect()
+        }
+        _ => names_of(command),
+    }
 }
 
 /// For each term, whether it names a term (`:named`) that another one uses. Such an assertion must
@@ -187,6 +215,16 @@ mod tests {
             (1..20).map(|number| script(&printed(&shuffled(&before, number)))).collect();
         assert!(forms.iter().all(|form| parts(form) == parts(&before)));
         assert!(forms.iter().any(|form| *form != forms[0]));
+    }
+
+    #[test]
+    fn an_assertion_stays_before_a_second_meaning_of_its_name() {
+        let text = "(declare-const v Bool)(assert v)(declare-const v Int)(assert (= (as v Int) 1))";
+        let (before, _) = parse_keeping(text, "", ParseOptions::default()).expect("commands");
+
+        for number in 1..10 {
+            assert_eq!(shuffled(&before, number), before);
+        }
     }
 
     #[test]

@@ -8,6 +8,7 @@ pub mod expression;
 pub(crate) mod fragment;
 pub mod lexer;
 pub mod literal;
+pub(crate) mod logic;
 pub mod operator_set;
 pub mod parser;
 pub mod printer;

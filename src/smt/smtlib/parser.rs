@@ -110,6 +110,8 @@ struct Parser<'a> {
     lenient: bool,
     /// Whether forms that the standard has withdrawn are errors.
     is_pedantic: bool,
+    /// Whether a fault suggests a name, for which it looks at all declarations.
+    suggests_names: bool,
     scope: Scope<'a>,
     terms: Terms,
     commands: Vec<Command>,
@@ -159,6 +161,7 @@ impl<'a> Parser<'a> {
             lexer: Lexer::new(text, dialect == Dialect::SmtLib20),
             dialect,
             lenient,
+            suggests_names: true,
             is_pedantic: false,
             scope: Scope::with_capacity((text.len() / 16).min(1 << 12)),
             // Scripts have a term every dozen bytes or so, fewer when they are long and repeat

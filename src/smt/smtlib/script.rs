@@ -80,6 +80,13 @@ impl Command {
         )
     }
 
+    /// The name of the option that it sets, without the colon.
+    pub(crate) fn option_name(&self) -> Option<&'static str> {
+        let Command::Other(text) = self else { return None };
+        let mut words = text.as_str().trim_matches(['(', ')']).split_ascii_whitespace();
+        words.next().filter(|&name| name == "set-option").and(words.next()?.strip_prefix(':'))
+    }
+
     /// The functions that it defines.
     pub(crate) fn definitions(&self) -> &[Definition] {
         match self {

@@ -15,6 +15,7 @@ use rustc_hash::{FxHashMap, FxHashSet, FxHasher};
 
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
+use crate::support::note;
 
 /// A file's machine code. Addresses are those of the file, as `addr2line` takes them.
 #[derive(Debug)]
@@ -62,9 +63,26 @@ impl Code {
         self.functions.iter().filter(|it| !it.symbol.contains(".cold"))
     }
 
+    /// The functions that a change of the source may explain. `None` if most functions differ,
+    /// which the user is told.
+    pub(crate) fn compare_with(&self, reference: &Code) -> Option<Vec<&Function>> {
+        let changed = self.changed_from(reference);
+        let all = self.main_functions().count();
+        if 2 * changed.len() <= all {
+            return Some(changed);
+        }
+
+        note::once(&format!(
+            "target and reference differ in {} of {all} functions, which is too many to name \
+             changed ones; build a recent reference with the target's compiler and flags",
+            changed.len()
+        ));
+        None
+    }
+
     /// The functions whose instructions `other` does not have under the same name. If it lacks that
     /// name, as a stripped file does, any function with these instructions will do.
-    pub(crate) fn changed_from(&self, other: &Code) -> Vec<&Function> {
+    fn changed_from(&self, other: &Code) -> Vec<&Function> {
         let all: FxHashSet<u64> = other.functions.iter().map(|it| it.hash).collect();
         let mut by_name: FxHashMap<&str, Vec<u64>> = FxHashMap::default();
         for function in other.functions.iter().filter(|it| !it.symbol.is_empty()) {
@@ -187,8 +205,10 @@ impl Text<'_> {
         constants: ConstantOffsets,
         bytes: &mut [u8],
     ) {
-        // Short ones stay within a function or a small structure.
-        if constants.displacement_size() >= 4 {
+        // Any other displacement is the offset of a field or a local variable.
+        let is_address = instruction.is_ip_rel_memory_operand()
+            || self.absolute.contains(&instruction.memory_displacement64());
+        if is_address {
             bytes[constants.displacement_offset()..][..constants.displacement_size()].fill(0);
         }
         let immediate = &mut bytes[constants.immediate_offset()..][..constants.immediate_size()];

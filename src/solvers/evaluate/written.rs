@@ -3,6 +3,7 @@
 
 use crate::smt::operator::seed::{change_terms, rewrite};
 use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::logic::with_logic;
 use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::signature::table;
@@ -68,6 +69,7 @@ fn roots(command: &Command) -> Vec<TermId> {
 /// The script as `solver` is given it; `None` if that is the script itself.
 pub(crate) fn adapted(script: &Script, solver: &Solver) -> Option<Script> {
     let known = with_known_commands(script, solver);
+    let known = with_needed_logic(known.as_ref().unwrap_or(script), solver).or(known);
     if solver.profile.dialect == Dialect::SmtLib26 {
         return known;
     }
@@ -100,53 +102,75 @@ pub(crate) fn with_old_regexes(script: &Script, is_early_z3: bool) -> Option<Scr
     Some(old)
 }
 
-/// The script without the options and tactics that `solver` does not know; `None` if it knows all.
+/// `None` if the script has a logic, or the solver needs none.
+pub(crate) fn with_needed_logic(script: &Script, solver: &Solver) -> Option<Script> {
+    let script = solver.needs_logic().then(|| with_logic(script))??;
+    note::once(&format!(
+        "{} needs a logic, so it gets {}",
+        solver.label(),
+        script.logic()?.as_str()
+    ));
+    Some(script)
+}
+
+/// The script with only the options and tactics that `solver` knows; `None` if it knows all.
 fn with_known_commands(script: &Script, solver: &Solver) -> Option<Script> {
-    // Some options are only refused once the solver has begun.
-    let late = script
-        .commands
-        .iter()
-        .skip_while(|it| !matches!(it, Command::Assert(_) | Command::Push(_)) && !it.is_query());
-    let late: Vec<&Command> = late
-        .take_while(|it| !it.is_other("reset"))
-        .filter(|it| it.is_other("set-option"))
-        .collect();
-    let is_unknown = |command: &Command| {
-        let Command::Other(text) = command else { return false };
-        // We set this option ourselves, and ask again if it is refused.
-        let is_option =
-            command.is_other("set-option") && !text.as_str().contains(":produce-models");
-        let begun = if late.iter().any(|it| std::ptr::eq(*it, command)) {
-            solver.profile.self_test.satisfiable()
-        } else {
-            String::new()
-        };
-        if is_option && !solver.knows(&format!("{begun}{}", text.as_str())) {
-            note::once(&format!(
-                "{} does not accept {}, so it runs without it",
-                solver.label(),
-                text.as_str()
-            ));
-            return true;
+    let mut changed: Option<Vec<Command>> = None;
+    let mut stage = Stage::Start;
+
+    for (place, command) in script.commands.iter().enumerate() {
+        match (replace_unknown(command, stage, solver), &mut changed) {
+            (None, None) => {}
+            (None, Some(commands)) => commands.push(command.clone()),
+            (Some(replacement), commands) => {
+                commands
+                    .get_or_insert_with(|| script.commands[..place].to_vec())
+                    .extend(replacement);
+            }
         }
-        let lacks_tactics = command.has_tactic() && !solver.knows("(check-sat-using smt)");
-        if lacks_tactics {
-            note::once(&format!(
-                "{} does not support check-sat-using, so it gets check-sat",
-                solver.label()
-            ));
+
+        if command.is_query() || matches!(command, Command::Assert(_) | Command::Push(_)) {
+            stage = Stage::Begun;
+        } else if command.is_other("reset") && !command.is_other("reset-assertions") {
+            stage = Stage::Start;
         }
-        lacks_tactics
+    }
+    changed.map(|commands| Script { commands, terms: script.terms.clone() })
+}
+
+/// Some options are only refused once the solver has begun.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stage {
+    Start,
+    Begun,
+}
+
+/// The commands that the solver gets in place of one that it does not know; `None` if it knows it.
+fn replace_unknown(command: &Command, stage: Stage, solver: &Solver) -> Option<Vec<Command>> {
+    let Command::Other(text) = command else { return None };
+    let text = text.as_str();
+
+    if command.has_tactic() && !solver.knows("(check-sat-using smt)") {
+        let name = solver.label();
+        note::once(&format!("{name} does not support check-sat-using, so it gets check-sat"));
+        return Some(vec![Command::CheckSat]);
+    }
+
+    let knows = |text: &str| match stage {
+        Stage::Start => solver.knows(text),
+        Stage::Begun => solver.knows(&(solver.profile.self_test.satisfiable() + text)),
     };
-    let known = |command: &Command| {
-        if is_unknown(command) {
-            command.has_tactic().then_some(Command::CheckSat)
-        } else {
-            Some(command.clone())
-        }
-    };
-    script.commands.iter().any(is_unknown).then(|| Script {
-        commands: script.commands.iter().filter_map(known).collect(),
-        terms: script.terms.clone(),
-    })
+    let option = command.option_name()?;
+    // We set this option ourselves, and ask again if it is refused.
+    if (option == "produce-models" && solver.profile.model.can_be_asked()) || knows(text) {
+        return None;
+    }
+
+    let standard = text.replace(":global-decls", ":global-declarations");
+    if standard != text && knows(&standard) {
+        return Some(vec![Command::Other(Symbol::new(&standard))]);
+    }
+
+    note::once(&format!("{} does not accept {text}, so it runs without it", solver.label()));
+    Some(Vec::new())
 }

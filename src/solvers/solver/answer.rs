@@ -104,6 +104,9 @@ const OWN_TIMEOUT: &str = " interrupted by timeout";
 /// The message of an answer that is not there.
 const MUTE: &str = "printed no answer";
 
+/// The reason of an answer that we could not read.
+const CUT_OUTPUT: &str = "too much output";
+
 /// Bytes of a message that are kept.
 const MESSAGE_BYTES: usize = 300;
 
@@ -179,9 +182,9 @@ impl Answer {
             (Some(Stopped::Cpu | Stopped::Wall), _) => Answer::Timeout,
             (Some(Stopped::Killed), _) => Answer::Killed,
             (None, Exit::Signal(signal)) if SIGNALS_OF_OTHERS.contains(&signal) => Answer::Killed,
-            (Some(Stopped::Output), _) => Answer::Unknown("too much output".to_owned()),
+            (Some(Stopped::Output), _) => Answer::Unknown(CUT_OUTPUT.to_owned()),
             (Some(Stopped::Threads), _) => Answer::Unknown("too many processes".to_owned()),
-            _ if run.truncated => Answer::Unknown("too much output to read whole".to_owned()),
+            _ if run.truncated => Answer::Unknown(format!("{CUT_OUTPUT} to read whole")),
             (_, Exit::Signal(signal)) => Answer::Crash(format!("signal {signal}")),
             (_, Exit::Code(code)) => match of_all(check_sat_answers(run)) {
                 Some(answer) => answer,
@@ -249,6 +252,16 @@ impl Answer {
     /// Whether this is `sat` or `unsat`.
     pub fn is_solved(&self) -> bool {
         matches!(self, Answer::Sat | Answer::Unsat)
+    }
+
+    /// Whether its answer may be in output that we have dropped.
+    pub(crate) fn is_cut(&self) -> bool {
+        matches!(self, Answer::Unknown(reason) if reason.starts_with(CUT_OUTPUT))
+    }
+
+    /// Whether the solver itself has said `unknown`.
+    pub(crate) fn gives_up(&self) -> bool {
+        matches!(self, Answer::Unknown(_)) && !self.is_cut()
     }
 
     /// Whether the solver does not take the script at all, so that its time means nothing.

@@ -122,6 +122,13 @@ impl Run {
         self.stopped.is_none() && self.exit == Exit::Code(0)
     }
 
+    /// Standard output and error as text; `None` if some of them was dropped, or a limit or an
+    /// interrupt has ended the process. Lists and counts are read through this.
+    pub(crate) fn whole_output(&self) -> Option<[String; 2]> {
+        (!self.truncated && self.stopped.is_none())
+            .then(|| [self.stdout_text(), self.stderr_text()])
+    }
+
     /// Standard output as text; bytes that are not UTF-8 become replacement characters.
     pub fn stdout_text(&self) -> String {
         String::from_utf8_lossy(&self.stdout).into_owned()

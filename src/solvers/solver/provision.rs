@@ -33,7 +33,7 @@ use std::time::Duration;
 use super::installed::Solver;
 use super::process::{Interrupt, ProcessError, find_program};
 use super::profile::{Profile, Profiles, SolverSpec, Source, Version};
-pub(crate) use between::{find_any, installed_between};
+pub(crate) use between::{find_any, installed_between, installed_releases};
 pub use error::ProvisionError;
 pub(crate) use newest::releases;
 pub use newest::{known_profiles, provide_newest};

@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::answer::Answer;
 use super::installed::Solver;
 use super::process::{Interrupt, Limits, ProcessError};
 
 /// CPU seconds for one list.
-const LIST_SECONDS: f64 = 5.0;
+const LIST_SECONDS: f64 = 20.0;
 /// The modules of Z3 that decide how it solves an SMT-LIB script.
 const SOLVING_MODULES: [&str; 10] = [
     "smt",
@@ -182,11 +183,23 @@ impl Solver {
         let mut solver = self.clone();
         solver.profile.arguments.extend(arguments.iter().map(|&argument| argument.to_owned()));
         let limits = Limits { output_bytes: LIST_BYTES, ..Limits::cpu(LIST_SECONDS) };
-        Ok(solver.solve(script, &limits, interrupt)?.1.stdout_text())
+        let (answer, run) = solver.solve(script, &limits, interrupt)?;
+
+        match run.whole_output() {
+            Some([output, _]) => Ok(output),
+            None if answer == Answer::Interrupted => Ok(String::new()),
+            None => Err(ProcessError::Watch {
+                program: self.executable.clone(),
+                source: std::io::Error::other(format!(
+                    "its list of options or tactics is incomplete, because it ends in {answer}"
+                )),
+            }),
+        }
     }
 }
 
-fn is_solving(name: &str) -> bool {
+/// Whether an option or tactic chooses a procedure.
+pub(crate) fn is_solving(name: &str) -> bool {
     !NOT_SOLVING.split(' ').any(|word| name.contains(word))
 }
 

@@ -276,6 +276,31 @@ fn only_the_process_runner_spawns() {
     );
 }
 
+/// `Run::whole_output` refuses an output that was cut. These places can do with a beginning.
+#[test]
+fn output_that_may_be_cut_is_read_only_where_that_does_no_harm() {
+    only_in(
+        &["stdout_text()"],
+        &[
+            "solvers/solver/process.rs",
+            // The answer says that the output was cut, and nothing else of it counts then.
+            "solvers/solver/answer",
+            "solvers/solver/installed",
+            "defects/oracle/prover/installed.rs",
+            "fuzzing/screen/target.rs",
+            "fuzzing/vocabulary.rs",
+            // `tool::succeed` has refused a cut output, and a version stands at the beginning.
+            "solvers/solver/provision/",
+            // Each item has an end mark, and a missing one is not measured.
+            "defects/explain/counters.rs",
+            "defects/store/simplification.rs",
+            // It is only copied to a log.
+            "experiments/planted/run.rs",
+        ],
+        "a list or a count must come from `whole_output`",
+    );
+}
+
 #[test]
 fn only_the_console_and_the_verbs_print() {
     only_in(

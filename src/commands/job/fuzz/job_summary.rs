@@ -158,9 +158,9 @@ impl Page<'_> {
         if let Some(Reached { code: reached, missed, changed }) = Reached::read(self.run.root()) {
             let _ = writeln!(self.text, "\n## Coverage\n\n- {}", plain(&reached));
             self.text.extend(missed.map(|it| format!("- {it}, see `{}`\n", names::CHANGED)));
-            let changed: BTreeSet<String> = changed.into_iter().collect();
             if (1..=MOST_NAMED).contains(&changed.len()) {
-                let names: Vec<String> = changed.iter().map(|name| code(name)).collect();
+                let distinct: BTreeSet<&String> = changed.iter().collect();
+                let names: Vec<String> = distinct.iter().map(|name| code(name)).collect();
                 let _ = writeln!(
                     self.text,
                     "- the target's code differs from the reference's in {}",

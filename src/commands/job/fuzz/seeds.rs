@@ -9,6 +9,7 @@ use super::earlier::Earlier;
 use crate::commands::console::Console;
 use crate::commands::job::input;
 use crate::commands::job::instances::scripts_at;
+use crate::defects::oracle::model::solving_options;
 use crate::fuzzing::config::RunConfig;
 use crate::smt::operator::seed::normalise_seed;
 use crate::smt::smtlib::dialect::Dialect;
@@ -103,14 +104,23 @@ fn seed(path: &Path, fragment: &Fragment) -> anyhow::Result<Script> {
     let text = input::read(path)?;
     let script =
         parse(&text, &name, &ParseOptions { dialect: input::dialect_in_run(path, &text) })?;
-    let script = normalise_seed(&script)?;
-    check_within(&script, fragment)?;
-    Ok(script.compacted())
+
+    let mut seed = normalise_seed(&script)?;
+    check_within(&seed, fragment)?;
+    if has_all_theories(fragment) {
+        seed.commands.splice(0..0, solving_options(&script).cloned());
+    }
+    Ok(seed.compacted())
+}
+
+/// Only such a search has options in its scripts.
+fn has_all_theories(fragment: &Fragment) -> bool {
+    fragment.logic.as_str() == crate::smt::generator::general::parts::LOGIC
 }
 
 fn check_within(script: &Script, fragment: &Fragment) -> anyhow::Result<()> {
     // Where all theories are searched, the solvers decide what they take.
-    if fragment.logic.as_str() != crate::smt::generator::general::parts::LOGIC {
+    if !has_all_theories(fragment) {
         fragment.admits(script)?;
     }
     Ok(())

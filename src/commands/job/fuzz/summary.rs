@@ -20,9 +20,8 @@ use crate::fuzzing::record::read_records;
 use crate::fuzzing::search::Variant;
 use crate::smt::smtlib::printer::assertions_in_brief;
 use crate::solvers::solver::installed::is_same_file;
-use crate::support::duration::format_duration;
 use crate::support::number::counted;
-use crate::support::shell::quote;
+use crate::support::offer::Offer;
 use crate::support::storage::{each_row, names};
 
 /// Distinct defects that are listed one by one.
@@ -322,23 +321,28 @@ impl Fuzzed {
 
     fn next(&self, others: Others, config: Option<&RunConfig>) -> Vec<String> {
         let Summary { defects, aftermath, .. } = &self.summary;
-        let root = quote(&self.root.display().to_string());
+        let with_profiles = |verb| Offer::of(verb).with_paths("--profiles", &self.profiles);
+        let resume = with_profiles("fuzz").with_paths("--resume", [&self.root]);
         let list =
             aftermath.triage.as_ref().filter(|_| *defects > 0).map(|list| self.root.join(list));
         let mut lines = vec!["next:".to_owned()];
         lines.extend(list.map(|list| format!("  read the list of defects: {}", list.display())));
-        lines.push(format!("  see the results in a browser: mulstringfuzz report {root}"));
+        let report = Offer::of("report").on([&self.root]);
+        lines.push(format!("  see the results in a browser: {report}"));
+
         if self.is_interrupted {
-            lines.push(format!("  interrupted; resume with: mulstringfuzz fuzz --resume {root}"));
-        } else if *defects == 0 && others.unexamined > 0 {
-            let out = quote(&self.root.join(names::TRIAGE).display().to_string());
-            lines
-                .push(format!("  check the slow scripts: mulstringfuzz triage {root} --out {out}"));
-        } else if let Some(budget) = config.and_then(|config| self.used_budget(config)) {
-            let longer = format_duration(budget.saturating_mul(2));
-            lines.push(format!(
-                "  search as long again: mulstringfuzz fuzz --resume {root} --budget {longer}"
-            ));
+            lines.push(format!("  interrupted; resume with: {resume}"));
+            return lines;
+        }
+
+        if others.unexamined > 0 {
+            let out = self.root.join(names::TRIAGE);
+            let triage = with_profiles("triage").on([&self.root]).with_paths("--out", [out]);
+            lines.push(format!("  check the slow scripts: {triage}"));
+        }
+        if let Some(budget) = config.and_then(|config| self.used_budget(config)) {
+            let longer = resume.with_time("--budget", Some(budget.saturating_mul(2)));
+            lines.push(format!("  search as long again: {longer}"));
         }
         lines
     }

@@ -8,8 +8,10 @@ use super::suite::Suite;
 use crate::commands::job::place::new_folder;
 use crate::commands::job::solvers::{installed_verifiers, provided};
 use crate::defects::guard::export::Format;
+use crate::defects::guard::fitting::{Fitted, Fitting};
 use crate::defects::guard::test::Test;
 use crate::defects::oracle::each_query::Judge;
+use crate::defects::oracle::model::remove_own_limits;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::{Profiles, SolverSpec};
@@ -74,8 +76,35 @@ impl Export {
         versions
     }
 
+    /// Says what is wrong with a test, and on which version it was not tried.
+    fn warn(&self, fitting: &Fitting<'_>, fitted: &Fitted, suite: &str) {
+        let Fitting { test, good, bad, .. } = fitting;
+        let name = &test.name;
+        for warning in &fitted.warnings {
+            say!("warning: the test of {name}: {warning}");
+        }
+
+        if good.is_none() && self.good_version(test).is_some() {
+            say!(
+                "warning: the test of {name} has no limit on the work, so a slow solver may pass \
+                 it; --reference names a version of {suite} that answers it"
+            );
+        }
+        if bad.is_none() {
+            say!(
+                "note: the test of {name} was not tried on a bad version of {suite}; --target \
+                 names one"
+            );
+        }
+    }
+
     pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
-        let tests = self.suite.tests(false, &[], interrupt)?;
+        let mut tests = self.suite.tests(false, &[], interrupt)?;
+        // They would cancel the limits that a test gets here.
+        for test in &mut tests {
+            remove_own_limits(&mut test.script);
+        }
+
         let (profiles, cache) = (self.suite.profiles()?, Cache::locate()?);
         let verifiers: Vec<_> =
             installed_verifiers(&profiles, &cache).map(InstalledProver::new).collect();
@@ -128,33 +157,20 @@ impl Export {
                 );
                 continue;
             };
-            let name = test.exported_name();
-            let limited = version(self.good_version(test))
-                .map_or(Ok(None), |good| test.with_work_limit(good, &answers, interrupt))?;
-            let test = limited.as_ref().unwrap_or(test);
-            match (version(self.bad_version(test)), &test.found_in) {
-                (Some(bad), _) if test.passes_in_suite(bad, &answers, interrupt)? => {
-                    say!(
-                        "warning: {} passes the test of {}, which therefore guards nothing",
-                        bad.name(),
-                        test.name
-                    );
-                }
-                (None, Some(_)) => say!(
-                    "note: the test of {} was not tried on a bad version, because its target is \
-                     gone or is not {suite}; --target names one",
-                    test.name
-                ),
-                _ => {}
-            }
-            if limited.is_none() && self.good_version(test).is_some() {
-                say!(
-                    "warning: the test of {} has no limit on the work, so a slow solver may pass \
-                     it; --reference names a version of {suite} that answers it",
-                    test.name
-                );
-            }
-            for (ending, text) in test.exported(self.format, &answers)? {
+            let fitting = Fitting {
+                test,
+                format: self.format,
+                answers: &answers,
+                found_in: test.found_in.as_ref().or(self.target.as_ref()),
+                good: version(self.good_version(test)),
+                bad: version(self.bad_version(test)),
+                interrupt,
+            };
+            let fitted = fitting.fit()?;
+            self.warn(&fitting, &fitted, suite);
+
+            let name = fitted.name;
+            for (ending, text) in fitted.test.files() {
                 write_atomically(&self.out.join(format!("{name}.{ending}")), text.as_bytes())?;
             }
             writeln!(output, "{}.smt2: {}", self.out.join(&name).display(), test.name)?;

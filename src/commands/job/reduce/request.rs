@@ -35,9 +35,10 @@ pub(crate) struct Request {
     /// like=NAME"
     #[arg(long, value_name = "SOLVER", default_value = "z3str3", help_heading = SOLVERS)]
     pub(crate) target: SolverSpec,
-    /// The reference solver, which the target is compared with
-    #[arg(long, value_name = "SOLVER", default_value = "cvc4", help_heading = SOLVERS)]
-    pub(crate) reference: SolverSpec,
+    /// The reference solver, which the target is compared with [default: cvc4; for `slow` and
+    /// `memory`, the first installed solver that is quick, if any is]
+    #[arg(long, value_name = "SOLVER", help_heading = SOLVERS)]
+    pub(crate) reference: Option<SolverSpec>,
     /// A trusted solver that replaces the reference for `--keep result`; may be repeated. On the
     /// reduced script, all trusted solvers agree on sat or unsat, and the target gives the opposite
     /// answer

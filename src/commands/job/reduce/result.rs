@@ -2,6 +2,7 @@
 //! is not sure.
 
 use std::path::Path;
+use std::time::Duration;
 
 use anyhow::{Context, bail};
 
@@ -13,6 +14,7 @@ use crate::defects::reduce::{Ended, Reduction};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::profile::SolverSpec;
 use crate::support::storage::{can_write, write_atomically};
 
 /// Refuses a place where the result cannot be, before anything runs.
@@ -36,9 +38,24 @@ pub struct Reduced {
     /// The scripts that are in no file.
     pub text: String,
     summary: Summary,
+    /// The reference of `slow` and `memory`, which the user need not have named.
+    reference: Option<SolverSpec>,
 }
 
 impl Reduced {
+    pub(super) fn with_reference(self, reference: SolverSpec) -> Self {
+        Reduced { reference: Some(reference), ..self }
+    }
+
+    pub(crate) fn reference(&self) -> Option<&SolverSpec> {
+        self.reference.as_ref()
+    }
+
+    /// The limit of each run, if it follows from a crash's time.
+    pub(crate) fn run_limit(&self) -> Option<Duration> {
+        self.summary.crash.map(|crash| Duration::from_millis((1e3 * crash.limit_seconds) as u64))
+    }
+
     /// What was done, as JSON.
     ///
     /// # Errors
@@ -90,7 +107,7 @@ impl Workshop<'_> {
             }
             summary.unsure = Some(Unsure { file, size: *size });
         }
-        Ok(Reduced { text, summary })
+        Ok(Reduced { text, summary, reference: None })
     }
 
     /// What was done, as far as every property knows it.

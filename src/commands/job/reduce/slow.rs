@@ -2,14 +2,16 @@
 
 use std::time::Duration;
 
-use anyhow::bail;
+use anyhow::{bail, ensure};
 use rayon::prelude::*;
 
 use super::summary::Summary;
 use super::{Goal, Reduced, Workshop};
+use crate::commands::job::reference::ReferenceSearch;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
+use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::Ended;
 use crate::defects::reduce::property::{
     Robustness, Slow, SlowSettings, Symptom, not_quick, refusal,
@@ -17,50 +19,110 @@ use crate::defects::reduce::property::{
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::profile::SolverSpec;
 
 /// How many times longer than the limit the target must be slow for the result to count as
 /// confirmed.
 const CONFIRM_FACTOR: u32 = 2;
 /// A reference that needs more than this part of the limit is no quick one: half.
 const LONGEST_REFERENCE_SHARE: u32 = 2;
+/// The search for a reference takes at most the budget divided by this.
+const SEARCH_SHARE: u32 = 4;
 /// Looks begin with the limit divided by this.
 const LOOK_SHARE: u32 = 20;
 /// Runs of the target at the confirm limit.
 pub(super) const CONFIRM_RUNS: u32 = 3;
 
 impl Workshop<'_> {
-    pub(super) fn keep_slow(
+    pub(super) fn keep_slow(&self) -> anyhow::Result<Reduced> {
+        let args = self.args;
+        let target = self.find(&args.target)?;
+        let chosen = args.reference.clone().map_or_else(|| self.choose_reference(), Ok)?;
+        let reference = self.find(&chosen)?;
+
+        let stuck = stuck_query(self.script, &target, &reference, args.limit(), self.interrupt)?
+            .inspect(|(query, _)| self.name_query(*query));
+        let script = stuck.as_ref().map_or(self.script, |(_, script)| script);
+
+        let reduced = Workshop { script, ..*self }.reduce_slow(&target, &reference)?;
+        Ok(reduced.with_reference(chosen))
+    }
+
+    fn longest_reference(&self) -> Duration {
+        self.args.reference_limit.unwrap_or(self.args.limit() / LONGEST_REFERENCE_SHARE)
+    }
+
+    fn choose_reference(&self) -> anyhow::Result<SolverSpec> {
+        let search = ReferenceSearch {
+            target: &self.args.target,
+            limit: self.args.limit(),
+            reference_limit: self.longest_reference(),
+            budget: self.args.budget.map(|budget| budget / SEARCH_SHARE),
+            profiles: self.args.profiles.as_deref(),
+            interrupt: self.interrupt,
+        };
+        search.choose([self.script.clone()])
+    }
+
+    /// A solver in both roles stands for no reference.
+    fn property<'a>(
+        &'a self,
+        target: &'a InstalledProver,
+        reference: &'a InstalledProver,
+        settings: SlowSettings,
+    ) -> Slow<'a> {
+        let slow = Slow::new(target, reference, settings, self.meter);
+        if reference.name() == target.name() { slow.without_reference() } else { slow }
+    }
+
+    /// The settings that follow from the reference's run on the input.
+    fn fit_settings(
         &self,
         target: &InstalledProver,
         reference: &InstalledProver,
-    ) -> anyhow::Result<Reduced> {
+    ) -> anyhow::Result<SlowSettings> {
         let args = self.args;
-        let mut settings =
-            SlowSettings { look_share: LOOK_SHARE, ..SlowSettings::new(args.limit()) };
-        settings.reference_limit =
-            args.reference_limit.unwrap_or(args.limit() / LONGEST_REFERENCE_SHARE);
-        let answer = Slow::new(target, reference, settings.clone(), self.meter).ask_reference(
-            self.script,
-            false,
-            self.interrupt,
-        )?;
+        let mut settings = SlowSettings {
+            look_share: LOOK_SHARE,
+            reference_limit: self.longest_reference(),
+            ..SlowSettings::new(args.limit())
+        };
+        let slow = self.property(target, reference, settings.clone());
+        if !slow.has_reference() {
+            ensure!(!args.keep_status, "--keep-status needs a --reference that answers the script");
+            return Ok(settings);
+        }
+
+        let answer = slow.ask_reference(self.script, false, self.interrupt)?;
         if let Some(refusal) = refusal(reference.name(), &answer.answer) {
             bail!("{refusal}{}", self.fault());
         }
         if !answer.answer.is_solved() {
             let why = not_quick(reference.name(), &answer, settings.reference_limit.as_secs_f64());
-            bail!("{why}; choose another --reference, or a longer --reference-limit");
+            bail!("{why}; choose another --reference or none, or a longer --reference-limit");
         }
+
         if args.reference_limit.is_none() {
             settings.reference_limit = self.quick_enough(answer.cpu_seconds);
         }
         settings.status = args.keep_status.then(|| answer.answer.clone());
-        settings.check_models =
-            !args.no_model_check && !reference.solver().profile.check_model.is_empty();
-        let first = Slow::new(target, reference, settings.clone(), self.meter);
+        settings.check_models = !args.no_model_check && reference.checks_models();
         if settings.check_models && answer.answer == Answer::Sat {
-            self.check_model_of_input(&first, reference)?;
+            let slow = self.property(target, reference, settings.clone());
+            self.check_model_of_input(&slow, reference)?;
         }
+        Ok(settings)
+    }
+
+    fn reduce_slow(
+        &self,
+        target: &InstalledProver,
+        reference: &InstalledProver,
+    ) -> anyhow::Result<Reduced> {
+        let args = self.args;
+        let mut settings = self.fit_settings(target, reference)?;
+        let first = self.property(target, reference, settings.clone());
+
         let seeds = args.seeds.filter(|_| target.reacts_to_seed());
         if seeds != args.seeds {
             tracing::warn!(
@@ -84,7 +146,7 @@ impl Workshop<'_> {
         });
         let is_memory = args.keep == Goal::Memory;
         let symptom = if is_memory { Symptom::Memory } else { Symptom::Time };
-        let property = Slow::new(target, reference, settings, self.meter).showing(symptom);
+        let property = self.property(target, reference, settings).showing(symptom);
         let dialect = args.dialect.unwrap_or(target.dialect());
         let Some(reduction) = self.reduce(&property, dialect)? else {
             bail!("{}{}", property.lack(self.script, self.interrupt)?, self.fault());
@@ -93,12 +155,12 @@ impl Workshop<'_> {
             property.settings.status.as_ref().map(|status| format!(" ({})", status.name()));
         let kept = if property.has_held() {
             let how = if is_memory { "takes 1 GB or more" } else { "slow" };
-            format!(
-                "{} {how}, {} quick{}",
-                target.name(),
-                reference.name(),
-                status.unwrap_or_default()
-            )
+            let beside = if property.has_reference() {
+                format!("{} quick{}", reference.name(), status.unwrap_or_default())
+            } else {
+                "without a reference".to_owned()
+            };
+            format!("{} {how}, {beside}", target.name())
         } else {
             "the whole input, because no script was verified before the stop".to_owned()
         };

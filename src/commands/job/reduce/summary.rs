@@ -65,7 +65,7 @@ pub(super) struct CrashTime {
     /// What it took on the input.
     seconds: f64,
     /// What each run may take.
-    limit_seconds: f64,
+    pub(super) limit_seconds: f64,
     /// Whether that follows from the first, because the user gave no limit.
     is_automatic: bool,
 }

@@ -3,7 +3,7 @@
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::signature::{Associativity, Op};
 use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::{Head, LiteralKind, TermId, Terms};
+use crate::smt::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
 
 /// A fraction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,10 +42,16 @@ pub(super) fn scale_strings(script: &mut Script, factor: Factor) -> Option<f64> 
     found.then_some(characters as f64)
 }
 
-/// Scales integer constants; answers the largest one, or `None` if all are 0.
+/// Scales integer constants and the bounds of loops; answers the largest one, or `None` if all are
+/// 0.
 pub(super) fn scale_integers(script: &mut Script, factor: Factor) -> Option<f64> {
     let mut largest = None;
     change_everywhere(script, |terms, term| {
+        if let Some((scaled, bound)) = scale_loop(terms, term, factor) {
+            largest = Some(largest.map_or(bound, |largest: f64| largest.max(bound)));
+            return scaled;
+        }
+
         let is_integer = terms.head(term) == Head::Literal(LiteralKind::Numeral)
             && terms.sort(term) == Sort::INT;
         if !is_integer || terms.text(term).iter().all(|&digit| digit == u32::from(b'0')) {
@@ -59,6 +65,25 @@ pub(super) fn scale_integers(script: &mut Script, factor: Factor) -> Option<f64>
         terms.literal(LiteralKind::Numeral, Sort::INT, &digits)
     });
     largest
+}
+
+/// A loop of a regular expression with scaled bounds, and the upper one; `None` of another term.
+fn scale_loop(terms: &mut Terms, term: TermId, factor: Factor) -> Option<(TermId, f64)> {
+    let parts = terms.parts(term);
+    if !matches!(parts.head, Head::Operator(op) if ["re.loop", "re.^"].contains(&op.name())) {
+        return None;
+    }
+
+    let scale = |&bound: &u32| u32::try_from(factor.of(bound as usize)).unwrap_or(u32::MAX);
+    let bounds: Vec<u32> = parts.words.iter().map(scale).collect();
+    let upper = f64::from(*bounds.iter().max()?);
+
+    let arguments = parts.arguments.to_vec();
+    let Parts { head, sort, .. } = parts;
+    Some((
+        terms.intern(Parts { head, sort, arguments: &arguments, words: &bounds, binders: &[] }),
+        upper,
+    ))
 }
 
 /// Repeats the arguments of n-ary operators, or keeps the first of them; answers how many arguments
@@ -219,6 +244,18 @@ mod tests {
             Some(4.0)
         );
         assert!(doubled == script(4));
+    }
+
+    #[test]
+    fn the_bounds_of_a_loop_are_integer_constants() {
+        let script = |bounds| {
+            let text = format!("(assert (str.in_re \"\" ((_ re.loop {bounds}) re.all)))");
+            parse(&text, "", &ParseOptions::default()).expect("a script")
+        };
+
+        let mut halved = script("4 10");
+        assert_eq!(scale_integers(&mut halved, Factor { numerator: 1, denominator: 2 }), Some(5.0));
+        assert!(halved == script("2 5"));
     }
 
     #[test]

@@ -320,9 +320,11 @@ impl History for Commits<'_> {
 fn stands_alone(executable: &Path, clone: &Path, interrupt: &Interrupt) -> bool {
     let is_binary = fs::read(executable).is_ok_and(|bytes| bytes.starts_with(b"\x7fELF"));
     let is_system = |path: &str| ["/lib", "/usr/lib"].iter().any(|it| path.starts_with(it));
-    is_binary
-        && tool("ldd", &[&executable.to_string_lossy()], clone, TOOL_SECONDS, interrupt)
-            .is_ok_and(|it| it.stdout_text().split(" => ").skip(1).all(is_system))
+    let list_libraries = || {
+        let ldd = tool("ldd", &[&executable.to_string_lossy()], clone, TOOL_SECONDS, interrupt);
+        ldd.ok()?.whole_output()
+    };
+    is_binary && list_libraries().is_some_and(|[list, _]| list.split(" => ").skip(1).all(is_system))
 }
 
 fn hash(text: &str) -> String {

@@ -110,7 +110,8 @@ pub(super) fn git(
         folder.display(),
         ended.stderr_text().trim()
     );
-    Ok(ended.stdout_text().trim().to_owned())
+    let [output, _] = ended.whole_output().context("git has printed too much to read")?;
+    Ok(output.trim().to_owned())
 }
 
 pub(super) fn tool(
@@ -125,11 +126,7 @@ pub(super) fn tool(
         .collect();
     let command =
         Command { environment, clear_environment: true, ..Command::new(find_program(program)?) };
-    let ended = run(
-        command.args(arguments).in_folder(folder),
-        &Limits { output_bytes: 1 << 28, ..Limits::wall(seconds) },
-        interrupt,
-    )?;
+    let ended = run(command.args(arguments).in_folder(folder), &Limits::wall(seconds), interrupt)?;
     ensure!(!interrupt.is_set(), OracleError::Interrupted);
     Ok(ended)
 }

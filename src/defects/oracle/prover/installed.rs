@@ -172,6 +172,10 @@ impl Prover for InstalledProver {
         self.solver.reacts_to_seed()
     }
 
+    fn needs_logic(&self) -> bool {
+        self.solver.needs_logic()
+    }
+
     fn adapted(&self, script: &Script) -> Option<Script> {
         written::adapted(script, &self.solver)
     }

@@ -104,7 +104,7 @@ impl Symptom {
     ) -> bool {
         match (self, reference) {
             (Symptom::Time, _) => ran_out(target, limit),
-            (Symptom::GivesUp, _) => matches!(target.answer, Answer::Unknown(_)),
+            (Symptom::GivesUp, _) => target.answer.gives_up(),
             (Symptom::Memory, Some(reference)) => takes_much_memory(target, reference),
             (Symptom::Memory, None) => target.peak_memory_bytes >= MUCH_MEMORY,
         }
@@ -130,6 +130,7 @@ pub struct Slow<'a> {
     has_held: AtomicBool,
     shortest_look: Duration,
     symptom: Symptom,
+    has_reference: bool,
     /// With short looks: the reference's limit in them, fitted to its run on the first script that
     /// is slow.
     reference_look: OnceLock<Duration>,
@@ -154,6 +155,7 @@ impl<'a> Slow<'a> {
             has_held: false.into(),
             shortest_look: SHORTEST_LOOK,
             symptom: Symptom::Time,
+            has_reference: true,
             reference_look: OnceLock::new(),
         }
     }
@@ -170,6 +172,15 @@ impl<'a> Slow<'a> {
         let shortest_look =
             if symptom == Symptom::Memory { self.settings.limit } else { self.shortest_look };
         Slow { shortest_look, symptom, ..self }
+    }
+
+    /// Only the target is asked.
+    pub(crate) fn without_reference(self) -> Self {
+        Slow { has_reference: false, ..self }
+    }
+
+    pub(crate) fn has_reference(&self) -> bool {
+        self.has_reference
     }
 
     fn fails(&self, target: &Timed, reference: &Timed, limit: Duration) -> bool {
@@ -276,6 +287,10 @@ impl<'a> Slow<'a> {
         rigour: Rigour,
         interrupt: &Interrupt,
     ) -> Result<Option<Timed>, OracleError> {
+        if !self.has_reference() {
+            return Ok(Some(Timed::skipped()));
+        }
+
         let short = self.reference_look.get().copied().filter(|_| rigour == Rigour::Look);
         let question = Question {
             script,
@@ -320,7 +335,12 @@ impl Property for Slow<'_> {
         script: &Script,
         interrupt: &Interrupt,
     ) -> Result<Vec<usize>, OracleError> {
-        self.meter.unsat_core([self.reference], script, self.settings.limit, interrupt)
+        self.meter.unsat_core(
+            Some(self.reference).filter(|_| self.has_reference()),
+            script,
+            self.settings.limit,
+            interrupt,
+        )
     }
 
     fn judge(

@@ -42,8 +42,9 @@ impl Issue<'_> {
             let is_run_alike =
                 other.arguments().eq(target.arguments()) && other.tactic() == target.tactic();
             // A build keeps the number of the last release until the next one.
-            let is_older = other.version < target.version
-                || (other.version == target.version && target.is_path());
+            let [theirs, ours] =
+                [&other, target].map(|it| it.version.as_ref().map(Version::without_commit));
+            let is_older = theirs < ours || (theirs == ours && target.is_path());
             other.version.filter(|_| is_of_family && is_run_alike && is_older)
         };
         let reference =

@@ -65,7 +65,7 @@ impl<'a> Cores<'a> {
     pub(crate) fn plan(&self) -> Plan<'_> {
         Plan {
             strategy: Strategy::default(),
-            freedom: Freedom::default(),
+            freedom: Freedom { keep_logic: self.target.needs_logic(), ..Freedom::default() },
             dialect: self.dialect,
             seed: 0,
             most_tests: u64::MAX,

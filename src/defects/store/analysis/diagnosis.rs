@@ -11,7 +11,7 @@ use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::performance::RunRow;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::verification::{Trust, Verifiers};
-use crate::defects::reduce::property::Symptom;
+use crate::defects::reduce::property::{Symptom, not_quick};
 use crate::defects::reports::{Diagnosis, Robustness};
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Dismissal, Entry, Fact};
@@ -56,10 +56,38 @@ struct Failure {
 impl Analysis<'_> {
     /// The first step on a candidate: a diagnosis where one is possible, and otherwise narrowing.
     pub(in crate::defects::store) fn attribute(&self, entry: &Entry) -> Result<Finding> {
+        if let Some(why) = self.find_slow_reference(&entry.found.script.0)? {
+            return Ok(why.into());
+        }
+
         match self.diagnose_candidate(&entry.found.script.0)? {
             Some(fact) => Ok(fact.into()),
             None => self.narrow(entry),
         }
+    }
+
+    /// Dismisses a user's script that is slow for the reference, after one run of each solver. Of
+    /// several queries, the reference may still answer the one that matters.
+    fn find_slow_reference(&self, script: &Script) -> Result<Option<Dismissal>> {
+        let has_one_query = script.queries().nth(1).is_none();
+        if !(self.has_users_scripts && has_one_query && self.setting.conditions.has_reference()) {
+            return Ok(None);
+        }
+
+        let reference = self.solvers.any_reference();
+        let run = self.run(reference, script, self.reference_limit)?;
+        if !ran_out(&run, self.reference_limit) {
+            return Ok(None);
+        }
+
+        let lack = not_quick(reference.name(), &run, self.reference_limit.as_secs_f64());
+        let target = self.solvers.target();
+        let Timed { answer, cpu_seconds, .. } = self.run(target, script, self.limit)?;
+        Ok(Some(Dismissal::Unfit(format!(
+            "{lack}. {} ends in {answer} after {cpu_seconds:.2} s. Choose another --reference or \
+             none, or a longer --limit",
+            target.name()
+        ))))
     }
 
     fn diagnose_candidate(&self, script: &Script) -> Result<Option<Fact>> {
@@ -205,7 +233,7 @@ impl Analysis<'_> {
                 robustness: self.measure_robustness(baseline)?,
             }),
             _ if takes_much_memory(&run, &baseline.run) => Outcome::Other,
-            Answer::Unknown(reason) => Outcome::Fails(Failure {
+            Answer::Unknown(reason) if run.answer.gives_up() => Outcome::Fails(Failure {
                 symptom: Symptom::GivesUp,
                 component: Component::giving_up(reason),
                 place: (!reason.is_empty()).then(|| reason.clone()),

@@ -41,15 +41,18 @@ impl Analysis<'_> {
         Ok(analysis.try_other_symptoms(entry, &finding.fact)?.unwrap_or(finding))
     }
 
-    /// Narrows a script that `fact` dismisses as not slow, if the target fails on it in another way.
-    /// Quick checks mistake a target for slow that needs a while to give up or to fill the memory.
+    /// Narrows a script that `fact` dismisses as not slow, if the target fails on it in another
+    /// way. Quick checks mistake a target for slow that needs a while to give up or to fill the
+    /// memory.
     pub(super) fn try_other_symptoms(&self, entry: &Entry, fact: &Fact) -> Result<Option<Finding>> {
         if self.symptom != Symptom::Time || !matches!(fact, Fact::Dismissed(Dismissal::Unfit(_))) {
             return Ok(None);
         }
 
         let memory = self.has_users_scripts.then_some(Symptom::Memory);
-        let giving_up = (self.pairing != Pairing::Solvers).then_some(Symptom::GivesUp);
+        // A search would collect all that one solver can do and the other cannot.
+        let may_give_up = self.has_users_scripts || self.pairing != Pairing::Solvers;
+        let giving_up = may_give_up.then_some(Symptom::GivesUp);
         for symptom in memory.into_iter().chain(giving_up) {
             let finding =
                 self.with_symptom(symptom, &entry.found.script.0)?.narrow_for_symptom(entry)?;

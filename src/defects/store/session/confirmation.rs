@@ -7,7 +7,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use crate::defects::oracle::comparison::{Comparison, Versions};
 use crate::defects::oracle::performance::{
-    Confirmation, Confirmed, PerScript, RunRow, Step, Verdict,
+    Confirmation, Confirmed, PerScript, RunRow, Step, Verdict, longest_reference,
 };
 use crate::defects::oracle::prover::Prover;
 use crate::defects::store::analysis::SolverAccess;
@@ -58,7 +58,7 @@ impl Session {
     pub(super) fn longest_reference(&self) -> Duration {
         let tenth = self.limits.search_limit / REFERENCE_SHARE;
         if self.has_users_scripts {
-            self.limits.search_limit.min(self.limits.confirm_limit / 2)
+            longest_reference(self.limits.search_limit, self.limits.confirm_limit)
         } else {
             tenth
         }
@@ -75,6 +75,7 @@ impl Session {
             other: &self.references,
             limit: self.short_limit(),
             on_run: &|_| {},
+            is_over: &|| false,
             interrupt,
         };
         Ok(self.setting.has_versions && versions.compare(script, None)?.may_be_luck())
@@ -105,6 +106,7 @@ impl Session {
             other,
             limit: short.max(least).min(self.limits.confirm_limit),
             on_run: &|timed| work.meter.add(timed, false),
+            is_over: &|| work.is_over(),
             interrupt: work.interrupt,
         };
         versions.compare(script, Some(confirmed)).map(Some)

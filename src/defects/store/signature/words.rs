@@ -7,7 +7,7 @@ use super::Signature;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::unusual_features;
 use crate::defects::oracle::theory::Theory;
-use crate::defects::store::operators::{OPEN_RANGE, Operators, applications};
+use crate::defects::store::operators::{MEMBERSHIP, OPEN_RANGE, Operators, applications};
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::Head;
 use crate::support::markdown::code;
@@ -25,6 +25,9 @@ impl Signature {
         let has_open_range = |it: &Signature| it.operators.contains(OPEN_RANGE);
         if witness.is_some_and(has_open_range) && !has_open_range(self) {
             details.push(describe_operator(OPEN_RANGE, None));
+        }
+        if self.rewrites.is_empty() && self.operators.contains(MEMBERSHIP) {
+            details.extend(regex_operators(script).into_iter().map(code));
         }
 
         let words = self.describe(Some(script));
@@ -89,6 +92,12 @@ fn describe_operator(name: &str, script: Option<&Script>) -> String {
         return code(name);
     }
     spellings.into_iter().map(code).collect::<Vec<_>>().join(" or ")
+}
+
+/// The operators that build a script's regular expressions from words and letters.
+fn regex_operators(script: &Script) -> BTreeSet<&'static str> {
+    let is_leaf = |name: &&str| [MEMBERSHIP, OPEN_RANGE, "str.to_re", "re.allchar"].contains(name);
+    spellings(MEMBERSHIP, script).into_iter().filter(|name| !is_leaf(name)).collect()
 }
 
 /// The operators of a script that have this common name.

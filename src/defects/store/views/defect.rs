@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use crate::defects::explain::Location;
-use crate::defects::explain::variants::certain_logic;
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::caveats::Caveat;
 use crate::defects::oracle::evidence::Instance;
@@ -17,6 +16,7 @@ use crate::defects::reports::{CauseReport, DefectReport, Example, Fold, Member, 
 use crate::defects::store::grouping::Cause;
 use crate::defects::store::link::Link;
 use crate::defects::store::{Entry, Origin, Signature, Store};
+use crate::smt::smtlib::logic::certain_logic;
 use crate::support::markdown::code;
 
 pub(super) fn report(store: &Store, cause: &Cause) -> DefectReport {
@@ -33,8 +33,17 @@ pub(super) fn report(store: &Store, cause: &Cause) -> DefectReport {
         || found.any(|it| it.confirmed_by_run && it.part_of.is_none());
 
     let instance = setting.text(best.reported());
+    let has_reference = setting.conditions.has_reference();
     let title = match confirmed {
         Some(confirmed) => title(confirmed, &instance),
+        None if !has_reference => {
+            let fails = match best.symptom() {
+                Symptom::Time => "is slow",
+                Symptom::GivesUp => "gives up",
+                Symptom::Memory => "takes much memory",
+            };
+            format!("{} {fails}", setting.conditions.target)
+        }
         None if best.is_confirmed() => format!("{} is slow", setting.conditions.target),
         None => format!("{} may be slow", setting.conditions.target),
     };
@@ -57,6 +66,7 @@ pub(super) fn report(store: &Store, cause: &Cause) -> DefectReport {
         confirmed: confirmed.cloned(),
         comparison: judged.and_then(|judged| judged.comparison.clone()).or(explained.comparison),
         is_fuzzed: store.entries[store.whole(cause.best)].found.individual.is_some(),
+        has_reference,
         kind: confirmed.map(Confirmed::kind),
         answer_verified: confirmed.map(|it| it.verification.is_verified()),
         not_confirmed: judged.and_then(|judged| judged.refusal()).cloned(),

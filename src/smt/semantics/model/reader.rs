@@ -1,5 +1,7 @@
 //! Makes a script of a model's text, and has it parsed.
 
+use std::fmt::Write;
+
 use rustc_hash::FxHashSet;
 
 use super::super::interpretation::{Interpretation, LAMBDA};
@@ -24,6 +26,8 @@ const COMMANDS: [&str; 9] = [
     "declare-datatype",
 ];
 
+const ALGEBRAIC_NUMBER: &str = "(_ real_algebraic_number <";
+
 /// What is wrong, and at which offset of the model's text.
 struct Fault {
     offset: usize,
@@ -41,6 +45,7 @@ pub(super) fn read(
         let (line, column) = line_and_column(text, offset);
         ParseError { file: source.to_owned(), line, column, found, expected, help: None }
     };
+    let text = &without_algebraic_numbers(text);
     let lexer = Lexer::new(text, dialect == Dialect::SmtLib20);
     let mut reader = Reader {
         text,
@@ -66,6 +71,20 @@ pub(super) fn read(
         },
     )?;
     Ok(interpretation(parsed, commands, &elements, script))
+}
+
+/// cvc5 prints an algebraic number in a syntax of its own. It becomes a term without a value, of
+/// the same length, so that the rest of the model is read and errors keep their places.
+fn without_algebraic_numbers(text: &str) -> String {
+    let mut parts = text.split(ALGEBRAIC_NUMBER);
+    let mut out = parts.next().unwrap_or_default().to_owned();
+
+    for part in parts {
+        let polynomial = part.find(">)").map_or(0, |end| end + 1);
+        let length = ALGEBRAIC_NUMBER.len() + polynomial;
+        let _ = write!(out, "{:length$}{}", "(root-obj 0 0", &part[polynomial..]);
+    }
+    out
 }
 
 /// Rewrites a model's text into commands.

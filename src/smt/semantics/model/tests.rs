@@ -385,3 +385,14 @@ fn functions_of_languages_are_known_only_where_the_expression_is_the_same() {
     let given = r#"(((f (str.to_re "a")) 1))"#;
     assert_eq!(held(script, given), [Ok(Value::Bool(true)), Err(Open::Silent(Symbol::new("f")))]);
 }
+
+#[test]
+fn an_algebraic_number_of_cvc5_leaves_only_its_own_assertions_open() {
+    let script = "(declare-const r Real)(declare-const n Int)(assert (> r 1.0))(assert (= n 3))";
+    let model = "((define-fun r () Real (_ real_algebraic_number <1*x^2 + (-2), (5/4, 3/2)>))\
+                 (define-fun n () Int 3))";
+
+    let values = values(script, model, Dialect::SmtLib26);
+    assert!(values[0].is_err(), "{values:?}");
+    assert_eq!(values[1], Ok(Value::Bool(true)));
+}

@@ -340,6 +340,10 @@ impl Parser<'_> {
     /// The fault for a name that neither the script nor the table knows.
     pub(super) fn unknown(&self, name: NameId, offset: u32) -> Fault {
         let symbol = self.scope.symbol(name).as_str();
+        if !self.suggests_names {
+            return Fault::new(offset, format!("the unknown symbol {symbol}"), "a known one");
+        }
+
         let known = self.scope.declared().chain(table().spellings());
         // Of an operator, the standard's spelling, whichever of its spellings is nearest.
         let suggestion = nearest(symbol, known).map(|known| {

@@ -175,7 +175,7 @@ impl Parser<'_> {
     }
 
     fn sort_fault(&self, token: Token, error: &SortError) -> Fault {
-        let SortError::UnknownSort { name } = error else {
+        let (SortError::UnknownSort { name }, true) = (error, self.suggests_names) else {
             return Fault::new(token.start, self.found(token), error.to_string());
         };
         let known = table().sort_names().into_iter().chain(self.scope.declared_sorts());

@@ -26,6 +26,7 @@ pub fn parse_keeping(
             Ok(false) => return Ok((parser.finish(), first)),
             Err(fault) => {
                 let first = first.get_or_insert_with(|| fault.located(text, source));
+                parser.suggests_names = false;
                 parser.abandon_command(start);
                 parser.keep_command(start).ok_or_else(|| first.clone())?;
             }

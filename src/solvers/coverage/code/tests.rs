@@ -22,6 +22,24 @@ fn a_function_that_now_equals_another_one_is_changed_and_a_renamed_one_is_not() 
 }
 
 #[test]
+fn builds_that_differ_in_most_functions_are_not_compared() {
+    let code = |hashes: [u64; 3]| {
+        let function = |hash| Function { addresses: 0..1, hash, symbol: String::new() };
+        Code { blocks: Vec::new(), functions: hashes.map(function).into() }
+    };
+    let changed = |hashes| code(hashes).compare_with(&code([1, 2, 3])).map(|it| it.len());
+
+    assert_eq!([changed([1, 2, 4]), changed([1, 4, 5])], [Some(1), None]);
+}
+
+#[test]
+fn a_hash_tells_the_far_fields_of_a_structure_apart() {
+    // mov eax, [rdi + offset]; ret
+    let hash = |offset| disassembled(&[0x8b, 0x87, offset, 1, 0, 0, 0xc3], 100).0;
+    assert_ne!(hash(0), hash(8));
+}
+
+#[test]
 fn blocks_begin_only_where_instructions_do() {
     // je +5; call; jmp into the call; ret
     let bytes = [0x74, 5, 0xe8, 0, 0, 0, 0, 0xeb, 0xfa, 0xc3];

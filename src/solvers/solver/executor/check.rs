@@ -59,11 +59,21 @@ fn can_be_preloaded(solver: &Solver) -> Result<(), String> {
     if is_our_launcher {
         Ok(())
     } else if !head.starts_with(b"\x7fELF") {
-        Err("it is a wrapper script".to_owned())
+        Err("it is a wrapper script; name the executable that it starts".to_owned())
     } else if !names_a_loader(&head) {
-        Err("it is linked statically".to_owned())
+        Err(format!("it is linked statically; {}", advise_shared_build(solver.profile.family())))
     } else {
         Ok(())
+    }
+}
+
+fn advise_shared_build(family: &str) -> &'static str {
+    match family {
+        "bitwuzla" => "build it with `./configure.py --shared`",
+        "boolector" => "build it with `./configure.sh --shared`",
+        "cvc4" | "cvc5" => "build it with `./configure.sh` and without `--static`",
+        "yices" => "build it with `make bin`",
+        _ => "link it without `-static`",
     }
 }
 

@@ -62,6 +62,11 @@ impl Solver {
         !self.profile.seed.is_empty() && !self.profile.family().starts_with("cvc")
     }
 
+    /// Whether it refuses a script without `set-logic`.
+    pub(crate) fn needs_logic(&self) -> bool {
+        self.profile.family() == "yices"
+    }
+
     /// Whether the solver takes this command by itself. It is tried once.
     pub(crate) fn knows(&self, command: &str) -> bool {
         let mut known = self.known_commands.lock().unwrap_or_else(PoisonError::into_inner);

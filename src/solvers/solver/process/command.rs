@@ -46,12 +46,13 @@ impl Limits {
     }
 
     /// No limits but `wall_seconds` of elapsed time: for tools that we trust, such as a compiler.
+    /// 256 MiB of their output are kept.
     pub fn wall(wall_seconds: f64) -> Self {
         Limits {
             cpu_seconds: f64::INFINITY,
             wall_seconds,
             memory_bytes: u64::MAX,
-            output_bytes: 1 << 20,
+            output_bytes: 256 << 20,
             printed_bytes: u64::MAX,
             file_bytes: u64::MAX,
             threads: u64::MAX,

@@ -186,14 +186,30 @@ impl Version {
     }
 
     /// The first thing in a program's output that looks like a version:
-    /// `Z3 version 4.8.10 - 64 bit`.
+    /// `Z3 version 4.8.10 - 64 bit`. That of its compiler does not count. A branch and commit stay
+    /// in it, as in `1.4.3.dev+main-190adc3`.
     pub fn find_in(output: &str) -> Option<Version> {
-        output
-            .split(|c: char| c.is_whitespace() || matches!(c, ',' | ';' | '(' | ')' | '[' | ']'))
-            .find_map(|word| {
-                let word = word.trim_start_matches('v').trim_end_matches('.');
-                word.contains('.').then(|| word.parse().ok()).flatten()
+        let own = output.split("compiled").next()?;
+        own.split(|c: char| c.is_whitespace() || matches!(c, ',' | ';' | '(' | ')' | '[' | ']'))
+            .map(|word| word.trim_start_matches('v').trim_end_matches('.'))
+            .filter(|word| word.contains('.'))
+            .find_map(|word| match word.split_once('+') {
+                Some((number, build)) => {
+                    let build = build.replace(|c: char| !is_allowed_in_version(c), "-");
+                    format!("{number}+{build}").parse().ok()
+                }
+                None => word.parse().ok(),
             })
+    }
+
+    /// The version without its branch and commit, which do not tell the older of two builds.
+    pub(crate) fn without_commit(&self) -> Version {
+        Version(self.0.split('+').next().unwrap_or_default().to_owned())
+    }
+
+    /// The same of a version's text; `None` if it is none.
+    pub(crate) fn number_in(text: &str) -> Option<Version> {
+        text.parse().ok().as_ref().map(Version::without_commit)
     }
 
     /// Whether one is the beginning of the other, part by part: `1.5` and `1.5.118`, but not `1.5`
@@ -206,6 +222,11 @@ impl Version {
     pub fn part_count(&self) -> usize {
         self.0.split('.').count()
     }
+}
+
+/// A version becomes part of file names, and follows the `@` of a label.
+fn is_allowed_in_version(character: char) -> bool {
+    character.is_ascii_alphanumeric() || matches!(character, '.' | '-' | '+' | '_')
 }
 
 impl Ord for Version {
@@ -235,10 +256,8 @@ impl FromStr for Version {
     type Err = SpecError;
 
     fn from_str(text: &str) -> Result<Self, SpecError> {
-        // It becomes part of file names, so nothing else is let in.
-        let allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '+' | '_');
         let valid = text.starts_with(|c: char| c.is_ascii_digit())
-            && text.chars().all(allowed)
+            && text.chars().all(is_allowed_in_version)
             && !text.contains("..");
         if valid {
             Ok(Version(text.to_owned()))
@@ -265,6 +284,17 @@ impl From<Version> for String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_developers_build_keeps_its_commit_and_never_gets_its_compilers_version() {
+        let of = |first: &str| {
+            let banner = format!("cvc5 {first}\ncompiled with GCC version 13.3.0");
+            Version::find_in(&banner).map(|version| version.to_string())
+        };
+
+        assert_eq!(of("1.4.3.dev+fix/sets@190adc3").as_deref(), Some("1.4.3.dev+fix-sets-190adc3"));
+        assert_eq!(of("of no number"), None);
+    }
 
     fn version(text: &str) -> Version {
         text.parse().expect("a version")

@@ -34,6 +34,12 @@ pub(crate) fn find_any(spec: &SolverSpec, profiles: &Profiles, cache: &Cache) ->
     })
 }
 
+/// The installed releases of the solver of this name, the newest first.
+pub(crate) fn installed_releases(name: &str, profiles: &Profiles, cache: &Cache) -> Vec<Solver> {
+    let spec = SolverSpec { name: name.to_owned(), version: None, options: Vec::new() };
+    versions(cache).into_iter().rev().filter_map(|it| at(it, &spec, profiles, cache)).collect()
+}
+
 fn at(version: Version, spec: &SolverSpec, profiles: &Profiles, cache: &Cache) -> Option<Solver> {
     find(&SolverSpec { version: Some(version), ..spec.clone() }, profiles, cache).ok()
 }

@@ -4,6 +4,7 @@ use super::ProvisionError;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::{RunOptions, Solver};
 use crate::solvers::solver::process::{Interrupt, Limits, Run};
+use crate::solvers::solver::profile::SelfTest;
 
 /// CPU seconds for each question: much more than any solver needs.
 const LIMIT: f64 = 20.0;
@@ -23,7 +24,19 @@ const NO_MODEL: &str = "if it prints no models, say so in its profile: model = {
 pub fn self_test(solver: &Solver, interrupt: &Interrupt) -> Result<(), ProvisionError> {
     // A tactic may leave open what the solver decides.
     let solver = &solver.without_tactic();
-    let scripts = solver.profile.self_test;
+
+    match decide(solver, solver.profile.self_test, interrupt) {
+        // An option such as `--force-logic` may exclude the theory of the usual scripts.
+        Err(error @ ProvisionError::Unhealthy { .. })
+            if solver.spec.arguments().next().is_some() =>
+        {
+            decide(solver, SelfTest::Booleans, interrupt).map_err(|_| error)
+        }
+        decided => decided,
+    }
+}
+
+fn decide(solver: &Solver, scripts: SelfTest, interrupt: &Interrupt) -> Result<(), ProvisionError> {
     expect(
         solver,
         "a satisfiable script",
@@ -51,8 +64,9 @@ pub fn self_test(solver: &Solver, interrupt: &Interrupt) -> Result<(), Provision
 /// # Errors
 /// As [`self_test`].
 pub fn probe(solver: &Solver, interrupt: &Interrupt) -> Result<(), ProvisionError> {
-    self_test(solver, interrupt)?;
     let solver = &solver.without_tactic();
+    decide(solver, solver.profile.self_test, interrupt)?;
+
     let profile = &solver.profile;
     let script = profile.self_test.satisfiable();
     let sat = |what: &'static str, text: &str, options: RunOptions| {

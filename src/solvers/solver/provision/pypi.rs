@@ -101,7 +101,13 @@ pub(super) fn download(
             })
             .args(pinned.map(|_| "--require-hashes"))
             .args(python_version);
-        tool::succeed(command, &purpose, setup.interrupt).map(drop)
+        let fetched = tool::succeed(command, &purpose, setup.interrupt);
+
+        // pip takes the wheel of another platform for a tampered one, because its hash differs.
+        if let Err(ProvisionError::ToolFailed { output, .. }) = &fetched {
+            check_platform(output, &purpose)?;
+        }
+        fetched.map(drop)
     };
     let exact = format!("{package}=={release}\n");
     let requirement = match pinned {
@@ -123,12 +129,44 @@ pub(super) fn download(
     }
     let file =
         record::files(&files).into_iter().next().ok_or_else(|| ProvisionError::ToolFailed {
-            purpose,
+            purpose: purpose.clone(),
             exit: "no file was downloaded".to_owned(),
             output: String::new(),
         })?;
     let sha256 = hash_file(&file)?;
     let name = file.file_name().unwrap_or_default().display().to_string();
+    check_platform(&name, &purpose)?;
     check_hash(setup, &name, pinned, &sha256)?;
     Ok(Download { file, sha256, _folder: folder })
+}
+
+/// Refuses a text that names a wheel for another platform than ours.
+fn check_platform(text: &str, purpose: &str) -> Result<(), ProvisionError> {
+    let tags =
+        text.split_whitespace().filter_map(|word| word.split_once(".whl")?.0.rsplit_once('-'));
+    let is_ours = |tag: &str| tag == "any" || (tag.contains("linux") && tag.ends_with("x86_64"));
+
+    match tags.map(|(_, tag)| tag).find(|tag| !is_ours(tag)) {
+        None => Ok(()),
+        Some(tag) => Err(ProvisionError::ToolFailed {
+            purpose: purpose.to_owned(),
+            exit: "unsupported platform".to_owned(),
+            output: format!("pip is set to {tag}, but mulstringfuzz runs only on Linux on x86-64"),
+        }),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_wheel_of_another_platform_is_named_as_such() {
+        let of = |tag| check_platform(&format!("from x/z3-5.0-py3-none-{tag}.whl (hash)"), "get");
+
+        assert!(of("manylinux_2_27_x86_64").is_ok() && of("any").is_ok());
+        assert!(of("macosx_13_0_x86_64").is_err());
+        let message = of("manylinux_2_38_aarch64").expect_err("another processor").to_string();
+        assert!(message.contains("pip is set to manylinux_2_38_aarch64"), "{message}");
+    }
 }

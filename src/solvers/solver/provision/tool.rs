@@ -51,10 +51,11 @@ pub(super) fn succeed(
     if run.stopped == Some(Stopped::Interrupted) {
         return Err(ProvisionError::Interrupted);
     }
-    if run.succeeded() {
+    if run.succeeded() && run.whole_output().is_some() {
         return Ok(run);
     }
     let exit = match run.exit {
+        Exit::Code(0) => "too much output".to_owned(),
         Exit::Code(code) => format!("exit code {code}"),
         Exit::Signal(signal) => format!("signal {signal}"),
     };

@@ -20,6 +20,7 @@ fn summary() -> Summary {
 fn fuzzed(summary: &Summary, root: &Path, is_interrupted: bool) -> Fuzzed {
     let (summary, root) = (summary.clone(), root.to_owned());
     Fuzzed {
+        profiles: None,
         summary,
         root,
         replayed: None,
@@ -75,6 +76,7 @@ fn a_run_says_what_came_out_where_it_is_and_what_to_do_next() {
     next:
       read the list of defects: runs/first/triage/triage.md
       see the results in a browser: mulstringfuzz report runs/first
+      check the slow scripts: mulstringfuzz triage runs/first --out runs/first/triage
     ");
 }
 

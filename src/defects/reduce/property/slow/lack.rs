@@ -24,11 +24,11 @@ impl Slow<'_> {
         Ok(match self.lack_within(script, limit, Rigour::Input, interrupt)? {
             Ok(timed) => {
                 let Timed { answer, cpu_seconds, .. } = timed;
-                let (target, reference) = (self.target.name(), self.reference.name());
                 format!(
-                    "the runs do not agree: now {reference} is quick and {target} ends in \
-                     {answer} after {cpu_seconds:.2} s of CPU time, unlike in an earlier run. One \
-                     of them may be near its limit: try another --limit"
+                    "the runs do not agree: now {} ends in {answer} after {cpu_seconds:.2} s of \
+                     CPU time, unlike in an earlier run. A solver may be near its limit: try \
+                     another --limit",
+                    self.target.name()
                 )
             }
             Err(lack) => lack,
@@ -48,6 +48,28 @@ impl Slow<'_> {
         Ok(self.lack_within(script, self.look(), Rigour::Look, interrupt)?.err())
     }
 
+    /// The reference's run, if it is quick; else why it is not, in words.
+    fn run_quick_reference(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<Result<Timed, String>, OracleError> {
+        if !self.has_reference() {
+            return Ok(Ok(Timed::skipped()));
+        }
+
+        let name = self.reference.name();
+        let limit = self.settings.reference_limit;
+        let timed =
+            self.run_reference(rigour.prover(self.reference, interrupt), script, false, interrupt)?;
+        Ok(match refusal(name, &timed.answer) {
+            Some(refusal) => Err(refusal),
+            None if is_quick(&timed, limit * REFERENCE_SHARE) => Ok(timed),
+            None => Err(not_quick(name, &timed, limit.as_secs_f64())),
+        })
+    }
+
     /// The target's run under a limit, if it is slow; else why it is not, in words.
     fn lack_within(
         &self,
@@ -57,16 +79,12 @@ impl Slow<'_> {
         interrupt: &Interrupt,
     ) -> Result<Result<Timed, String>, OracleError> {
         let (target, reference) = (self.target.name(), self.reference.name());
-        let reference_limit = self.settings.reference_limit;
-        let timed =
-            self.run_reference(rigour.prover(self.reference, interrupt), script, false, interrupt)?;
-        if let Some(refusal) = refusal(reference, &timed.answer) {
-            return Ok(Err(refusal));
-        }
-        if !is_quick(&timed, reference_limit * REFERENCE_SHARE) {
-            return Ok(Err(not_quick(reference, &timed, reference_limit.as_secs_f64())));
-        }
-        let (question, quick) = (Question { script, seed: None, limit, check_model: false }, timed);
+        let quick = match self.run_quick_reference(script, rigour, interrupt)? {
+            Ok(quick) => quick,
+            lack => return Ok(lack),
+        };
+
+        let question = Question { script, seed: None, limit, check_model: false };
         let timed = self.run_target(rigour.prover(self.target, interrupt), &question, interrupt)?;
         if let Some(refusal) = refusal(target, &timed.answer) {
             return Ok(Err(refusal));
@@ -76,10 +94,14 @@ impl Slow<'_> {
         }
         if self.symptom == Symptom::Memory {
             let [ours, theirs] = [&timed, &quick].map(|run| run.peak_memory_bytes / 1_000_000);
-            return Ok(Err(format!(
-                "{target} takes {ours} MB and {reference} {theirs} MB, where it must take 1000 MB \
-                 and ten times as much"
-            )));
+            return Ok(Err(if self.has_reference() {
+                format!(
+                    "{target} takes {ours} MB and {reference} {theirs} MB, where it must take \
+                     1000 MB and ten times as much"
+                )
+            } else {
+                format!("{target} takes {ours} MB, where it must take 1000 MB")
+            }));
         }
         if timed.answer == Answer::Timeout && self.symptom == Symptom::Time {
             return Ok(Err(format!(

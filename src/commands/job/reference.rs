@@ -1,0 +1,178 @@
+//! Finds a reference for a user who has named none: the first installed solver that is quick.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::time::Duration;
+
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::candidate::REFERENCE_SHARE;
+use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
+use crate::defects::oracle::queries::stuck_query;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::{Profiles, SolverSpec};
+use crate::solvers::solver::provision::{
+    Cache, find, find_working, installed_releases, known_profiles,
+};
+use crate::support::allowance::Allowance;
+use crate::support::note;
+use crate::support::number::counted;
+
+/// The paper's reference, which is tried first.
+const DEFAULT: &str = "cvc4";
+/// The solvers whose installed releases are tried, beside those of the target.
+const OTHERS: [&str; 6] = ["z3", "cvc5", "bitwuzla", "yices", "boolector", "cvc4"];
+/// Slow scripts of a folder by which a reference is chosen.
+const SAMPLED_SCRIPTS: usize = 4;
+
+pub(crate) fn default_reference() -> SolverSpec {
+    SolverSpec { name: DEFAULT.to_owned(), version: None, options: Vec::new() }
+}
+
+pub(crate) struct ReferenceSearch<'a> {
+    pub(crate) target: &'a SolverSpec,
+    /// CPU time in which the target fails to answer.
+    pub(crate) limit: Duration,
+    /// CPU time in which a reference must answer.
+    pub(crate) reference_limit: Duration,
+    /// CPU time after which no further solver is tried.
+    pub(crate) budget: Option<Duration>,
+    pub(crate) profiles: Option<&'a Path>,
+    pub(crate) interrupt: &'a Interrupt,
+}
+
+impl ReferenceSearch<'_> {
+    /// The first solver that answers half of the slow ones among these scripts, or else most. If
+    /// none answers any, it is the target, because a solver in both roles stands for no reference.
+    pub(crate) fn choose(
+        &self,
+        scripts: impl IntoIterator<Item = Script>,
+    ) -> anyhow::Result<SolverSpec> {
+        let cache = Cache::locate()?;
+        let profiles = known_profiles(self.profiles, &cache)?;
+        let target =
+            InstalledProver::new(find_working(self.target, &profiles, &cache, self.interrupt)?);
+
+        let allowance = Allowance::new(self.budget);
+        let scripts = self.sample(scripts, &target, &allowance)?;
+
+        let mut tried = BTreeSet::new();
+        let mut best = None;
+        let mut most = 0;
+        for (solver, limit) in self.list_attempts(target.solver(), &profiles, &cache) {
+            let solver = InstalledProver::new(solver);
+            let answered = self.count_answered(&solver, &scripts, limit, &allowance)?;
+
+            tried.insert(solver.name().to_owned());
+            if answered > most {
+                most = answered;
+                best = Some(solver);
+            }
+            if 2 * most >= scripts.len() || allowance.is_used_up() {
+                break;
+            }
+        }
+
+        let Some(best) = best else {
+            let tried = counted(tried.len(), "installed solver");
+            note::once(&format!(
+                "there is no reference: of {tried} that were tried, none is quick"
+            ));
+            return Ok(self.target.clone());
+        };
+        note::once(&format!("{} is the reference, because it is quick", best.name()));
+        Ok(best.solver().spec.clone())
+    }
+
+    /// The first few scripts that the target does not answer at once; else the last script. Each
+    /// ends with the query in which the target is stuck.
+    fn sample(
+        &self,
+        scripts: impl IntoIterator<Item = Script>,
+        target: &InstalledProver,
+        allowance: &Allowance,
+    ) -> Result<Vec<Script>, OracleError> {
+        let mut scripts = scripts.into_iter().peekable();
+        let mut sample = Vec::new();
+
+        while sample.len() < SAMPLED_SCRIPTS
+            && let Some(script) = scripts.next()
+        {
+            let is_only_one = sample.is_empty() && scripts.peek().is_none();
+            let one = std::slice::from_ref(&script);
+            if is_only_one || self.count_answered(target, one, self.short_limit(), allowance)? == 0
+            {
+                let stuck = stuck_query(&script, target, target, self.limit, self.interrupt)?;
+                sample.push(stuck.map_or(script, |(_, cut)| cut));
+            }
+        }
+        Ok(sample)
+    }
+
+    fn short_limit(&self) -> Duration {
+        self.limit / REFERENCE_SHARE
+    }
+
+    /// A user may have dozens of releases. So all get a short run, and only the first of each
+    /// solver gets the whole time.
+    fn list_attempts(
+        &self,
+        target: &Solver,
+        profiles: &Profiles,
+        cache: &Cache,
+    ) -> Vec<(Solver, Duration)> {
+        let releases = list_releases(target, profiles, cache);
+        let mut names = BTreeSet::new();
+        let firsts: Vec<Solver> =
+            releases.iter().filter(|it| names.insert(&it.spec.name)).cloned().collect();
+
+        let default = find(&default_reference(), profiles, cache).ok();
+        let mut attempts = Vec::from_iter(default.map(|it| (it, self.reference_limit)));
+        attempts.extend(releases.into_iter().map(|it| (it, self.short_limit())));
+        attempts.extend(firsts.into_iter().map(|it| (it, self.reference_limit)));
+
+        attempts.retain(|(solver, _)| !solver.is_same_as(target));
+        attempts
+    }
+
+    /// Only the last query of a script counts.
+    fn count_answered(
+        &self,
+        solver: &InstalledProver,
+        scripts: &[Script],
+        limit: Duration,
+        allowance: &Allowance,
+    ) -> Result<usize, OracleError> {
+        let mut answered = 0;
+        for script in scripts {
+            let question = Question { script, seed: None, limit, check_model: false };
+            let reply = solver.ask(&question, self.interrupt)?;
+
+            allowance.charge(reply.timed.cpu_seconds);
+            answered += usize::from(reply.answers(script).pop().is_some_and(|it| it.is_solved()));
+        }
+        Ok(answered)
+    }
+}
+
+/// The target's older releases come first, because they show a regression. Then come its newer
+/// ones, and then other solvers. Within each group, the newest is first.
+fn list_releases(target: &Solver, profiles: &Profiles, cache: &Cache) -> Vec<Solver> {
+    let own_name = Some(target.spec.name.as_str()).filter(|it| !OTHERS.contains(it));
+    let names = own_name.filter(|_| !target.spec.is_path()).into_iter().chain(OTHERS);
+
+    let mut releases: Vec<Solver> =
+        names.flat_map(|name| installed_releases(name, profiles, cache)).collect();
+    for release in releases.iter_mut().filter(|it| it.is_version_of(target)) {
+        release.spec.options = target.spec.arguments().cloned().collect();
+    }
+    releases.retain(|it| !it.is_same_as(target));
+
+    releases.sort_by_key(|it| {
+        let is_own = it.is_version_of(target);
+        (Reverse(is_own), is_own && it.version > target.version)
+    });
+    releases
+}

@@ -1,0 +1,131 @@
+//! The solvers and limits of a triage that the user has not named.
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use anyhow::Context;
+
+use super::solvers::confirm_limit_of;
+use super::{TriageRequest, gather};
+use crate::commands::job::input::read;
+use crate::commands::job::instances::instances_of;
+use crate::commands::job::place::is_within;
+use crate::commands::job::recorded::recorded;
+use crate::commands::job::reference::ReferenceSearch;
+use crate::commands::job::users_script::Reader;
+use crate::defects::oracle::performance::longest_reference;
+use crate::defects::store::Store;
+use crate::fuzzing::config::{RunConfig, RunOptions};
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::support::storage::{names, version};
+
+/// Scripts of a folder that the search for a reference looks at, evenly spaced.
+const MOST_SCRIPTS: usize = 32;
+
+/// What holds unless the user names something else.
+pub(crate) struct Defaults {
+    pub(crate) target: SolverSpec,
+    /// `None` if one has to be found.
+    pub(crate) reference: Option<SolverSpec>,
+    pub(crate) limit: Duration,
+    /// It goes with that limit.
+    pub(crate) confirm_limit: Duration,
+}
+
+impl Defaults {
+    pub(crate) fn of_paper() -> anyhow::Result<Self> {
+        let config = RunConfig::resolve(RunOptions::default())?;
+        Ok(Defaults { reference: None, ..Defaults::of_run(&config)? })
+    }
+
+    /// Those of the first run among the inputs; else of the triage in `out` that this one
+    /// continues; else of the paper.
+    pub(crate) fn find(
+        inputs: &[PathBuf],
+        out: &Path,
+        target: Option<&SolverSpec>,
+    ) -> anyhow::Result<Self> {
+        if let Some(config) = read_first_run(inputs)? {
+            return Defaults::of_run(&config);
+        }
+
+        let is_of_target = |earlier: &Defaults| {
+            target.is_none_or(|named| {
+                named.name == earlier.target.name
+                    && (named.version.is_none() || named.version == earlier.target.version)
+            })
+        };
+        Defaults::of_earlier(inputs, out)?.filter(is_of_target).map_or_else(Defaults::of_paper, Ok)
+    }
+
+    fn of_run(config: &RunConfig) -> anyhow::Result<Self> {
+        Ok(Defaults {
+            target: config.target.parse()?,
+            reference: Some(config.reference.parse()?),
+            limit: config.limit,
+            confirm_limit: config.confirm.limit.max(config.limit),
+        })
+    }
+
+    /// `None` unless the triage in `out` has had one of these inputs.
+    fn of_earlier(inputs: &[PathBuf], out: &Path) -> anyhow::Result<Option<Self>> {
+        version::check(out)?;
+        let Some(store) = Store::read(out)? else { return Ok(None) };
+
+        let is_input = |path: &str| inputs.iter().any(|input| is_within(Path::new(path), input));
+        if !store.entries().iter().any(|entry| is_input(&entry.found.path)) {
+            return Ok(None);
+        }
+
+        let conditions = &store.setting().conditions;
+        Ok(Some(Defaults {
+            target: conditions.target.parse()?,
+            reference: conditions
+                .has_reference()
+                .then(|| conditions.reference.parse())
+                .transpose()?,
+            limit: Duration::try_from_secs_f64(conditions.limit_seconds)?,
+            confirm_limit: Duration::try_from_secs_f64(conditions.confirm_limit_seconds)?,
+        }))
+    }
+}
+
+/// The configuration of the first run among the inputs.
+pub(crate) fn read_first_run(inputs: &[PathBuf]) -> anyhow::Result<Option<RunConfig>> {
+    inputs.iter().try_for_each(|input| version::check(input))?;
+
+    let run = inputs.iter().find(|input| input.join(names::CONFIG).is_file());
+    let advice = "name --target, --reference and --limit to replace the run's settings";
+    run.map(|run| Ok(recorded(run).context(advice)?.0)).transpose()
+}
+
+/// A reference that is quick on a sample of the request's scripts.
+pub(crate) fn choose_reference(
+    request: &TriageRequest,
+    interrupt: &Interrupt,
+) -> anyhow::Result<SolverSpec> {
+    gather::check(request)?;
+    let profiles = request.profiles.as_deref();
+    let reader = Reader::new(std::slice::from_ref(&request.target), profiles, interrupt);
+
+    // The triage itself reports the files that cannot be read.
+    let instances = instances_of(&request.inputs, true)?;
+    let sample = instances.iter().step_by(instances.len().div_ceil(MOST_SCRIPTS).max(1));
+    let mut scripts = sample
+        .filter_map(|it| reader.slow_part(&it.path, &read(&it.path).ok()?, request.limit).ok())
+        .peekable();
+    if scripts.peek().is_none() {
+        return Ok(request.reference.clone());
+    }
+
+    let search = ReferenceSearch {
+        target: &request.target,
+        limit: request.limit,
+        reference_limit: longest_reference(request.limit, confirm_limit_of(request)),
+        budget: request.budget,
+        profiles,
+        interrupt,
+    };
+    search.choose(scripts)
+}

@@ -1,0 +1,225 @@
+//! Fits an exported test to a good and a bad version of the solver, by running its file on both.
+//! The suites wait for minutes and limit no memory, so the test must bring its own limits.
+
+use super::export::Format;
+use super::suite_test::{PATIENCE_SECONDS, SuiteTest, Trial};
+use super::test::Test;
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::all_commands::{AllCommands, further_commands};
+use crate::defects::oracle::candidate::MUCH_MEMORY;
+use crate::defects::oracle::prover::{InstalledProver, Prover};
+use crate::smt::smtlib::canonical::canonical_hash;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::behaviour::work_in;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::solvers::solver::statistics::statistics;
+
+/// A test allows so many times the work of the good version, and at least the least, so that later
+/// versions have room.
+const WORK_FACTOR: u64 = 10;
+const LEAST_WORK: u64 = 100_000;
+/// The same for memory. A defect takes ten times the good version's, and a gigabyte.
+const MEMORY_FACTOR: u64 = 5;
+const LEAST_MEGABYTES: u64 = 256;
+
+/// A test to write, and what its runs have shown.
+pub(crate) struct Fitted {
+    /// The name of its files. Numbers of defects repeat from run to run, and the tests of all runs
+    /// go into one suite.
+    pub(crate) name: String,
+    pub(crate) test: SuiteTest,
+    /// Clauses that say what is wrong with it.
+    pub(crate) warnings: Vec<String>,
+}
+
+pub(crate) struct Fitting<'a> {
+    pub(crate) test: &'a Test,
+    pub(crate) format: Format,
+    /// The right answer to each query.
+    pub(crate) answers: &'a [Answer],
+    /// The solver whose options the test gets.
+    pub(crate) found_in: Option<&'a SolverSpec>,
+    pub(crate) good: Option<&'a InstalledProver>,
+    pub(crate) bad: Option<&'a InstalledProver>,
+    pub(crate) interrupt: &'a Interrupt,
+}
+
+impl Fitting<'_> {
+    pub(crate) fn fit(&self) -> anyhow::Result<Fitted> {
+        let slow = self.cut_to_slow_command()?;
+        let script = slow.clone().unwrap_or_else(|| self.test.queries_alone().into_owned());
+        let name = format!("fuzz-{:08x}", canonical_hash(&script) as u32);
+        let mut fitted = Fitted { name, test: self.draft(&script)?, warnings: Vec::new() };
+
+        let is_untried = self.good.is_none() || self.bad.is_none();
+        if is_untried && self.test.found_in.is_some() && script != self.test.script {
+            let lack = "it lacks the commands beside the queries, which need both versions";
+            fitted.warnings.push(lack.to_owned());
+        }
+
+        let good_run = match self.good {
+            Some(good) => self.fit_to_good(&mut fitted, good)?,
+            None => None,
+        };
+        let mut bad_run = self.run_bad(&fitted.test)?;
+
+        let takes_memory = self.test.checks_memory
+            || bad_run.as_ref().is_some_and(|it| it.run.peak_memory_bytes >= MUCH_MEMORY);
+        if takes_memory && let Some(limited) = self.limit_memory(&fitted.test, good_run.as_ref())? {
+            fitted.test = limited;
+            bad_run = self.run_bad(&fitted.test)?;
+        }
+
+        if let Some((bad, trial)) = self.bad.zip(bad_run) {
+            fitted.warnings.extend(describe_weakness(&fitted.test, bad.name(), &trial));
+        }
+        Ok(fitted)
+    }
+
+    /// The script up to a command beside the queries on which the bad version is slow. Only the
+    /// good version can tell what that command prints.
+    fn cut_to_slow_command(&self) -> Result<Option<Script>, OracleError> {
+        let Test { script, limit, .. } = self.test;
+        let Some(bad) = self.good.and(self.bad) else { return Ok(None) };
+        if further_commands(script).is_empty() {
+            return Ok(None);
+        }
+        Ok(AllCommands::of(script, bad, *limit, self.interrupt)?.slow.map(|it| it.script))
+    }
+
+    fn draft(&self, script: &Script) -> anyhow::Result<SuiteTest> {
+        let answers = &self.answers[..script.queries().count()];
+        let mut test = SuiteTest::new(self.format, script, answers, self.found_in)?;
+
+        if self.format == Format::Cvc5 {
+            test = self.test.options.iter().fold(test, |test, it| test.with_argument(it));
+        }
+        Ok(match self.format {
+            _ if !self.is_of_model() => test,
+            Format::Z3 => test.with_option("model_validate", true),
+            Format::Cvc5 => test.with_argument("--check-models"),
+        })
+    }
+
+    /// Whether it comes from a finding that may be an invalid model.
+    fn is_of_model(&self) -> bool {
+        self.test.checks_model && self.test.found_in.is_some() && self.answers == [Answer::Sat]
+    }
+
+    /// Makes the good version pass, and limits the work. Returns its run if it passes.
+    fn fit_to_good(
+        &self,
+        fitted: &mut Fitted,
+        good: &InstalledProver,
+    ) -> Result<Option<Trial>, OracleError> {
+        let mut first_failure = None;
+        for mut test in self.list_variants(&fitted.test) {
+            let trial = test.run(good.solver(), self.interrupt)?;
+            adopt_output(&mut test, &trial);
+
+            let Some(failure) = test.find_failure(&trial) else {
+                let limited = self.limit_work(&test, good)?;
+                if limited.is_none() {
+                    fitted.warnings.push("it has no limit on the work".to_owned());
+                }
+                fitted.test = limited.unwrap_or(test);
+                return Ok(Some(trial));
+            };
+
+            first_failure.get_or_insert(failure);
+            if trial.answer == Answer::Timeout {
+                break;
+            }
+        }
+
+        fitted.warnings.extend(first_failure.map(|why| {
+            format!(
+                "the good version {} fails it, because {why}; try another --reference",
+                good.name()
+            )
+        }));
+        Ok(None)
+    }
+
+    /// The test, and then with ever more of what makes a good version fail switched off: warnings,
+    /// and the validation of models, which Z3's suite asks for.
+    fn list_variants(&self, test: &SuiteTest) -> Vec<SuiteTest> {
+        let quiet = match self.format {
+            Format::Z3 => test.clone().with_option("warning", false),
+            Format::Cvc5 => test.clone().with_argument("--quiet"),
+        };
+
+        let mut variants = vec![test.clone(), quiet];
+        if self.format == Format::Z3 && !self.is_of_model() {
+            let unvalidated = |it: SuiteTest| it.with_option("model_validate", false);
+            variants.extend(variants.clone().into_iter().map(unvalidated));
+        }
+        variants
+    }
+
+    fn limit_work(
+        &self,
+        test: &SuiteTest,
+        good: &InstalledProver,
+    ) -> Result<Option<SuiteTest>, OracleError> {
+        let counting = test.clone().with_last_command("(get-info :all-statistics)");
+        let output = counting.run(good.solver(), self.interrupt)?.run.whole_output();
+        let Some(work) = output.and_then(|[output, _]| work_in(&statistics(&output))) else {
+            return Ok(None);
+        };
+
+        let option = if self.format == Format::Z3 { "rlimit" } else { "rlimit-per" };
+        let most = work.saturating_mul(WORK_FACTOR).max(LEAST_WORK);
+        self.keep_if_good_passes(test.clone().with_option(option, most))
+    }
+
+    /// cvc5 has no option for this.
+    fn limit_memory(
+        &self,
+        test: &SuiteTest,
+        good_run: Option<&Trial>,
+    ) -> Result<Option<SuiteTest>, OracleError> {
+        let Some(good_run) = good_run.filter(|_| self.format == Format::Z3) else {
+            return Ok(None);
+        };
+
+        let megabytes =
+            (MEMORY_FACTOR * (good_run.run.peak_memory_bytes >> 20)).max(LEAST_MEGABYTES);
+        self.keep_if_good_passes(test.clone().with_option("memory_max_size", megabytes))
+    }
+
+    fn keep_if_good_passes(&self, test: SuiteTest) -> Result<Option<SuiteTest>, OracleError> {
+        let trial = self.good.map(|good| test.run(good.solver(), self.interrupt)).transpose()?;
+        Ok(trial.is_some_and(|it| test.find_failure(&it).is_none()).then_some(test))
+    }
+
+    fn run_bad(&self, test: &SuiteTest) -> Result<Option<Trial>, OracleError> {
+        self.bad.map(|bad| test.run(bad.solver(), self.interrupt)).transpose()
+    }
+}
+
+/// Expects what the good version prints beside the right answers, such as values.
+fn adopt_output(test: &mut SuiteTest, trial: &Trial) {
+    let Some([output, _]) = trial.run.whole_output() else { return };
+    let answers = output.lines().filter(|line| Answer::said(line).is_some());
+    let is_complaint = |line: &str| line.starts_with("(error") || line == "unsupported";
+
+    if answers.eq(test.expected.lines()) && !output.lines().any(is_complaint) {
+        test.expected = output;
+    }
+}
+
+/// `None` if the bad version fails the test by itself.
+fn describe_weakness(test: &SuiteTest, bad: &str, trial: &Trial) -> Option<String> {
+    if test.find_failure(trial).is_none() {
+        return Some(format!("{bad} passes it, so it guards nothing"));
+    }
+
+    (trial.answer == Answer::Timeout && trial.run.stopped.is_some()).then(|| {
+        format!(
+            "{bad} was stopped after {PATIENCE_SECONDS} s, so only the suite's timeout fails it"
+        )
+    })
+}

@@ -1,0 +1,171 @@
+//! A test as Z3's or cvc5's regression suite stores it, and as that suite runs it.
+
+use std::fmt::Write;
+
+use super::export::Format;
+use crate::defects::oracle::OracleError;
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::printer::{PrintError, PrintOptions, print};
+use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::smtlib::symbol::Symbol;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::{Interrupt, Limits, Run};
+use crate::solvers::solver::profile::{Profiles, SolverSpec};
+use crate::solvers::solver::tactic;
+use crate::support::text::shortened;
+
+/// CPU seconds of each run. A suite waits for minutes.
+pub(super) const PATIENCE_SECONDS: f64 = 10.0;
+/// Characters of a solver's output that a message shows.
+const MOST_SHOWN: usize = 100;
+
+#[derive(Clone, Debug)]
+pub(crate) struct SuiteTest {
+    pub(super) format: Format,
+    /// The `COMMAND-LINE` of cvc5's suite. Z3's has none.
+    pub(super) arguments: Vec<String>,
+    /// The commands before the script.
+    settings: String,
+    script: String,
+    /// Standard output. Standard error must be empty.
+    pub(super) expected: String,
+}
+
+/// A solver's run of a test.
+pub(super) struct Trial {
+    pub(super) answer: Answer,
+    pub(super) run: Run,
+}
+
+impl SuiteTest {
+    /// A test for the solver `found_in`, whose options become part of it.
+    pub(super) fn new(
+        format: Format,
+        script: &Script,
+        answers: &[Answer],
+        found_in: Option<&SolverSpec>,
+    ) -> Result<Self, PrintError> {
+        let test = SuiteTest {
+            format,
+            arguments: Vec::new(),
+            settings: String::new(),
+            script: String::new(),
+            expected: answers.iter().flat_map(|it| [it.name(), "\n"]).collect(),
+        };
+        match format {
+            Format::Z3 => test.for_z3(script, found_in),
+            Format::Cvc5 => test.for_cvc5(script, found_in),
+        }
+    }
+
+    fn for_z3(mut self, script: &Script, spec: Option<&SolverSpec>) -> Result<Self, PrintError> {
+        let profile = spec.and_then(|it| Profiles::built_in().get(it).ok());
+        let of_profile = profile.iter().flat_map(|(profile, _)| &profile.arguments);
+        let arguments = of_profile.chain(spec.into_iter().flat_map(SolverSpec::arguments));
+
+        let options = arguments.filter(|it| !it.starts_with('-'));
+        for (name, value) in options.filter_map(|it| it.split_once('=')) {
+            let bar = if value.contains(' ') { "|" } else { "" };
+            self = self.with_option(name, format!("{bar}{value}{bar}"));
+        }
+
+        let text = print(script, Dialect::SmtLib26, &PrintOptions::default())?;
+        self.script = tactic::asked(&text, spec.and_then(SolverSpec::tactic)).into_owned();
+        Ok(self)
+    }
+
+    fn for_cvc5(mut self, script: &Script, spec: Option<&SolverSpec>) -> Result<Self, PrintError> {
+        let mut script = without_tactics(script);
+        // Without a logic cvc5 warns.
+        if script.logic().is_none() {
+            script.commands.insert(0, Command::SetLogic(Symbol::new("ALL")));
+        }
+        let logic_names = vec![(Symbol::new("QF_S"), Symbol::new("QF_SLIA"))];
+        self.script = print(&script, Dialect::SmtLib26, &PrintOptions { logic_names })?;
+
+        let own = spec.into_iter().flat_map(SolverSpec::arguments);
+        self.arguments.extend(own.skip_while(|it| !it.starts_with("--")).cloned());
+        if script.is_incremental() {
+            self = self.with_argument("--incremental");
+        }
+        if self.script.contains("(as const ") {
+            self = self.with_argument("--arrays-exp");
+        }
+        Ok(self)
+    }
+
+    pub(super) fn with_option(mut self, name: &str, value: impl std::fmt::Display) -> Self {
+        let _ = writeln!(self.settings, "(set-option :{name} {value})");
+        self
+    }
+
+    pub(super) fn with_argument(mut self, argument: &str) -> Self {
+        if !self.arguments.iter().any(|it| it == argument) {
+            self.arguments.push(argument.to_owned());
+        }
+        self
+    }
+
+    pub(super) fn with_last_command(mut self, command: &str) -> Self {
+        let _ = writeln!(self.script, "{command}");
+        self
+    }
+
+    fn text(&self) -> String {
+        let mut text = String::new();
+        if self.format == Format::Cvc5 {
+            if !self.arguments.is_empty() {
+                let _ = writeln!(text, "; COMMAND-LINE: {}", self.arguments.join(" "));
+            }
+            text.extend(self.expected.lines().flat_map(|line| ["; EXPECT: ", line, "\n"]));
+        }
+        text + &self.settings + &self.script
+    }
+
+    /// Its files, each by the end of its name.
+    pub(crate) fn files(&self) -> Vec<(&'static str, String)> {
+        let expected = (self.format == Format::Z3).then(|| ("expected.out", self.expected.clone()));
+        [("smt2", self.text())].into_iter().chain(expected).collect()
+    }
+
+    /// The solver gets the file and the suite's arguments, and nothing that we would add.
+    pub(super) fn run(&self, solver: &Solver, interrupt: &Interrupt) -> Result<Trial, OracleError> {
+        let mut plain = solver.clone();
+        plain.profile.epilogue.clear();
+        plain.profile.incremental.clear();
+        plain.spec.options = match self.format {
+            Format::Z3 => vec!["model_validate=true".to_owned()],
+            Format::Cvc5 => self.arguments.clone(),
+        };
+
+        let (answer, run) = plain.solve(&self.text(), &Limits::cpu(PATIENCE_SECONDS), interrupt)?;
+        if answer == Answer::Interrupted {
+            return Err(OracleError::Interrupted);
+        }
+        Ok(Trial { answer, run })
+    }
+
+    /// Why the suite would fail this run; `None` if it passes. Both suites compare both streams.
+    pub(super) fn find_failure(&self, Trial { answer, run }: &Trial) -> Option<String> {
+        let Some([output, errors]) = run.whole_output() else {
+            return Some(format!("it ends in {answer}"));
+        };
+
+        let mut expected = self.expected.lines();
+        let unexpected = output.lines().find(|line| expected.next() != Some(line));
+        match unexpected.or(errors.lines().next()) {
+            Some(line) => Some(format!("it prints `{}`", shortened(line, MOST_SHOWN))),
+            None if expected.next().is_none() && run.succeeded() => None,
+            None => Some(format!("it ends in {answer}")),
+        }
+    }
+}
+
+pub(super) fn without_tactics(script: &Script) -> Script {
+    let mut script = script.clone();
+    for command in script.commands.iter_mut().filter(|it| it.has_tactic()) {
+        *command = Command::CheckSat;
+    }
+    script
+}
