@@ -54,6 +54,7 @@ fn without_a_quick_solver_a_script_is_located_and_with_one_it_is_a_defect() {
 
     let said = run_with_only(&folder, &["5.4.2"], &format!("triage {common} --no-explain"));
     has(&said, &["z3@5.4.2 is the reference", "1 confirmed"]);
+    has(&folder.read("triaged-1/clusters/001/report.md"), &["**no defect**"]);
 }
 
 #[test]

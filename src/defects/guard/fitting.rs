@@ -9,7 +9,7 @@ use crate::defects::oracle::all_commands::{AllCommands, further_commands};
 use crate::defects::oracle::candidate::MUCH_MEMORY;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::script::Script;
+use crate::smt::smtlib::script::{Command, Script};
 use crate::solvers::evaluate::behaviour::work_in;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
@@ -57,6 +57,10 @@ impl Fitting<'_> {
         if is_untried && self.test.found_in.is_some() && script != self.test.script {
             let lack = "it lacks the commands beside the queries, which need both versions";
             fitted.warnings.push(lack.to_owned());
+        }
+
+        if self.format == Format::Z3 && script.commands.iter().any(has_timed_tactic) {
+            fitted.warnings.push("its tactic `try-for` depends on the clock".to_owned());
         }
 
         let good_run = match self.good {
@@ -200,10 +204,17 @@ impl Fitting<'_> {
     }
 }
 
+fn has_timed_tactic(command: &Command) -> bool {
+    command.has_tactic()
+        && matches!(command, Command::Other(text) if text.as_str().contains("(try-for"))
+}
+
 /// Expects what the good version prints beside the right answers, such as values.
 fn adopt_output(test: &mut SuiteTest, trial: &Trial) {
     let Some([output, _]) = trial.run.whole_output() else { return };
+    // A last command such as `get-consequences` may print an answer too.
     let answers = output.lines().filter(|line| Answer::said(line).is_some());
+    let answers = answers.take(test.expected.lines().count());
     let is_complaint = |line: &str| line.starts_with("(error") || line == "unsupported";
 
     if answers.eq(test.expected.lines()) && !output.lines().any(is_complaint) {

@@ -203,6 +203,9 @@ impl Test {
         if is_warm_up_open {
             return ended(Outcome::Pass, format!("{}; query 1 is a warm-up", listed(&answers)));
         }
+        if answers.len() > 1 && !reply.timed.answer.is_solved() {
+            return ended(Outcome::Pass, listed(&answers));
+        }
         ended(Outcome::Pass, reply.timed.answer.name().to_owned())
     }
 }

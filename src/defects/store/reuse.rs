@@ -111,7 +111,7 @@ impl Inputs {
             }
         }
         let earlier = Store::read(&store.root)?;
-        let confirmed = earlier.as_ref().map_or(0, |earlier| earlier.defects().count());
+        let earlier_results = earlier.as_ref().map_or(0, count_results);
         match earlier {
             Some(earlier) if !session.has_made(&earlier, interrupt) => {}
             Some(earlier) if earlier.has_request_of(&store) => {
@@ -135,6 +135,15 @@ impl Inputs {
             import::adopt(&mut store, run, &session.known);
         }
         store.group();
-        Ok(Begun { loses_defects: store.defects().count() < confirmed, store })
+        Ok(Begun { loses_defects: count_results(&store) < earlier_results, store })
+    }
+}
+
+/// Without a reference nothing is confirmed, and each cause is a result.
+fn count_results(store: &Store) -> usize {
+    if store.setting().conditions.has_reference() {
+        store.defects().count()
+    } else {
+        store.causes().count()
     }
 }

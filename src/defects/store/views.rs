@@ -9,7 +9,7 @@ mod run;
 
 pub(crate) use crate::defects::reports::List;
 pub(crate) use candidate::count_with_cause;
-pub(crate) use files::{causes_in, pages, withdrawn_in, write_triage};
+pub(crate) use files::{OF_ALL_DEFECTS, causes_in, pages, withdrawn_in, write_triage};
 
 pub(crate) use run::{RunFolders, Tally};
 

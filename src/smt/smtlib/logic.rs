@@ -50,6 +50,33 @@ pub(crate) fn certain_logic(script: &Script) -> Option<&'static str> {
     likely_logic(&script).filter(|_| !(0..script.terms.len() as u32).map(TermId).any(is_beyond))
 }
 
+/// The logic of quantifier-free arithmetic with a product of unknowns. Yices leaves that out of
+/// `ALL`.
+fn nonlinear_logic(script: &Script) -> Option<&'static str> {
+    let Script { terms, .. } = script.compacted();
+    let all = || (0..terms.len() as u32).map(TermId);
+    let is_number = |term: &TermId| matches!(terms.head(*term), Head::Literal(_));
+    let is_unknown = |term: &&TermId| match terms.head(**term) {
+        Head::Operator(_) => !terms.arguments(**term).iter().all(is_number),
+        _ => !is_number(term),
+    };
+    let is_nonlinear = |term| {
+        matches!(terms.head(term), Head::Operator(op) if op.name() == "*")
+            && terms.arguments(term).iter().filter(is_unknown).count() > 1
+    };
+    if !all().any(is_nonlinear)
+        || all().any(|it| matches!(terms.head(it), Head::Forall | Head::Exists))
+    {
+        return None;
+    }
+
+    let has_only = |sorts: &[Sort]| all().all(|term| sorts.contains(&terms.sort(term)));
+    if has_only(&[Sort::BOOL, Sort::INT]) {
+        return Some("QF_UFNIA");
+    }
+    has_only(&[Sort::BOOL, Sort::INT, Sort::REAL]).then_some("QF_UFNIRA")
+}
+
 /// The script with its certain logic or `ALL`, behind its first options; `None` if it has a logic.
 pub(crate) fn with_logic(script: &Script) -> Option<Script> {
     if script.logic().is_some() {
@@ -62,7 +89,7 @@ pub(crate) fn with_logic(script: &Script) -> Option<Script> {
         let term = declared.terms.constant(declaration.name, declaration.sort);
         declared.commands.push(Command::GetValue(vec![term]));
     }
-    let logic = certain_logic(&declared).unwrap_or("ALL");
+    let logic = certain_logic(&declared).or_else(|| nonlinear_logic(&declared)).unwrap_or("ALL");
 
     let mut script = script.clone();
     let place = script.commands.iter().take_while(|it| it.is_other("set-")).count();
@@ -86,6 +113,18 @@ mod tests {
         assert_eq!(logic(""), Some("QF_BV"));
         assert_eq!(logic("(declare-const unused Int)"), Some("ALL"));
         assert_eq!(logic("(assert (forall ((p Bool)) p))"), Some("ALL"));
+    }
+
+    #[test]
+    fn a_product_of_unknowns_gets_a_nonlinear_logic() {
+        let logic = |factor: &str| {
+            let text = format!("(declare-const n Int)(assert (= (* n {factor}) 6))");
+            let script = parse(&text, "", &ParseOptions::default()).expect("a script");
+            with_logic(&script).and_then(|it| it.logic()).map(Symbol::as_str)
+        };
+
+        assert_eq!(logic("(+ n 1)"), Some("QF_UFNIA"));
+        assert_eq!(logic("(- 2)"), Some("ALL"));
     }
 
     #[test]

@@ -121,10 +121,10 @@ impl Export {
             .iter()
             .all(|name| verifiers.iter().any(|it| it.solver().spec.name == *name))
         {
-            "if you know it, add (set-info :status …) to a copy"
+            "if you know it, add a line `; EXPECT: ANSWER` for each query to a copy"
         } else {
-            "`mulstringfuzz setup z3 cvc5` installs more solvers, or add (set-info :status …) to a \
-             copy"
+            "`mulstringfuzz setup z3 cvc5` installs more solvers, or add a line `; EXPECT: ANSWER` \
+             for each query to a copy"
         };
         new_folder(&self.out)?;
         let mut names = BTreeSet::new();

@@ -16,7 +16,7 @@ use crate::commands::job::users_script::Reader;
 use crate::defects::known::{self, Pattern};
 use crate::defects::store::import::Scope;
 use crate::defects::store::reuse::{Begun, Inputs};
-use crate::defects::store::views::{CLUSTERS, JSON, LIST};
+use crate::defects::store::views::{CLUSTERS, JSON, LIST, OF_ALL_DEFECTS};
 use crate::defects::store::{Examine, Found, Session, Store, Stored, import};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
@@ -168,7 +168,8 @@ pub(super) fn store(
 /// Keeps an earlier triage whose folder is needed.
 pub(super) fn set_aside(out: &Path) -> anyhow::Result<()> {
     // The store goes last, so that a move which is killed is made again.
-    let kept = rendered::set_aside(&out.canonicalize()?, &[CLUSTERS, LIST, JSON, names::STORE])
+    let moved = [OF_ALL_DEFECTS, [CLUSTERS, LIST, JSON, names::STORE]].concat();
+    let kept = rendered::set_aside(&out.canonicalize()?, &moved)
         .context("the earlier triage cannot be moved aside: choose a new --out")?;
     say!(
         "{} had a triage with other inputs, options or builds, which is now in {}",

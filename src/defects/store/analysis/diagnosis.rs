@@ -85,7 +85,7 @@ impl Analysis<'_> {
         let Timed { answer, cpu_seconds, .. } = self.run(target, script, self.limit)?;
         Ok(Some(Dismissal::Unfit(format!(
             "{lack}. {} ends in {answer} after {cpu_seconds:.2} s. Choose another --reference or \
-             none, or a longer --limit",
+             a longer --limit, or triage it alone without a reference",
             target.name()
         ))))
     }

@@ -114,10 +114,16 @@ fn cause_report(store: &Store, cause: &Cause, links: &[(usize, Link)]) -> CauseR
     let folded =
         best.judged.as_ref().and_then(|it| it.fold(support)).or(is_probe.then_some(Fold::Probe));
 
+    let mut caveats: Vec<String> =
+        Caveat::all_of(best.reported()).iter().map(Caveat::to_string).collect();
+    if best.is_partly_reduced() {
+        caveats.push("The reduction is not finished, so the failure may need less.".to_owned());
+    }
+
     let compared_key = cause.key.clone().unwrap_or_default();
     CauseReport {
         summary: key.summarise(best.signature(), best.reported()),
-        caveats: Caveat::all_of(best.reported()).iter().map(Caveat::to_string).collect(),
+        caveats,
         missing_rewrite: !key.rewrites.is_empty(),
         // That test is about time, so it says nothing of a target that gives up.
         sufficient: best.has_sufficient_rewrite() && best.symptom() != Symptom::GivesUp,

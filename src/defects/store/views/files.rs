@@ -21,6 +21,9 @@ use crate::support::storage::{RecordError, internal_errors, read_json, rendered}
 /// Members that get a file although they were not reduced. A night has thousands; the store and the
 /// run keep all.
 const MOST_UNREDUCED: usize = 200;
+/// What a triage with defects has beside its list.
+pub(crate) const OF_ALL_DEFECTS: [&str; 4] =
+    [ISSUE, COMMENTS, benchexec::BENCHMARK, benchexec::PROPERTY];
 /// The files that a defect may lack. One that an earlier state left is removed.
 pub(super) const OPTIONAL: [&str; 8] = [
     PATTERN,
@@ -126,7 +129,7 @@ pub(crate) fn write_triage(store: &Store, list: &List, out: &Path) -> Result<(),
     let names = std::iter::once(ISSUE.to_owned())
         .chain((1..).map(|number| format!("{COMMENTS}/{number}.md")));
     files.extend(names.zip(list.combined_issue().iter().map(|text| short(store, text))));
-    rendered::write(out, &files, &[ISSUE, COMMENTS, benchexec::BENCHMARK, benchexec::PROPERTY])
+    rendered::write(out, &files, &OF_ALL_DEFECTS)
 }
 
 fn short(store: &Store, text: &str) -> String {
