@@ -199,16 +199,3 @@ fn a_solver_whose_option_excludes_strings_still_works() {
     let folder = Folder::new(EASY, &["cvc5@1.4.2"]);
     has(&folder.run("matrix a.smt2 --solver 'cvc5@1.4.2 --force-logic=QF_NRA'"), &["| a | sat"]);
 }
-
-#[test]
-fn a_seed_keeps_the_options_that_choose_how_it_is_solved() {
-    let options = "(set-option :smt.relevancy 0)(set-option :timeout 9)";
-    let folder = Folder::new(&format!("{options}{SLOW}"), &["z3@5.4.1", "z3@5.4.2"]);
-
-    folder.run(
-        "fuzz --target z3@5.4.2 --reference z3@5.4.1 --generator seeds --seeds a.smt2 --variant \
-         fresh --evaluations 1 --limit 1s --no-triage --no-hunt --no-confirm --no-learn --out run",
-    );
-    let seed = folder.read("run/observations/seeds.json");
-    assert!(seed.contains(":smt.relevancy 0") && !seed.contains(":timeout"), "{seed}");
-}

@@ -9,7 +9,6 @@ use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
 use crate::solvers::solver::profile::ModelQuestion;
-use crate::solvers::solver::settings::is_solving;
 
 /// A model: the value of each declared constant, as the reference spells both.
 #[derive(Clone, PartialEq, Eq, Debug, Default, serde::Serialize, serde::Deserialize)]
@@ -131,18 +130,6 @@ fn changes_meaning(command: &Command) -> bool {
 pub(crate) fn remove_own_limits(script: &mut Script) {
     let is_limit = |name: &str| LIMITS.contains(&name.rsplit('.').next().unwrap_or(name));
     script.commands.retain(|command| !command.option_name().is_some_and(is_limit));
-}
-
-/// The options of a script that choose how a solver works, but neither limit it nor change the
-/// question. Those after the first query do not count.
-pub(crate) fn solving_options(script: &Script) -> impl Iterator<Item = &Command> {
-    let before_query = script.commands.iter().take_while(|command| !command.is_query());
-    before_query.filter(|command| {
-        is_option_of_solver(command)
-            && !changes_meaning(command)
-            && !is_option_of_meaning(command)
-            && command.option_name().is_some_and(is_solving)
-    })
 }
 
 /// Whether solvers that know the script's options are asked something else than those that do not.

@@ -43,6 +43,24 @@ pub fn normalise_seed(seed: &Script) -> Result<Script, SeedError> {
     Ok(script.compacted())
 }
 
+/// Whether a solver has the same work with the script's normal form: it asks once, and has no
+/// option, objective, tactic, scope or pattern.
+pub(crate) fn is_plain_query(script: &Script) -> bool {
+    let is_plain = |command: &Command| match command {
+        Command::Push(_) | Command::Pop(_) | Command::CheckSatAssuming(_) => false,
+        Command::Other(text) => declares(*text) || command.is_other("set-info"),
+        _ => true,
+    };
+    script.queries().nth(1).is_none()
+        && script.commands.iter().all(is_plain)
+        && !has_annotation(script)
+}
+
+fn has_annotation(script: &Script) -> bool {
+    (0..script.terms.len() as u32)
+        .any(|index| matches!(script.terms.head(TermId(index)), Head::Annotation(_)))
+}
+
 /// The commands that decide the first check, declarations before assertions.
 fn first_question(commands: &[Command]) -> Vec<Command> {
     let mut question: Vec<Command> = Vec::new();
@@ -126,9 +144,7 @@ pub(crate) fn change_terms(
 
 /// `(! t :named n)` becomes `t`, and so does `n`, wherever it is used afterwards.
 pub(super) fn remove_annotations(script: &mut Script) {
-    let has_annotation = (0..script.terms.len() as u32)
-        .any(|index| matches!(script.terms.head(TermId(index)), Head::Annotation(_)));
-    if has_annotation {
+    if has_annotation(script) {
         let mut named: FxHashMap<Symbol, TermId> = FxHashMap::default();
         change_terms(script, |terms, root| {
             rewrite(terms, root, |terms, parts| match (parts.head, parts.arguments) {

@@ -198,8 +198,7 @@ impl Solver {
     }
 }
 
-/// Whether an option or tactic chooses a procedure.
-pub(crate) fn is_solving(name: &str) -> bool {
+fn is_solving(name: &str) -> bool {
     !NOT_SOLVING.split(' ').any(|word| name.contains(word))
 }
 

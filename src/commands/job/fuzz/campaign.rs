@@ -155,8 +155,11 @@ pub(crate) fn begin(
     complete(&mut config, &roles, console)?;
     let accepted = fragment_of(&config)?;
     extensions.check_generators(&accepted)?;
-    let seeds =
-        config.seeds.as_ref().map(|folder| seeds::read(folder, &accepted, console)).transpose()?;
+    let seeds = config
+        .seeds
+        .as_ref()
+        .map(|folder| seeds::read(folder, &config, &accepted, console))
+        .transpose()?;
     let mut seeds = seeds.unwrap_or_default();
     let (notes, lines, environment) =
         (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));

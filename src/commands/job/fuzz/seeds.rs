@@ -9,9 +9,8 @@ use super::earlier::Earlier;
 use crate::commands::console::Console;
 use crate::commands::job::input;
 use crate::commands::job::instances::scripts_at;
-use crate::defects::oracle::model::solving_options;
 use crate::fuzzing::config::RunConfig;
-use crate::smt::operator::seed::normalise_seed;
+use crate::smt::operator::seed::{is_plain_query, normalise_seed};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
@@ -24,13 +23,15 @@ const DIALECT: Dialect = Dialect::SmtLib26;
 /// More skipped files than these get one line together.
 const MOST_LISTED: usize = 3;
 
-/// The scripts below a folder, or one script, in the order of their names, normalised. Those that
-/// cannot be seeds are left out, and the user is told why.
+/// The scripts below a folder, or one script, in the order of their names. The whole scripts come
+/// first, and then the normal forms of those that have more than one plain query. Files that cannot
+/// be seeds are left out, and the user is told why.
 ///
 /// # Errors
 /// When the folder cannot be read, has no scripts, or none of them can be a seed.
 pub(super) fn read(
     folder: &Path,
+    config: &RunConfig,
     fragment: &Fragment,
     console: &Console,
 ) -> anyhow::Result<Vec<(String, Script)>> {
@@ -41,7 +42,9 @@ pub(super) fn read(
         "there are no seeds in {}: no file ends in .smt2",
         folder.display()
     );
-    let (mut seeds, mut skipped) = (Vec::new(), Vec::new());
+    let mut seeds = Vec::new();
+    let mut normal_forms = Vec::new();
+    let mut skipped = Vec::new();
     let mut taken = BTreeSet::new();
     for path in &files {
         let mut name = name_of(path, folder);
@@ -49,8 +52,11 @@ pub(super) fn read(
         while !taken.insert(name.clone()) {
             name.insert(0, '_');
         }
-        match seed(path, fragment) {
-            Ok(script) => seeds.push((name, script)),
+        match Seed::read(path, config, fragment) {
+            Ok(Seed { first, normal_form }) => {
+                normal_forms.extend(normal_form.map(|it| (format!("{name}.first-query.smt2"), it)));
+                seeds.push((name, first));
+            }
             Err(reason) => {
                 tracing::info!(file = name, reason = format!("{reason:#}"), "not a seed");
                 skipped.push(format!(
@@ -76,6 +82,7 @@ pub(super) fn read(
         files.len(),
         folder.display()
     );
+    seeds.extend(normal_forms);
     Ok(seeds)
 }
 
@@ -99,21 +106,34 @@ fn name_of(path: &Path, folder: &Path) -> String {
     name.to_string_lossy().replace('/', "--")
 }
 
-fn seed(path: &Path, fragment: &Fragment) -> anyhow::Result<Script> {
-    let name = path.display().to_string();
-    let text = input::read(path)?;
-    let script =
-        parse(&text, &name, &ParseOptions { dialect: input::dialect_in_run(path, &text) })?;
-
-    let mut seed = normalise_seed(&script)?;
-    check_within(&seed, fragment)?;
-    if has_all_theories(fragment) {
-        seed.commands.splice(0..0, solving_options(&script).cloned());
-    }
-    Ok(seed.compacted())
+struct Seed {
+    /// The form that runs first.
+    first: Script,
+    /// The first query alone, if `first` has more. Mutations can move all its terms.
+    normal_form: Option<Script>,
 }
 
-/// Only such a search has options in its scripts.
+impl Seed {
+    fn read(path: &Path, config: &RunConfig, fragment: &Fragment) -> anyhow::Result<Self> {
+        let script = input::parsed(path, &input::read(path)?)?;
+        let normal_form = normalise(&script, fragment);
+
+        // The crossover of the other searches needs the normal form.
+        let takes_whole = has_all_theories(fragment) || config.variant.is_guided();
+        let has_more = script.queries().next().is_some() && !is_plain_query(&script);
+        if takes_whole && has_more && check_within(&script, fragment).is_ok() {
+            return Ok(Seed { first: script.compacted(), normal_form: normal_form.ok() });
+        }
+        Ok(Seed { first: normal_form?, normal_form: None })
+    }
+}
+
+fn normalise(script: &Script, fragment: &Fragment) -> anyhow::Result<Script> {
+    let seed = normalise_seed(script)?;
+    check_within(&seed, fragment)?;
+    Ok(seed)
+}
+
 fn has_all_theories(fragment: &Fragment) -> bool {
     fragment.logic.as_str() == crate::smt::generator::general::parts::LOGIC
 }
