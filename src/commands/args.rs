@@ -31,7 +31,7 @@ Exit codes:
 
 const EXECUTOR: &str = "executor";
 /// The subcommands that screen scripts.
-const SCREENING: [&str; 5] = ["fuzz", "hunt", "reduce", "triage", "experiment"];
+const SCREENING: [&str; 6] = ["fuzz", "hunt", "compare", "reduce", "triage", "experiment"];
 
 /// Find the inputs that make an SMT solver slow, or wrong.
 #[derive(Debug, Parser)]
@@ -123,6 +123,8 @@ enum Verb {
     Fuzz(cmd::fuzz::Arguments),
     /// Find wrong answers, invalid models and crashes
     Hunt(cmd::hunt::HuntArgs),
+    /// See what another version of a solver does to your queries
+    Compare(cmd::compare::CompareArgs),
     /// Compare search variants and reproduce the papers' tables
     Experiment(cmd::experiment::ExperimentArgs),
     /// Print the search objectives of scripts
@@ -188,6 +190,7 @@ impl Verb {
             Verb::Solvers(args) => cmd::solvers::run(args, interrupt, output)?,
             Verb::Fuzz(args) => return args.run(interrupt, output),
             Verb::Hunt(args) => return cmd::hunt::run(args, interrupt, output),
+            Verb::Compare(args) => return args.run(interrupt, output),
             Verb::Experiment(args) => return cmd::experiment::run(args, interrupt, output),
             Verb::Evaluate(args) => cmd::evaluate::run(args, interrupt, output)?,
             Verb::Reduce { args, good } => return cmd::reduce::run(args, good, interrupt, output),

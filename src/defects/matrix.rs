@@ -82,6 +82,9 @@ impl Verdict {
 /// The result of a run on which this program itself failed.
 pub const INTERNAL_ERROR: &str = "internal-error";
 
+/// The result of a script that has no query, if all its commands end.
+const DONE: &str = "done";
+
 /// One run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Cell {
@@ -98,12 +101,25 @@ pub struct Cell {
 }
 
 impl Cell {
-    fn of(timed: &Timed, limit: Duration) -> Cell {
+    pub(super) fn of(timed: &Timed, limit: Duration) -> Cell {
         Cell {
             result: timed.answer.name(),
             detail: timed.answer.detail().to_owned(),
             seconds: timed.cpu_seconds,
             verdict: Verdict::of(timed, limit),
+        }
+    }
+
+    /// That of a script that has no query, but other commands to finish.
+    pub(super) fn of_no_query(timed: &Timed, limit: Duration) -> Cell {
+        match timed.answer {
+            Answer::Unknown(_) => Cell {
+                result: DONE,
+                detail: String::new(),
+                seconds: timed.cpu_seconds,
+                verdict: Verdict::Answers,
+            },
+            _ => Cell::of(timed, limit),
         }
     }
 

@@ -18,6 +18,7 @@ use rayon::prelude::*;
 
 pub use error::ReportError;
 
+use crate::defects::compare::Compared;
 use crate::defects::explain::Growth;
 use crate::defects::matrix::Matrix;
 use crate::support::storage::{RecordError, write_atomically};
@@ -91,6 +92,19 @@ pub fn write_matrix(matrix: &Matrix, out: &Path) -> Result<(), ReportError> {
         .map_err(|source| RecordError::Write { path: out.to_owned(), source })?;
     write_figure(&plots::heat_map::heat_map(matrix), out)?;
     write_figure(&plots::releases::figure(matrix), out)
+}
+
+pub(crate) const COMPARISON_PAGE: &str = "compare.html";
+
+/// Writes the page of a comparison in `out`, and its plots in `plots/`.
+pub(crate) fn write_comparison(compared: &Compared, out: &Path) -> Result<(), ReportError> {
+    let folder = out.join("plots");
+    std::fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
+
+    let figures = plots::compared::figures(compared);
+    figures.iter().try_for_each(|figure| write_figure(figure, &folder))?;
+    let page = page::compared::html(compared, &figures);
+    Ok(write_atomically(&out.join(COMPARISON_PAGE), page.as_bytes())?)
 }
 
 /// The plot of a defect's growth: CPU time against size, target and reference.

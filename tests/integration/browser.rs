@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
+use crate::support::folder::Folder;
 use crate::support::recorded::{experiment, measure_result_set, report};
 
 /// The names under which Chromium is installed.
@@ -127,4 +128,17 @@ fn a_browser_shows_every_plot_without_an_error_in_both_themes() {
     let (light, dark) = (shot("light"), shot("dark"));
     assert!(light.0 > 200 && dark.0 < 80, "{light:?} {dark:?}");
     assert!(light.1 > 150 && dark.1 > 150, "not blank: {light:?} {dark:?}");
+}
+
+#[test]
+fn a_browser_shows_the_page_of_a_comparison() {
+    let folder = Folder::new("(assert true)(check-sat)", &["z3@5.4.2", "z3@5.5.0"]);
+    folder.write(&format!("{}.smt2", "W".repeat(200)), "(assert false)(check-sat)");
+    folder.run("compare . --target z3@5.5.0 --reference z3@5.4.2");
+
+    let output = load(&folder.path("compared/compare.html"), "", 500, &["--dump-dom"]);
+    let document = String::from_utf8_lossy(&output.stdout);
+    let says = |name| attribute(&document, name);
+    assert_eq!(["errors", "plots-seen", "overflow"].map(says), [0, 2, 0].map(Some));
+    assert!(document.contains("<button type=\"button\">query</button>"), "its table can be sorted");
 }

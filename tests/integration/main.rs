@@ -12,6 +12,7 @@ mod campaign_real;
 mod causes;
 mod changes;
 mod command_line;
+mod compare;
 mod coverage_equals_gcov;
 mod coverage_real;
 mod coverage_smoke;

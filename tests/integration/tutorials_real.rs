@@ -11,16 +11,8 @@ fn example_query() -> String {
 fn a_verifiers_user_goes_from_a_slow_query_to_its_cause() {
     let folder = Folder::new("", &[]);
     folder.write("docs/tutorials/query.smt2", example_query());
-    follow(
-        "slow-query.md",
-        &folder,
-        &[
-            INSTALL,
-            ("--perturb 2", "--perturb 1"),
-            ("--no-explain", "--no-explain --confirm-limit 1s"),
-        ],
-    );
-    let reduced = folder.read("cause/clusters/001/reduced.smt2");
+    follow("slow-query.md", &folder, &[INSTALL]);
+    let reduced = folder.read("compared/triage/clusters/001/reduced.smt2");
     assert!(
         reduced.contains("str.from_int") && reduced.matches("(assert").count() < 7,
         "{reduced}"
@@ -28,7 +20,7 @@ fn a_verifiers_user_goes_from_a_slow_query_to_its_cause() {
     assert!(
         ["flamegraph.svg", "issue.md"]
             .iter()
-            .all(|it| folder.path("cause/clusters/001").join(it).is_file())
+            .all(|it| folder.path("compared/triage/clusters/001").join(it).is_file())
     );
 }
 

@@ -37,6 +37,10 @@ const USUAL: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "compare",
+        &["target", "reference", "limit", "budget", "jobs", "known", "out", "fail-on-regression"],
+    ),
+    (
         "triage",
         &[
             "target",

@@ -7,7 +7,7 @@ use clap::Command;
 /// The groups in order, with their subcommands. The descriptions come from the subcommands'
 /// definitions.
 const TASKS: [(&str, &[&str]); 5] = [
-    ("Find defects", &["fuzz", "hunt", "status"]),
+    ("Find defects", &["fuzz", "hunt", "compare", "status"]),
     (
         "Understand defects",
         &["triage", "reduce", "explain", "matrix", "report", "evaluate", "similarity"],
@@ -21,7 +21,7 @@ const TASKS: [(&str, &[&str]); 5] = [
 const START: &str = "  mulstringfuzz setup z3 cvc5 z3seq cvc4
   mulstringfuzz fuzz --target z3 --reference cvc5 --budget 10m
 The first command downloads solvers. The second searches for scripts on which
-Z3 is slow and cvc5 is not. If you have a slow script already, see `triage -h`.";
+Z3 is slow and cvc5 is not. For your own queries, see `compare -h`.";
 
 /// The heading of clap's own `help`, and of any subcommand that no task lists.
 const OTHER: &str = "Other";

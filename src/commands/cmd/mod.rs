@@ -3,6 +3,7 @@
 mod batch;
 pub mod check;
 mod closing;
+pub(crate) mod compare;
 pub mod completions;
 pub mod convert;
 pub mod eval;

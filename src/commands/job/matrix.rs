@@ -15,7 +15,6 @@ use crate::commands::job::place::new_folder;
 use crate::commands::job::solvers::provers;
 use crate::commands::job::users_script::Reader;
 use crate::defects::matrix::{Cell, LeftOut, Matrix, Measure, Subject, Verdict};
-use crate::defects::oracle::all_commands::asks_anything;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::NO_QUERY;
 use crate::report;
@@ -213,14 +212,8 @@ fn read_subject(
     reader: &Reader<'_>,
 ) -> anyhow::Result<Subject> {
     let (file, text) = (instance.best(), read(&instance.best())?);
-    let script = reader.whole(&file, &text)?;
-    // Solvers say something of nothing, too.
-    ensure!(!script.commands.is_empty(), "{} holds no command: expected a script", file.display());
-    let script = if !with_assignment && asks_anything(&script) {
-        script
-    } else {
-        with_query(&file, script)?
-    };
+    let script = reader.runnable(&file, &text)?;
+    let script = if with_assignment { with_query(&file, script)? } else { script };
     if instance.reduced.is_none() {
         warn_of_escapes(&file, &text, "(set-info :smt-lib-version VERSION)");
     }

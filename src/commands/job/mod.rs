@@ -2,6 +2,7 @@
 //! arguments, calls one of these, and prints.
 
 pub mod batch;
+pub(crate) mod compare;
 pub mod destination;
 pub mod eval;
 pub mod evaluate;

@@ -4,9 +4,13 @@ use std::path::Path;
 use std::sync::OnceLock;
 use std::time::Duration;
 
+use anyhow::ensure;
+
 use super::input::{dialect_in_run, with_query};
 use super::solvers::provided;
-use crate::defects::oracle::all_commands::{AllCommands, computes, further_commands, with_only};
+use crate::defects::oracle::all_commands::{
+    AllCommands, asks_anything, computes, further_commands, with_only,
+};
 use crate::defects::oracle::model::{children, remove_idle_printing};
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::smt::smtlib::parser::{ParseOptions, parse_keeping};
@@ -65,6 +69,18 @@ impl<'a> Reader<'a> {
             ));
         }
         Ok(script)
+    }
+
+    /// The same, if it gives a solver anything to do.
+    pub(crate) fn runnable(&self, file: &Path, text: &str) -> anyhow::Result<Script> {
+        let script = self.whole(file, text)?;
+        // Solvers say something of nothing, too.
+        ensure!(
+            !script.commands.is_empty(),
+            "{} holds no command: expected a script",
+            file.display()
+        );
+        if asks_anything(&script) { Ok(script) } else { with_query(file, script) }
     }
 
     /// The script without the commands that only print, unless one of them is what the first solver

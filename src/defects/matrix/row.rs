@@ -15,9 +15,6 @@ use crate::solvers::solver::profile::Version;
 /// What the detail of a cell begins with if the script has several queries.
 pub(super) const QUERY: &str = "query ";
 
-/// The result of a script that has no query, if all its commands end.
-const DONE: &str = "done";
-
 /// One solver on one instance.
 pub(super) struct Run {
     /// One for each query, or one for all. Never empty.
@@ -61,14 +58,7 @@ impl Run {
             None if script.queries().next().is_some() => {
                 Run::of(&reply.timed, &reply.answers(script), limit)
             }
-            None if matches!(reply.timed.answer, Answer::Unknown(_)) => Cell {
-                result: DONE,
-                detail: String::new(),
-                seconds: reply.timed.cpu_seconds,
-                verdict: Verdict::Answers,
-            }
-            .into(),
-            None => Cell::of(&reply.timed, limit).into(),
+            None => Cell::of_no_query(&reply.timed, limit).into(),
         };
         if let Some(slow) = slow {
             for cell in &mut run.cells {

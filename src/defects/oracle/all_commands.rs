@@ -123,6 +123,31 @@ impl AllCommands {
     }
 }
 
+/// Runs all commands once. If the solver refuses one, such as a `get-model` after `unsat`, the
+/// answers come from a second run of the queries alone.
+pub(crate) fn ask_whole(
+    question: &Question<'_>,
+    prover: &dyn Prover,
+    interrupt: &Interrupt,
+) -> Result<Reply, OracleError> {
+    let whole = prover.ask(question, interrupt)?;
+    let script = question.script;
+    if !whole.timed.answer.is_refusal()
+        || script.queries().next().is_none()
+        || further_commands(script).is_empty()
+    {
+        return Ok(whole);
+    }
+
+    let mut reply =
+        prover.ask(&Question { script: &with_only(script, &[]), ..*question }, interrupt)?;
+    match stopped(&whole.timed, question.limit) {
+        Some(stopped) if !reply.timed.answer.is_refusal() => reply.timed = stopped,
+        _ => reply.timed.cpu_seconds = reply.timed.cpu_seconds.max(whole.timed.cpu_seconds),
+    }
+    Ok(reply)
+}
+
 /// The run, if it did not end. An error about an earlier command hides a timeout in the answer, so
 /// the time decides.
 fn stopped(run: &Timed, limit: Duration) -> Option<Timed> {

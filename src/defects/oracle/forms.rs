@@ -58,13 +58,17 @@ impl Form {
         Form { change, number }
     }
 
-    pub(super) fn script(self, script: &Script) -> Cow<'_, Script> {
+    pub(crate) fn script(self, script: &Script) -> Cow<'_, Script> {
         match self.change {
             Change::None => Cow::Borrowed(script),
             Change::Seed => Cow::Owned(unseeded(script)),
             Change::Renaming => Cow::Owned(renamed(script, self.number)),
             Change::Order => Cow::Owned(shuffled(script, self.number)),
         }
+    }
+
+    pub(crate) fn seed(self) -> Option<u32> {
+        (self.change == Change::Seed).then_some(self.number)
     }
 
     pub(crate) fn run(
@@ -74,9 +78,13 @@ impl Form {
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Reply, OracleError> {
-        let seed = (self.change == Change::Seed).then_some(self.number);
         prover.ask(
-            &Question { script: &self.script(script), seed, limit, check_model: false },
+            &Question {
+                script: &self.script(script),
+                seed: self.seed(),
+                limit,
+                check_model: false,
+            },
             interrupt,
         )
     }

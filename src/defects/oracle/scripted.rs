@@ -16,17 +16,30 @@ pub(crate) struct Scripted {
     prints: Option<&'static str>,
     seconds: f64,
     reacts_to_seed: bool,
+    keeps_limits: bool,
 }
 
 impl Scripted {
     /// A prover of this name that prints its answers, after a tenth of a second.
     pub(crate) const fn new(name: &'static str, rule: fn(&str) -> Answer) -> Self {
-        Scripted { name, rule, prints: None, seconds: 0.1, reacts_to_seed: true }
+        Scripted {
+            name,
+            rule,
+            prints: None,
+            seconds: 0.1,
+            reacts_to_seed: true,
+            keeps_limits: false,
+        }
     }
 
     /// The same, which is tested for luck by renamings and orders.
     pub(crate) const fn ignoring_seeds(self) -> Self {
         Scripted { reacts_to_seed: false, ..self }
+    }
+
+    /// The same, which times out if the limit is below its time.
+    pub(crate) const fn keeping_limits(self) -> Self {
+        Scripted { keeps_limits: true, ..self }
     }
 
     /// The same, which prints this, whatever it is asked.
@@ -64,7 +77,8 @@ impl Prover for Scripted {
     fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
         let text =
             print(question.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
-        let answer = (self.rule)(&text);
+        let is_late = self.keeps_limits && self.seconds > question.limit.as_secs_f64();
+        let answer = if is_late { Answer::Timeout } else { (self.rule)(&text) };
         let output = self.prints.map_or_else(|| format!("{}\n", answer.name()), str::to_owned);
         let cpu_seconds =
             if answer == Answer::Timeout { question.limit.as_secs_f64() } else { self.seconds };

@@ -1,5 +1,6 @@
 //! The page: one HTML file that loads nothing.
 
+pub(super) mod compared;
 mod comparison;
 mod defects;
 mod distinct;
@@ -58,7 +59,18 @@ const SECTIONS: [(&str, &str); 8] = [
 /// # Errors
 /// [`ReportError`] if an experiment's finished runs or a run's changed functions cannot be read.
 pub(super) fn html(study: &Study, plots: &Plots, folder: &Path) -> Result<String, ReportError> {
-    let title = title(study);
+    let mut out = open_page(&title(study), &SECTIONS);
+    let causes = causes::of(study);
+    for (name, title) in SECTIONS {
+        let _ = writeln!(out, "<section id=\"{name}\"><h2>{title}</h2>");
+        write_section(&mut out, name, study, &causes, plots, folder)?;
+        out.push_str("</section>\n");
+    }
+    Ok(close_page(&out))
+}
+
+/// A page up to its first section. `sections` has their names in links, and their titles.
+fn open_page(title: &str, sections: &[(&str, &str)]) -> String {
     let mut out = String::new();
     // A string cannot fail to be written to; so below.
     let _ = write!(
@@ -68,25 +80,21 @@ pub(super) fn html(study: &Study, plots: &Plots, folder: &Path) -> Result<String
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <title>{}</title>\n<style>\n{}{}{STYLE}</style>\n<script>{WATCH}</script></head>\n<body>\n\
          <header><h1>{}</h1><button type=\"button\" id=\"theme\">theme: system</button></header>\n",
-        escape(&title),
+        escape(title),
         themes(),
         svg::style_sheet(Styles::OfThePage),
-        escape(&title),
+        escape(title),
     );
     out.push_str("<nav aria-label=\"Contents\"><ol>");
-    for (name, title) in SECTIONS {
+    for (name, title) in sections {
         let _ = write!(out, "<li><a href=\"#{name}\">{title}</a></li>");
     }
     out.push_str("</ol></nav>\n<main>\n");
+    out
+}
 
-    let causes = causes::of(study);
-    for (name, title) in SECTIONS {
-        let _ = writeln!(out, "<section id=\"{name}\"><h2>{title}</h2>");
-        write_section(&mut out, name, study, &causes, plots, folder)?;
-        out.push_str("</section>\n");
-    }
-    let _ = write!(out, "</main>\n<script>\n{SCRIPT}</script>\n</body></html>\n");
-    Ok(out)
+fn close_page(page: &str) -> String {
+    format!("{page}</main>\n<script>\n{SCRIPT}</script>\n</body></html>\n")
 }
 
 fn title(study: &Study) -> String {

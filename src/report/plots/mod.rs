@@ -1,6 +1,7 @@
 //! The plots of a report, one file each: numbers of a [`Study`] → [`Figure`].
 
 mod causes;
+pub(super) mod compared;
 mod convergence;
 mod cost;
 pub(super) mod growth;

@@ -7,7 +7,7 @@ use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Stroke, dash};
 use crate::report::figure::scale::{Layout, Scale, short};
 use crate::report::figure::{Data, Figure};
-use crate::report::series::{cactus, cdf};
+use crate::report::series::{cactus, cdf, cdf_line};
 use crate::report::study::{Arm, Member, Run, Study};
 use crate::solvers::evaluate::individual::SKIPPED;
 
@@ -126,13 +126,7 @@ fn draw_cdf(study: &Study, pools: &[Pool]) -> Drawing {
         chart.vertical(limit, &label);
     }
     for (arm, pool) in pools.iter().enumerate().filter(|(_, pool)| !pool.members.is_empty()) {
-        let mut line = vec![(start, 0.0)];
-        for (time, share) in cdf(&pool.target(), pool.members.len()) {
-            let before = line.last().map_or(0.0, |last| last.1);
-            line.extend([(time, before), (time, share)]);
-        }
-        let end = line.last().map_or(0.0, |last| last.1);
-        line.push((pool.limit, end));
+        let line = cdf_line(&cdf(&pool.target(), pool.members.len()), start, pool.limit);
         chart.line(&line, arm_stroke(arm));
     }
     chart.finish()

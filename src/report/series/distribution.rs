@@ -18,6 +18,18 @@ pub fn cdf(solved: &[f64], count: usize) -> Vec<(f64, f64)> {
     corners
 }
 
+/// The steps through the corners of a [`cdf`], between two times.
+pub(crate) fn cdf_line(corners: &[(f64, f64)], start: f64, end: f64) -> Vec<(f64, f64)> {
+    let mut line = vec![(start, 0.0)];
+    let mut before = 0.0;
+    for &(time, share) in corners {
+        line.extend([(time, before), (time, share)]);
+        before = share;
+    }
+    line.push((end, before));
+    line
+}
+
 /// The cactus plot's points: (n, the time within which n instances were solved, each for itself).
 pub fn cactus(solved: &[f64]) -> Vec<(f64, f64)> {
     let mut times = solved.to_vec();

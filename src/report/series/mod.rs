@@ -7,6 +7,7 @@ pub(super) mod shares;
 mod steps;
 mod thinning;
 
+pub(crate) use distribution::cdf_line;
 pub use distribution::{cactus, cdf};
 pub use interval::wilson;
 pub use operators::{OperatorYield, operator_yields};

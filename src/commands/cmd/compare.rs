@@ -1,0 +1,134 @@
+//! `compare`: what another version of a solver does to a user's queries.
+
+use std::io::Write;
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use anyhow::Context;
+
+use super::closing::{offer, see};
+use crate::commands::exit::Status;
+use crate::commands::job::compare::{self as job, CompareRequest, Depth};
+use crate::commands::job::write_json;
+use crate::defects::compare::{Compared, Pair};
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::solver::profile::SolverSpec;
+use crate::support::duration::parse_duration;
+use crate::support::number::positive;
+use crate::support::threads::cores;
+
+/// What `--help` prints below the options.
+const EXAMPLES: &str = "\
+Examples:
+  # what does an upgrade do to my queries?
+  mulstringfuzz compare queries --target z3@5.5.0 --reference z3@5.4.2
+  # check a pull request; compared/compare.md is the comment
+  mulstringfuzz compare tests --target ./build/z3 --reference z3@5.5.0 --budget 20m --fail-on-regression";
+
+/// Run your queries on two solvers, and count which are lost, slower, the same, faster or won.
+/// Differences are tested for luck, and losses are grouped by their cause.
+#[derive(Clone, Debug, clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub(crate) struct CompareArgs {
+    /// Scripts, or folders of scripts
+    #[arg(value_name = "PATH", required = true)]
+    inputs: Vec<PathBuf>,
+    /// The new solver: "NAME@VERSION OPTION…", or the path of an executable
+    #[arg(long, value_name = "SOLVER", help_heading = "Solvers")]
+    target: SolverSpec,
+    /// The solver that you use now
+    #[arg(long, value_name = "SOLVER", help_heading = "Solvers")]
+    reference: SolverSpec,
+    /// A file with more solver profiles
+    #[arg(long, value_name = "FILE", help_heading = "Solvers")]
+    profiles: Option<PathBuf>,
+    /// CPU time of each solver on each file
+    #[arg(
+        long,
+        value_name = "TIME",
+        default_value = "5s",
+        value_parser = parse_duration,
+        help_heading = "Limits"
+    )]
+    limit: Duration,
+    /// Stop after this elapsed time. The same command continues [default: all queries, and then 5m
+    /// for the causes]
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = "Limits")]
+    budget: Option<Duration>,
+    /// Runs at once [default: all cores]
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        value_parser = positive::<NonZeroUsize>,
+        help_heading = "Limits"
+    )]
+    jobs: Option<NonZeroUsize>,
+    /// Only give verdicts: do not look for the causes of losses, or check opposite answers
+    #[arg(long, help_heading = "Limits")]
+    no_triage: bool,
+    /// Accept the regressions of an earlier comparison. The causes of a run, a triage or a script
+    /// count too; may be repeated
+    #[arg(long, value_name = "PATH", help_heading = "Output")]
+    known: Vec<PathBuf>,
+    /// The output folder. An earlier comparison in it is replaced, and its runs are used again
+    #[arg(long, short, value_name = "DIR", default_value = "compared", help_heading = "Output")]
+    out: PathBuf,
+    /// Exit with code 1 if the target is worse on a query that is not known
+    #[arg(long, help_heading = "Output")]
+    fail_on_regression: bool,
+    /// Print the result as JSON
+    #[arg(long, help_heading = "Output")]
+    json: bool,
+}
+
+impl CompareArgs {
+    fn request(&self) -> CompareRequest {
+        CompareRequest {
+            inputs: self.inputs.clone(),
+            solvers: Pair { target: self.target.clone(), reference: self.reference.clone() },
+            limit: self.limit,
+            budget: self.budget,
+            jobs: self.jobs.unwrap_or_else(cores),
+            known: self.known.clone(),
+            depth: if self.no_triage { Depth::Verdicts } else { Depth::Causes },
+            out: self.out.clone(),
+            profiles: self.profiles.clone(),
+        }
+    }
+
+    pub(crate) fn run(
+        &self,
+        interrupt: &Interrupt,
+        output: &mut dyn Write,
+    ) -> anyhow::Result<Status> {
+        let request = self.request();
+        let mut print = |text: String| {
+            if self.json {
+                return Ok(());
+            }
+            output
+                .write_all(text.as_bytes())
+                .and_then(|()| output.flush())
+                .context("cannot print the result")
+        };
+
+        let compared = job::run(&request, &mut |it: &Compared| print(it.counts_text()), interrupt)?;
+        print(compared.causes_text())?;
+        if self.json {
+            write_json(output, &compared)?;
+        }
+
+        see(job::pages(&self.out));
+        offer(&if compared.stopped.is_some() { request.continuation() } else { request.search() });
+
+        Ok(if interrupt.is_set() {
+            Status::Interrupted
+        } else if self.fail_on_regression && compared.new_regressions().next().is_some() {
+            Status::DefectsFound
+        } else {
+            Status::Done
+        })
+    }
+}

@@ -1,0 +1,125 @@
+//! A comparison: a user's queries on two solvers, and the causes of what has become worse.
+
+mod explanation;
+mod folder;
+mod queries;
+mod rounds;
+mod solvers;
+
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+use std::time::{Duration, Instant};
+
+use crate::commands::console::Console;
+use crate::defects::compare::{Compared, Pair, Verdict};
+use crate::defects::reports::Stopped;
+use crate::solvers::solver::process::{Interrupt, Scratch};
+use crate::solvers::solver::profile::SolverSpec;
+use crate::support::offer::Offer;
+use crate::support::threads::thread_pool;
+use folder::Folder;
+pub(crate) use folder::pages;
+use rounds::Rounds;
+use solvers::Build;
+
+/// Elapsed time for the explanations if there is no budget. One large query can take hours to
+/// reduce.
+const EXPLAINING_TIME: Duration = Duration::from_mins(5);
+
+#[derive(Clone, Debug)]
+pub(crate) struct CompareRequest {
+    /// Scripts, and folders of scripts.
+    pub(crate) inputs: Vec<PathBuf>,
+    pub(crate) solvers: Pair<SolverSpec>,
+    /// CPU time of each run.
+    pub(crate) limit: Duration,
+    /// Elapsed time of all work.
+    pub(crate) budget: Option<Duration>,
+    pub(crate) jobs: NonZeroUsize,
+    /// Earlier comparisons, and whatever a triage takes as known.
+    pub(crate) known: Vec<PathBuf>,
+    pub(crate) depth: Depth,
+    pub(crate) out: PathBuf,
+    pub(crate) profiles: Option<PathBuf>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Depth {
+    Verdicts,
+    Causes,
+}
+
+impl CompareRequest {
+    fn offer(&self, verb: &str) -> Offer {
+        Offer::of_runs(verb, self.limit, self.profiles.as_deref())
+            .with("--target", [&self.solvers.target])
+            .with("--reference", [&self.solvers.reference])
+            .with("--jobs", [self.jobs])
+    }
+
+    /// The command that continues it, with as much budget again.
+    pub(crate) fn continuation(&self) -> Offer {
+        self.offer("compare")
+            .on(&self.inputs)
+            .with_time("--budget", self.budget)
+            .with_paths("--known", &self.known)
+            .with_flag((self.depth == Depth::Verdicts).then_some("--no-triage"))
+            .with_paths("--out", [&self.out])
+    }
+
+    /// The search that begins with the queries of the first input, and knows the changes.
+    pub(crate) fn search(&self) -> Offer {
+        let triage = Some(self.out.join(folder::TRIAGE)).filter(|it| it.is_dir());
+        self.offer("fuzz")
+            .with("--generator", ["all"])
+            .with_paths("--seeds", self.inputs.first())
+            .with_paths("--known", triage)
+            .with_time("--budget", Some(Duration::from_mins(10)))
+    }
+}
+
+/// Compares, and writes the results after each step. `on_verdicts` gets them before the causes are
+/// looked for.
+pub(crate) fn run(
+    request: &CompareRequest,
+    on_verdicts: &mut dyn FnMut(&Compared) -> anyhow::Result<()>,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Compared> {
+    folder::check(request)?;
+    let files = queries::list(request)?;
+    let builds = Build::find_both(request, interrupt)?;
+    let deadline = request.budget.and_then(|budget| Instant::now().checked_add(budget));
+
+    let folder = Folder::open(request, &builds)?;
+    // This keeps the root of the scratch folders, which each run would otherwise make and remove.
+    let _scratch = Scratch::new()?;
+    let console = Console::new(request.jobs.get());
+    let pool = thread_pool(request.jobs.get())?;
+    let rounds = Rounds { request, files: &files, folder: &folder, pool: &pool, console: &console };
+    let why_stopped = || if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
+
+    let on_progress = |so_far: &mut Compared| {
+        console.say(&format!("So far:\n{}", so_far.counts_text()));
+        // A kill leaves these files.
+        so_far.stopped = Some(Stopped::Interrupted);
+        folder.write(so_far)
+    };
+    let (compared, is_cut) = interrupt.until(deadline, |halt| {
+        (rounds.compare(builds.map(|it| it), &on_progress, halt), halt.is_set())
+    });
+    console.close();
+
+    let mut compared = compared?;
+    queries::check_any_read(&compared)?;
+    compared.stopped = (is_cut && compared.count(Verdict::Unsettled) > 0).then(why_stopped);
+    folder.write(&compared)?;
+    on_verdicts(&compared)?;
+
+    if request.depth == Depth::Causes && compared.stopped.is_none() {
+        let deadline = deadline.unwrap_or_else(|| Instant::now() + EXPLAINING_TIME);
+        let progress = explanation::explain(&mut compared, &rounds, &builds, deadline, interrupt)?;
+        compared.stopped = (progress == explanation::Progress::Cut).then(why_stopped);
+        folder.write(&compared)?;
+    }
+    Ok(compared)
+}

@@ -1,0 +1,78 @@
+//! Explains the verdicts: a hunt on the wrong answers, a triage of the losses, and a further
+//! comparison for each option that restores some.
+
+mod losses;
+mod suspects;
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::time::Instant;
+
+use super::rounds::Rounds;
+use super::solvers::Build;
+use crate::defects::compare::{Compared, Pair};
+use crate::solvers::solver::process::Interrupt;
+
+/// Options that are tried on all queries. Each costs about half a comparison.
+const MOST_OPTIONS: usize = 3;
+
+/// Whether a step came to its end. The worse one is the greater.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Progress {
+    Finished,
+    Cut,
+}
+
+/// Each step leaves a part of the time to the later ones.
+pub(super) fn explain(
+    compared: &mut Compared,
+    rounds: &Rounds<'_>,
+    builds: &Pair<Build>,
+    deadline: Instant,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Progress> {
+    let after = |share: f64| {
+        let now = Instant::now();
+        now + deadline.saturating_duration_since(now).mul_f64(share)
+    };
+
+    let hunt = suspects::hunt(compared, rounds, builds, after(0.33), interrupt)?;
+    let triage = losses::triage(compared, rounds.request, after(0.67), interrupt)?;
+    let options = interrupt
+        .until(Some(deadline), |halt| try_options(compared, rounds, &builds.target, halt))?;
+    Ok(hunt.max(triage).max(options))
+}
+
+fn try_options(
+    compared: &mut Compared,
+    rounds: &Rounds<'_>,
+    target: &Build,
+    halt: &Interrupt,
+) -> anyhow::Result<Progress> {
+    for option in list_options(compared) {
+        rounds.console.say(&format!("running all queries with {option}"));
+        let changed = target.with_option(&option, halt);
+        let builds = Pair { target: &changed, reference: target };
+
+        let with_option = rounds.compare(builds, &|_| Ok(()), halt)?;
+        if halt.is_set() {
+            return Ok(Progress::Cut);
+        }
+        compared.add_option(&option, &with_option);
+    }
+    Ok(Progress::Finished)
+}
+
+/// The options of the changes with most queries.
+fn list_options(compared: &Compared) -> Vec<String> {
+    let mut queries = BTreeMap::<&String, usize>::new();
+    for change in &compared.changes {
+        if let Some(option) = &change.option {
+            *queries.entry(option).or_default() += change.queries.len();
+        }
+    }
+
+    let mut options: Vec<&String> = queries.keys().copied().collect();
+    options.sort_by_key(|option| Reverse(queries[option]));
+    options.into_iter().take(MOST_OPTIONS).cloned().collect()
+}

@@ -1,0 +1,117 @@
+//! Groups the lost and slower queries by change, in a triage.
+
+use std::collections::HashMap;
+use std::time::{Duration, Instant};
+
+use super::Progress;
+use crate::commands::job::compare::{CompareRequest, folder};
+use crate::commands::job::instances::instances_of;
+use crate::commands::job::triage::{Extent, TriageRequest, triaged};
+use crate::defects::compare::{Change, Compared, Pair, Row, Run};
+use crate::defects::reports::{DefectReport, Dropped, Fold, Reason};
+use crate::defects::store::views::{CLUSTERS, REPORT};
+use crate::solvers::solver::process::Interrupt;
+use crate::support::number::counted;
+use crate::support::stderr::progress;
+
+/// Below this limit, a reduction drifts towards scripts that are only a little slow.
+const LEAST_LIMIT: Duration = Duration::from_millis(250);
+
+pub(super) fn triage(
+    compared: &mut Compared,
+    request: &CompareRequest,
+    deadline: Instant,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Progress> {
+    let mut losses: Vec<&mut Row> = compared.queries.iter_mut().collect();
+    losses.retain(|row| row.outcome.verdict.is_loss() && !row.known);
+    if losses.is_empty() {
+        return Ok(Progress::Finished);
+    }
+    if interrupt.is_set() || Instant::now() >= deadline {
+        return Ok(Progress::Cut);
+    }
+
+    // A triage continues only if its inputs are in the same order.
+    losses.sort_by(|one, other| one.file.cmp(&other.file));
+    let runs: Vec<&Pair<Run>> = losses.iter().flat_map(|row| &row.outcome.runs).collect();
+    let triage = TriageRequest {
+        inputs: losses.iter().map(|row| row.file.clone()).collect(),
+        out: request.out.join(folder::TRIAGE),
+        target: request.solvers.target.clone(),
+        reference: request.solvers.reference.clone(),
+        also: Vec::new(),
+        limit: choose_limit(&runs, request.limit),
+        confirm_limit: Some(request.limit),
+        budget: None,
+        known: folder::list_known_causes(request),
+        no_explain: true,
+        jobs: request.jobs,
+        profiles: request.profiles.clone(),
+        extent: Extent::Reports,
+    };
+
+    progress!("looking for the causes of {}", counted(losses.len(), "regression"));
+    let list = triaged(&triage, None, interrupt, Some(deadline))?;
+
+    for defect in &list.defects {
+        let members =
+            losses.iter_mut().filter(|row| defect.members.iter().any(|it| it.path == row.path));
+        members.for_each(|row| row.change = row.change.or(Some(defect.number)));
+    }
+    let names = instances_of(&triage.inputs, false)?.into_iter().map(|it| it.name);
+    note_dropped(&mut losses, &names.zip(0..).collect(), &list.dropped);
+
+    compared.changes = list.defects.iter().map(|it| describe(it, &losses)).collect();
+    Ok(if list.stopped.is_some() { Progress::Cut } else { Progress::Finished })
+}
+
+/// A triage has one limit, which must lie between the two times of a query. Of the halvings of the
+/// comparison's limit, this is the lowest that fits most queries, because it reduces fastest.
+fn choose_limit(runs: &[&Pair<Run>], whole: Duration) -> Duration {
+    let count_fitting = |limit: &Duration| {
+        let seconds = limit.as_secs_f64();
+        let fits = |Pair { target, reference }: &&&Pair<Run>| {
+            let fails = !target.solves_as_much_as(reference) || target.seconds() > 1.2 * seconds;
+            fails && 2.0 * reference.seconds() < seconds
+        };
+        runs.iter().filter(fits).count()
+    };
+
+    let halve = |limit: &Duration| Some(*limit / 2).filter(|it| *it >= LEAST_LIMIT);
+    let lowest_best = std::iter::successors(Some(whole), halve).max_by_key(count_fitting);
+    lowest_best.filter(|it| count_fitting(it) > 0).unwrap_or(whole)
+}
+
+/// `places` has the place of each loss by its name in the triage.
+fn note_dropped(losses: &mut [&mut Row], places: &HashMap<String, usize>, dropped: &[Dropped]) {
+    for Dropped { instance, reason, .. } in dropped {
+        let Some(&place) = places.get(instance) else { continue };
+        match reason {
+            Reason::KnownCause(_) | Reason::KnownPattern(_) => losses[place].known = true,
+            Reason::SameAs(first) if let Some(&first) = places.get(first) => {
+                losses[place].change = losses[first].change;
+                losses[place].known = losses[first].known;
+            }
+            _ => losses[place].add_detail(&format!("triage: {reason}")),
+        }
+    }
+}
+
+fn describe(defect: &DefectReport, losses: &[&mut Row]) -> Change {
+    let DefectReport { number, cause, .. } = defect;
+    let members = losses.iter().filter(|row| row.change == Some(*number));
+    let cure = cause.diagnosis.as_ref().and_then(|it| it.cure.as_ref()).map(|it| &it.argument);
+    let unconfirmed = (!defect.is_confirmed()).then_some("its example is not confirmed");
+
+    Change {
+        number: *number,
+        cause: cause.headline(),
+        function: cause.function.clone(),
+        queries: members.map(|row| row.name.clone()).collect(),
+        example: defect.instance.clone(),
+        option: cure.or(cause.cures.first()).cloned(),
+        doubt: unconfirmed.or(cause.folded.map(Fold::reason)),
+        report: format!("{}/{CLUSTERS}/{number:03}/{REPORT}", folder::TRIAGE),
+    }
+}

@@ -1,0 +1,45 @@
+//! The files of a comparison. Each is read when its turn comes, because all together may be larger
+//! than the memory.
+
+use std::path::Path;
+
+use anyhow::{bail, ensure};
+use sha2::{Digest, Sha256};
+
+use super::CompareRequest;
+use crate::commands::job::input::read;
+use crate::commands::job::instances::{Instance, instances_of};
+use crate::commands::job::place::is_within;
+use crate::commands::job::users_script::Reader;
+use crate::defects::compare::{Compared, Query};
+use crate::support::digest::half_of;
+
+/// The scripts at the inputs, without those that a comparison has written among them.
+pub(super) fn list(request: &CompareRequest) -> anyhow::Result<Vec<Instance>> {
+    let mut files = instances_of(&request.inputs, false)?;
+    files.retain(|file| !is_within(&file.path, &request.out));
+
+    for input in request.inputs.iter().filter(|it| it.is_dir()) {
+        ensure!(
+            files.iter().any(|file| file.path.starts_with(input)),
+            "{} holds no queries: name a folder with .smt2 files",
+            input.display()
+        );
+    }
+    Ok(files)
+}
+
+pub(super) fn load(file: &Path, reader: &Reader<'_>) -> anyhow::Result<Query> {
+    let text = read(file)?;
+    let script = reader.runnable(file, &text)?;
+    Ok(Query { digest: half_of(Sha256::new_with_prefix(&text)), script })
+}
+
+pub(super) fn check_any_read(compared: &Compared) -> anyhow::Result<()> {
+    match compared.left_out.first() {
+        Some(first) if compared.queries.is_empty() => {
+            bail!("no query can be read: {}", first.reason)
+        }
+        _ => Ok(()),
+    }
+}

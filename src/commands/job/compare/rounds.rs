@@ -1,0 +1,179 @@
+//! Runs all queries in rounds of rising limits, on all jobs.
+
+use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Mutex, PoisonError};
+use std::time::{Duration, Instant};
+
+use rayon::prelude::*;
+
+use super::folder::Folder;
+use super::solvers::Build;
+use super::{CompareRequest, queries};
+use crate::commands::console::Console;
+use crate::commands::job::instances::Instance;
+use crate::commands::job::users_script::Reader;
+use crate::defects::compare::{Compared, Judge, JudgeError, Pair, Round, Row, Verdict};
+use crate::defects::matrix::LeftOut;
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::prover::Prover;
+use crate::solvers::solver::process::Interrupt;
+use crate::support::isolate::isolated;
+use crate::support::note;
+
+/// The verdicts so far are reported after this time, and then whenever it has grown by the factor.
+const FIRST_REPORT: Duration = Duration::from_secs(15);
+const REPORT_FACTOR: u32 = 3;
+
+pub(super) struct Rounds<'a> {
+    pub(super) request: &'a CompareRequest,
+    pub(super) files: &'a [Instance],
+    pub(super) folder: &'a Folder,
+    pub(super) pool: &'a rayon::ThreadPool,
+    pub(super) console: &'a Console,
+}
+
+/// What a round has made of one file.
+enum Step {
+    Judged(Box<Row>),
+    Skipped(String),
+    Interrupted,
+}
+
+/// Gets the state of a comparison that is not finished.
+type OnProgress<'a> = &'a (dyn Fn(&mut Compared) -> anyhow::Result<()> + Sync);
+
+/// The verdicts so far.
+struct State<'a> {
+    solvers: Pair<&'a str>,
+    limit: Duration,
+    /// By the place of their files.
+    rows: BTreeMap<usize, Row>,
+    left_out: BTreeMap<usize, LeftOut>,
+    began: Instant,
+    report_after: Duration,
+}
+
+impl State<'_> {
+    fn take_in(&mut self, place: usize, step: Step) {
+        match step {
+            Step::Judged(row) => drop(self.rows.insert(place, *row)),
+            Step::Skipped(reason) => {
+                note::once(&format!("skipped: {reason}"));
+                let instance = self.rows.remove(&place).map(|row| row.name).unwrap_or_default();
+                self.left_out.insert(place, LeftOut { instance, reason });
+            }
+            Step::Interrupted => {}
+        }
+    }
+
+    /// Files that only one solver has finished come first, because they are the likely differences.
+    fn list_unsettled(&self) -> Vec<usize> {
+        let unsettled = |(_, row): &(&usize, &Row)| row.outcome.verdict == Verdict::Unsettled;
+        let mut places: Vec<usize> = self.rows.iter().filter(unsettled).map(|it| *it.0).collect();
+        places.sort_by_key(|place| !self.rows[place].outcome.is_one_sided());
+        places
+    }
+
+    fn summarise(&self) -> Compared {
+        let rows = self.rows.values().cloned().collect();
+        Compared::new(self.solvers, self.limit, rows, self.left_out.values().cloned().collect())
+    }
+
+    fn summarise_if_due(&mut self) -> Option<Compared> {
+        let elapsed = self.began.elapsed();
+        if elapsed < self.report_after {
+            return None;
+        }
+        self.report_after = REPORT_FACTOR * elapsed;
+        Some(self.summarise())
+    }
+}
+
+impl Rounds<'_> {
+    /// After an interrupt, the result has what is settled.
+    pub(super) fn compare(
+        &self,
+        builds: Pair<&Build>,
+        on_progress: OnProgress<'_>,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<Compared> {
+        let limit = self.request.limit;
+        let sides = builds.map(|build| build.side(interrupt));
+        let judge = Judge { sides, limit, log: &self.folder.log, interrupt };
+        let specs = self.request.solvers.both().map(Clone::clone);
+        let reader = Reader::new(&specs, self.request.profiles.as_deref(), interrupt);
+
+        let state = Mutex::new(State {
+            solvers: builds.map(|build| build.prover.name()),
+            limit,
+            rows: self.files.iter().map(blank_row).enumerate().collect(),
+            left_out: BTreeMap::new(),
+            began: Instant::now(),
+            report_after: FIRST_REPORT,
+        });
+        let lock = || state.lock().unwrap_or_else(PoisonError::into_inner);
+
+        for round in Round::list_up_to(limit) {
+            let places = lock().list_unsettled();
+            let done = AtomicUsize::new(0);
+            let run = |&place: &usize| {
+                let step = self.judge_file(&self.files[place], round, &judge, &reader)?;
+                lock().take_in(place, step);
+
+                let done = done.fetch_add(1, Ordering::Relaxed) + 1;
+                self.console.status(&format!("{round}: {done} of {} queries", places.len()));
+                let so_far = lock().summarise_if_due();
+                so_far.map_or(Ok(()), |mut it| on_progress(&mut it))
+            };
+
+            // Unlike a parallel iterator, this begins the files in their order.
+            let result = self.pool.install(|| places.iter().par_bridge().try_for_each(run));
+            self.folder.log.save()?;
+            result?;
+        }
+        Ok(lock().summarise())
+    }
+
+    fn judge_file(
+        &self,
+        file: &Instance,
+        round: Round,
+        judge: &Judge<'_>,
+        reader: &Reader<'_>,
+    ) -> anyhow::Result<Step> {
+        if judge.interrupt.is_set() {
+            return Ok(Step::Interrupted);
+        }
+
+        let work = || {
+            let query = match queries::load(&file.best(), reader) {
+                Ok(query) => query,
+                Err(_) if judge.interrupt.is_set() => return Ok(Step::Interrupted),
+                Err(error) => return Ok(Step::Skipped(format!("{error:#}"))),
+            };
+            let outcome = match judge.judge(&query, round) {
+                Ok(outcome) => outcome,
+                Err(JudgeError::Oracle(OracleError::Interrupted)) => return Ok(Step::Interrupted),
+                // The exit code depends on the type of the error.
+                Err(JudgeError::Oracle(error)) => return Err(error.into()),
+                Err(JudgeError::Record(error)) => return Err(error.into()),
+            };
+
+            let regression = outcome.is_regression();
+            let known = regression && self.folder.known.contains(&query.digest);
+            let row = Row { digest: query.digest, outcome, regression, known, ..blank_row(file) };
+            Ok(Step::Judged(Box::new(row)))
+        };
+
+        isolated(work).unwrap_or_else(|message| {
+            let path = file.path.display();
+            Ok(Step::Skipped(format!("{path}: internal error, please report it: {message}")))
+        })
+    }
+}
+
+fn blank_row(file: &Instance) -> Row {
+    let path = file.best();
+    Row { name: file.name.clone(), path: path.display().to_string(), file: path, ..Row::default() }
+}

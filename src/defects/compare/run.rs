@@ -1,0 +1,138 @@
+//! One solver's run of one query file.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use crate::defects::matrix::{Cell, Verdict};
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::all_commands::ask_whole;
+use crate::defects::oracle::prover::{Prover, Question};
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
+
+/// The fields are the keys of `target` and `reference` of each query in `compare.json`.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Run {
+    #[serde(flatten)]
+    pub(crate) cell: Cell,
+    /// One for each `check-sat`. A script that has none has one for its end.
+    answers: Vec<Decision>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum Decision {
+    Sat,
+    Unsat,
+    Done,
+    Open,
+}
+
+/// Tells whether a run has one kind of fault.
+pub(super) type Fault = fn(&Run) -> bool;
+
+impl Run {
+    pub(super) fn make(
+        question: &Question<'_>,
+        prover: &dyn Prover,
+        interrupt: &Interrupt,
+    ) -> Result<Self, OracleError> {
+        let reply = ask_whole(question, prover, interrupt)?;
+        let decide = |answer: Answer| match answer {
+            Answer::Sat => Decision::Sat,
+            Answer::Unsat => Decision::Unsat,
+            _ => Decision::Open,
+        };
+        let mut run = Run {
+            cell: Cell::of(&reply.timed, question.limit),
+            answers: reply.answers(question.script).into_iter().map(decide).collect(),
+        };
+
+        if run.answers.is_empty() {
+            run.cell = Cell::of_no_query(&reply.timed, question.limit);
+            run.answers.push(Decision::Done);
+        }
+        // A command after the last answer may be the one that hangs.
+        if !run.has_ended()
+            && let Some(last) = run.answers.last_mut()
+        {
+            *last = Decision::Open;
+        }
+        Ok(run)
+    }
+
+    pub(crate) fn seconds(&self) -> f64 {
+        self.cell.seconds
+    }
+
+    /// Whether the solver came to the end of the script, with or without answers.
+    pub(crate) fn has_ended(&self) -> bool {
+        matches!(self.cell.verdict, Verdict::Answers | Verdict::GivesUp)
+    }
+
+    pub(crate) fn has_run_out(&self) -> bool {
+        self.cell.verdict == Verdict::Slow
+    }
+
+    pub(super) fn has_crashed(&self) -> bool {
+        self.cell.verdict == Verdict::Fails
+    }
+
+    pub(super) fn is_refused(&self) -> bool {
+        let refusals = [Answer::Rejected(String::new()), Answer::Unsupported(String::new())];
+        refusals.iter().any(|it| it.name() == self.cell.result)
+    }
+
+    /// Whether it was killed or starved, or its output was cut.
+    pub(super) fn says_nothing(&self) -> bool {
+        self.cell.verdict == Verdict::Unclear && !self.is_refused()
+    }
+
+    pub(super) fn decides(&self, query: usize) -> bool {
+        self.answers.get(query).is_some_and(|it| *it != Decision::Open)
+    }
+
+    pub(super) fn ends_with_answers(&self) -> bool {
+        self.has_ended() && (0..self.answers.len()).any(|query| self.decides(query))
+    }
+
+    /// A verifier's log has queries that nobody decides, so the other solver sets the standard.
+    pub(crate) fn solves_as_much_as(&self, other: &Run) -> bool {
+        self.ends_with_answers() && self.find_missing(other).is_none()
+    }
+
+    pub(super) fn count_queries(&self) -> usize {
+        self.answers.len()
+    }
+
+    pub(super) fn agrees_with(&self, other: &Run) -> bool {
+        self.has_ended() && other.has_ended() && self.answers == other.answers
+    }
+
+    /// The first query that only the other run decides.
+    pub(super) fn find_missing(&self, other: &Run) -> Option<usize> {
+        (0..self.answers.len()).find(|&query| other.decides(query) && !self.decides(query))
+    }
+
+    pub(super) fn find_contradiction(&self, other: &Run) -> Option<usize> {
+        let mut pairs = self.answers.iter().zip(&other.answers);
+        pairs.position(|pair| {
+            matches!(pair, (Decision::Sat, Decision::Unsat) | (Decision::Unsat, Decision::Sat))
+        })
+    }
+}
+
+impl fmt::Display for Run {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Cell { result, seconds, .. } = &self.cell;
+        match self.answers.len() {
+            count if count > 1 && self.cell.verdict != Verdict::Unclear => {
+                let decided = (0..count).filter(|&query| self.decides(query)).count();
+                let end = if self.has_ended() { String::new() } else { format!(", {result}") };
+                write!(f, "{decided} of {count} answers{end} {seconds:.2} s")
+            }
+            _ => write!(f, "{result} {seconds:.2} s"),
+        }
+    }
+}

@@ -1,0 +1,193 @@
+//! The result of a comparison. The fields of these types are the keys of `compare.json`.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+use std::time::Duration;
+
+use serde::Serialize;
+
+use super::run::Run;
+use super::verdict::{Outcome, Pair, Verdict};
+use crate::defects::matrix::LeftOut;
+use crate::defects::reports::Stopped;
+
+#[derive(Debug, Serialize)]
+pub(crate) struct Compared {
+    /// The version of this program.
+    program: &'static str,
+    #[serde(flatten)]
+    pub(crate) scores: Pair<Score>,
+    pub(crate) limit_seconds: f64,
+    pub(crate) counts: BTreeMap<Verdict, usize>,
+    /// Why work is left, if any is.
+    pub(crate) stopped: Option<Stopped>,
+    pub(crate) findings: Vec<Finding>,
+    pub(crate) changes: Vec<Change>,
+    pub(crate) options: Vec<OptionEffect>,
+    pub(crate) left_out: Vec<LeftOut>,
+    /// By verdict, and within one the largest ratio of times first.
+    pub(crate) queries: Vec<Row>,
+}
+
+#[derive(Clone, Debug, Default, Serialize)]
+pub(crate) struct Row {
+    pub(crate) name: String,
+    pub(crate) path: String,
+    pub(crate) digest: String,
+    #[serde(flatten)]
+    pub(crate) outcome: Outcome,
+    /// Whether the target is worse or may be wrong. A hunt may clear it.
+    pub(crate) regression: bool,
+    /// Whether `--known` has the regression.
+    pub(crate) known: bool,
+    /// The number of the change that explains a loss.
+    pub(crate) change: Option<usize>,
+    #[serde(skip)]
+    pub(crate) file: PathBuf,
+}
+
+/// How a solver does on the settled queries that both solvers accept.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct Score {
+    pub(crate) solver: String,
+    pub(crate) solved: usize,
+    /// The sum of the times, with twice the limit for each unsolved query.
+    pub(crate) par2_seconds: f64,
+}
+
+/// A wrong answer or crash that the hunt has examined.
+#[derive(Debug, Serialize)]
+pub(crate) struct Finding {
+    pub(crate) because: String,
+    /// The path of its report in the comparison's folder.
+    pub(crate) report: String,
+}
+
+/// One cause of losses.
+#[derive(Debug, Serialize)]
+pub(crate) struct Change {
+    pub(crate) number: usize,
+    /// A line of Markdown.
+    pub(crate) cause: String,
+    /// The function in which the target is stuck.
+    pub(crate) function: Option<String>,
+    pub(crate) queries: Vec<String>,
+    /// The reduced script.
+    pub(crate) example: String,
+    /// An option with which the target answers that script.
+    pub(crate) option: Option<String>,
+    /// Why it may be no defect.
+    pub(crate) doubt: Option<&'static str>,
+    /// The path of its report in the comparison's folder.
+    pub(crate) report: String,
+}
+
+/// The target with an option, compared with the target as it is.
+#[derive(Debug, Serialize)]
+pub(crate) struct OptionEffect {
+    pub(crate) option: String,
+    /// The lost and slower queries that it makes better.
+    pub(crate) restored: usize,
+    /// The verdicts of all other queries.
+    pub(crate) others: BTreeMap<Verdict, usize>,
+}
+
+impl Row {
+    /// The runs, if they count for the scores.
+    pub(crate) fn scored_runs(&self) -> Option<&Pair<Run>> {
+        let counts = !matches!(self.outcome.verdict, Verdict::Refused | Verdict::Unsettled);
+        self.outcome.runs.as_ref().filter(|_| counts)
+    }
+
+    /// Each solver's time, if it has solved the query.
+    pub(crate) fn solving_seconds(&self) -> Option<Pair<Option<f64>>> {
+        let Pair { target, reference } = self.scored_runs()?;
+        let seconds = |own: &Run, other| own.solves_as_much_as(other).then(|| own.seconds());
+        Some(Pair { target: seconds(target, reference), reference: seconds(reference, target) })
+    }
+
+    pub(crate) fn add_detail(&mut self, more: &str) {
+        let detail = &mut self.outcome.detail;
+        if !detail.is_empty() {
+            detail.push_str("; ");
+        }
+        detail.push_str(more);
+    }
+
+    /// How far the two times are apart. The clock does not resolve less than 10 ms.
+    fn spread(&self) -> f64 {
+        let ratio = |it: &Pair<Run>| (it.target.seconds() + 0.01) / (it.reference.seconds() + 0.01);
+        self.outcome.runs.as_ref().map_or(0.0, |runs| ratio(runs).ln().abs())
+    }
+}
+
+impl Compared {
+    pub(crate) fn new(
+        solvers: Pair<&str>,
+        limit: Duration,
+        mut queries: Vec<Row>,
+        left_out: Vec<LeftOut>,
+    ) -> Self {
+        queries.sort_by(|one, other| {
+            let by_verdict = one.outcome.verdict.cmp(&other.outcome.verdict);
+            by_verdict.then(other.spread().total_cmp(&one.spread()))
+        });
+
+        let limit_seconds = limit.as_secs_f64();
+        let times: Vec<_> = queries.iter().filter_map(Row::solving_seconds).collect();
+        let score = |solver: &str, seconds: fn(&Pair<Option<f64>>) -> Option<f64>| Score {
+            solver: solver.to_owned(),
+            solved: times.iter().filter_map(seconds).count(),
+            par2_seconds: times
+                .iter()
+                .fold(0.0, |sum, it| sum + seconds(it).unwrap_or(2.0 * limit_seconds)),
+        };
+
+        Compared {
+            program: env!("CARGO_PKG_VERSION"),
+            scores: Pair {
+                target: score(solvers.target, |it| it.target),
+                reference: score(solvers.reference, |it| it.reference),
+            },
+            limit_seconds,
+            counts: count_verdicts(queries.iter()),
+            stopped: None,
+            findings: Vec::new(),
+            changes: Vec::new(),
+            options: Vec::new(),
+            left_out,
+            queries,
+        }
+    }
+
+    pub(crate) fn count(&self, verdict: Verdict) -> usize {
+        self.counts.get(&verdict).copied().unwrap_or_default()
+    }
+
+    pub(crate) fn new_regressions(&self) -> impl Iterator<Item = &Row> {
+        self.queries.iter().filter(|row| row.regression && !row.known)
+    }
+
+    /// `with_option` has the target with that option in the place of the target, and the target in
+    /// the place of the reference.
+    pub(crate) fn add_option(&mut self, option: &str, with_option: &Compared) {
+        let losses = self.queries.iter().filter(|row| row.outcome.verdict.is_loss());
+        let lost: BTreeSet<&str> = losses.map(|row| &*row.name).collect();
+        let (of_losses, others): (Vec<&Row>, Vec<&Row>) =
+            with_option.queries.iter().partition(|row| lost.contains(&*row.name));
+
+        self.options.push(OptionEffect {
+            option: option.to_owned(),
+            restored: of_losses.iter().filter(|row| row.outcome.verdict.is_gain()).count(),
+            others: count_verdicts(others.into_iter()),
+        });
+    }
+}
+
+fn count_verdicts<'a>(rows: impl Iterator<Item = &'a Row>) -> BTreeMap<Verdict, usize> {
+    let mut counts = BTreeMap::from(Verdict::ALL.map(|verdict| (verdict, 0)));
+    for row in rows {
+        *counts.entry(row.outcome.verdict).or_default() += 1;
+    }
+    counts
+}

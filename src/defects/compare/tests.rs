@@ -1,0 +1,175 @@
+use std::time::Duration;
+
+use super::verdict::Outcome;
+use super::*;
+use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::scripted::Scripted;
+use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
+
+const LIMIT: Duration = Duration::from_secs(5);
+const SCRIPT: &str = "(declare-const first Bool)(assert first)(check-sat)";
+
+const SAT: Scripted = Scripted::new("sat", |_| Answer::Sat).taking(0.05).ignoring_seeds();
+const UNSAT: Scripted = Scripted::new("unsat", |_| Answer::Unsat).taking(0.05);
+const HANGS: Scripted = Scripted::new("hangs", |_| Answer::Timeout).ignoring_seeds();
+const GIVES_UP: Scripted = Scripted::new("gives up", |_| Answer::Unknown(String::new()));
+const CRASHES: Scripted = Scripted::new("crashes", |_| Answer::Crash("signal 11".to_owned()));
+const REFUSES: Scripted = Scripted::new("refuses", |_| Answer::Rejected("no".to_owned()));
+const KILLED: Scripted = Scripted::new("killed", |_| Answer::Killed);
+
+fn judge_in(log: &RunLog, text: &str, sides: Pair<Side<'_>>) -> Outcome {
+    let script = parse(text, "", &ParseOptions::default()).expect("a script");
+    let query = Query { digest: text.to_owned(), script };
+    let judge = Judge { sides, limit: LIMIT, log, interrupt: &Interrupt::new() };
+
+    let mut outcome = Outcome::default();
+    for round in Round::list_up_to(LIMIT) {
+        if outcome.verdict == Verdict::Unsettled {
+            outcome = judge.judge(&query, round).expect("nothing is started");
+        }
+    }
+    outcome
+}
+
+fn name_sides<'a>(target: &'a dyn Prover, reference: &'a dyn Prover) -> Pair<Side<'a>> {
+    Pair {
+        target: Side { prover: target, served: None, build: "new" },
+        reference: Side { prover: reference, served: None, build: "old" },
+    }
+}
+
+fn judge_text(text: &str, target: Scripted, reference: Scripted) -> Outcome {
+    let folder = tempfile::tempdir().expect("a folder");
+    let log = RunLog::open(folder.path(), &[]).expect("a log");
+    judge_in(&log, text, name_sides(&target.keeping_limits(), &reference.keeping_limits()))
+}
+
+fn judge(target: Scripted, reference: Scripted) -> Outcome {
+    judge_text(SCRIPT, target, reference)
+}
+
+#[test]
+fn each_kind_of_difference_has_its_verdict_and_only_the_targets_faults_are_regressions() {
+    let cases = [
+        (SAT, SAT.taking(0.4), Verdict::Same, false),
+        (HANGS, HANGS, Verdict::Same, false),
+        (HANGS, GIVES_UP, Verdict::Same, false),
+        (HANGS, SAT, Verdict::Lost, true),
+        (GIVES_UP, SAT.taking(4.0), Verdict::Lost, true),
+        (SAT, HANGS, Verdict::Won, false),
+        (SAT.taking(0.5), SAT, Verdict::Slower, true),
+        (SAT, SAT.taking(0.5), Verdict::Faster, false),
+        (UNSAT, SAT, Verdict::Opposite, true),
+        (CRASHES, SAT, Verdict::Crash, true),
+        (CRASHES, CRASHES, Verdict::Crash, false),
+        (SAT, CRASHES, Verdict::Crash, false),
+        (REFUSES, SAT, Verdict::Refused, true),
+        (HANGS, REFUSES, Verdict::Refused, false),
+        (KILLED, SAT, Verdict::Unsettled, false),
+    ];
+
+    for (target, reference, verdict, is_regression) in cases {
+        let outcome = judge(target, reference);
+        assert_eq!(outcome.verdict, verdict, "{target:?} against {reference:?}");
+        assert_eq!(outcome.is_regression(), is_regression, "{target:?} against {reference:?}");
+    }
+}
+
+#[test]
+fn a_difference_that_another_name_removes_or_that_is_near_the_limit_is_unstable() {
+    let by_name = |text: &str| if text.contains("first") { Answer::Timeout } else { Answer::Sat };
+    let outcome = judge(Scripted::new("new", by_name).ignoring_seeds(), SAT);
+    assert_eq!(outcome.verdict, Verdict::Unstable);
+    assert_eq!(outcome.detail, "with renaming 2, new: sat 0.10 s");
+
+    assert_eq!(judge(HANGS, SAT.taking(4.0)).verdict, Verdict::Unstable);
+}
+
+#[test]
+fn a_log_that_loses_one_query_is_lost_although_nobody_decides_its_warm_up() {
+    let unknown = |_: &str| Answer::Unknown(String::new());
+    let old = Scripted::new("old", unknown).printing("unknown\nunsat\nunsat\n");
+    let new = Scripted::new("new", unknown).printing("unknown\nunknown\nunsat\n");
+    let log = "(check-sat)(check-sat)(check-sat)";
+
+    let outcome = judge_text(log, new, old);
+    assert_eq!((outcome.verdict, &*outcome.detail), (Verdict::Lost, "check-sat 2 of 3"));
+
+    let runs = judge_text(log, old, old).runs.expect("runs");
+    assert!(runs.target.solves_as_much_as(&runs.reference));
+}
+
+#[test]
+fn the_runs_of_a_build_are_used_again_unless_it_is_stale() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let judge_with = |stale: &[&str], target: Scripted| {
+        let log = RunLog::open(folder.path(), stale).expect("a log");
+        let outcome = judge_in(&log, SCRIPT, name_sides(&target, &SAT));
+        log.save().expect("a file");
+        outcome.verdict
+    };
+
+    assert_eq!(judge_with(&[], HANGS), Verdict::Lost);
+    assert_eq!(judge_with(&[], SAT), Verdict::Lost);
+    assert_eq!(judge_with(&["new"], SAT), Verdict::Same);
+    assert_eq!(judge_with(&[], HANGS), Verdict::Same);
+}
+
+#[test]
+fn limits_rise_in_rounds() {
+    let timing = |seconds| Round::Timing(Duration::from_secs(seconds));
+    assert_eq!(Round::list_up_to(LIMIT), [Round::Screening, timing(5)]);
+    assert_eq!(Round::list_up_to(20 * LIMIT), [Round::Screening, timing(2), timing(100)]);
+}
+
+#[test]
+fn the_screen_has_counts_scores_and_what_is_worse() {
+    let row = |name: &str, target, reference| {
+        let outcome = judge(target, reference);
+        Row {
+            name: name.to_owned(),
+            regression: outcome.is_regression(),
+            outcome,
+            ..Row::default()
+        }
+    };
+    let rows = vec![
+        row("easy", SAT, SAT),
+        row("<b>|lost", HANGS, SAT),
+        row("foreign", SAT, REFUSES),
+        row("wrong", UNSAT, SAT),
+        row("won", SAT.taking(1.02), HANGS),
+        row("quick", SAT, SAT),
+    ];
+
+    let solvers = Pair { target: "new", reference: "old" };
+    let compared = Compared::new(solvers, LIMIT, rows, Vec::new());
+    insta::assert_snapshot!(compared.counts_text() + &compared.causes_text(), @r"
+    # new against old on 6 queries
+
+    | opposite | lost | slower | same | faster | won | unstable | refused |
+    | -------: | ---: | -----: | ---: | -----: | --: | -------: | ------: |
+    |        1 |    1 |      0 |    2 |      0 |   1 |        0 |       1 |
+
+    | solver | solved | PAR-2 |
+    | --- | ---: | ---: |
+    | new (target) | 4 | 11.2 s |
+    | old (reference) | 4 | 10.2 s |
+
+    The scores cover the 5 queries that both accept. PAR-2 sums their CPU times, with twice the limit of 5 s if unsolved.
+
+    ## Opposite answers and crashes
+
+    | query | verdict | target | reference | |
+    | --- | --- | ---: | ---: | --- |
+    | `wrong` | opposite | unsat 0.05 s | sat 0.05 s |  |
+
+    ## 1 regression without a cause
+
+    | query | verdict | target | reference | |
+    | --- | --- | ---: | ---: | --- |
+    | `<b>\|lost` | lost | timeout 5.00 s | sat 0.05 s |  |
+    ");
+}

@@ -1,0 +1,232 @@
+//! A comparison as Markdown: one screen for a terminal, and the same with lists for a pull request.
+
+use std::fmt::{self, Write};
+
+use super::summary::{Change, Compared, OptionEffect, Row};
+use super::verdict::Verdict;
+use crate::defects::reports::Stopped;
+use crate::smt::smtlib::printer::assertions_in_brief;
+use crate::support::markdown::{cell, code, plain, plain_cell};
+use crate::support::number::counted;
+use crate::support::text::shortened;
+
+/// Rows of each list on the screen.
+const MOST_ON_SCREEN: usize = 5;
+/// Rows of each list in `compare.md`. A comment on GitHub has at most 65,536 characters.
+const MOST_IN_FILE: usize = 25;
+/// Characters of a name, a message or an example in a table.
+const MOST_IN_CELL: usize = 90;
+
+fn count_queries(count: usize) -> String {
+    format!("{count} {}", if count == 1 { "query" } else { "queries" })
+}
+
+fn as_code_cell(text: &str) -> String {
+    if text.is_empty() { String::new() } else { code(&cell(&shortened(text, MOST_IN_CELL))) }
+}
+
+impl Compared {
+    pub(crate) fn title(&self) -> String {
+        let [target, reference] = self.scores.both().map(|it| &it.solver);
+        format!("{target} against {reference} on {}", count_queries(self.queries.len()))
+    }
+
+    /// The verdicts of the table of counts. The rare ones are there only if they occur.
+    pub(crate) fn shown_verdicts(&self) -> impl Iterator<Item = Verdict> {
+        let is_rare = |it: Verdict| it.is_suspect() || it == Verdict::Unsettled;
+        Verdict::ALL.into_iter().filter(move |&it| !is_rare(it) || self.count(it) > 0)
+    }
+
+    /// Sentences of Markdown on what the counts and scores cover.
+    pub(crate) fn remarks(&self) -> Vec<String> {
+        let scored = self.queries.iter().filter_map(Row::scored_runs).count();
+        let mut remarks = vec![format!(
+            "The scores cover the {} that both accept. PAR-2 sums their CPU times, with twice the \
+             limit of {} s if unsolved.",
+            count_queries(scored),
+            self.limit_seconds
+        )];
+
+        if self.count(Verdict::Unsettled) > 0 {
+            remarks.push(self.describe_unsettled());
+        }
+        if let Some(first) = self.left_out.first() {
+            let files = counted(self.left_out.len(), "file");
+            let reason = first.reason.lines().next().unwrap_or_default();
+            remarks.push(format!("Skipped: {files}, such as {}.", code(reason)));
+        }
+        remarks
+    }
+
+    fn describe_unsettled(&self) -> String {
+        let unsettled = || {
+            let outcomes = self.queries.iter().map(|row| &row.outcome);
+            outcomes.filter(|it| it.verdict == Verdict::Unsettled)
+        };
+        let one_sided = || unsettled().filter(|it| it.is_one_sided()).flat_map(|it| &it.runs);
+        let by_target = one_sided().filter(|runs| runs.target.has_ended()).count();
+
+        format!(
+            "Unsettled and not scored: {}. So far, only the reference finishes {} of them, and \
+             only the target {by_target}.",
+            count_queries(unsettled().count()),
+            one_sided().count() - by_target
+        )
+    }
+
+    /// The upper half of the screen, which needs no triage.
+    pub(crate) fn counts_text(&self) -> String {
+        let mut out = format!("# {}\n\n", plain(&self.title()));
+        let row = |cell: &dyn Fn(Verdict) -> String| {
+            format!("| {} |\n", self.shown_verdicts().map(cell).collect::<Vec<_>>().join(" | "))
+        };
+        let width = |verdict: Verdict| verdict.to_string().len();
+
+        out += &row(&|it| it.to_string());
+        out += &row(&|it| format!("{:->1$}", ':', width(it)));
+        out += &row(&|it| format!("{:>1$}", self.count(it), width(it)));
+
+        out += "\n| solver | solved | PAR-2 |\n| --- | ---: | ---: |\n";
+        for (role, score) in ["target", "reference"].into_iter().zip(self.scores.both()) {
+            let solver = plain_cell(&score.solver);
+            let _ = writeln!(
+                out,
+                "| {solver} ({role}) | {} | {:.1} s |",
+                score.solved, score.par2_seconds
+            );
+        }
+        format!("{out}\n{}\n", self.remarks().join("\n"))
+    }
+
+    /// The lower half of the screen: wrong results, changes, and regressions without a cause.
+    pub(crate) fn causes_text(&self) -> String {
+        let mut out = String::new();
+        // A string cannot fail to be written to.
+        let _ = self.write_causes(&mut out, MOST_ON_SCREEN);
+        out
+    }
+
+    /// The text of `compare.md`.
+    pub(crate) fn markdown(&self) -> String {
+        let mut out = self.counts_text();
+        let _ = self.write_causes(&mut out, MOST_IN_FILE);
+
+        let is_listed = |it: &Verdict| *it != Verdict::Same && !it.is_suspect();
+        for verdict in Verdict::ALL.into_iter().filter(is_listed) {
+            let rows: Vec<&Row> =
+                self.queries.iter().filter(|row| row.outcome.verdict == verdict).collect();
+            if !rows.is_empty() {
+                let _ = writeln!(out, "\n<details><summary>{} {verdict}</summary>", rows.len());
+                let _ = write_rows(&mut out, &rows, MOST_IN_FILE);
+                out += "\n</details>\n";
+            }
+        }
+        out
+    }
+
+    fn write_causes(&self, out: &mut String, most: usize) -> fmt::Result {
+        let suspects: Vec<&Row> =
+            self.queries.iter().filter(|row| row.outcome.verdict.is_suspect()).collect();
+        if !suspects.is_empty() {
+            writeln!(out, "\n## Opposite answers and crashes")?;
+            write_rows(out, &suspects, most)?;
+        }
+        for finding in self.findings.iter().take(most) {
+            writeln!(out, "\n{}: see {}", plain(&finding.because), code(&finding.report))?;
+        }
+
+        if !self.changes.is_empty() {
+            write_changes(out, &self.changes, most)?;
+        }
+        for effect in &self.options {
+            writeln!(out, "\n{}", self.describe_option(effect))?;
+        }
+
+        let is_open = |row: &&Row| row.change.is_none() && !row.outcome.verdict.is_suspect();
+        let open: Vec<&Row> = self.new_regressions().filter(is_open).collect();
+        if !open.is_empty() {
+            writeln!(out, "\n## {} without a cause", counted(open.len(), "regression"))?;
+            write_rows(out, &open, most)?;
+        }
+
+        let known = self.queries.iter().filter(|row| row.known).count();
+        if known > 0 {
+            writeln!(out, "\nKnown already: {}.", counted(known, "regression"))?;
+        }
+        if let Some(stopped) = self.stopped {
+            writeln!(
+                out,
+                "\nNot finished: {}. The same command continues.",
+                describe_stop(stopped)
+            )?;
+        }
+        Ok(())
+    }
+
+    /// Two sentences of Markdown.
+    pub(crate) fn describe_option(&self, effect: &OptionEffect) -> String {
+        let changed =
+            effect.others.iter().filter(|(it, count)| **it != Verdict::Same && **count > 0);
+        let changed: Vec<String> = changed.map(|(it, count)| format!("{count} {it}")).collect();
+        let changed = if changed.is_empty() { "no change".to_owned() } else { changed.join(", ") };
+
+        format!(
+            "The option {} restores {} of the {} lost and slower queries. On all others, compared \
+             with the target as it is: {changed}.",
+            code(&effect.option),
+            effect.restored,
+            self.count(Verdict::Lost) + self.count(Verdict::Slower),
+        )
+    }
+}
+
+impl Change {
+    /// The cause with what is doubtful about it, as Markdown.
+    pub(crate) fn describe(&self) -> String {
+        match self.doubt {
+            Some(doubt) => format!("{} (doubtful, because {doubt})", self.cause),
+            None => self.cause.clone(),
+        }
+    }
+}
+
+fn write_changes(out: &mut String, changes: &[Change], most: usize) -> fmt::Result {
+    writeln!(out, "\n## {}\n", counted(changes.len(), "change"))?;
+    writeln!(out, "| change | queries | cause | reduced example |\n| ---: | ---: | --- | --- |")?;
+
+    for change in changes.iter().take(most) {
+        let cause = cell(&change.describe());
+        let example = as_code_cell(&assertions_in_brief(&change.example));
+        writeln!(out, "| {:03} | {} | {cause} | {example} |", change.number, change.queries.len())?;
+    }
+    write_rest(out, changes.len(), most)
+}
+
+fn write_rows(out: &mut String, rows: &[&Row], most: usize) -> fmt::Result {
+    writeln!(
+        out,
+        "\n| query | verdict | target | reference | |\n| --- | --- | ---: | ---: | --- |"
+    )?;
+
+    for Row { name, outcome, .. } in rows.iter().take(most) {
+        let runs = outcome.runs.as_ref().map(|runs| runs.both().map(ToString::to_string));
+        let runs = runs.unwrap_or_default().join(" | ");
+        let detail = as_code_cell(&outcome.detail);
+        writeln!(out, "| {} | {} | {runs} | {detail} |", code(&cell(name)), outcome.verdict)?;
+    }
+    write_rest(out, rows.len(), most)
+}
+
+fn write_rest(out: &mut String, all: usize, most: usize) -> fmt::Result {
+    if all > most {
+        writeln!(out, "\n`compare.html` has the other {}.", all - most)?;
+    }
+    Ok(())
+}
+
+fn describe_stop(stopped: Stopped) -> &'static str {
+    match stopped {
+        Stopped::Interrupted => "it was interrupted",
+        Stopped::Budget => "its time was used up",
+    }
+}

@@ -1,0 +1,135 @@
+//! The times of a user's queries on two solvers: one against the other, and their distributions.
+
+use super::{HALF, LEAST, arm_stroke, line_entry};
+use crate::defects::compare::{Compared, Pair, Row, Run, Verdict};
+use crate::report::figure::canvas::Drawing;
+use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
+use crate::report::figure::palette::{Ink, Shape, Stroke};
+use crate::report::figure::scale::{Layout, Scale, short};
+use crate::report::figure::{Data, Figure};
+use crate::report::series::{cdf, cdf_line, thin};
+
+/// Dots of unchanged queries that a plot holds.
+const MOST_DOTS: usize = 2000;
+
+pub(in crate::report) fn figures(compared: &Compared) -> [Figure; 2] {
+    let scored: Vec<(&Row, Pair<Option<f64>>)> =
+        compared.queries.iter().filter_map(|row| Some((row, row.solving_seconds()?))).collect();
+    let unless_empty = |draw: fn(&Compared, &[Scored<'_>]) -> Drawing| match scored[..] {
+        [] => Err("No query that both solvers accept is settled yet.".to_owned()),
+        _ => Ok(draw(compared, &scored)),
+    };
+
+    let scatter = Figure {
+        name: "scatter",
+        title: "Target against reference",
+        caption: "Each point is a query. The target is slower above the diagonal, and an unsolved \
+                  query lies on the dashed line of its solver's limit."
+            .to_owned(),
+        drawing: unless_empty(draw_scatter),
+        data: tabulate(&scored),
+    };
+    let distribution = Figure {
+        name: "cdf",
+        title: "Distribution of solving times",
+        caption:
+            "The share of the queries that each solver solves within a given time. The higher \
+                  curve is the better one."
+                .to_owned(),
+        drawing: unless_empty(draw_cdf),
+        data: tabulate(&scored),
+    };
+    [scatter, distribution]
+}
+
+/// A query, and each solver's time if it has solved it.
+type Scored<'a> = (&'a Row, Pair<Option<f64>>);
+
+/// An unchanged query is only a dot.
+fn choose_marker(verdict: Verdict) -> Option<(Shape, Ink)> {
+    let series = |shape, ink| Some((Shape::of_series(shape), Ink::Series(ink)));
+    match verdict {
+        Verdict::Opposite => Some((Shape::Cross, Ink::Alarm)),
+        Verdict::Crash => Some((Shape::Cross, Ink::Text)),
+        Verdict::Lost => series(0, 1),
+        Verdict::Slower => series(2, 1),
+        Verdict::Won => series(0, 0),
+        Verdict::Faster => series(2, 0),
+        Verdict::Unstable => series(1, 3),
+        Verdict::Same | Verdict::Refused | Verdict::Unsettled => None,
+    }
+}
+
+fn scale_times(compared: &Compared, scored: &[Scored<'_>]) -> Scale {
+    let times = scored.iter().flat_map(|(_, it)| [it.target, it.reference]).flatten();
+    Scale::logarithmic(times.map(|it| it.max(LEAST)).chain([compared.limit_seconds]))
+}
+
+fn draw_scatter(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
+    let limit = compared.limit_seconds;
+    let scale = scale_times(compared, scored);
+    let entry = |verdict: Verdict| {
+        let marker = choose_marker(verdict).map(|(shape, ink)| Swatch::Marker(shape, ink));
+        let swatch = marker.or((verdict == Verdict::Same).then_some(Swatch::Dot(Ink::Muted)))?;
+        (compared.count(verdict) > 0).then(|| Entry { swatch, label: verdict.to_string() })
+    };
+
+    let legend: Vec<Entry> = Verdict::ALL.into_iter().filter_map(entry).collect();
+    let x = Axis::new("CPU time of the reference [s]", scale);
+    let y = Axis::new("CPU time of the target [s]", scale);
+    let chart = Chart::new(HALF, &x, &y, &legend);
+    chart.line(&[(scale.low, scale.low), (scale.high, scale.high)], Stroke::solid(Ink::Muted, 1.0));
+    chart.vertical(limit, "");
+    chart.horizontal(limit, &format!("limit {} s", short(limit)));
+
+    let place = |times: &Pair<Option<f64>>| {
+        let times = times.map(|it| it.unwrap_or(limit).max(LEAST).min(scale.high));
+        (times.reference, times.target)
+    };
+    let unchanged = scored.iter().filter(|(row, _)| row.outcome.verdict == Verdict::Same);
+    let dots: Vec<_> = unchanged.map(|(_, times)| chart.at(place(times))).collect();
+    for dot in thin(&dots, MOST_DOTS).points {
+        chart.canvas.dot(dot, 1.9, Ink::Muted, 0.65);
+    }
+
+    for (row, times) in scored.iter().rev() {
+        if let Some((shape, ink)) = choose_marker(row.outcome.verdict) {
+            let runs = row.scored_runs().map(|it| it.both().map(Run::to_string));
+            let [target, reference] = runs.unwrap_or_default();
+            let title = format!("{}: target {target}, reference {reference}", row.name);
+            chart.marker(place(times), shape, 3.6, ink, &title);
+        }
+    }
+    chart.finish()
+}
+
+fn draw_cdf(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
+    let limit = compared.limit_seconds;
+    let x = Axis::new("CPU time [s]", scale_times(compared, scored));
+    let y = Axis::new("share solved [1]", Scale { layout: Layout::Linear, low: 0.0, high: 1.0 });
+    let legend = [0, 1].map(|side| line_entry(side, &compared.scores.both()[side].solver));
+
+    let chart = Chart::new(HALF, &x, &y, &legend);
+    chart.vertical(limit, "");
+    for side in [0, 1] {
+        let solved = scored.iter().filter_map(|(_, times)| *times.both()[side]);
+        let solved: Vec<f64> = solved.map(|it| it.max(LEAST).min(limit)).collect();
+        chart.line(&cdf_line(&cdf(&solved, scored.len()), x.scale.low, limit), arm_stroke(side));
+    }
+    chart.finish()
+}
+
+/// The time of an unsolved query is empty.
+fn tabulate(scored: &[Scored<'_>]) -> Data {
+    let mut data = Data::new(&["query", "verdict", "target_seconds", "reference_seconds"]);
+    for (row, times) in scored {
+        let cells = times.map(|it| it.map(|seconds| seconds.to_string()).unwrap_or_default());
+        data.push([
+            row.name.clone(),
+            row.outcome.verdict.to_string(),
+            cells.target,
+            cells.reference,
+        ]);
+    }
+    data
+}

@@ -1,0 +1,191 @@
+//! `compare` on real solvers: verdicts, causes, files, and what a second comparison costs.
+
+use std::time::Duration;
+
+use serde_json::Value;
+
+use crate::support::folder::{Folder, has};
+use crate::support::installed::solver;
+use crate::support::shell_solver::solver_that;
+use crate::support::timing::{ample_for, limit_for, option};
+
+/// Z3 5.4.2 answers both. 5.5.0 is slow on the first, and gives up on the second.
+const SLOW: &str = "(declare-const a Int)(declare-const b Int)(declare-const c String)\
+                    (assert (not (str.prefixof (str.substr c b a) c)))(check-sat)";
+const GIVES_UP: &str = "(declare-const a String)(assert (=> (str.contains \"01\" a) false))\
+                        (assert (= 0 (str.len a)))(check-sat)";
+const EASY: &str = "(declare-const p Bool)(assert p)(check-sat)(get-model)";
+const UNSATISFIABLE: &str = "(assert false)(check-sat)(get-model)";
+const HOSTILE_NAME: &str = "=1+1 <img src=x>";
+
+const UPGRADE: &str = "--target z3@5.5.0 --reference z3@5.4.2";
+
+/// A folder with these scripts below `q`, and the option for a limit in which 5.4.2 answers all.
+fn folder_with(scripts: &[(&str, &str)]) -> (Folder, String) {
+    let folder = Folder::new("", &["z3@5.4.2", "z3@5.5.0"]);
+    for (name, script) in scripts {
+        folder.write(&format!("q/{name}.smt2"), script);
+    }
+
+    let limit = Duration::from_millis(500).max(4 * ample_for(&solver("z3@5.4.2"), SLOW));
+    (folder, format!("--limit {}", option(limit)))
+}
+
+fn find<'a>(compared: &'a Value, name: &str) -> &'a Value {
+    let queries = compared["queries"].as_array().expect("a list");
+    queries.iter().find(|it| it["name"] == name).unwrap_or_else(|| panic!("{name}: {compared}"))
+}
+
+fn count_runs(folder: &Folder, out: &str) -> usize {
+    folder.read(&format!("{out}/runs.jsonl")).matches("\"key\"").count()
+}
+
+#[test]
+fn each_query_gets_its_verdict_and_names_stay_text() {
+    let later_query = format!("(check-sat)(push 1){SLOW}(pop 1)(check-sat)");
+    let (folder, limit) = folder_with(&[
+        (HOSTILE_NAME, GIVES_UP),
+        ("log", &later_query),
+        ("easy", EASY),
+        ("no model", UNSATISFIABLE),
+        ("typo", "(assert sise)(check-sat)"),
+    ]);
+
+    let compared = folder.json(&format!("compare q {UPGRADE} {limit} --no-triage"));
+    let verdicts =
+        [HOSTILE_NAME, "log", "easy", "no model"].map(|it| &find(&compared, it)["verdict"]);
+    assert_eq!(verdicts, ["lost", "lost", "same", "same"], "{compared}");
+    assert_eq!(find(&compared, "log")["detail"], "check-sat 2 of 3");
+    assert_eq!([&compared["target"]["solved"], &compared["reference"]["solved"]], [2, 4]);
+    has(&compared["left_out"].to_string(), &["typo.smt2:1", "sise"]);
+
+    has(&folder.read("compared/compare.csv"), &["\n'=1+1 <img src=x>,lost,unknown,"]);
+    has(&folder.read("compared/compare.md"), &["`=1+1 <img src=x>`", "<summary>2 lost"]);
+    let page = folder.read("compared/compare.html");
+    has(&page, &["=1+1 &lt;img src=x&gt;", "id=\"scatter\"", "id=\"cdf\"", "class=\"sortable\""]);
+    assert!(!page.contains("<img"));
+
+    // The other direction needs no new run.
+    let runs = count_runs(&folder, "compared");
+    let downgrade = format!("compare q --target z3@5.4.2 --reference z3@5.5.0 {limit}");
+    let said = folder.run(&format!("{downgrade} --fail-on-regression"));
+    has(&said, &["|    0 |      0 |    2 |      0 |   2 |", "next: mulstringfuzz fuzz"]);
+    assert_eq!(count_runs(&folder, "compared"), runs);
+}
+
+#[test]
+fn losses_get_a_cause_and_are_no_regressions_once_they_are_known() {
+    let spare = format!("(declare-const spare Int)(assert (> spare 7)){GIVES_UP}");
+    let (folder, limit) = folder_with(&[("first", &spare), ("copy", &spare), ("easy", EASY)]);
+    let compare = format!("compare q {UPGRADE} {limit} --fail-on-regression");
+
+    has(&folder.ends(1, &compare), &["## 1 change", "| 001 | 2 | ", "5.4.2 → 5.5.0"]);
+    let compared: Value =
+        serde_json::from_str(&folder.read("compared/compare.json")).expect("JSON");
+    let change = &compared["changes"][0];
+    assert!(!change["example"].to_string().contains('7'), "{change}");
+    let report = change["report"].as_str().expect("a path");
+    assert!(folder.path("compared").join(report).is_file());
+
+    // The same file is known by its text, and another one by its cause.
+    folder.write("q/other.smt2", GIVES_UP);
+    let said = folder.run(&format!("{compare} --known compared --out second"));
+    has(&said, &["Known already: 3 regressions"]);
+    has(&folder.ends(2, &format!("{compare} --known compared")), &["is also --out"]);
+}
+
+#[test]
+fn an_option_that_restores_a_loss_is_tried_on_all_queries() {
+    let script = "(set-logic QF_NIA)(declare-const a Int)(assert (not ((_ divisible 2) (div a 0))))\
+                  (assert ((_ divisible 2) (div 0 0)))(check-sat)";
+    let folder = Folder::new(script, &["cvc5@1.3.2", "cvc5@1.4.2"]);
+    folder.write("easy.smt2", EASY);
+    let limit = option(limit_for("cvc5@1.3.2", script, Duration::from_secs(1)));
+
+    let solvers = "--target cvc5@1.4.2 --reference cvc5@1.3.2";
+    let compared = folder.json(&format!("compare a.smt2 easy.smt2 {solvers} --limit {limit}"));
+    let effect = &compared["options"][0];
+    assert_eq!(effect["option"], "--sat-solver=minisat", "{compared}");
+    assert_eq!([&effect["restored"], &effect["others"]["same"]], [1, 1], "{effect}");
+}
+
+#[test]
+fn a_stopped_comparison_offers_its_continuation_and_a_finished_one_a_search() {
+    let (folder, limit) = folder_with(&[("my query", GIVES_UP)]);
+    let offered = |said: &str| {
+        let offer = said.lines().find_map(|line| line.strip_prefix("next: mulstringfuzz "));
+        offer.expect("an offer").to_owned()
+    };
+
+    let said =
+        folder.run(&format!("compare q {UPGRADE} {limit} --no-triage --budget 1ms -o 'my out'"));
+    has(&said, &["| unsettled |", "Not finished"]);
+
+    let said = folder.run(&offered(&said).replace("--budget 1ms", ""));
+    has(&said, &["1 regression without a cause", "`my query`"]);
+
+    let search = offered(&said).replace("--budget 10m", "--evaluations 1 --no-triage --out run");
+    folder.run(&search);
+    has(&folder.read("run/evaluations.csv"), &["my query.smt2"]);
+}
+
+#[test]
+fn an_opposite_answer_is_a_regression_unless_the_reference_is_proven_wrong() {
+    let script = "(declare-const n Int)(assert (> n 3))(check-sat)";
+    let (folder, limit) = folder_with(&[("wrong", script)]);
+    // No release is known to be wrong on so small a script.
+    folder.write("own.toml", solver_that(&folder.path(""), "liar", "echo unsat"));
+    let compare = format!("compare q --profiles own.toml {limit} --fail-on-regression");
+
+    let said = folder.ends(1, &format!("{compare} --target liar --reference z3@5.5.0"));
+    has(&said, &["| `wrong` | opposite | unsat", "is wrong", "finding.md"]);
+    folder.run(&format!("{compare} --target z3@5.5.0 --reference liar"));
+}
+
+#[test]
+fn a_solver_behind_a_wrapper_runs_again_in_a_second_comparison() {
+    let (folder, limit) = folder_with(&[("easy", "(assert true)(check-sat)")]);
+    let answer = folder.path("answer");
+    let does = format!("cat '{}'", answer.display());
+    folder.write("own.toml", solver_that(&folder.path(""), "wrapped", &does));
+    let compare = format!(
+        "compare q --profiles own.toml --target wrapped --reference z3@5.5.0 {limit} --no-triage"
+    );
+
+    for (answer, verdict) in [("sat", "same"), ("unknown", "lost")] {
+        folder.write("answer", answer);
+        assert_eq!(find(&folder.json(&compare), "easy")["verdict"], verdict);
+    }
+}
+
+#[test]
+fn bad_input_is_refused_with_its_cause() {
+    let (folder, _) = folder_with(&[("easy", EASY)]);
+    folder.write("empty/notes.txt", "");
+    folder.write("broken/a.smt2", "(assert");
+
+    for (arguments, cause) in [
+        (format!("empty {UPGRADE}"), "empty holds no queries"),
+        (format!("missing {UPGRADE}"), "cannot read missing"),
+        (format!("broken {UPGRADE}"), "no query can be read: broken/a.smt2:1"),
+        (format!("q {UPGRADE} --out empty"), "does not hold a comparison"),
+        (format!("q {UPGRADE} --known missing"), "cannot read --known missing"),
+        ("q --target z3@5.5.0 --reference z3@5.5.0".to_owned(), "are both z3@5.5.0"),
+    ] {
+        has(&folder.ends(2, &format!("compare {arguments}")), &[cause]);
+    }
+}
+
+#[test]
+fn a_search_first_runs_a_seed_with_its_options_and_later_queries() {
+    let seed = format!("(set-option :smt.relevancy 0)(check-sat){SLOW}");
+    let (folder, limit) = folder_with(&[("log", &seed)]);
+
+    folder.run(&format!(
+        "fuzz {UPGRADE} {limit} --generator seeds --seeds q --evaluations 1 --no-triage --no-hunt \
+         --no-confirm --no-learn --out run"
+    ));
+    let candidate = folder.read("run/candidates/001/instance.smt2");
+    has(&candidate, &[":smt.relevancy 0", "str.prefixof"]);
+    assert_eq!(candidate.matches("(check-sat)").count(), 2);
+}
