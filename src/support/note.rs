@@ -1,7 +1,7 @@
 //! What a user is told once, however often it comes up.
 
 use std::collections::BTreeSet;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicIsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 /// The log's target for lines that users see unless they ask for quiet.
@@ -9,8 +9,13 @@ pub(crate) const NOTE: &str = "note";
 /// The same for lines that they always see.
 pub(crate) const WARNING: &str = "warning";
 
-/// A folder of foreign scripts may give hundreds of notes, which would bury the result.
-const MOST_NOTES: usize = 12;
+/// How many notes are still shown.
+static NOTES_LEFT: AtomicIsize = AtomicIsize::new(isize::MAX);
+
+/// After so many further notes, the others go only to the log.
+pub(crate) fn show_at_most(count: u8) {
+    NOTES_LEFT.store(count.into(), Ordering::Relaxed);
+}
 
 fn is_new(text: &str) -> bool {
     static TOLD: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
@@ -18,17 +23,16 @@ fn is_new(text: &str) -> bool {
 }
 
 pub(crate) fn once(text: &str) {
-    static COUNT: AtomicUsize = AtomicUsize::new(0);
     if !is_new(text) {
         return;
     }
 
-    let earlier = COUNT.fetch_add(1, Ordering::Relaxed);
-    if earlier < MOST_NOTES {
+    let left = NOTES_LEFT.fetch_sub(1, Ordering::Relaxed);
+    if left > 0 {
         tracing::info!(target: NOTE, "note: {text}");
         return;
     }
-    if earlier == MOST_NOTES {
+    if left == 0 {
         tracing::info!(target: NOTE, "note: further notes are shown only with -v");
     }
     tracing::info!("{text}");

@@ -122,7 +122,7 @@ fn a_stopped_comparison_offers_its_continuation_and_a_finished_one_a_search() {
     has(&said, &["| unsettled |", "Not finished"]);
 
     let said = folder.run(&offered(&said).replace("--budget 1ms", ""));
-    has(&said, &["1 regression without a cause", "`my query`"]);
+    has(&said, &["## 1 regression", "`my query`"]);
 
     let search = offered(&said).replace("--budget 10m", "--evaluations 1 --no-triage --out run");
     folder.run(&search);
@@ -156,6 +156,12 @@ fn a_solver_behind_a_wrapper_runs_again_in_a_second_comparison() {
         folder.write("answer", answer);
         assert_eq!(find(&folder.json(&compare), "easy")["verdict"], verdict);
     }
+
+    // A known loss does not cover a wrong answer.
+    let checking = format!("{compare} --known compared --out next --fail-on-regression");
+    folder.run(&checking);
+    folder.write("answer", "unsat");
+    folder.ends(1, &checking);
 }
 
 #[test]
@@ -178,7 +184,7 @@ fn bad_input_is_refused_with_its_cause() {
 
 #[test]
 fn a_search_first_runs_a_seed_with_its_options_and_later_queries() {
-    let seed = format!("(set-option :smt.relevancy 0)(check-sat){SLOW}");
+    let seed = format!("(set-option :smt.relevancy 0)(set-option :timeout 9)(check-sat){SLOW}");
     let (folder, limit) = folder_with(&[("log", &seed)]);
 
     folder.run(&format!(
@@ -188,4 +194,5 @@ fn a_search_first_runs_a_seed_with_its_options_and_later_queries() {
     let candidate = folder.read("run/candidates/001/instance.smt2");
     has(&candidate, &[":smt.relevancy 0", "str.prefixof"]);
     assert_eq!(candidate.matches("(check-sat)").count(), 2);
+    assert!(!candidate.contains(":timeout"), "{candidate}");
 }

@@ -11,11 +11,12 @@ use super::closing::{offer, see};
 use crate::commands::exit::Status;
 use crate::commands::job::compare::{self as job, CompareRequest, Depth};
 use crate::commands::job::write_json;
-use crate::defects::compare::{Compared, Pair};
+use crate::defects::compare::{Compared, Pair, Verdict};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::parse_duration;
 use crate::support::number::positive;
+use crate::support::stderr::say;
 use crate::support::threads::cores;
 
 /// What `--help` prints below the options.
@@ -72,7 +73,8 @@ pub(crate) struct CompareArgs {
     /// count too; may be repeated
     #[arg(long, value_name = "PATH", help_heading = "Output")]
     known: Vec<PathBuf>,
-    /// The output folder. An earlier comparison in it is replaced, and its runs are used again
+    /// The output folder. The verdicts of an earlier comparison in it are replaced, and its runs
+    /// are used again
     #[arg(long, short, value_name = "DIR", default_value = "compared", help_heading = "Output")]
     out: PathBuf,
     /// Exit with code 1 if the target is worse on a query that is not known
@@ -120,8 +122,15 @@ impl CompareArgs {
             write_json(output, &compared)?;
         }
 
+        if self.fail_on_regression && compared.count(Verdict::Unsettled) > 0 {
+            say!("warning: the check is incomplete, because some queries are unsettled");
+        }
         see(job::pages(&self.out));
-        offer(&if compared.stopped.is_some() { request.continuation() } else { request.search() });
+        let continuation = request
+            .continuation()
+            .with_flag(self.fail_on_regression.then_some("--fail-on-regression"))
+            .with_flag(self.json.then_some("--json"));
+        offer(&if compared.stopped.is_some() { continuation } else { request.search(&compared) });
 
         Ok(if interrupt.is_set() {
             Status::Interrupted

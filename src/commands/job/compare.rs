@@ -15,6 +15,7 @@ use crate::defects::compare::{Compared, Pair, Verdict};
 use crate::defects::reports::Stopped;
 use crate::solvers::solver::process::{Interrupt, Scratch};
 use crate::solvers::solver::profile::SolverSpec;
+use crate::support::note;
 use crate::support::offer::Offer;
 use crate::support::threads::thread_pool;
 use folder::Folder;
@@ -25,6 +26,9 @@ use solvers::Build;
 /// Elapsed time for the explanations if there is no budget. One large query can take hours to
 /// reduce.
 const EXPLAINING_TIME: Duration = Duration::from_mins(5);
+
+/// Another solver's test suite has hundreds of unknown options, whose notes would bury the result.
+const MOST_NOTES: u8 = 8;
 
 #[derive(Clone, Debug)]
 pub(crate) struct CompareRequest {
@@ -68,8 +72,8 @@ impl CompareRequest {
     }
 
     /// The search that begins with the queries of the first input, and knows the changes.
-    pub(crate) fn search(&self) -> Offer {
-        let triage = Some(self.out.join(folder::TRIAGE)).filter(|it| it.is_dir());
+    pub(crate) fn search(&self, compared: &Compared) -> Offer {
+        let triage = (!compared.changes.is_empty()).then(|| self.out.join(folder::TRIAGE));
         self.offer("fuzz")
             .with("--generator", ["all"])
             .with_paths("--seeds", self.inputs.first())
@@ -85,6 +89,7 @@ pub(crate) fn run(
     on_verdicts: &mut dyn FnMut(&Compared) -> anyhow::Result<()>,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Compared> {
+    note::show_at_most(MOST_NOTES);
     folder::check(request)?;
     let files = queries::list(request)?;
     let builds = Build::find_both(request, interrupt)?;

@@ -21,16 +21,13 @@ use crate::support::storage::RecordError;
 const SCREENING_LIMIT: Duration = Duration::from_millis(100);
 /// Each later limit is so many times the one before, so that repeated work stays at 2 %.
 const ROUND_FACTOR: u32 = 50;
-/// The quicker time gets so many seconds more before it is multiplied, because short times are
-/// mostly noise.
-const MARGIN_SECONDS: f64 = 0.1;
-/// A solver is slower if it takes so many times as long.
-const SLOWER_FACTOR: f64 = 3.0;
-/// In an equivalent form, this factor is enough.
+/// In an equivalent form, the worse solver must fail within so many times the better one's time.
 const FORM_FACTOR: f64 = 2.0;
 /// If both solvers fail equally often, one form shows a given difference with a chance of at most
 /// a quarter, and all of these with at most 1 in 64.
 const FORMS: u32 = 3;
+/// Queries of one script that are tested for luck in each direction. A log may lose hundreds.
+const MOST_TESTED: usize = 3;
 
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum JudgeError {
@@ -73,7 +70,7 @@ impl fmt::Display for Round {
 
 #[derive(Debug)]
 pub(crate) struct Query {
-    /// Equal for equal texts.
+    /// Equal for equal scripts.
     pub(crate) digest: String,
     pub(crate) script: Script,
 }
@@ -137,6 +134,9 @@ impl Judge<'_> {
     fn time(&self, query: &Query, limit: Duration) -> Result<Outcome> {
         let runs = self.run_both(|side| self.run(side, query, Form::ORIGINAL, limit))?;
 
+        if let Some(number) = runs.target.find_contradiction(&runs.reference) {
+            return Ok(describe_contradiction(query, number, runs));
+        }
         let faults: [(Verdict, Fault); 3] = [
             (Verdict::Crash, Run::has_crashed),
             (Verdict::Refused, Run::is_refused),
@@ -147,33 +147,27 @@ impl Judge<'_> {
                 return Ok(self.blame(verdict, runs, has_fault));
             }
         }
-
-        if let Some(number) = runs.target.find_contradiction(&runs.reference) {
-            return Ok(judge_contradiction(query, number, runs));
-        }
         if limit < self.limit && runs.both().into_iter().any(Run::has_run_out) {
             return Ok(Outcome::new(Verdict::Unsettled, runs));
         }
 
-        let Some(difference) = find_difference(&runs) else {
-            return Ok(Outcome::new(Verdict::Same, runs));
-        };
-        Ok(match self.find_luck(query, &difference, &runs)? {
-            Some(detail) => Outcome { detail, ..Outcome::new(Verdict::Unstable, runs) },
-            None => Outcome {
-                detail: difference.missing.map(|it| name_query(it, &runs)).unwrap_or_default(),
-                ..Outcome::new(difference.verdict, runs)
-            },
-        })
+        let mut outcome = Outcome::new(Verdict::Same, runs.clone());
+        for difference in list_differences(&runs) {
+            (outcome.verdict, outcome.detail) = self.test_for_luck(query, &difference, &runs)?;
+            if outcome.verdict != Verdict::Unstable {
+                break;
+            }
+        }
+        Ok(outcome)
     }
 
-    /// Describes the first equivalent form that does not show the difference.
-    fn find_luck(
+    /// The verdict and its detail, after runs of equivalent forms.
+    fn test_for_luck(
         &self,
         query: &Query,
         difference: &Difference,
         runs: &Pair<Run>,
-    ) -> Result<Option<String>> {
+    ) -> Result<(Verdict, String)> {
         let Pair { target, reference } = &self.sides;
         let (better, worse, worse_run) = if difference.verdict.is_loss() {
             (reference, target, &runs.target)
@@ -191,22 +185,35 @@ impl Judge<'_> {
             None => run.ends_with_answers(),
         };
 
+        let mut is_tested = false;
         for form in (1..=FORMS).map(|number| Form::testing_luck(number, target.prover)) {
-            let run = self.run(better, query, form, better_limit)?;
-            if run.is_refused() || run.says_nothing() {
-                continue;
-            }
-            if !succeeds(&run) {
-                return Ok(Some(format!("with {form}, {}: {run}", better.prover.name())));
+            // The form is decided by the better solver if that fails, and else by the worse one.
+            let mut last = better;
+            let mut run = self.run(better, query, form, better_limit)?;
+            let mut shows = succeeds(&run);
+            if shows {
+                let enough = Duration::from_secs_f64(FORM_FACTOR * run.padded_seconds());
+                last = worse;
+                run = self.run(worse, query, form, enough.min(self.limit))?;
+                shows = !succeeds(&run);
             }
 
-            let enough = Duration::from_secs_f64(FORM_FACTOR * (run.seconds() + MARGIN_SECONDS));
-            let run = self.run(worse, query, form, enough.min(self.limit))?;
-            if succeeds(&run) {
-                return Ok(Some(format!("with {form}, {}: {run}", worse.prover.name())));
+            let detail = format!("with {form}, {}: {run}", last.prover.name());
+            if run.says_nothing() {
+                return Ok((Verdict::Unsettled, detail));
             }
+            if !shows && !run.is_refused() {
+                return Ok((Verdict::Unstable, detail));
+            }
+            is_tested |= !run.is_refused();
         }
-        Ok(None)
+
+        let detail = match difference.missing {
+            _ if !is_tested => "not tested for luck, because its forms are refused".to_owned(),
+            Some(number) => name_query(number, runs),
+            None => String::new(),
+        };
+        Ok((difference.verdict, detail))
     }
 
     /// An outcome that names the solvers with this fault, and their messages.
@@ -272,29 +279,29 @@ fn name_query(number: usize, runs: &Pair<Run>) -> String {
     }
 }
 
-fn judge_contradiction(query: &Query, number: usize, runs: Pair<Run>) -> Outcome {
-    if has_option_of_meaning(&query.script) {
-        let detail = "the answers differ, but an option changes what the query means".to_owned();
-        return Outcome { detail, ..Outcome::new(Verdict::Unstable, runs) };
-    }
-    Outcome { detail: name_query(number, &runs), ..Outcome::new(Verdict::Opposite, runs) }
+fn describe_contradiction(query: &Query, number: usize, runs: Pair<Run>) -> Outcome {
+    let detail = if has_option_of_meaning(&query.script) {
+        "an option changes what the query means, so both may be right".to_owned()
+    } else if runs.target.count_queries() > 1 {
+        let answers = runs.both().map(|run| run.name_answer(number));
+        format!("{}: {}", name_query(number, &runs), answers.join(" against "))
+    } else {
+        String::new()
+    };
+    Outcome { detail, ..Outcome::new(Verdict::Opposite, runs) }
 }
 
-/// A file that loses one query and wins another is lost.
-fn find_difference(Pair { target, reference }: &Pair<Run>) -> Option<Difference> {
-    let is_slower = |one: &Run, other: &Run| {
-        one.ends_with_answers()
-            && other.ends_with_answers()
-            && one.seconds() > SLOWER_FACTOR * (other.seconds() + MARGIN_SECONDS)
-    };
+/// Losses come first. Times count only if both solvers decide the same queries.
+fn list_differences(Pair { target, reference }: &Pair<Run>) -> Vec<Difference> {
+    let of = |verdict| move |query| Difference { verdict, missing: Some(query) };
+    let lost = target.list_missing(reference).take(MOST_TESTED).map(of(Verdict::Lost));
+    let won = reference.list_missing(target).take(MOST_TESTED).map(of(Verdict::Won));
 
-    let (verdict, missing) = match (target.find_missing(reference), reference.find_missing(target))
-    {
-        (Some(lost), _) => (Verdict::Lost, Some(lost)),
-        (None, Some(won)) => (Verdict::Won, Some(won)),
-        _ if is_slower(target, reference) => (Verdict::Slower, None),
-        _ if is_slower(reference, target) => (Verdict::Faster, None),
-        _ => return None,
-    };
-    Some(Difference { verdict, missing })
+    let mut differences: Vec<Difference> = lost.chain(won).collect();
+    if differences.is_empty() && target.is_slower_than(reference) {
+        differences.push(Difference { verdict: Verdict::Slower, missing: None });
+    } else if differences.is_empty() && reference.is_slower_than(target) {
+        differences.push(Difference { verdict: Verdict::Faster, missing: None });
+    }
+    differences
 }

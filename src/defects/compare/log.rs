@@ -17,7 +17,7 @@ const SAVING_INTERVAL: Duration = Duration::from_secs(1);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(super) struct Key {
-    /// The digest of the query's text.
+    /// The digest of the query.
     pub(super) query: String,
     pub(super) build: String,
     pub(super) form: String,

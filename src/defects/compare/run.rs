@@ -11,7 +11,12 @@ use crate::defects::oracle::prover::{Prover, Question};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 
-/// The fields are the keys of `target` and `reference` of each query in `compare.json`.
+/// Short times are mostly noise.
+const MARGIN_SECONDS: f64 = 0.1;
+/// A solver is slower if it takes so many times as long.
+const SLOWER_FACTOR: f64 = 3.0;
+
+/// The fields are the keys of the `runs` of each query in `compare.json`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Run {
     #[serde(flatten)]
@@ -93,13 +98,21 @@ impl Run {
         self.answers.get(query).is_some_and(|it| *it != Decision::Open)
     }
 
+    pub(super) fn name_answer(&self, query: usize) -> &'static str {
+        match self.answers.get(query) {
+            Some(Decision::Sat) => Answer::Sat.name(),
+            Some(Decision::Unsat) => Answer::Unsat.name(),
+            _ => self.cell.result,
+        }
+    }
+
     pub(super) fn ends_with_answers(&self) -> bool {
         self.has_ended() && (0..self.answers.len()).any(|query| self.decides(query))
     }
 
     /// A verifier's log has queries that nobody decides, so the other solver sets the standard.
     pub(crate) fn solves_as_much_as(&self, other: &Run) -> bool {
-        self.ends_with_answers() && self.find_missing(other).is_none()
+        self.ends_with_answers() && self.list_missing(other).next().is_none()
     }
 
     pub(super) fn count_queries(&self) -> usize {
@@ -110,9 +123,20 @@ impl Run {
         self.has_ended() && other.has_ended() && self.answers == other.answers
     }
 
-    /// The first query that only the other run decides.
-    pub(super) fn find_missing(&self, other: &Run) -> Option<usize> {
-        (0..self.answers.len()).find(|&query| other.decides(query) && !self.decides(query))
+    /// The queries that only the other run decides.
+    pub(super) fn list_missing(&self, other: &Run) -> impl Iterator<Item = usize> {
+        (0..self.answers.len()).filter(|&query| other.decides(query) && !self.decides(query))
+    }
+
+    pub(super) fn is_slower_than(&self, other: &Run) -> bool {
+        self.ends_with_answers()
+            && other.ends_with_answers()
+            && self.seconds() > SLOWER_FACTOR * other.padded_seconds()
+    }
+
+    /// The time that is multiplied to get a slower one.
+    pub(super) fn padded_seconds(&self) -> f64 {
+        self.seconds() + MARGIN_SECONDS
     }
 
     pub(super) fn find_contradiction(&self, other: &Run) -> Option<usize> {

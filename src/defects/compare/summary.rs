@@ -1,6 +1,6 @@
 //! The result of a comparison. The fields of these types are the keys of `compare.json`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -86,7 +86,7 @@ pub(crate) struct Change {
 #[derive(Debug, Serialize)]
 pub(crate) struct OptionEffect {
     pub(crate) option: String,
-    /// The lost and slower queries that it makes better.
+    /// The lost and slower queries on which it is as good as the reference.
     pub(crate) restored: usize,
     /// The verdicts of all other queries.
     pub(crate) others: BTreeMap<Verdict, usize>,
@@ -172,13 +172,21 @@ impl Compared {
     /// the place of the reference.
     pub(crate) fn add_option(&mut self, option: &str, with_option: &Compared) {
         let losses = self.queries.iter().filter(|row| row.outcome.verdict.is_loss());
-        let lost: BTreeSet<&str> = losses.map(|row| &*row.name).collect();
-        let (of_losses, others): (Vec<&Row>, Vec<&Row>) =
-            with_option.queries.iter().partition(|row| lost.contains(&*row.name));
+        let references: BTreeMap<&str, &Run> =
+            losses.filter_map(|row| Some((&*row.name, &row.scored_runs()?.reference))).collect();
+        let is_restored = |row: &&Row| {
+            let runs = row.scored_runs().zip(references.get(&*row.name));
+            row.outcome.verdict.is_gain()
+                && runs.is_some_and(|(Pair { target, .. }, reference)| {
+                    target.solves_as_much_as(reference) && !target.is_slower_than(reference)
+                })
+        };
+        let (restored, others): (Vec<&Row>, Vec<&Row>) =
+            with_option.queries.iter().partition(is_restored);
 
         self.options.push(OptionEffect {
             option: option.to_owned(),
-            restored: of_losses.iter().filter(|row| row.outcome.verdict.is_gain()).count(),
+            restored: restored.len(),
             others: count_verdicts(others.into_iter()),
         });
     }

@@ -67,7 +67,9 @@ fn each_kind_of_difference_has_its_verdict_and_only_the_targets_faults_are_regre
         (SAT, CRASHES, Verdict::Crash, false),
         (REFUSES, SAT, Verdict::Refused, true),
         (HANGS, REFUSES, Verdict::Refused, false),
-        (KILLED, SAT, Verdict::Unsettled, false),
+        (KILLED, SAT, Verdict::Unsettled, true),
+        (SAT, KILLED, Verdict::Unsettled, false),
+        (REFUSES, CRASHES, Verdict::Crash, true),
     ];
 
     for (target, reference, verdict, is_regression) in cases {
@@ -99,6 +101,15 @@ fn a_log_that_loses_one_query_is_lost_although_nobody_decides_its_warm_up() {
 
     let runs = judge_text(log, old, old).runs.expect("runs");
     assert!(runs.target.solves_as_much_as(&runs.reference));
+}
+
+#[test]
+fn a_form_whose_run_is_killed_confirms_nothing() {
+    let by_name =
+        |text: &str| if text.contains("first") { Answer::Timeout } else { Answer::Killed };
+    let outcome = judge(Scripted::new("new", by_name).ignoring_seeds(), SAT);
+    assert_eq!(outcome.verdict, Verdict::Unsettled);
+    assert!(!outcome.is_regression());
 }
 
 #[test]
@@ -158,7 +169,7 @@ fn the_screen_has_counts_scores_and_what_is_worse() {
     | new (target) | 4 | 11.2 s |
     | old (reference) | 4 | 10.2 s |
 
-    The scores cover the 5 queries that both accept. PAR-2 sums their CPU times, with twice the limit of 5 s if unsolved.
+    The scores cover 5 queries, without the refused and unsettled ones. PAR-2 sums their CPU times, with twice the limit of 5 s if unsolved.
 
     ## Opposite answers and crashes
 
@@ -166,7 +177,7 @@ fn the_screen_has_counts_scores_and_what_is_worse() {
     | --- | --- | ---: | ---: | --- |
     | `wrong` | opposite | unsat 0.05 s | sat 0.05 s |  |
 
-    ## 1 regression without a cause
+    ## 1 other regression
 
     | query | verdict | target | reference | |
     | --- | --- | ---: | ---: | --- |

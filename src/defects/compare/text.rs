@@ -41,8 +41,8 @@ impl Compared {
     pub(crate) fn remarks(&self) -> Vec<String> {
         let scored = self.queries.iter().filter_map(Row::scored_runs).count();
         let mut remarks = vec![format!(
-            "The scores cover the {} that both accept. PAR-2 sums their CPU times, with twice the \
-             limit of {} s if unsolved.",
+            "The scores cover {}, without the refused and unsettled ones. PAR-2 sums their CPU \
+             times, with twice the limit of {} s if unsolved.",
             count_queries(scored),
             self.limit_seconds
         )];
@@ -53,7 +53,7 @@ impl Compared {
         if let Some(first) = self.left_out.first() {
             let files = counted(self.left_out.len(), "file");
             let reason = first.reason.lines().next().unwrap_or_default();
-            remarks.push(format!("Skipped: {files}, such as {}.", code(reason)));
+            remarks.push(format!("Skipped: {files}. The first reason: {}.", code(reason)));
         }
         remarks
     }
@@ -67,7 +67,7 @@ impl Compared {
         let by_target = one_sided().filter(|runs| runs.target.has_ended()).count();
 
         format!(
-            "Unsettled and not scored: {}. So far, only the reference finishes {} of them, and \
+            "Unsettled: {}. So far, only the reference finishes {} of them, and \
              only the target {by_target}.",
             count_queries(unsettled().count()),
             one_sided().count() - by_target
@@ -121,6 +121,16 @@ impl Compared {
                 out += "\n</details>\n";
             }
         }
+
+        if !self.left_out.is_empty() {
+            let _ =
+                writeln!(out, "\n<details><summary>{} skipped</summary>\n", self.left_out.len());
+            for file in self.left_out.iter().take(MOST_IN_FILE) {
+                let _ = writeln!(out, "- {}", code(file.reason.lines().next().unwrap_or_default()));
+            }
+            let _ = write_rest(&mut out, self.left_out.len(), MOST_IN_FILE);
+            out += "\n</details>\n";
+        }
         out
     }
 
@@ -145,7 +155,9 @@ impl Compared {
         let is_open = |row: &&Row| row.change.is_none() && !row.outcome.verdict.is_suspect();
         let open: Vec<&Row> = self.new_regressions().filter(is_open).collect();
         if !open.is_empty() {
-            writeln!(out, "\n## {} without a cause", counted(open.len(), "regression"))?;
+            let is_first = self.changes.is_empty() && suspects.is_empty();
+            let noun = if is_first { "regression" } else { "other regression" };
+            writeln!(out, "\n## {}", counted(open.len(), noun))?;
             write_rows(out, &open, most)?;
         }
 

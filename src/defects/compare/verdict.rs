@@ -70,6 +70,12 @@ impl Verdict {
     pub(crate) fn is_gain(self) -> bool {
         matches!(self, Verdict::Won | Verdict::Faster)
     }
+
+    /// Whether a known regression with this verdict covers one with the other. Near the limit,
+    /// noise turns a slower query into a lost one.
+    pub(crate) fn covers(self, other: Verdict) -> bool {
+        self == other || (self.is_loss() && other.is_loss())
+    }
 }
 
 impl fmt::Display for Verdict {
@@ -99,8 +105,11 @@ impl Outcome {
         };
         match self.verdict {
             Verdict::Opposite | Verdict::Lost | Verdict::Slower => true,
-            Verdict::Crash => is_only_targets(Run::has_crashed),
-            Verdict::Refused => is_only_targets(Run::is_refused),
+            Verdict::Crash | Verdict::Refused | Verdict::Unsettled => {
+                [Run::has_crashed, Run::is_refused, Run::says_nothing]
+                    .into_iter()
+                    .any(is_only_targets)
+            }
             _ => false,
         }
     }

@@ -72,7 +72,7 @@ fn explain(verdict: Verdict) -> &'static str {
         Verdict::Won => "only the target answers",
         Verdict::Unstable => "an equivalent form shows no difference",
         Verdict::Refused => "one of the two reports an error",
-        Verdict::Unsettled => "no run at the whole limit yet",
+        Verdict::Unsettled => "not run to its end, or killed",
     }
 }
 

@@ -37,7 +37,7 @@ pub(super) fn explain(
     };
 
     let hunt = suspects::hunt(compared, rounds, builds, after(0.33), interrupt)?;
-    let triage = losses::triage(compared, rounds.request, after(0.67), interrupt)?;
+    let triage = losses::triage(compared, rounds, after(0.67), interrupt)?;
     let options = interrupt
         .until(Some(deadline), |halt| try_options(compared, rounds, &builds.target, halt))?;
     Ok(hunt.max(triage).max(options))

@@ -1,19 +1,22 @@
 //! The folder of a comparison, and what it takes from earlier ones.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, ensure};
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 
 use super::CompareRequest;
 use super::solvers::Build;
 use crate::commands::job::place::is_same;
-use crate::defects::compare::{Compared, Pair, RUNS, Row, Run, RunLog};
+use crate::defects::compare::{Compared, Pair, RUNS, Row, Run, RunLog, Verdict};
+use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::Stopped;
 use crate::report;
 use crate::report::figure::Data;
+use crate::support::note;
 use crate::support::storage::file::UNFINISHED;
 use crate::support::storage::{RunDirectory, names, read_json, version};
 
@@ -59,54 +62,88 @@ pub(super) fn check(request: &CompareRequest) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// What a triage is to take as known: of a comparison, its triage.
-pub(super) fn list_known_causes(request: &CompareRequest) -> Vec<PathBuf> {
-    let causes = |path: &PathBuf| {
-        let path = if holds_comparison(path) { path.join(TRIAGE) } else { path.clone() };
-        path.exists().then_some(path)
-    };
-    request.known.iter().filter_map(causes).collect()
-}
-
 /// What is needed of an earlier `compare.json`.
-#[derive(Deserialize)]
+#[derive(Default, Deserialize)]
 struct Earlier {
     stopped: Option<Stopped>,
+    changes: Vec<IgnoredAny>,
     queries: Vec<EarlierRow>,
 }
 
 #[derive(Deserialize)]
 struct EarlierRow {
     digest: String,
+    verdict: Verdict,
     regression: bool,
+}
+
+impl Earlier {
+    fn has_all_verdicts(&self) -> bool {
+        self.stopped.is_none() || self.queries.iter().all(|it| it.verdict != Verdict::Unsettled)
+    }
+}
+
+/// What `--known` accepts.
+#[derive(Default)]
+pub(super) struct Known {
+    /// The verdicts of earlier regressions, by the digests of their queries.
+    regressions: BTreeMap<String, Vec<Verdict>>,
+    /// What a triage takes as known.
+    pub(super) causes: Vec<PathBuf>,
+}
+
+impl Known {
+    pub(super) fn has(&self, digest: &str, verdict: Verdict) -> bool {
+        self.regressions.get(digest).into_iter().flatten().any(|known| known.covers(verdict))
+    }
+
+    fn add_comparison(&mut self, folder: &Path) -> anyhow::Result<()> {
+        let earlier: Earlier = read_json(&folder.join(JSON))?.unwrap_or_default();
+        for row in earlier.queries.into_iter().filter(|row| row.regression) {
+            self.regressions.entry(row.digest).or_default().push(row.verdict);
+        }
+
+        // Otherwise the triage is of a comparison that this one has replaced.
+        if !earlier.changes.is_empty() {
+            self.causes.push(folder.join(TRIAGE));
+        }
+        Ok(())
+    }
 }
 
 pub(super) struct Folder {
     directory: RunDirectory,
     pub(super) log: RunLog,
-    /// The digests of the queries that were regressions in the comparisons of `--known`.
-    pub(super) known: BTreeSet<String>,
+    pub(super) known: Known,
 }
 
 impl Folder {
     pub(super) fn open(request: &CompareRequest, builds: &Pair<Build>) -> anyhow::Result<Self> {
         let directory = RunDirectory::claim(&request.out)?;
+        let hidden: Vec<&Build> = builds.both().into_iter().filter(|it| it.is_hidden).collect();
+        let stale: Vec<&str> = hidden.iter().map(|build| &*build.identity).collect();
 
-        // The runs of a solver that can change unseen only serve to finish their own comparison.
-        let hidden = builds.both().into_iter().filter(|build| build.is_hidden);
-        let hidden: Vec<&str> = hidden.map(|build| &*build.identity).collect();
+        // The runs of a solver that can change unseen only serve to finish their own verdicts.
         let own: Option<Earlier> = read_json(&directory.path(JSON)).unwrap_or_default();
-        let is_resumed = own.is_none_or(|it| it.stopped.is_some());
-        let log = RunLog::open(directory.root(), if is_resumed { &[] } else { &hidden })?;
+        let is_resumed = own.is_some_and(|it| !it.has_all_verdicts());
+        for build in hidden.iter().filter(|_| is_resumed) {
+            note::warn_once(&format!(
+                "this continues an unfinished comparison; if the solver behind {} has changed \
+                 since, choose a new --out",
+                build.prover.name()
+            ));
+        }
+        let log = RunLog::open(directory.root(), if is_resumed { &[] } else { &stale })?;
 
-        let mut known = BTreeSet::new();
-        for other in request.known.iter().filter(|it| holds_comparison(it)) {
-            version::check(other)?;
-            log.borrow_from(other, &hidden)?;
-
-            let earlier: Option<Earlier> = read_json(&other.join(JSON))?;
-            let rows = earlier.into_iter().flat_map(|it| it.queries);
-            known.extend(rows.filter(|row| row.regression).map(|row| row.digest));
+        let mut known = Known::default();
+        for path in &request.known {
+            if holds_comparison(path) {
+                version::check(path)?;
+                log.borrow_from(path, &stale)?;
+                known.add_comparison(path)?;
+            } else {
+                known.causes.push(path.clone());
+            }
         }
         Ok(Folder { directory, log, known })
     }

@@ -12,6 +12,8 @@ use crate::commands::job::instances::{Instance, instances_of};
 use crate::commands::job::place::is_within;
 use crate::commands::job::users_script::Reader;
 use crate::defects::compare::{Compared, Query};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::support::digest::half_of;
 
 /// The scripts at the inputs, without those that a comparison has written among them.
@@ -32,7 +34,10 @@ pub(super) fn list(request: &CompareRequest) -> anyhow::Result<Vec<Instance>> {
 pub(super) fn load(file: &Path, reader: &Reader<'_>) -> anyhow::Result<Query> {
     let text = read(file)?;
     let script = reader.runnable(file, &text)?;
-    Ok(Query { digest: half_of(Sha256::new_with_prefix(&text)), script })
+
+    // Verifiers write paths and line numbers into comments, which change no result.
+    let printed = print(&script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or(text);
+    Ok(Query { digest: half_of(Sha256::new_with_prefix(printed)), script })
 }
 
 pub(super) fn check_any_read(compared: &Compared) -> anyhow::Result<()> {

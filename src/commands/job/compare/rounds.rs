@@ -24,6 +24,8 @@ use crate::support::note;
 /// The verdicts so far are reported after this time, and then whenever it has grown by the factor.
 const FIRST_REPORT: Duration = Duration::from_secs(15);
 const REPORT_FACTOR: u32 = 3;
+/// Skipped files that are named as they come. The page names all.
+const MOST_WARNINGS: usize = 10;
 
 pub(super) struct Rounds<'a> {
     pub(super) request: &'a CompareRequest,
@@ -59,7 +61,9 @@ impl State<'_> {
         match step {
             Step::Judged(row) => drop(self.rows.insert(place, *row)),
             Step::Skipped(reason) => {
-                note::once(&format!("skipped: {reason}"));
+                if self.left_out.len() < MOST_WARNINGS {
+                    note::warn_once(&format!("skipped {reason}"));
+                }
                 let instance = self.rows.remove(&place).map(|row| row.name).unwrap_or_default();
                 self.left_out.insert(place, LeftOut { instance, reason });
             }
@@ -122,7 +126,7 @@ impl Rounds<'_> {
                 lock().take_in(place, step);
 
                 let done = done.fetch_add(1, Ordering::Relaxed) + 1;
-                self.console.status(&format!("{round}: {done} of {} queries", places.len()));
+                self.console.status(&format!("{round}: {done} of {} done", places.len()));
                 let so_far = lock().summarise_if_due();
                 so_far.map_or(Ok(()), |mut it| on_progress(&mut it))
             };
@@ -161,7 +165,7 @@ impl Rounds<'_> {
             };
 
             let regression = outcome.is_regression();
-            let known = regression && self.folder.known.contains(&query.digest);
+            let known = regression && self.folder.known.has(&query.digest, outcome.verdict);
             let row = Row { digest: query.digest, outcome, regression, known, ..blank_row(file) };
             Ok(Step::Judged(Box::new(row)))
         };

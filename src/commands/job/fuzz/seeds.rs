@@ -9,6 +9,7 @@ use super::earlier::Earlier;
 use crate::commands::console::Console;
 use crate::commands::job::input;
 use crate::commands::job::instances::scripts_at;
+use crate::defects::oracle::model::remove_own_limits;
 use crate::fuzzing::config::RunConfig;
 use crate::smt::operator::seed::{is_plain_query, normalise_seed};
 use crate::smt::smtlib::dialect::Dialect;
@@ -115,7 +116,9 @@ struct Seed {
 
 impl Seed {
     fn read(path: &Path, config: &RunConfig, fragment: &Fragment) -> anyhow::Result<Self> {
-        let script = input::parsed(path, &input::read(path)?)?;
+        let mut script = input::parsed(path, &input::read(path)?)?;
+        // Its mutants would give up early, and so hide their slowness.
+        remove_own_limits(&mut script);
         let normal_form = normalise(&script, fragment);
 
         // The crossover of the other searches needs the normal form.

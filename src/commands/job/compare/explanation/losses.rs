@@ -4,7 +4,8 @@ use std::collections::HashMap;
 use std::time::{Duration, Instant};
 
 use super::Progress;
-use crate::commands::job::compare::{CompareRequest, folder};
+use crate::commands::job::compare::folder::TRIAGE;
+use crate::commands::job::compare::rounds::Rounds;
 use crate::commands::job::instances::instances_of;
 use crate::commands::job::triage::{Extent, TriageRequest, triaged};
 use crate::defects::compare::{Change, Compared, Pair, Row, Run};
@@ -19,7 +20,7 @@ const LEAST_LIMIT: Duration = Duration::from_millis(250);
 
 pub(super) fn triage(
     compared: &mut Compared,
-    request: &CompareRequest,
+    Rounds { request, folder, .. }: &Rounds<'_>,
     deadline: Instant,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Progress> {
@@ -37,14 +38,14 @@ pub(super) fn triage(
     let runs: Vec<&Pair<Run>> = losses.iter().flat_map(|row| &row.outcome.runs).collect();
     let triage = TriageRequest {
         inputs: losses.iter().map(|row| row.file.clone()).collect(),
-        out: request.out.join(folder::TRIAGE),
+        out: request.out.join(TRIAGE),
         target: request.solvers.target.clone(),
         reference: request.solvers.reference.clone(),
         also: Vec::new(),
         limit: choose_limit(&runs, request.limit),
         confirm_limit: Some(request.limit),
         budget: None,
-        known: folder::list_known_causes(request),
+        known: folder.known.causes.clone(),
         no_explain: true,
         jobs: request.jobs,
         profiles: request.profiles.clone(),
@@ -89,6 +90,7 @@ fn note_dropped(losses: &mut [&mut Row], places: &HashMap<String, usize>, droppe
         let Some(&place) = places.get(instance) else { continue };
         match reason {
             Reason::KnownCause(_) | Reason::KnownPattern(_) => losses[place].known = true,
+            Reason::NotTried(_) => losses[place].add_detail("its triage is not finished"),
             Reason::SameAs(first) if let Some(&first) = places.get(first) => {
                 losses[place].change = losses[first].change;
                 losses[place].known = losses[first].known;
@@ -112,6 +114,6 @@ fn describe(defect: &DefectReport, losses: &[&mut Row]) -> Change {
         example: defect.instance.clone(),
         option: cure.or(cause.cures.first()).cloned(),
         doubt: unconfirmed.or(cause.folded.map(Fold::reason)),
-        report: format!("{}/{CLUSTERS}/{number:03}/{REPORT}", folder::TRIAGE),
+        report: format!("{TRIAGE}/{CLUSTERS}/{number:03}/{REPORT}"),
     }
 }

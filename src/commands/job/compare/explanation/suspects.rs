@@ -43,8 +43,10 @@ pub(super) fn hunt(
     let folder = name_folder(&suspects, builds);
     let out = request.out.join(&folder);
     let helpers = find_helpers(rounds, builds)?;
+    let may_have_changed = builds.both().iter().any(|build| build.is_hidden);
+    let before = if may_have_changed { None } else { read_json(&out.join(names::HUNT))? };
     let keeping = Keeping {
-        before: read_json(&out.join(names::HUNT))?.unwrap_or_default(),
+        before: before.unwrap_or_default(),
         out,
         limit: request.limit,
         minimise: Minimise::Reduction,
