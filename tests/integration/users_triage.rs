@@ -168,6 +168,14 @@ fn a_solver_gets_the_logic_and_the_spelling_that_it_needs_and_a_warm_up_blames_n
 }
 
 #[test]
+fn a_conversion_gets_the_name_that_the_solver_knows_in_the_scripts_logic() {
+    let script = "(set-logic QF_BVLIA)(declare-const n Int)\
+                  (assert (= (ubv_to_int ((_ int_to_bv 4) n)) 3))(check-sat)";
+    let folder = Folder::new(script, &["z3@5.5.0"]);
+    has(&folder.run("matrix a.smt2 --solver z3@5.5.0"), &["| a | sat"]);
+}
+
+#[test]
 fn a_fault_of_the_script_is_bad_input() {
     let folder = Folder::new(
         "(declare-const size Int)(check-sat)(get-value (size sise))",

@@ -71,7 +71,7 @@ pub(crate) fn adapted(script: &Script, solver: &Solver) -> Option<Script> {
     let known = with_known_commands(script, solver);
     let known = with_needed_logic(known.as_ref().unwrap_or(script), solver).or(known);
     if solver.profile.dialect == Dialect::SmtLib26 {
-        return known;
+        return with_standard_conversions(known.as_ref().unwrap_or(script), solver).or(known);
     }
     let is_early_z3 = solver.profile.family().starts_with("z3")
         && "4.8.9".parse().is_ok_and(|first: Version| solver.version < first);
@@ -100,6 +100,39 @@ pub(crate) fn with_old_regexes(script: &Script, is_early_z3: bool) -> Option<Scr
         })
     });
     Some(old)
+}
+
+/// We print the older names of the conversions between bit-vectors and integers, which more solvers
+/// know. In most logics, Z3 5 knows only those of SMT-LIB 2.7. `None` if the script needs no
+/// change.
+fn with_standard_conversions(script: &Script, solver: &Solver) -> Option<Script> {
+    let spell = |parts: Parts<'_>| match (parts.head, parts.words) {
+        (Head::Operator(op), []) if op.name() == "bv2nat" => Some("ubv_to_int".to_owned()),
+        (Head::Operator(op), [width]) if op.name() == "int2bv" => {
+            Some(format!("(_ int_to_bv {width})"))
+        }
+        _ => None,
+    };
+    let logic = solver.logic(script.logic()?.as_str());
+    (0..script.terms.len() as u32).find_map(|id| spell(script.terms.parts(TermId(id))))?;
+
+    let knows = |name| solver.knows(&format!("(set-logic {logic})(assert (= ({name} #b1) 1))"));
+    if knows("bv2nat") || !knows("ubv_to_int") {
+        return None;
+    }
+
+    let mut standard = script.clone();
+    change_terms(&mut standard, |terms, root| {
+        rewrite(terms, root, |terms, parts| match spell(parts) {
+            Some(name) => terms.intern(Parts {
+                head: Head::Verbatim(Symbol::new(&name)),
+                words: &[],
+                ..parts
+            }),
+            None => terms.intern(parts),
+        })
+    });
+    Some(standard)
 }
 
 /// `None` if the script has a logic, or the solver needs none.
