@@ -161,8 +161,8 @@ impl<'a> Analysis<'a> {
         Ok(self)
     }
 
-    /// Lowers the reference's limit to half as much again as it needs for this script, as `reduce`
-    /// does. A tenth of the limit is always allowed.
+    /// Lowers the reference's limit to three times what it needs for this script. With less, a busy
+    /// machine would dismiss the script itself. A tenth of the limit is always allowed.
     fn fit_reference_limit(self, script: &Script) -> Result<Self> {
         let tenth = self.limit / REFERENCE_SHARE;
         if self.reference_limit <= tenth || !self.setting.conditions.has_reference() {
@@ -173,7 +173,7 @@ impl<'a> Analysis<'a> {
         if !timed.answer.is_solved() {
             return Ok(self);
         }
-        let needed = Duration::from_secs_f64(1.5 * timed.cpu_seconds);
+        let needed = Duration::from_secs_f64(3.0 * timed.cpu_seconds);
         Ok(Analysis { reference_limit: needed.clamp(tenth, self.reference_limit), ..self })
     }
 
