@@ -17,7 +17,7 @@ use crate::solvers::evaluate::{Fusion, Observe};
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, find, known_profiles};
+use crate::solvers::solver::provision::{Cache, find, known_profiles, self_test};
 use crate::solvers::trace::{
     Comparison, LineTexts, Trace, TraceLines, read_trace_and_texts, share, side_by_side,
 };
@@ -202,8 +202,10 @@ impl<'a> Tracer<'a> {
         let (script, _) = read_script(file)?;
         let trace = observe.trace_and_texts(&script, target, texts, self.interrupt);
 
-        // The solver is fine if it refuses the script without the arguments for a trace too.
-        if matches!(trace, Err(EvaluateError::TraceRefused { .. })) {
+        // The script is at fault if a solver that works refuses it without a trace too.
+        if matches!(trace, Err(EvaluateError::TraceRefused { .. }))
+            && self_test(target, self.interrupt).is_ok()
+        {
             let limit = self.request.limit;
             let question = Question { script: &script, seed: None, limit, check_model: false };
             let reply = InstalledProver::new(target.clone()).ask(&question, self.interrupt)?;
