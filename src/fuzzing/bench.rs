@@ -154,7 +154,7 @@ impl Bench {
             "z3seq" | "z3str3" => config.population.div_ceil(4),
             _ => config.population.saturating_mul(3) / 2,
         };
-        if config.variant.is_guided() { slots.div_ceil(GUIDED_SMALL_ONE_IN) } else { slots }
+        if config.variant.takes_any_theory() { slots.div_ceil(GUIDED_SMALL_ONE_IN) } else { slots }
     }
 
     /// Lets it evaluate by the run's ladder, if there is one.

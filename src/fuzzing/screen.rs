@@ -40,6 +40,11 @@ const WASTE_ONE_IN: u64 = 8;
 const SMALL_TOKENS: u64 = 16;
 /// From so many of the target's own units on, its work is compared with the reference's.
 const LEAST_WORK: u64 = 8000;
+/// That bound doubles with each such share of the solver time that comparisons have taken. So they
+/// stay cheap, and go to the costliest scripts.
+const DOUBLING_SHARE: f64 = 0.01;
+/// The share counts so much further solver time, or a run's first comparison would stop the next.
+const ADVANCE_MICROSECONDS: f64 = 20e6;
 /// What a breakpoint may cost with the copy of its page, and a share of a run's time that decides
 /// nothing.
 const BREAKPOINT_SECONDS: f64 = 40e-6;
@@ -74,6 +79,17 @@ pub(crate) struct Account {
     all: AtomicU64,
     /// Of references that gave no answer.
     wasted: AtomicU64,
+    /// Of runs that only count the reference's work.
+    compared: AtomicU64,
+}
+
+impl Account {
+    /// How many times the least cost a script must have to be worth a comparison.
+    fn bound_of_comparisons(&self) -> f64 {
+        let all = self.all.load(Ordering::Relaxed) as f64 + ADVANCE_MICROSECONDS;
+        let share = self.compared.load(Ordering::Relaxed) as f64 / all;
+        (share / DOUBLING_SHARE).exp2()
+    }
 }
 
 /// The references' first answer, whose it is, and the CPU seconds of all that were asked.
@@ -166,6 +182,7 @@ impl Ladder<'_> {
         let wasted = if reference.answer.is_solved() { 0.0 } else { of_references };
         self.account.all.fetch_add((solver_seconds * 1e6) as u64, Ordering::Relaxed);
         self.account.wasted.fetch_add((wasted * 1e6) as u64, Ordering::Relaxed);
+        self.account.compared.fetch_add((of_comparison * 1e6) as u64, Ordering::Relaxed);
         let observation =
             Observation { target: run.timed, reference, coverage, trace, solver_seconds };
         Ok(Screened {
@@ -185,8 +202,11 @@ impl Ladder<'_> {
     ) -> Result<(Behaviour, f64), EvaluateError> {
         // A script with less work is seldom the parent of a slow one, and the reference's run would
         // double its cost.
-        let takes_long = run.timed.cpu_seconds >= self.rungs.first.as_secs_f64() / 2.0;
-        let is_costly = run.counted_work().map_or(takes_long, |work| work >= LEAST_WORK);
+        let cost = match run.counted_work() {
+            Some(work) => work as f64 / LEAST_WORK as f64,
+            None => 2.0 * run.timed.cpu_seconds / self.rungs.first.as_secs_f64(),
+        };
+        let is_costly = cost >= self.account.bound_of_comparisons();
         let is_worth = match referred {
             _ if run.counted_work().is_none() && share_of_breakpoints(run) > NEGLIGIBLE => false,
             // A quick script has been referred only because of breakpoints.
@@ -273,5 +293,24 @@ fn failure(error: OracleError) -> EvaluateError {
     match error {
         OracleError::Interrupted => EvaluateError::Interrupted,
         OracleError::Run(error) => error.into(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_per_cent_spent_on_comparisons_doubles_what_a_script_must_cost() {
+        let bound = |compared_seconds: u64| {
+            let account = Account {
+                all: 80_000_000.into(),
+                compared: (compared_seconds * 1_000_000).into(),
+                ..Account::default()
+            };
+            account.bound_of_comparisons().round()
+        };
+
+        assert_eq!([0, 1, 4].map(bound), [1.0, 2.0, 16.0]);
     }
 }

@@ -45,7 +45,7 @@ fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() 
         &["variant work and keeps it"],
     );
     folder.run("report run --out page");
-    has(&folder.read("page/plots/pareto-space.svg"), &["work ratio", "coverage reward"]);
+    has(&folder.read("page/plots/pareto-space.svg"), &["t-score", "coverage reward"]);
 }
 
 #[test]
@@ -78,13 +78,13 @@ fn options_that_steered_the_released_search_keep_it() {
         format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --pop 2 --generations 0");
     folder.write("fresh.toml", "\u{feff}# A control\r\nvariant = 'fresh'\r\n");
     let cases = [
-        ("", "corpus"),
-        ("--config 0/config.toml", "corpus"),
+        ("", "work"),
+        ("--config 0/config.toml", "work"),
         ("--config 0/config.toml --no-ladder", "diverse"),
         ("--config fresh.toml", "fresh"),
         ("--config fresh.toml --variant diverse", "diverse"),
         ("--mutation 0.5", "diverse"),
-        ("--seeds 0/population --mutators typefuzz", "corpus"),
+        ("--seeds 0/population --mutators typefuzz", "work"),
         ("--executor process", "work"),
         ("--executor process --variant corpus", "corpus"),
     ];
@@ -97,6 +97,10 @@ fn options_that_steered_the_released_search_keep_it() {
             "{options}"
         );
     }
+    has(
+        &folder.run("fuzz --resume 0 --variant corpus --no-triage --no-hunt"),
+        &["variant work and keeps it"],
+    );
     folder.write("typo.toml", "seed = 1\nvariant = 'wrok'\n");
     has(&folder.ends(2, "fuzz --config typo.toml"), &["typo.toml", "at line 2", "wrok", "work, "]);
 }

@@ -212,7 +212,6 @@ impl Fuzzer {
         let afterwards = Afterwards { triages: true, hunts: true, jobs: self.jobs, profiles };
         let asked = Asked {
             options: options.with_small_as_variant()?,
-            has_default_variant: false,
             extensions: self.extensions.clone(),
             known: &self.known,
             scope: Scope::Unrefuted,

@@ -306,7 +306,6 @@ impl Arguments {
         let scope = self.scope();
         Ok(Asked {
             options: self.options(scope)?.over_file(file),
-            has_default_variant: false,
             extensions: Extensions::default(),
             known: &self.known,
             scope,

@@ -37,7 +37,7 @@ pub(crate) fn generation(
         fill(&mut next, preset);
     }
     let bred = individuals(&mut next);
-    if !bred.is_empty() || !setup.config.variant.is_guided() || state.schedule.is_some() {
+    if !bred.is_empty() || !setup.config.variant.takes_any_theory() || state.schedule.is_some() {
         return bred;
     }
     // The few scripts of a tiny population may all be known ones, and that does not mean that

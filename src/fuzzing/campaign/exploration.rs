@@ -7,11 +7,12 @@ use std::sync::Arc;
 use crate::fuzzing::record::format::{BlocksRow, ChangedRow, EvaluationRow};
 use crate::fuzzing::search::corpus::Corpus;
 use crate::fuzzing::search::reach::{CodeMap, Reach};
-use crate::solvers::evaluate::individual::Individual;
+use crate::solvers::evaluate::individual::Evaluated;
 use crate::solvers::evaluate::runtime::is_solved_as_recorded;
 use crate::solvers::solver::process::RARE;
 use crate::support::random::FuzzRng;
 
+use super::population::Known;
 use super::schedule::{cost, is_candidate};
 use super::setup::Setup;
 
@@ -20,9 +21,38 @@ pub(super) struct Exploration {
     pub(super) reach: Reach,
     corpus: Corpus,
     /// The scripts of the corpus.
-    pub(super) individuals: BTreeMap<u32, Arc<Individual>>,
+    pub(super) scripts: BTreeMap<u32, Archived>,
     /// One row for each generation.
     pub(super) history: Vec<BlocksRow>,
+}
+
+/// A script of the corpus. It keeps no line counts and no trace, because those are large.
+#[derive(Debug)]
+pub(super) struct Archived {
+    pub(super) known: Known,
+    /// How many lines of an instrumented target it ran.
+    lines: Option<usize>,
+}
+
+impl Archived {
+    fn of(known: &Known) -> Self {
+        let mut evaluated = Evaluated::clone(&known.evaluated);
+        let counts = evaluated.observation.coverage.take();
+        evaluated.observation.trace = None;
+
+        Archived {
+            known: Known { evaluated: Arc::new(evaluated), ..known.clone() },
+            lines: counts.map(|it| it.len()),
+        }
+    }
+
+    /// What Algorithm 2 gives it now. All its lines are known by now, so each earns one point.
+    pub(super) fn coverage_reward(&self, reach: &Reach, code: &CodeMap) -> f64 {
+        match self.lines {
+            Some(lines) => lines as f64,
+            None => reach.reward(&self.known.behaviour.blocks, code),
+        }
+    }
 }
 
 impl Exploration {
@@ -30,7 +60,7 @@ impl Exploration {
         Exploration {
             reach: Reach::new(RARE),
             corpus: Corpus::default(),
-            individuals: BTreeMap::new(),
+            scripts: BTreeMap::new(),
             history: Vec::new(),
         }
     }
@@ -80,19 +110,15 @@ impl Exploration {
     }
 
     /// Keeps those of these scripts and the earlier ones that are in the corpus now.
-    pub(super) fn keep(&mut self, individuals: impl IntoIterator<Item = Arc<Individual>>) {
-        self.individuals.extend(individuals.into_iter().map(|it| (it.id.0, it)));
-        self.individuals.retain(|&id, _| self.corpus.contains(id));
+    pub(super) fn keep<'k>(&mut self, scripts: impl IntoIterator<Item = &'k Known>) {
+        let entering = scripts.into_iter().filter(|it| self.corpus.contains(it.id()));
+        self.scripts.extend(entering.map(|it| (it.id(), Archived::of(it))));
+        self.scripts.retain(|&id, _| self.corpus.contains(id));
     }
 
-    /// So many scripts of the corpus, or none.
-    pub(super) fn parents(&self, count: usize, rng: &mut FuzzRng) -> Vec<&Individual> {
-        self.corpus
-            .parents(count, rng)
-            .iter()
-            .filter_map(|id| self.individuals.get(id))
-            .map(Arc::as_ref)
-            .collect()
+    /// So many scripts of the corpus, or none. One may occur several times.
+    pub(super) fn sample(&self, count: usize, rng: &mut FuzzRng) -> Vec<&Archived> {
+        self.corpus.sample(count, rng).iter().filter_map(|id| self.scripts.get(id)).collect()
     }
 
     /// The changed functions by name, first those that no script has reached; `None` if there was

@@ -37,6 +37,10 @@ impl Known {
         self.evaluated.individual.id.0
     }
 
+    pub(crate) fn individual(&self) -> &Individual {
+        &self.evaluated.individual
+    }
+
     /// How often it ran which lines, if that is known.
     pub(crate) fn coverage(&self) -> Option<&LineCounts> {
         self.evaluated.observation.coverage.as_deref()
@@ -100,7 +104,7 @@ pub(crate) struct Member {
 
 impl Member {
     pub(crate) fn individual(&self) -> &Individual {
-        &self.known.evaluated.individual
+        self.known.individual()
     }
 }
 

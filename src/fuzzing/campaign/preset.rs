@@ -12,7 +12,7 @@ use super::sources::{
 use super::state::State;
 use crate::defects::store::MOST_PROBES;
 use crate::fuzzing::config::RunConfig;
-use crate::fuzzing::search::design::{Crowded, Design, Guidance, Scripts, Selection, Slowness};
+use crate::fuzzing::search::design::{Crowded, Design, Probing, Scripts, Selection, Slowness};
 use crate::smt::generator::is_of_stringfuzz;
 
 /// An added generator or mutator gets a slot for so many members of the population.
@@ -24,6 +24,14 @@ const PROBES: Probes = Probes { share: 1.0 };
 const FEW_PROBES: Probes = Probes { share: 0.05 };
 
 type Sources<'a> = Vec<(&'a dyn ScriptSource, u32)>;
+
+/// What a search keeps beside its population.
+#[derive(Clone, Copy, PartialEq)]
+enum Archive {
+    Corpus,
+    /// The target has no block coverage, or the variant does without.
+    None,
+}
 
 pub(crate) struct Preset<'a> {
     /// Each with its slots in a generation.
@@ -38,11 +46,15 @@ impl<'a> Preset<'a> {
     pub(super) fn of(setup: &Setup<'a>) -> Self {
         let Setup { config, extensions, .. } = *setup;
         let design = config.variant.design();
+        let archive = match (setup.code, design.coverage) {
+            (Some(_), Some(_)) => Archive::Corpus,
+            _ => Archive::None,
+        };
 
         let mut sources = if config.is_scheduled() && !config.variant.takes_any_theory() {
             scheduled_sources(setup)
         } else {
-            sources_of(design.scripts, config)
+            sources_of(design.scripts, config, archive)
         };
         let slots = config.population.div_ceil(MEMBERS_PER_ADDED_SLOT);
         sources.extend(extensions.generators.iter().map(|it| (it as &dyn ScriptSource, slots)));
@@ -51,7 +63,7 @@ impl<'a> Preset<'a> {
         Preset {
             sources,
             feedbacks: feedbacks_of(design),
-            scheduler: scheduler_of(design, config),
+            scheduler: scheduler_of(design, config, archive),
             beginners: if design.scripts == Scripts::Stringbreak { 1 } else { config.population },
         }
     }
@@ -62,21 +74,15 @@ impl<'a> Preset<'a> {
     }
 }
 
-/// The sources of the guided searches and of their control. They differ in the parents of most
-/// offspring, and of the rest.
-fn evolving_sources<'a>(
-    config: &RunConfig,
-    most: &'a Offspring,
-    rest: &'a Offspring,
-) -> Sources<'a> {
+/// The sources of the guided searches and of their control. They differ only in `offspring`.
+fn evolving_sources<'a>(config: &RunConfig, offspring: Sources<'a>) -> Sources<'a> {
     let size = config.population;
     let mut sources: Sources<'a> = vec![
         (&Seeds, size.saturating_mul(SEEDS_PER_MEMBER)),
         (&FEW_PROBES, MOST_PROBES),
         if config.is_scheduled() { (&Theories, size) } else { (&Immigrants, size.div_ceil(2)) },
-        (most, size),
-        (rest, size.div_ceil(4)),
     ];
+    sources.extend(offspring);
     if !config.is_scheduled() && !is_of_stringfuzz(&config.generator) {
         sources.extend([
             (&Extended as &dyn ScriptSource, size.div_ceil(2)),
@@ -98,20 +104,33 @@ fn scheduled_sources<'a>(setup: &Setup<'_>) -> Sources<'a> {
     ]
 }
 
-fn sources_of<'a>(scripts: Scripts, config: &RunConfig) -> Sources<'a> {
+fn sources_of<'a>(scripts: Scripts, config: &RunConfig, archive: Archive) -> Sources<'a> {
     let size = config.population;
+    let few = size.div_ceil(4);
+    let of =
+        |offspring: &'a Offspring| -> Sources<'a> { vec![(offspring, size.saturating_add(few))] };
+
     match scripts {
         Scripts::Children => vec![(&Children, size)],
         Scripts::HalfFresh => children_and_fresh(size, 0.5),
         Scripts::Swarm => children_and_fresh(size, 0.25),
         Scripts::Stringbreak => vec![(&Stringbreak, size)],
         Scripts::Diverse => diverse_sources(config),
-        Scripts::Corpus => evolving_sources(config, &Offspring::Corpus, &Offspring::Corpus),
-        Scripts::Guided(guidance) => guided_sources(guidance, config),
-        Scripts::Unguided if config.is_scheduled() => {
-            evolving_sources(config, &Offspring::Random, &Offspring::Random)
+        Scripts::Corpus => evolving_sources(config, of(&Offspring::Corpus)),
+        Scripts::Guided(probing) => {
+            let offspring: Sources<'a> = match archive {
+                Archive::Corpus => of(&Offspring::Selected),
+                // The population alone has too few different parents.
+                Archive::None => vec![(&Offspring::Random, size), (&Offspring::Selected, few)],
+            };
+            let mut sources = evolving_sources(config, offspring);
+            if probing == Probing::Off {
+                sources.retain(|(source, _)| source.probing_share().is_none());
+            }
+            sources
         }
-        Scripts::Fresh | Scripts::Unguided => vec![(&Fresh, size)],
+        Scripts::Unguided => evolving_sources(config, of(&Offspring::Random)),
+        Scripts::Fresh => vec![(&Fresh, size)],
         Scripts::Smallest => vec![(&Smallest, size)],
     }
 }
@@ -128,7 +147,7 @@ fn feedbacks_of(design: Design) -> Vec<Feedback> {
     [slowness, coverage, simplicity].into_iter().flatten().collect()
 }
 
-fn scheduler_of(design: Design, config: &RunConfig) -> Box<dyn Scheduler> {
+fn scheduler_of(design: Design, config: &RunConfig, archive: Archive) -> Box<dyn Scheduler> {
     match design.selection {
         Selection::Nsga2(Crowded::Traces) if !config.crowds_by_traces() => {
             Box::new(Nsga2(Crowded::Distance))
@@ -136,7 +155,8 @@ fn scheduler_of(design: Design, config: &RunConfig) -> Box<dyn Scheduler> {
         Selection::Nsga2(crowded) => Box::new(Nsga2(crowded)),
         Selection::ResultSet => Box::new(Nsga2(Crowded::Distance)),
         Selection::Lineages(crowded) => Box::new(Lineages {
-            survival: Nsga2(crowded),
+            nsga2: Nsga2(crowded),
+            has_archive: archive == Archive::Corpus,
             needs_difference: design.slowness.is_some(),
             per_complexity: design.prefers_simple,
         }),
@@ -164,17 +184,6 @@ fn diverse_sources<'a>(config: &RunConfig) -> Sources<'a> {
     sources
 }
 
-fn guided_sources<'a>(guidance: Guidance, config: &RunConfig) -> Sources<'a> {
-    let most =
-        if guidance == Guidance::WithoutCorpus { &Offspring::Random } else { &Offspring::Corpus };
-
-    let mut sources = evolving_sources(config, most, &Offspring::Population);
-    if guidance == Guidance::WithoutProbes {
-        sources.retain(|(source, _)| source.probing_share().is_none());
-    }
-    sources
-}
-
 fn small_slots(config: &RunConfig) -> u32 {
     // No run has more, and a damaged number would make a generation without end.
     config.screening.map_or(0, |it| it.small_slots.min(config.population.saturating_mul(2)))
@@ -186,12 +195,12 @@ mod tests {
 
     #[test]
     fn a_generator_of_stringfuzz_leaves_a_search_its_probes() {
-        for variant in ["diverse", "corpus", "work"] {
+        for variant in ["diverse", "corpus", "work", "fresh"] {
             let options =
                 toml::from_str(&format!("variant = '{variant}'\ngenerator = 'stringfuzz-regex'"));
             let config =
                 RunConfig::resolve(options.expect("valid options")).expect("a valid configuration");
-            let sources = sources_of(config.variant.design().scripts, &config);
+            let sources = sources_of(config.variant.design().scripts, &config, Archive::Corpus);
             assert!(
                 sources.iter().any(|(source, _)| source.probing_share().is_some()),
                 "{variant}"

@@ -156,13 +156,10 @@ fn known(
     setup: &Setup<'_>,
     recorder: &mut Recorder,
 ) -> Result<Known, CampaignError> {
-    let limit = setup.config.limit;
-    if let Some((mut found, climbed)) = recorder.log().find_climbed(individual.fingerprint)? {
-        let id = individual.id.0;
-        let trace = found.trace_lines.and_then(|lines| recorder.traces().load(id, lines));
-        found.observation.trace = trace.map(Arc::new);
-        let evaluated = Evaluated::new(individual, found.observation, limit);
-        return Ok(Known::new(evaluated, found.trace_lines, climbed.behaviour));
+    if let Some(mut known) = recorded(Arc::clone(&individual), setup, recorder)? {
+        let trace = known.trace_lines.and_then(|lines| recorder.traces().load(known.id(), lines));
+        Arc::make_mut(&mut known.evaluated).observation.trace = trace.map(Arc::new);
+        return Ok(known);
     }
     let Source::Solvers { evaluate, .. } = setup.source else {
         return Err(CampaignError::Checkpoint(format!(
@@ -174,9 +171,23 @@ fn known(
     tracing::warn!(target: TOLD, "{note}");
     setup.monitor.note(&note);
     let observation = evaluate.observe(&individual, setup.interrupt)?;
-    let evaluated = Evaluated::new(individual, observation, limit);
+    let evaluated = Evaluated::new(individual, observation, setup.config.limit);
     let trace_lines = recorder.evaluation_again(&evaluated, recorder.log().spent())?;
     Ok(Known::new(evaluated, trace_lines, Behaviour::default()))
+}
+
+/// The recorded evaluation of an individual, without its trace.
+fn recorded(
+    individual: Arc<Individual>,
+    setup: &Setup<'_>,
+    recorder: &Recorder,
+) -> Result<Option<Known>, CampaignError> {
+    let Some((found, climbed)) = recorder.log().find_climbed(individual.fingerprint)? else {
+        return Ok(None);
+    };
+
+    let evaluated = Evaluated::new(individual, found.observation, setup.config.limit);
+    Ok(Some(Known::new(evaluated, found.trace_lines, climbed.behaviour)))
 }
 
 /// The state with what follows from the recorded generations: schedule, seeds, blocks and corpus.
@@ -186,7 +197,7 @@ fn with_evaluations(
     recorder: &Recorder,
 ) -> Result<State, CampaignError> {
     let next = state.next_generation();
-    if state.schedule.is_none() && !setup.config.wants_blocks() {
+    if state.schedule.is_none() && !setup.config.variant.takes_any_theory() {
         return Ok(state);
     }
     // The generation of each script that was ever in the corpus.
@@ -204,12 +215,15 @@ fn with_evaluations(
     }
     births.retain(|&(id, _)| state.exploration.is_in_corpus(id));
     births.dedup_by_key(|&mut (_, generation)| generation);
-    let mut scripts = Vec::new();
     for (_, generation) in births {
-        let bred = recorder.scripts().generation(generation)?.unwrap_or_default();
-        scripts.extend(bred.into_iter().filter(|it| state.exploration.is_in_corpus(it.id.0)));
+        let mut scripts = Vec::new();
+        for individual in recorder.scripts().generation(generation)?.unwrap_or_default() {
+            if state.exploration.is_in_corpus(individual.id.0) {
+                scripts.extend(recorded(individual, setup, recorder)?);
+            }
+        }
+        state.exploration.keep(&scripts);
     }
-    state.exploration.keep(scripts);
     Ok(state)
 }
 

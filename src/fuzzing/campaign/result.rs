@@ -1,9 +1,9 @@
 //! The results of a run: the population, the front, the archive, the summary.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use super::error::CampaignError;
+use super::exploration::Archived;
 use super::population::Member;
 use super::run::Campaign;
 use super::statistics::{hypervolume_of_population, mean, pareto_front, timeouts};
@@ -12,7 +12,6 @@ use crate::fuzzing::record::blocks::write_reach;
 use crate::fuzzing::record::format::{CoverageRow, FrontRow, Summary, tracefile};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::{self, PrintOptions};
-use crate::solvers::evaluate::individual::Individual;
 use crate::support::storage::{RecordError, names};
 
 /// How a run ended.
@@ -64,13 +63,14 @@ impl Campaign<'_> {
         let (Some(code), exploration) = (self.setup.code, &self.state.exploration) else {
             return Ok(());
         };
-        let text = |individual: &Arc<Individual>| {
+        let text = |archived: &Archived| {
+            let individual = archived.known.individual();
             let text =
                 printer::print(&individual.script, Dialect::SmtLib26, &PrintOptions::default())
                     .ok()?;
             Some((format!("corpus-{:06}.smt2", individual.id.0), text))
         };
-        let corpus = exploration.individuals.values().filter_map(text).collect();
+        let corpus = exploration.scripts.values().filter_map(text).collect();
         write_reach(
             self.recorder.directory(),
             &exploration.history,

@@ -1,6 +1,7 @@
 //! Schedulers: who survives a generation, and who has offspring in the next.
 
 mod lineages;
+mod mating;
 mod niches;
 
 pub(super) use lineages::Lineages;
@@ -14,7 +15,6 @@ use super::population::{Contender, Known, Member};
 use super::retrace::retrace;
 use super::setup::Setup;
 use super::state::State;
-use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::Recorder;
 use crate::fuzzing::search::design::Crowded;
 use crate::fuzzing::search::elites::{self, Candidate, Quality};
@@ -26,6 +26,7 @@ use crate::fuzzing::search::nsga2::{Ranked, rank_tournament, trace_crowding};
 use crate::fuzzing::search::single_objective;
 use crate::solvers::evaluate::GLANCE;
 use crate::solvers::evaluate::behaviour::Behaviour;
+use crate::solvers::evaluate::individual::Individual;
 use crate::support::random::{FuzzRng, rng_for};
 
 /// The slot whose generator decides among equally slow ones: no individual's, and not that of the
@@ -49,14 +50,14 @@ pub(super) struct Contest<'a> {
 }
 
 pub(super) trait Scheduler: Sync {
-    /// Positions in the population, which is not empty.
-    fn parents(
+    /// So many parents, or none. One may occur several times.
+    fn parents<'s>(
         &self,
-        state: &State,
-        config: &RunConfig,
+        state: &'s State,
+        setup: &Setup<'_>,
         count: usize,
         rng: &mut FuzzRng,
-    ) -> Vec<usize>;
+    ) -> Vec<&'s Individual>;
 
     /// Ranks and survivors, in the order of the contenders.
     fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError>;
@@ -66,47 +67,62 @@ pub(super) trait Scheduler: Sync {
 pub(super) struct Nsga2(pub(super) Crowded);
 
 impl Scheduler for Nsga2 {
-    fn parents(
+    fn parents<'s>(
         &self,
-        state: &State,
-        config: &RunConfig,
+        state: &'s State,
+        setup: &Setup<'_>,
         count: usize,
         rng: &mut FuzzRng,
-    ) -> Vec<usize> {
-        let members = state.population.iter();
+    ) -> Vec<&'s Individual> {
+        let members = &state.population;
         if state.next_generation() == 1 {
-            return rank_tournament(&members.map(|it| it.rank).collect::<Vec<_>>(), count, rng);
+            let ranks: Vec<usize> = members.iter().map(|it| it.rank).collect();
+            return state.individuals_at(rank_tournament(&ranks, count, rng));
         }
-        let (points, crowding): (Vec<Point>, Vec<f64>) = members
-            .map(|it| {
-                (state.objectives(&it.known, it.coverage_score, config), it.crowding.unwrap_or(0.0))
-            })
-            .unzip();
-        by_dominance(&points, &crowding, count, rng)
+
+        let point = |it: &Member| state.objectives(&it.known, it.coverage_score, setup.config);
+        let points: Vec<Point> = members.iter().map(point).collect();
+        let crowding: Vec<f64> = members.iter().map(|it| it.crowding.unwrap_or(0.0)).collect();
+        state.individuals_at(by_dominance(&points, &crowding, count, rng))
     }
 
     fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {
-        let (size, contenders, points) =
-            (contest.setup.config.population as usize, &*contest.contenders, &contest.points);
-        let compare = if contest.setup.code.is_some() {
+        let Contest { setup, ref points, .. } = contest;
+        // Algorithm 1, lines 2 to 5: generation 0 is sorted, and nobody is crowded out.
+        if contest.state.generation.is_none() {
+            return Ok(ranked(points, &(0..points.len()).collect::<Vec<_>>()));
+        }
+        if self.0 == Crowded::Traces {
+            return contest.survivors_by_traces();
+        }
+
+        let scripts: Vec<&Known> = contest.contenders.iter().map(|it| &it.known).collect();
+        Ok(self.sort(&scripts, points, setup.config.population as usize, setup))
+    }
+}
+
+impl Nsga2 {
+    /// Ranks scripts that have these objectives, and lets `size` of them survive. It reads no
+    /// traces.
+    fn sort(
+        &self,
+        scripts: &[&Known],
+        points: &[Point],
+        size: usize,
+        setup: &Setup<'_>,
+    ) -> Vec<Ranked> {
+        let compare = if setup.code.is_some() {
             Behaviour::similarity_of_blocks
         } else {
             Behaviour::similarity
         };
-        let similarity = |one: usize, other: usize| {
-            compare(&contenders[one].known.behaviour, &contenders[other].known.behaviour)
-        };
-        Ok(match self.0 {
-            // Algorithm 1, lines 2 to 5: generation 0 is sorted, and nobody is crowded out.
-            _ if contest.state.generation.is_none() => {
-                ranked(points, &(0..points.len()).collect::<Vec<_>>())
-            }
-            Crowded::Traces => contest.survivors_by_traces()?,
-            Crowded::Coverage => {
-                survivors(points, size, |front| trace_crowding(front, &similarity))
-            }
-            Crowded::Distance => survivors(points, size, |front| distances(front, points)),
-            Crowded::Never => survivors(points, size, |front| vec![0.0; front.len()]),
+        let similarity =
+            |one: usize, other: usize| compare(&scripts[one].behaviour, &scripts[other].behaviour);
+
+        survivors(points, size, |front| match self.0 {
+            Crowded::Traces | Crowded::Coverage => trace_crowding(front, &similarity),
+            Crowded::Distance => distances(front, points),
+            Crowded::Never => vec![0.0; front.len()],
         })
     }
 }
@@ -116,13 +132,16 @@ impl Scheduler for Nsga2 {
 pub(super) struct Slowest;
 
 impl Scheduler for Slowest {
-    fn parents(&self, state: &State, _: &RunConfig, count: usize, rng: &mut FuzzRng) -> Vec<usize> {
-        let world: Vec<usize> =
-            (0..state.population.len()).filter(|&it| state.population[it].breeds).collect();
-        single_objective::uniform_parents(world.len(), count, rng)
-            .into_iter()
-            .map(|it| world[it])
-            .collect()
+    fn parents<'s>(
+        &self,
+        state: &'s State,
+        _: &Setup<'_>,
+        count: usize,
+        rng: &mut FuzzRng,
+    ) -> Vec<&'s Individual> {
+        let world: Vec<&Member> = state.population.iter().filter(|it| it.breeds).collect();
+        let chosen = single_objective::uniform_parents(world.len(), count, rng);
+        chosen.into_iter().map(|it| world[it].individual()).collect()
     }
 
     fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {
@@ -153,22 +172,22 @@ impl Scheduler for Slowest {
 pub(super) struct Elites;
 
 impl Scheduler for Elites {
-    fn parents(
+    fn parents<'s>(
         &self,
-        state: &State,
-        config: &RunConfig,
+        state: &'s State,
+        setup: &Setup<'_>,
         count: usize,
         rng: &mut FuzzRng,
-    ) -> Vec<usize> {
+    ) -> Vec<&'s Individual> {
         // A run that learns has no use for children of a candidate: the slow ones nearly always
         // show its defect again.
-        let is_spent = |member: &Member| config.learn && member.known.is_slow(config);
+        let is_spent = |member: &Member| setup.config.learn && member.known.is_slow(setup.config);
         let fruitless: Vec<u32> = state
             .population
             .iter()
             .map(|it| if is_spent(it) { u32::MAX } else { it.fruitless })
             .collect();
-        elites::parents(&fruitless, count, rng)
+        state.individuals_at(elites::parents(&fruitless, count, rng))
     }
 
     fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {

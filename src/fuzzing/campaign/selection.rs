@@ -26,12 +26,19 @@ impl Campaign<'_> {
         }
         self.save_suspects(offspring.iter())?;
         let parents = self.state.population.len();
-        let explored = if self.setup.code.is_some() { offspring.clone() } else { Vec::new() };
+        let blocks: Vec<Vec<u32>> =
+            offspring.iter().map(|it| it.behaviour.blocks.clone()).collect();
         let mut contenders = self.score(offspring);
-        self.explore(&explored, &rows);
         for new in &mut contenders[parents..] {
             self.state.ask_stateful(new, self.setup.config);
         }
+
+        // The scores above are against the blocks as the generation found them.
+        for (row, blocks) in rows.iter().zip(&blocks) {
+            self.state.exploration.note(row, blocks, &self.setup);
+        }
+        self.state.exploration.keep(contenders[parents..].iter().map(|it| &it.known));
+
         let points: Vec<Point> = contenders
             .iter()
             .map(|it| self.state.objectives(&it.known, it.coverage_score, self.setup.config))
@@ -80,15 +87,6 @@ impl Campaign<'_> {
         self.setup.monitor.usage(&self.usage());
         self.setup.monitor.generation(&row, &self.progress());
         Ok(())
-    }
-
-    /// Takes in the blocks of a generation that is scored.
-    fn explore(&mut self, offspring: &[Known], rows: &[EvaluationRow]) {
-        let exploration = &mut self.state.exploration;
-        for (known, row) in offspring.iter().zip(rows) {
-            exploration.note(row, &known.behaviour.blocks, &self.setup);
-        }
-        exploration.keep(offspring.iter().map(|known| Arc::clone(&known.evaluated.individual)));
     }
 
     /// Adds the solver time of a generation to the totals: in slot order, so that the sum does not

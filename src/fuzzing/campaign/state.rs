@@ -147,6 +147,11 @@ impl State {
         }
     }
 
+    /// The individuals at these positions of the population.
+    pub(super) fn individuals_at(&self, positions: Vec<usize>) -> Vec<&Individual> {
+        positions.into_iter().map(|it| self.population[it].individual()).collect()
+    }
+
     /// The individuals of all unfinished generations.
     pub(super) fn unfinished_individuals(&self) -> impl Iterator<Item = &Individual> {
         self.unfinished.iter().flatten().map(Arc::as_ref)

@@ -6,8 +6,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Added, ConfigError, ConfirmSettings, CoverageSettings, Mutators, NOT_INSTRUMENTED,
-    ObserveSettings, Resolved, RunConfig, Screening, TraceSettings,
+    Added, ConfigError, ConfirmSettings, CoverageSettings, Mutators, ObserveSettings, Resolved,
+    RunConfig, Screening, TraceSettings,
 };
 use crate::fuzzing::search::Variant;
 use crate::smt::generator::{STRINGS, general::parts};
@@ -227,20 +227,13 @@ impl RunOptions {
 
     /// The guided search that a user's new run takes in place of `diverse`, if it does.
     pub(crate) fn guided_default(&self) -> Option<Variant> {
-        // These steer `diverse`, and would have little effect on the others. But `diverse` ignores
+        // These steer `diverse`, and would have little effect on `work`. But `diverse` ignores
         // added objectives.
         let steers = self.crossover.or(self.mutation).is_some() || self.stagnation.is_some();
         let has_objectives = self.added.as_ref().is_some_and(|it| !it.objectives.is_empty());
-        let has_lines = self.instrumented.as_ref().is_some_and(|name| name != NOT_INSTRUMENTED);
-        let has_mutators = self.added.as_ref().is_some_and(|it| !it.mutators.is_empty());
-        // These need parents from the population, which `corpus` does not choose.
-        let variant = if has_objectives || has_lines || has_mutators {
-            Variant::Work
-        } else {
-            Variant::Corpus
-        };
+
         (self.variant.is_none() && self.ladder != Some(false) && (has_objectives || !steers))
-            .then_some(variant)
+            .then_some(Variant::Work)
     }
 
     /// Whether ladder and generator leave room for a variant.

@@ -172,17 +172,13 @@ fn the_file_names_every_variant_and_option() {
 }
 
 #[test]
-fn corpus_is_the_default_unless_an_option_needs_another_search() {
+fn work_is_the_default_unless_an_option_needs_another_search() {
     for text in [
         "",
         "seeds = 'a'",
         "generator = 'all'",
         "instrumented = 'none'",
         "added.generators = ['mine']",
-    ] {
-        assert_eq!(settings(text).guided_default(), Some(Variant::Corpus), "{text}");
-    }
-    for text in [
         "instrumented = 'z3-gcov'",
         "added.mutators = ['mine']",
         "mutation = 0.5\nadded.objectives = ['mine']",

@@ -81,11 +81,11 @@ impl Corpus {
         self.entries.entry(id).and_modify(|entry| entry.seconds += seconds);
     }
 
-    /// So many parents. A script's chance is its rare blocks per second of solver time: where few
+    /// So many scripts. A script's chance is its rare blocks per second of solver time: where few
     /// scripts have been, most is left to find. Its offspring make those blocks common, so the
     /// search moves on to what they have found. The chance falls with the root of its complexity,
     /// because large offspring are seldom candidates, and take long to reduce.
-    pub(crate) fn parents(&self, count: usize, rng: &mut FuzzRng) -> Vec<u32> {
+    pub(crate) fn sample(&self, count: usize, rng: &mut FuzzRng) -> Vec<u32> {
         let newest = self.entries.keys().next_back().copied().unwrap_or(0);
         let weight = |(&id, it): (&u32, &Entry)| {
             let age = 1.0 + f64::from(newest - id) / AGEING;
@@ -128,7 +128,7 @@ mod tests {
 
     /// How many of 1,200 parents are this script.
     fn offspring(corpus: &Corpus, id: u32) -> usize {
-        corpus.parents(1200, &mut rng_for(0, 0, 0)).into_iter().filter(|&it| it == id).count()
+        corpus.sample(1200, &mut rng_for(0, 0, 0)).into_iter().filter(|&it| it == id).count()
     }
 
     #[test]
@@ -153,13 +153,13 @@ mod tests {
     #[test]
     fn parents_hold_many_rare_blocks_and_have_cost_little() {
         let mut corpus = Corpus::default();
-        assert!(corpus.parents(3, &mut rng_for(0, 0, 0)).is_empty());
+        assert!(corpus.sample(3, &mut rng_for(0, 0, 0)).is_empty());
         (0..4).for_each(|id| {
             corpus.offer(id, 1, 0.0, &[id], |block| if block == 1 { 1 } else { 10 });
         });
         corpus.charge(2, 1.0);
         corpus.note_common(3, 10);
-        let parents = corpus.parents(1000, &mut rng_for(0, 0, 0));
+        let parents = corpus.sample(1000, &mut rng_for(0, 0, 0));
         let counts = [0, 1, 2, 3].map(|id| parents.iter().filter(|&&it| it == id).count());
         let [rich, plain, costly, spent] = counts;
         assert!(rich > 830 && plain > 50 && costly < 25 && spent < 25, "{counts:?}");

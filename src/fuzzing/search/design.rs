@@ -26,20 +26,18 @@ pub(crate) enum Scripts {
     Diverse,
     /// Fresh scripts, probes, and offspring of the corpus.
     Corpus,
-    /// Those, and offspring of the population.
-    Guided(Guidance),
-    /// Fresh scripts, and with the general generator or seeds also their mutants.
+    /// Like `Corpus`, but NSGA-II chooses the parents, among the corpus and the population.
+    Guided(Probing),
+    /// Like `Corpus`, but the parents are fresh scripts and seeds.
     Unguided,
     /// Small scripts, the smallest first.
     Smallest,
 }
 
-/// What a guided search leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Guidance {
-    Whole,
-    WithoutCorpus,
-    WithoutProbes,
+pub(crate) enum Probing {
+    On,
+    Off,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

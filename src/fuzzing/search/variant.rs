@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use super::design::{Coverage, Crowded, Design, Guidance, Scripts, Selection, Slowness};
+use super::design::{Coverage, Crowded, Design, Probing, Scripts, Selection, Slowness};
 use super::single_objective::TIMINGS;
 use crate::solvers::evaluate::individual::Needs;
 
@@ -53,8 +53,9 @@ const STRINGFUZZ: Design = Design {
     selection: Selection::Slowest,
 };
 
+/// The default search.
 const WORK: Design = Design {
-    scripts: Scripts::Guided(Guidance::Whole),
+    scripts: Scripts::Guided(Probing::On),
     slowness: Some(Slowness::WorkDifference),
     coverage: Some(Coverage::Blocks),
     prefers_simple: true,
@@ -103,11 +104,7 @@ const VARIANTS: [(Variant, &str, Design); 21] = [
     ),
     (Variant::Work, "work", WORK),
     (Variant::WorkNoDifference, "work-no-difference", Design { slowness: None, ..WORK }),
-    (
-        Variant::WorkNoCoverage,
-        "work-no-coverage",
-        Design { scripts: Scripts::Guided(Guidance::WithoutCorpus), coverage: None, ..WORK },
-    ),
+    (Variant::WorkNoCoverage, "work-no-coverage", Design { coverage: None, ..WORK }),
     (Variant::WorkNoComplexity, "work-no-complexity", Design { prefers_simple: false, ..WORK }),
     (
         Variant::WorkNoCrowding,
@@ -117,7 +114,7 @@ const VARIANTS: [(Variant, &str, Design); 21] = [
     (
         Variant::WorkNoProbes,
         "work-no-probes",
-        Design { scripts: Scripts::Guided(Guidance::WithoutProbes), ..WORK },
+        Design { scripts: Scripts::Guided(Probing::Off), ..WORK },
     ),
     (Variant::Fresh, "fresh", FRESH),
     (Variant::Smallest, "smallest", Design { scripts: Scripts::Smallest, ..FRESH }),
@@ -147,7 +144,7 @@ impl Variant {
         if self == Variant::Paper { "paper" } else { self.name() }
     }
 
-    /// Whether NSGA-II chooses some of its parents beside the corpus.
+    /// Whether it is the default search, or that without one part.
     pub(crate) fn is_work(self) -> bool {
         matches!(self.design().scripts, Scripts::Guided(_))
     }

@@ -63,7 +63,6 @@ impl Jobs for Subcommands<'_> {
     fn fuzz(&self, root: &Path, settings: RunOptions, threads: NonZeroUsize) -> anyhow::Result<()> {
         let asked = Asked {
             options: settings,
-            has_default_variant: false,
             extensions: Extensions::default(),
             profiles: self.profiles,
             known: &[],

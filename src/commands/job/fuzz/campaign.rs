@@ -40,8 +40,6 @@ use crate::support::threads::thread_pool;
 pub(crate) struct Asked<'a> {
     /// What was said of it; defaults fill the rest.
     pub(crate) options: RunOptions,
-    /// Whether the user has left the variant to us.
-    pub(crate) has_default_variant: bool,
     pub(crate) extensions: Extensions,
     /// The paths of `--known`, whose causes a new run leaves out.
     pub(crate) known: &'a [PathBuf],
@@ -61,11 +59,7 @@ impl Asked<'_> {
     pub(crate) fn with_defaults(self) -> Self {
         let mut defaults = self.options.unless_told();
         defaults.variant = self.options.guided_default().or(defaults.variant);
-        Asked {
-            has_default_variant: self.options.variant.is_none(),
-            options: self.options.or(defaults),
-            ..self
-        }
+        Asked { options: self.options.or(defaults), ..self }
     }
 }
 
@@ -133,8 +127,7 @@ pub(crate) fn begin(
     interrupt: &Interrupt,
     console: &Console,
 ) -> anyhow::Result<Report> {
-    let Asked { options, has_default_variant, extensions, known, scope, profiles, jobs, .. } =
-        asked;
+    let Asked { options, extensions, known, scope, profiles, jobs, .. } = asked;
     let mut earlier = Earlier::at(known, scope)?;
     let mut config =
         RunConfig::resolve(RunOptions { seed: options.seed.or(earlier.next_seed), ..options })?;
@@ -168,10 +161,6 @@ pub(crate) fn begin(
     known.iter().try_for_each(|path| add_known(&mut store, path, scope))?;
     let mut answers = Answers::default();
     let (general, code) = bench.prepare(&config, &mut answers, interrupt)?;
-    if has_default_variant && config.variant == Variant::Corpus && code.is_none() {
-        // It would have no feedback, and `work` can follow the solver's counters.
-        config.variant = Variant::Work;
-    }
     config.screening = config
         .ladder
         .then(|| bench.calibrated(&config, &general, earlier.small_scripts, interrupt))
@@ -273,6 +262,7 @@ pub(crate) fn resume(
     let is_old_name = |it: &mut Variant| match it {
         Variant::Diverse => variant.needs_ladder(),
         Variant::Work => variant == Variant::Corpus,
+        Variant::Corpus => variant == Variant::Work,
         _ => false,
     };
     if let Some(asked) = options.variant.take_if(is_old_name) {

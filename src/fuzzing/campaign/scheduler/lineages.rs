@@ -1,24 +1,21 @@
-//! NSGA-II in which offspring first compete with their parent, and a line of descent ends when it
-//! stops improving. Without that, one family of costly but solvable scripts fills the population
-//! for good.
+//! The default search's NSGA-II. Offspring first compete with their parent, and a line of descent
+//! ends when it stops improving. Without that, one family of costly but solvable scripts fills the
+//! population for good.
 
+use super::mating::MatingPool;
 use super::{Contest, Nsga2, Scheduler};
 use crate::fuzzing::campaign::error::CampaignError;
 use crate::fuzzing::campaign::feedback::Point;
 use crate::fuzzing::campaign::population::{Contender, Known};
+use crate::fuzzing::campaign::setup::Setup;
 use crate::fuzzing::campaign::state::State;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::search::nsga2::Ranked;
 use crate::solvers::evaluate::behaviour::Behaviour;
-use crate::support::random::{FuzzRng, below, pick};
+use crate::solvers::evaluate::individual::Individual;
+use crate::support::random::FuzzRng;
 
-/// A source makes at most so many scripts for each member that may have offspring.
-const OFFSPRING_PER_MEMBER: usize = 3;
-/// Few mutations make a script costlier, so the best members need most of the offspring.
-const TOURNAMENT: usize = 8;
-/// After so many offspring that are no better, a member's merit is a quarter; after so many it has
-/// no more.
-const PATIENCE: f64 = 4.0;
+/// A line of descent ends after so many offspring that are no better.
 const MOST_FRUITLESS: u32 = 24;
 /// A slow child counts as so many: its slow siblings would show the same defect again.
 const SLOW_CHILD: u32 = 8;
@@ -32,8 +29,10 @@ const OWN_FEEDBACKS: usize = 3;
 
 #[derive(Debug)]
 pub(in crate::fuzzing::campaign) struct Lineages {
-    pub(in crate::fuzzing::campaign) survival: Nsga2,
-    /// Whether only a script on which the solvers' work differs has offspring.
+    pub(in crate::fuzzing::campaign) nsga2: Nsga2,
+    /// Whether scripts of the corpus compete with the population to be parents.
+    pub(in crate::fuzzing::campaign) has_archive: bool,
+    /// Whether a member has offspring only if the solvers' work differs on it.
     pub(in crate::fuzzing::campaign) needs_difference: bool,
     /// Whether merit is divided by complexity. Any script becomes costly if it grows, but those are
     /// answered in the end.
@@ -52,8 +51,8 @@ impl Lineages {
             && !state.knowledge.explains(&known.evaluated.individual.script)
     }
 
-    /// What members are compared by: the first feedback, and those that a preset or a program adds.
-    /// In three objectives hardly any member dominates another.
+    /// What a parent and its children are compared by: the first feedback, and those that a program
+    /// adds. In three objectives hardly any of them dominates another.
     fn merits(&self, known: &Known, point: &Point, state: &State) -> Point {
         let complexity =
             if self.per_complexity { known.evaluated.complexity.max(1) as f64 } else { 1.0 };
@@ -67,31 +66,24 @@ fn differs(behaviour: &Behaviour, clearly: bool) -> bool {
 }
 
 impl Scheduler for Lineages {
-    fn parents(
+    fn parents<'s>(
         &self,
-        state: &State,
-        config: &RunConfig,
+        state: &'s State,
+        setup: &Setup<'_>,
         count: usize,
         rng: &mut FuzzRng,
-    ) -> Vec<usize> {
-        let mut active = Vec::new();
-        for (index, it) in state.population.iter().enumerate() {
-            if self.may_breed(&it.known, it.fruitless, state, config) {
-                let mut merits = self.merits(
-                    &it.known,
-                    &state.objectives(&it.known, it.coverage_score, config),
-                    state,
-                );
-                merits[0] /= (1.0 + f64::from(it.fruitless) / PATIENCE).powi(2);
-                active.push((index, merits));
+    ) -> Vec<&'s Individual> {
+        let mut pool = MatingPool::new(state, setup);
+        for member in &state.population {
+            if self.may_breed(&member.known, member.fruitless, state, setup.config) {
+                pool.add(&member.known, member.coverage_score);
             }
         }
-        let winner = |_| {
-            let by = below(rng, active.first()?.1.len());
-            let drawn = (0..TOURNAMENT).filter_map(|_| pick(rng, &active));
-            Some(drawn.max_by(|one, other| one.1[by].total_cmp(&other.1[by]))?.0)
-        };
-        (0..count.min(OFFSPRING_PER_MEMBER * active.len())).filter_map(winner).collect()
+        if self.has_archive {
+            pool.add_from_archive(count, rng);
+        }
+
+        pool.choose(&self.nsga2, count, rng)
     }
 
     fn survivors(&self, mut contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {
@@ -121,7 +113,7 @@ impl Scheduler for Lineages {
                 point.fill(f64::MIN);
             }
         }
-        self.survival.survivors(contest)
+        self.nsga2.survivors(contest)
     }
 }
 

@@ -4,11 +4,12 @@ use super::{Contest, Nsga2, Scheduler, ranked};
 use crate::fuzzing::campaign::error::CampaignError;
 use crate::fuzzing::campaign::population::Known;
 use crate::fuzzing::campaign::retrace::retrace;
+use crate::fuzzing::campaign::setup::Setup;
 use crate::fuzzing::campaign::state::State;
-use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::search::design::Crowded;
 use crate::fuzzing::search::niches;
 use crate::fuzzing::search::nsga2::Ranked;
+use crate::solvers::evaluate::individual::Individual;
 use crate::support::random::FuzzRng;
 
 /// The population has a niche of timeouts for so many members.
@@ -18,14 +19,14 @@ const MEMBERS_PER_NICHE: usize = 8;
 pub(in crate::fuzzing::campaign) struct Niches;
 
 impl Scheduler for Niches {
-    fn parents(
+    fn parents<'s>(
         &self,
-        state: &State,
-        config: &RunConfig,
+        state: &'s State,
+        setup: &Setup<'_>,
         count: usize,
         rng: &mut FuzzRng,
-    ) -> Vec<usize> {
-        Nsga2(Crowded::Never).parents(state, config, count, rng)
+    ) -> Vec<&'s Individual> {
+        Nsga2(Crowded::Never).parents(state, setup, count, rng)
     }
 
     fn survivors(&self, contest: Contest<'_>) -> Result<Vec<Ranked>, CampaignError> {

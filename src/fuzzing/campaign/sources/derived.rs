@@ -23,9 +23,7 @@ impl<'a> Generation<'a> {
     }
 
     pub(super) fn parents(&self, slots: &Range<u32>) -> Vec<&'a Individual> {
-        let (state, rng) = (self.state, &mut self.rng_of_parents(slots));
-        let chosen = self.scheduler.parents(state, self.setup.config, slots.len(), rng);
-        chosen.into_iter().map(|index| state.population[index].individual()).collect()
+        self.scheduler.parents(self.state, self.setup, slots.len(), &mut self.rng_of_parents(slots))
     }
 
     /// Fills each slot with a changed copy of one parent. `change` names its operator, or gives up.
@@ -34,10 +32,7 @@ impl<'a> Generation<'a> {
         slots: Range<u32>,
         change: impl Fn(&mut Script, &mut FuzzRng) -> Option<&'static str> + Sync,
     ) {
-        // Few members may be costly enough to be parents.
-        let of_corpus =
-            self.state.exploration.parents(slots.len(), &mut self.rng_of_parents(&slots));
-        let parents = [self.parents(&slots), of_corpus].concat();
+        let parents = self.parents(&slots);
 
         let first = slots.start;
         self.draw(slots, |slot, rng| {

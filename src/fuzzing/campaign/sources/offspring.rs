@@ -28,9 +28,10 @@ const LOCAL_SHARE: f64 = 0.3;
 /// Where the parents come from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::fuzzing::campaign) enum Offspring {
+    /// Drawn from the corpus.
     Corpus,
     /// As the scheduler chooses.
-    Population,
+    Selected,
     /// Of seeds and generated scripts, without any feedback.
     Random,
 }
@@ -40,20 +41,20 @@ impl ScriptSource for Offspring {
         let Generation { setup, state, .. } = *generation;
         let parents: Vec<&Individual> = match self {
             Offspring::Corpus => {
-                state.exploration.parents(2 * slots.len(), &mut generation.rng_of_parents(&slots))
+                let rng = &mut generation.rng_of_parents(&slots);
+                let drawn = state.exploration.sample(2 * slots.len(), rng);
+                drawn.into_iter().map(|it| it.known.individual()).collect()
             }
-            Offspring::Population => generation.parents(&slots),
+            Offspring::Selected => generation.parents(&slots),
             Offspring::Random => Vec::new(),
         };
-        // The corpus is empty at first, without block coverage, and while all seeds are slow.
-        let is_random =
-            *self == Offspring::Random || (*self == Offspring::Corpus && parents.is_empty());
         let generated = |rng: &mut FuzzRng| match &state.schedule {
             Some(schedule) => schedule.any_script(setup, rng),
             None => Some(setup.fresh.generate(rng)),
         };
         let parent = |rng: &mut FuzzRng| -> Option<(Script, Option<IndividualId>)> {
-            if !is_random {
+            // There are none at first, and while all seeds are slow.
+            if !parents.is_empty() {
                 return pick(rng, &parents).map(|it| (it.script.clone(), Some(it.id)));
             }
             let generated =

@@ -3,6 +3,7 @@
 use rand::Rng;
 use rand::seq::SliceRandom;
 
+use super::Ranked;
 use crate::fuzzing::search::Objectives;
 use crate::fuzzing::search::objectives::dominates;
 
@@ -42,6 +43,19 @@ pub(crate) fn by_dominance(
         } else {
             crowding[other] > crowding[one]
         }
+    })
+}
+
+/// Chooses `count` parents by NSGA-II's crowded comparison: the better front wins, and within a
+/// front the less crowded. `ranked` is in the order of positions.
+pub(crate) fn crowded_tournament(
+    ranked: &[Ranked],
+    count: usize,
+    rng: &mut impl Rng,
+) -> Vec<usize> {
+    tournament(ranked.len(), count, rng, |one, other| {
+        let [one, other] = [&ranked[one], &ranked[other]];
+        other.rank < one.rank || (other.rank == one.rank && other.crowding > one.crowding)
     })
 }
 
@@ -97,6 +111,22 @@ mod tests {
         let equal = [Objectives([2.0, 1.0, 0.0]), Objectives([1.0, 2.0, 0.0])];
         assert_eq!(dominance_tournament(&equal, &[0.2, 0.3], 4, &mut rng()), [1; 4]);
         assert_eq!(dominance_tournament(&equal, &[0.3, 0.3], 4, &mut rng()), [0; 4]);
+    }
+
+    #[test]
+    fn in_a_crowded_comparison_the_front_comes_before_crowding() {
+        let winners = |both: [(usize, f64); 2]| {
+            let ranked = [0, 1].map(|index| {
+                let (rank, crowding) = both[index];
+                Ranked { index, rank, crowding: Some(crowding), survives: true }
+            });
+            crowded_tournament(&ranked, 3, &mut rng())
+        };
+
+        assert_eq!(winners([(1, 1.0), (0, 0.0)]), [1; 3]);
+        assert_eq!(winners([(0, 0.0), (1, 1.0)]), [0; 3]);
+        assert_eq!(winners([(2, 0.2), (2, 0.3)]), [1; 3]);
+        assert_eq!(winners([(2, 0.3), (2, 0.2)]), [0; 3]);
     }
 
     #[test]

@@ -1,0 +1,56 @@
+//! How NSGA-II chooses parents among the population and its archive, the corpus.
+
+use super::Nsga2;
+use crate::fuzzing::campaign::feedback::Point;
+use crate::fuzzing::campaign::population::Known;
+use crate::fuzzing::campaign::setup::Setup;
+use crate::fuzzing::campaign::state::State;
+use crate::fuzzing::search::nsga2::tournament::crowded_tournament;
+use crate::solvers::evaluate::individual::Individual;
+use crate::support::random::FuzzRng;
+
+/// The archive has thousands of scripts, so only a sample competes: so many for each parent.
+const SAMPLED_PER_PARENT: usize = 4;
+
+/// The scripts that compete to be parents.
+pub(super) struct MatingPool<'s, 'a> {
+    state: &'s State,
+    setup: &'a Setup<'a>,
+    scripts: Vec<&'s Known>,
+    /// The objectives of each.
+    points: Vec<Point>,
+}
+
+impl<'s, 'a> MatingPool<'s, 'a> {
+    pub(super) fn new(state: &'s State, setup: &'a Setup<'a>) -> Self {
+        MatingPool { state, setup, scripts: Vec::new(), points: Vec::new() }
+    }
+
+    pub(super) fn add(&mut self, script: &'s Known, coverage_reward: f64) {
+        self.scripts.push(script);
+        self.points.push(self.state.objectives(script, coverage_reward, self.setup.config));
+    }
+
+    /// Adds the archive's sample for so many parents.
+    pub(super) fn add_from_archive(&mut self, parents: usize, rng: &mut FuzzRng) {
+        let Some(code) = self.setup.code else { return };
+        let exploration = &self.state.exploration;
+
+        for archived in exploration.sample(SAMPLED_PER_PARENT * parents, rng) {
+            self.add(&archived.known, archived.coverage_reward(&exploration.reach, code));
+        }
+    }
+
+    /// Sorts the pool into fronts, and holds so many tournaments.
+    pub(super) fn choose(
+        &self,
+        nsga2: &Nsga2,
+        count: usize,
+        rng: &mut FuzzRng,
+    ) -> Vec<&'s Individual> {
+        let ranked = nsga2.sort(&self.scripts, &self.points, self.scripts.len(), self.setup);
+
+        let winners = crowded_tournament(&ranked, count, rng);
+        winners.into_iter().map(|it| self.scripts[it].individual()).collect()
+    }
+}
