@@ -63,6 +63,14 @@ fn a_run_says_what_it_has_reached_and_resumes_and_replays_exactly() {
         &folder.read("run/report/report.html"),
         &["Blocks of the target reached so far", "Changed functions reached"],
     );
+    let columns = |row: &Row, reward: &str| {
+        (row["id"].clone(), row[reward].parse::<f64>().expect("a reward"))
+    };
+    let plotted = rows(&folder, "run/report/plots/pareto-space.csv");
+    let plotted = plotted.iter().filter(|row| row["on_front"] == "true");
+    let plotted: BTreeMap<_, _> = plotted.map(|row| columns(row, "coverage_reward")).collect();
+    let front = rows(&folder, "run/front.csv");
+    assert_eq!(plotted, front.iter().map(|row| columns(row, "coverage_score")).collect());
     let missed = changed.iter().find(|row| {
         row["reached"] == "false" && !row["function"].contains(['<', '>', '&', '"', '\''])
     });
@@ -149,7 +157,7 @@ fn without_a_fork_server_one_line_says_so_and_the_search_goes_on() {
     );
     folder.run("fuzz --resume run --generations 2");
     folder.run("report run");
-    has(&folder.read("run/report/plots/pareto-space.svg"), &["work ratio", "counters reached"]);
+    has(&folder.read("run/report/plots/pareto-space.svg"), &["t-score", "coverage reward"]);
 }
 
 #[test]

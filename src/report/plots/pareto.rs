@@ -21,7 +21,6 @@ struct Point {
     objectives: [f64; 3],
     result: String,
     axes: Axes,
-    t_score: f64,
     lines: Option<u64>,
     /// The work ratio and the number of counters, if the run has measured them.
     work: Option<[f64; 2]>,
@@ -31,54 +30,40 @@ struct Point {
 #[derive(Clone, Copy, PartialEq)]
 enum Axes {
     TimeAndLines,
-    TimeAndBlocks,
-    WorkAndBlocks,
-    WorkAndCounters,
+    /// The reward for blocks, or else for the target's counters.
+    TimeAndReward,
     Time,
 }
 
 impl Axes {
     /// Three objectives that all runs have measured, or else three that some have.
     fn of(study: &Study) -> Self {
-        use Axes::{TimeAndBlocks, TimeAndLines, WorkAndBlocks, WorkAndCounters};
         let begun = || study.runs().filter(|run| !run.members.is_empty());
-        let preferred =
-            || [TimeAndLines, WorkAndBlocks, TimeAndBlocks, WorkAndCounters].into_iter();
+        let preferred = || [Axes::TimeAndLines, Axes::TimeAndReward].into_iter();
+
         let of_all = preferred().find(|axes| begun().all(|run| axes.are_measured_by(run)));
-        // Not the work, because the other runs share the plot of time against complexity.
-        let of_some = || {
-            preferred()
-                .find(|axes| !axes.has_work() && begun().any(|run| axes.are_measured_by(run)))
-        };
+        let of_some = || preferred().find(|axes| begun().any(|run| axes.are_measured_by(run)));
         of_all.or_else(of_some).unwrap_or(Axes::Time)
     }
 
     fn are_measured_by(self, run: &Run) -> bool {
-        let has_reward = || run.evaluations.iter().any(|row| row.coverage_score.is_some());
+        let has_lines = run.evaluations.iter().any(|row| row.lines_covered.is_some());
+        let has_reward = run.evaluations.iter().any(|row| row.coverage_score.is_some())
+            || run.front.iter().any(|row| row.coverage_score > 0.0);
         match self {
-            Axes::TimeAndLines => run.evaluations.iter().any(|row| row.lines_covered.is_some()),
-            Axes::WorkAndBlocks => run.description.variant.follows_work() && has_reward(),
-            Axes::TimeAndBlocks => !run.blocks.is_empty() && has_reward(),
-            Axes::WorkAndCounters => !run.work.is_empty() && !has_reward(),
+            Axes::TimeAndLines => has_lines,
+            Axes::TimeAndReward => has_reward && !has_lines,
             Axes::Time => true,
         }
     }
 
-    fn has_work(self) -> bool {
-        matches!(self, Axes::WorkAndBlocks | Axes::WorkAndCounters)
-    }
-
     /// The name and unit of each.
     fn names(self) -> [(&'static str, &'static str); 3] {
-        let complexity = ("complexity", "nodes and assertions");
-        let work = ("work ratio", "target / reference");
-        let (time, reward) = (("t-score", "s"), ("coverage reward", "points"));
-        match self {
-            Axes::TimeAndBlocks => [time, reward, complexity],
-            Axes::WorkAndBlocks => [work, reward, complexity],
-            Axes::WorkAndCounters => [work, ("counters reached", "count"), complexity],
-            _ => [time, ("lines covered", "lines"), complexity],
-        }
+        let coverage = match self {
+            Axes::TimeAndReward => ("coverage reward", "points"),
+            _ => ("lines covered", "lines"),
+        };
+        [("t-score", "s"), coverage, ("complexity", "nodes and assertions")]
     }
 }
 
@@ -88,7 +73,6 @@ pub(super) fn figures(study: &Study) -> [Figure; 4] {
     let all = points(study, measured);
     let whole: Vec<Point> = all.iter().filter(|point| point.axes == measured).cloned().collect();
     let data = data(study, &all, measured);
-    let by_work = measured.has_work();
     let figure = |name, title, caption: String, axes: Option<(usize, usize)>| {
         let has_coverage = axes != Some((0, 2));
         let points = if has_coverage { &whole } else { &all };
@@ -118,17 +102,13 @@ pub(super) fn figures(study: &Study) -> [Figure; 4] {
         ),
         figure(
             "pareto-time-lines",
-            if by_work { "Front: work against coverage" } else { "Front: time against coverage" },
+            "Front: time against coverage",
             "Upper right is best: the target is slow, and much of its code runs.".into(),
             Some((0, 1)),
         ),
         figure(
             "pareto-time-complexity",
-            if by_work {
-                "Front: work against complexity"
-            } else {
-                "Front: time against complexity"
-            },
+            "Front: time against complexity",
             "Lower right is best: the target is slow, and the script is small enough to read."
                 .into(),
             Some((0, 2)),
@@ -145,16 +125,9 @@ pub(super) fn figures(study: &Study) -> [Figure; 4] {
 /// What the objectives mean, and which runs lack one.
 pub(in crate::report) fn source(study: &Study) -> String {
     let measured = Axes::of(study);
-    let time = if measured.has_work() {
-        "Work is a solver's own count of its steps, or else its time."
-    } else {
-        "The t-score grows with the target's time beyond the reference's (Eq. 1)."
-    };
+    let time = "The t-score grows with the target's time beyond the reference's (Eq. 1).";
     let coverage = match measured {
-        Axes::TimeAndBlocks | Axes::WorkAndBlocks => {
-            " The coverage reward counts rarely reached code (Algorithm 2)."
-        }
-        Axes::WorkAndCounters => " Counters are the target's statistics that are not zero.",
+        Axes::TimeAndReward => " The coverage reward counts rarely reached code (Algorithm 2).",
         Axes::TimeAndLines => " Lines are those of the target's source that a script runs.",
         Axes::Time => "",
     };
@@ -175,14 +148,12 @@ fn points(study: &Study, measured: Axes) -> Vec<Point> {
     for (arm, runs) in study.arms.iter().enumerate() {
         for run in &runs.runs {
             let axes = if measured.are_measured_by(run) { measured } else { Axes::Time };
-            let members: Vec<Point> =
+            let mut members: Vec<Point> =
                 run.members.iter().filter_map(|id| member(arm, run, *id, axes)).collect();
-            let front = front(run, &members);
-            let kept = members
-                .into_iter()
-                .zip(front)
-                .map(|(member, on_front)| Point { on_front, ..member });
-            points.extend(kept.filter(|member| member.on_front || !study.compares()));
+            if run.front.is_empty() {
+                mark_front(&mut members);
+            }
+            points.extend(members.into_iter().filter(|it| it.on_front || !study.compares()));
         }
     }
     points
@@ -190,49 +161,41 @@ fn points(study: &Study, measured: Axes) -> Vec<Point> {
 
 fn member(arm: usize, run: &Run, id: u32, axes: Axes) -> Option<Point> {
     let row = run.evaluation(id)?;
-    let [time, coverage] = match axes {
-        Axes::TimeAndLines => [row.t_score, row.lines_covered? as f64],
-        Axes::TimeAndBlocks => [row.t_score, row.coverage_score?],
-        Axes::WorkAndBlocks => [run.work.get(&id)?[0], row.coverage_score?],
-        Axes::WorkAndCounters => *run.work.get(&id)?,
-        Axes::Time => [row.t_score, 0.0],
+    let recorded = run.front.iter().find(|it| it.id == id);
+    let coverage = match axes {
+        Axes::TimeAndLines => Some(row.lines_covered? as f64),
+        Axes::TimeAndReward if run.front.is_empty() => Some(row.coverage_score?),
+        // A reward falls as its code becomes common, and only the front's last one is recorded.
+        Axes::TimeAndReward => recorded.map(|it| it.coverage_score),
+        Axes::Time => None,
     };
-    let objectives = [time, coverage, row.complexity as f64];
+
+    let objectives = [row.t_score, coverage.unwrap_or(0.0), row.complexity as f64];
     let result = row.target_result.clone();
     Some(Point {
         arm,
         run: run.label.clone(),
         id,
-        on_front: false,
+        on_front: recorded.is_some(),
         work: run.work.get(&id).copied(),
         objectives,
         result,
-        axes,
-        t_score: row.t_score,
+        axes: if coverage.is_some() { axes } else { Axes::Time },
         lines: row.lines_covered,
     })
 }
 
-/// Which members are on the front: as `front.csv` says, or, in a run that is not finished or counts
-/// no lines, those that no other dominates in the three objectives that are drawn.
-fn front(run: &Run, members: &[Point]) -> Vec<bool> {
-    let recorded = |member: &Point| run.front.iter().any(|row| row.id == member.id);
+/// For a run that has written no `front.csv` yet: the members that no other dominates in the
+/// objectives that are drawn.
+fn mark_front(members: &mut [Point]) {
     let maximised = |&Point { objectives: [time, coverage, complexity], .. }: &Point| {
         [time, coverage, -complexity]
     };
-    let dominated = |member: &Point| {
-        members.iter().any(|other| dominates(&maximised(other), &maximised(member)))
-    };
-    members
-        .iter()
-        .map(|member| {
-            if run.front.is_empty() || member.axes != Axes::TimeAndLines {
-                !dominated(member)
-            } else {
-                recorded(member)
-            }
-        })
-        .collect()
+    let all: Vec<[f64; 3]> = members.iter().map(maximised).collect();
+
+    for (member, point) in members.iter_mut().zip(&all) {
+        member.on_front = !all.iter().any(|other| dominates(other, point));
+    }
 }
 
 fn extent(points: &[Point], objective: usize) -> (f64, f64) {
@@ -264,7 +227,7 @@ fn tooltip(point: &Point) -> String {
     format!("{}, individual {} ({}): {}", point.run, point.id, point.result, values.join(", "))
 }
 
-fn legend(study: &Study, points: &[Point], with_rest: bool) -> Vec<Entry> {
+fn legend(study: &Study, points: &[Point]) -> Vec<Entry> {
     if study.compares() {
         let shown = study
             .arms
@@ -274,7 +237,7 @@ fn legend(study: &Study, points: &[Point], with_rest: bool) -> Vec<Entry> {
         return shown.map(|(number, arm)| marker_entry(number, study.label(arm))).collect();
     }
     let mut entries = vec![marker_entry(0, "Pareto front")];
-    if with_rest {
+    if points.iter().any(|point| !point.on_front) {
         entries.push(Entry {
             swatch: Swatch::Dot(Ink::Muted),
             label: "rest of the population".into(),
@@ -291,7 +254,8 @@ fn in_space(study: &Study, points: &[Point]) -> Drawing {
             if high > low { (point.objectives[objective] - low) / (high - low) } else { 0.5 };
         if objective == 2 { 1.0 - share } else { share }
     };
-    let placed = points.iter().filter(|point| point.on_front).map(|point| SpacePoint {
+    let front: Vec<Point> = points.iter().filter(|point| point.on_front).cloned().collect();
+    let placed = front.iter().map(|point| SpacePoint {
         at: [share(point, 2), share(point, 1), share(point, 0)],
         shape: Shape::of_series(point.arm),
         ink: Ink::Series(point.arm),
@@ -300,7 +264,7 @@ fn in_space(study: &Study, points: &[Point]) -> Drawing {
     let [time, coverage, _] =
         points[0].axes.names().map(|(name, _)| format!("{name} [normalised]"));
     let titles = ["simplicity [1 = least complex]", &coverage, &time];
-    space::draw((WIDE.0, 500.0), titles, placed.collect(), &legend(study, points, false))
+    space::draw((WIDE.0, 500.0), titles, placed.collect(), &legend(study, &front))
 }
 
 fn projection(study: &Study, points: &[Point], x: usize, y: usize) -> Drawing {
@@ -311,7 +275,7 @@ fn projection(study: &Study, points: &[Point], x: usize, y: usize) -> Drawing {
             Scale::linear(points.iter().map(|point| point.objectives[objective])),
         )
     };
-    let chart = Chart::new(THIRD, &axis(x), &axis(y), &legend(study, points, true));
+    let chart = Chart::new(THIRD, &axis(x), &axis(y), &legend(study, points));
     for point in points.iter().filter(|point| !point.on_front) {
         chart.canvas.dot(
             chart.at((point.objectives[x], point.objectives[y])),
@@ -342,13 +306,13 @@ fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
         "coverage_reward",
     ];
     let width = match measured {
-        Axes::TimeAndBlocks | Axes::WorkAndBlocks => 11,
-        Axes::WorkAndCounters => 10,
+        Axes::TimeAndReward => 11,
+        Axes::Time if points.iter().any(|it| it.work.is_some()) => 10,
         _ => 8,
     };
     let mut data = Data::new(&COLUMNS[..width]);
     for point in points {
-        let [_, coverage, complexity] = point.objectives.map(|value| value.to_string());
+        let [t_score, coverage, complexity] = point.objectives.map(|value| value.to_string());
         let [work, counters] =
             point.work.map(|it| it.map(|value| value.to_string())).unwrap_or_default();
         let (arm, lines) = (
@@ -360,7 +324,7 @@ fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
             point.run.clone(),
             point.id.to_string(),
             point.on_front.to_string(),
-            point.t_score.to_string(),
+            t_score,
             lines,
             complexity,
             point.result.clone(),
