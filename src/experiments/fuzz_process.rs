@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::fs;
+use std::num::NonZeroUsize;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
@@ -22,7 +23,7 @@ const POLL: Duration = Duration::from_millis(250);
 /// The seconds after which each folder of `defects/` was first seen.
 pub(super) type Times = BTreeMap<String, f64>;
 
-/// A call of `fuzz` with one job and the run's seed.
+/// A call of `fuzz` with the run's seed.
 pub(super) struct FuzzProcess<'a> {
     pub(super) run: &'a TaskRun<'a>,
     /// Another `mulstringfuzz` than this one.
@@ -30,6 +31,7 @@ pub(super) struct FuzzProcess<'a> {
     pub(super) target: &'a str,
     pub(super) reference: &'a str,
     pub(super) generator: Option<&'a str>,
+    pub(super) jobs: NonZeroUsize,
     pub(super) out: &'a Path,
 }
 
@@ -71,7 +73,8 @@ impl FuzzProcess<'_> {
             .into_iter()
             .flat_map(|file| [OsString::from("--profiles"), file.into()]);
         Ok(Command::new(self.program.map(Path::to_owned).map_or_else(std::env::current_exe, Ok)?)
-            .args(["fuzz", "--target", self.target, "--reference", self.reference, "--jobs", "1"])
+            .args(["fuzz", "--target", self.target, "--reference", self.reference])
+            .args(["--jobs", &self.jobs.to_string()])
             .args(["--seed", &self.run.seed().to_string()])
             .args(self.generator.into_iter().flat_map(|generator| ["--generator", generator]))
             .args(profiles)

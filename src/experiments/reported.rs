@@ -10,6 +10,7 @@ mod run;
 mod tables;
 
 use std::collections::BTreeMap;
+use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -39,6 +40,8 @@ pub(crate) struct Reported {
     /// Wall time of each run.
     #[serde(with = "duration::required")]
     budget: Duration,
+    /// The `--jobs` of each run; one unless it is given.
+    jobs: Option<NonZeroUsize>,
     /// Another `mulstringfuzz` to measure, such as an earlier release.
     program: Option<PathBuf>,
     reports: Vec<Report>,
@@ -90,6 +93,7 @@ struct Scale {
     #[serde(default)]
     seed: u64,
     repeats: Option<u32>,
+    jobs: Option<NonZeroUsize>,
     program: Option<PathBuf>,
     /// The pairs of releases to run; all if empty.
     #[serde(default)]
@@ -99,7 +103,8 @@ struct Scale {
 /// The keys of the plan that a specification with `reports` has at a scale.
 pub(super) fn keys_at(document: Document<'_>, name: &str) -> Result<PlanFile, ExperimentError> {
     let Spec { title, mut reports, scale } = document.into_keys()?;
-    let Scale { set, budget, seed, repeats, program, arms } = scale_named(&scale, name)?.clone();
+    let Scale { set, budget, seed, repeats, jobs, program, arms } =
+        scale_named(&scale, name)?.clone();
     reports.retain(|report| report.set == set && (arms.is_empty() || arms.contains(&report.arm())));
     let mut pairs: Vec<String> = reports.iter().map(Report::arm).collect();
     pairs.sort_unstable();
@@ -117,7 +122,7 @@ pub(super) fn keys_at(document: Document<'_>, name: &str) -> Result<PlanFile, Ex
         seed,
         repeats: repeats.unwrap_or(1),
         arm: pairs.into_iter().map(Arm::named).collect(),
-        reported: Some(Reported { budget, program, reports }),
+        reported: Some(Reported { budget, jobs, program, reports }),
         ..PlanFile::default()
     })
 }

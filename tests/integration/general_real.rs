@@ -154,7 +154,7 @@ fn the_experiment_counts_a_defect_only_with_the_features_and_the_releases_of_a_r
         report("other-releases", "needs = [], good-again = '5.5.0'"),
     ];
     let spec = format!(
-        "title = 'T'\nreports = [{}]\nscale.tiny = {{ set = 's', budget = '1s' }}",
+        "title = 'T'\nreports = [{}]\nscale.tiny = {{ set = 's', budget = '1s', jobs = 2 }}",
         reports.join(",")
     );
     folder.write("spec.toml", spec);
@@ -170,10 +170,17 @@ fn the_experiment_counts_a_defect_only_with_the_features_and_the_releases_of_a_r
     has(
         &folder.run(run),
         &[
-            "Found: 1 of 3",
+            "Found: 1 of 3, and 1 by the reduced",
             "defect 099 after 7 s",
             "no defect has its features",
             "on other releases",
         ],
     );
+    has(&folder.read(&format!("{root}/run/environment.json")), &[r#""jobs": 2"#]);
+
+    // The reduction has lost the features, but a further script of the defect has them.
+    folder.write(&format!("{root}/run/defects/099/reduced.smt2"), "(check-sat)");
+    folder.write(&format!("{root}/run/defects/099/witnesses/7.smt2"), slow);
+    std::fs::remove_file(folder.path(&format!("{root}/outcomes.json"))).expect("it was written");
+    has(&folder.run(run), &["Found: 1 of 3, and 0 by the reduced", "099/witnesses/7.smt2"]);
 }

@@ -51,6 +51,7 @@ pub(super) fn run(planted: &Planted, run: &TaskRun<'_>) -> anyhow::Result<()> {
         target: &target,
         reference,
         generator,
+        jobs: std::num::NonZeroUsize::MIN,
         out: &root.join(names::RUN),
     };
     let budget = format_duration(planted.budget);

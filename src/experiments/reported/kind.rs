@@ -38,7 +38,7 @@ impl Kind for Reported {
 
     fn continues(&self, plan: &Plan, earlier: &Plan) -> Result<(), String> {
         if plan.at_same_scale::<Reported>(earlier)? != self || plan.seed != earlier.seed {
-            return Err("the reports, budget, seed or program".to_owned());
+            return Err("the reports, budget, jobs, seed or program".to_owned());
         }
         plan.check_extends(earlier, |_, _| true)
     }

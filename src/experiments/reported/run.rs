@@ -1,12 +1,15 @@
 //! One run on a pair of releases, and which of their reports its defects are.
 
-use std::path::Path;
+use std::fs;
+use std::num::NonZeroUsize;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::Context;
 use serde::{Deserialize, Serialize};
 
 use super::{Report, Reported, names};
+use crate::defects::store::views::{INSTANCE, WITNESSES};
 use crate::experiments::Phase;
 use crate::experiments::fuzz_process::{FuzzProcess, Times};
 use crate::experiments::task::TaskRun;
@@ -26,12 +29,22 @@ const SLOW: Duration = Duration::from_secs(1);
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Outcome {
     pub(super) link: String,
-    /// The run's confirmed defects, and how many of them have the report's features.
+    /// The run's confirmed defects, and how many of their reduced scripts have the report's features.
     pub(super) defects: usize,
     pub(super) with_features: usize,
     /// The first of those that is slow on the same releases, and the seconds after which it was
     /// confirmed.
     pub(super) found: Option<(String, f64)>,
+    /// The same for all stored scripts of the defects. Folders of a release lack it.
+    pub(super) stored: Option<Stored>,
+}
+
+/// The stored scripts that have a report's features.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) struct Stored {
+    pub(super) with_features: usize,
+    /// The first that is slow on the same releases, as a path within `defects/`.
+    pub(super) found: Option<PathBuf>,
 }
 
 pub(super) fn run(reported: &Reported, run: &TaskRun<'_>) -> anyhow::Result<()> {
@@ -55,6 +68,7 @@ pub(super) fn run(reported: &Reported, run: &TaskRun<'_>) -> anyhow::Result<()> 
             target: &target,
             reference: &reference,
             generator: Some(ALL),
+            jobs: reported.jobs.unwrap_or(NonZeroUsize::MIN),
             out: &out,
         };
         let (_, times) =
@@ -72,21 +86,42 @@ pub(super) fn run(reported: &Reported, run: &TaskRun<'_>) -> anyhow::Result<()> 
 struct Defect {
     name: String,
     seconds: f64,
-    script: Script,
+    reduced: Script,
+    /// Its other scripts, each with its path within `defects/`.
+    others: Vec<(PathBuf, Script)>,
 }
 
 /// The confirmed defects of the search in `out`, the earliest first. One that has merged with
 /// another has no folder.
 fn defects(out: &Path, times: Times, run: &TaskRun<'_>) -> anyhow::Result<Vec<Defect>> {
+    let all = out.join(DEFECTS);
     let mut defects = Vec::new();
     for (name, seconds) in times {
-        let file = out.join(DEFECTS).join(&name).join(REDUCED);
-        if file.is_file() {
-            defects.push(Defect { name, seconds, script: run.jobs.script(&file)? });
+        let reduced = all.join(&name).join(REDUCED);
+        if !reduced.is_file() {
+            continue;
         }
+
+        let mut others = Vec::new();
+        for file in other_scripts(&all.join(&name)) {
+            others.push((file.strip_prefix(&all)?.to_owned(), run.jobs.script(&file)?));
+        }
+        defects.push(Defect { name, seconds, reduced: run.jobs.script(&reduced)?, others });
     }
+
     defects.sort_by(|one, other| one.seconds.total_cmp(&other.seconds));
     Ok(defects)
+}
+
+/// The scripts in a defect's folder, beside the reduced one.
+fn other_scripts(defect: &Path) -> Vec<PathBuf> {
+    let witnesses = fs::read_dir(defect.join(WITNESSES)).into_iter().flatten().flatten();
+    let mut files: Vec<PathBuf> = witnesses.map(|entry| entry.path()).collect();
+    files.push(defect.join(INSTANCE));
+
+    files.retain(|file| file.is_file() && file.extension().is_some_and(|it| it == "smt2"));
+    files.sort();
+    files
 }
 
 impl Report {
@@ -99,23 +134,47 @@ impl Report {
     }
 
     fn outcome(&self, defects: &[Defect], run: &TaskRun<'_>) -> anyhow::Result<Outcome> {
-        let alike: Vec<&Defect> = defects
+        let alike: Vec<&Defect> =
+            defects.iter().filter(|it| self.has_features_of(&it.reduced)).collect();
+        let found = self.first_match(alike.iter().map(|it| (*it, &it.reduced)), run)?;
+
+        let others: Vec<(&PathBuf, &Script)> = defects
             .iter()
-            .filter(|it| self.needs.iter().all(|need| need.is_in(&it.script)))
+            .flat_map(|it| &it.others)
+            .filter(|(_, script)| self.has_features_of(script))
+            .map(|(file, script)| (file, script))
             .collect();
-        let mut found = None;
-        for defect in &alike {
-            if self.has_releases_of(&defect.script, run)? {
-                found = Some((defect.name.clone(), defect.seconds));
-                break;
-            }
-        }
+        let with_features = alike.len() + others.len();
+        let found_in_any = match found {
+            Some(defect) => Some(Path::new(&defect.name).join(REDUCED)),
+            None => self.first_match(others, run)?.cloned(),
+        };
+
         Ok(Outcome {
             link: self.link.clone(),
             defects: defects.len(),
             with_features: alike.len(),
-            found,
+            found: found.map(|it| (it.name.clone(), it.seconds)),
+            stored: Some(Stored { with_features, found: found_in_any }),
         })
+    }
+
+    fn has_features_of(&self, script: &Script) -> bool {
+        self.needs.iter().all(|need| need.is_in(script))
+    }
+
+    /// The owner of the first script that is slow on the report's releases.
+    fn first_match<'s, T>(
+        &self,
+        scripts: impl IntoIterator<Item = (T, &'s Script)>,
+        run: &TaskRun<'_>,
+    ) -> anyhow::Result<Option<T>> {
+        for (owner, script) in scripts {
+            if self.has_releases_of(script, run)? {
+                return Ok(Some(owner));
+            }
+        }
+        Ok(None)
     }
 
     fn has_releases_of(&self, script: &Script, run: &TaskRun<'_>) -> anyhow::Result<bool> {
