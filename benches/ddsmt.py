@@ -1,4 +1,7 @@
-"""`reduce --keep result` beside ddSMT, with the same solvers, property and limit. `scripts/bench.sh ddsmt` runs it."""
+"""`reduce --keep result` beside ddSMT, with the same solvers, property and limit.
+
+`scripts/measurements/bench.sh ddsmt` runs it.
+"""
 
 import argparse
 import json

@@ -1,4 +1,4 @@
-"""Whole runs of this build beside those of release df47eb4a. `scripts/bench.sh jobs` runs it."""
+"""Whole runs of this build beside those of release df47eb4a. `scripts/measurements/bench.sh jobs` runs it."""
 
 import argparse
 import random

@@ -1,4 +1,7 @@
-"""The search of this build beside that of release 6aea6c8, and beside the floor. `scripts/bench.sh search` runs it."""
+"""The search of this build beside that of release 6aea6c8, and beside the floor.
+
+`scripts/measurements/bench.sh search` runs it.
+"""
 
 import argparse
 import csv

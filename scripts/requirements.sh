@@ -2,7 +2,7 @@
 # Checks for all that building and `mulstringfuzz setup` need of the machine. As root on Debian or Ubuntu it installs what is
 # missing; otherwise it prints the one command that does, and ends with exit code 3.
 #   --tests   also what the tests need: a browser to show reports, Slurm to run an experiment, CMake
-#   --lints   also what scripts/check.sh needs
+#   --lints   also what scripts/checks/check.sh needs
 set -euo pipefail
 
 missing=()

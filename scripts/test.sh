@@ -3,7 +3,7 @@
 #
 #   scripts/test.sh --quick   the tests that need no solver: unit tests and tests/integration/solver_free/
 #   scripts/test.sh           those, then the tests on real solvers, the examples, and seeded runs of the fuzz targets
-#   scripts/test.sh --whole   all tests, with the long ones and with every case of each sweep (scripts/long-checks.sh)
+#   scripts/test.sh --whole   all tests, with the long ones and with every case of each sweep (scripts/checks/long-checks.sh)
 #
 # Further arguments go to `cargo nextest run`: a WORD selects the tests that have it in their names.
 # With any of them the long tests are not left out, and the examples and fuzz targets do not run.
@@ -93,7 +93,7 @@ if [ "$tier" = usual ] && [ $# = 0 ]; then
     (deny_solvers && run_tests quick)
     run_tests solvers
     run_examples
-    scripts/fuzz.sh --ci
+    scripts/checks/fuzz.sh --ci
 else
     run_tests default --run-ignored all "$@"
 fi

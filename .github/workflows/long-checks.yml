@@ -1,4 +1,4 @@
-# The checks that take too long for every change are in scripts/long-checks.sh; this calls it.
+# The checks that take too long for every change are in scripts/checks/long-checks.sh; this calls it.
 name: long checks
 on:
   schedule:
@@ -19,4 +19,4 @@ jobs:
           fetch-depth: 0
       - uses: mamba-org/setup-micromamba@v2
       - run: sudo scripts/requirements.sh --tests
-      - run: scripts/long-checks.sh
+      - run: scripts/checks/long-checks.sh

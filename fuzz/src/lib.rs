@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-/// A folder of this process, in the folder for temporary files that `scripts/fuzz.sh` gives it and
-/// takes away.
+/// A folder of this process, in the folder for temporary files that `scripts/checks/fuzz.sh` gives
+/// it and takes away.
 pub fn folder() -> &'static Path {
     static FOLDER: OnceLock<PathBuf> = OnceLock::new();
     FOLDER.get_or_init(|| {

@@ -294,7 +294,7 @@ fn the_script_of_results_asks_for_ddsmt_before_it_builds_anything() {
             program.iter().find(|program| program.exists()).expect("a program of every system");
         std::os::unix::fs::symlink(program, scratch.path().join(name)).expect("a link");
     }
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("scripts/results.sh");
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("scripts/measurements/results.sh");
     let mut command = Command::new("/bin/bash");
     let output = command
         .arg(script)

@@ -215,7 +215,7 @@ fn a_run_that_is_killed_at_its_changes_loses_nothing_and_counts_nothing_twice() 
     }
 }
 
-/// Whether to try hundreds of faults, as `scripts/soak.sh --faults` does.
+/// Whether to try hundreds of faults, as `scripts/checks/soak.sh --faults` does.
 fn is_thorough() -> bool {
     std::env::var_os("MULSTRINGFUZZ_ALL_FAULTS").is_some()
 }

@@ -1,4 +1,4 @@
-//! `scripts/overnight.sh`, on a tiny experiment in the place of the real one.
+//! `scripts/measurements/stored-runs.sh`, on a tiny experiment in the place of the real one.
 
 use std::fs;
 use std::process::Command;
@@ -21,13 +21,16 @@ arm = [{ name = "default" }]
 #[ignore = "a long check"]
 fn a_stored_run_gives_the_same_tables_and_can_be_reported_continued_and_triaged() {
     let folder = Folder::new("", &["z3str3", "cvc4"]);
-    folder.write("scripts/overnight.sh", include_str!("../../scripts/overnight.sh"));
-    let arm_plots = include_str!("../../scripts/arm-plots.sh");
-    write_executable(&folder.path("scripts/arm-plots.sh"), arm_plots);
+    folder.write(
+        "scripts/measurements/stored-runs.sh",
+        include_str!("../../scripts/measurements/stored-runs.sh"),
+    );
+    let arm_plots = include_str!("../../scripts/measurements/arm-plots.sh");
+    write_executable(&folder.path("scripts/measurements/arm-plots.sh"), arm_plots);
     folder.write("tiny.toml", TINY);
     let script = |step: &str| {
         let mut bash = Command::new("bash");
-        bash.arg(folder.path("scripts/overnight.sh"))
+        bash.arg(folder.path("scripts/measurements/stored-runs.sh"))
             .env("MULSTRINGFUZZ", env!("CARGO_BIN_EXE_mulstringfuzz"));
         let output = bash.arg(step).output().expect("bash");
         assert!(output.status.success(), "{step}: {}", String::from_utf8_lossy(&output.stderr));

@@ -39,13 +39,13 @@ impl Cluster {
     }
 
     fn script(&self, verb: &str, further: &[&str]) {
-        let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("scripts/slurm.sh");
+        let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("scripts/checks/slurm.sh");
         // To files: daemons keep the streams that they are given, and pipes would never end.
         let said = self.folder.join(format!("{verb}.out"));
         let stream = || File::create(&said).expect("a file for what the script says");
         let mut command = Command::new(script);
         command.arg(verb).arg(&self.folder).args(further).stdout(stream()).stderr(stream());
-        let status = command.status().expect("scripts/slurm.sh can be run");
+        let status = command.status().expect("scripts/checks/slurm.sh can be run");
         let said = fs::read_to_string(&said).unwrap_or_default();
         assert!(
             status.success(),
@@ -91,7 +91,7 @@ impl Cluster {
 
 impl Drop for Cluster {
     fn drop(&mut self) {
-        let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("scripts/slurm.sh");
+        let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("scripts/checks/slurm.sh");
         let stopped = Command::new(script).arg("stop").arg(&self.folder).status();
         // A second panic would hide the first.
         if !stopped.is_ok_and(|status| status.success()) {

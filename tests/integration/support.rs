@@ -1,6 +1,6 @@
 //! What the tests share.
 
-#![allow(deprecated, reason = "scripts/mutants.py builds this into the library's unit tests")]
+#![allow(deprecated, reason = "scripts/checks/mutants.py builds this into the unit tests")]
 
 pub(crate) mod coverage_program;
 pub(crate) mod experiment;

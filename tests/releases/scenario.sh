@@ -2,7 +2,7 @@
 # Uses the `mulstringfuzz` on the PATH as a program written against the first release would, in the working folder, and keeps all
 # that such a program can depend on: help/, printed/, exit-codes.txt and the stored results.
 #
-# `scripts/record-release.sh` packs what a release leaves. The tests run the same commands on today's program, and compare.
+# `scripts/releases/record-release.sh` packs what a release leaves. The tests run the same commands on today's program, and compare.
 # Options here must stay those of the first release, but in the last parts, which earlier releases skip.
 #   --help-only   only help/
 #   --stored      also default/, work/, general/ and niches/: runs whose contents chance decides

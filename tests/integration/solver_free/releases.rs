@@ -1,5 +1,5 @@
 //! Promise 1 for the library: what the first release offered and a later one had moved or removed.
-//! `scripts/api.sh` compares everything else with the last release.
+//! `scripts/releases/api.sh` compares everything else with the last release.
 
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::path::Path;

@@ -34,7 +34,7 @@ pub(super) fn run(args: &TablesArgs, output: &mut dyn Write) -> anyhow::Result<(
             let experiment = format!("{name}-{}", folder.plan.scale);
             anyhow::bail!(
                 "the runs in {} are archives: unpack them with `EXPERIMENT={experiment} \
-                 scripts/overnight.sh restore`, then name runs/{experiment}",
+                 scripts/measurements/stored-runs.sh restore`, then name runs/{experiment}",
                 path.display()
             )
         }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Lints shell, Python, C and the nightly workflow, with warnings as errors. The files in scripts/unlinted.txt are older than these checks and exempt.
+# Lints shell, Python, C and the nightly workflow, with warnings as errors. The files in scripts/checks/unlinted.txt are older than these checks and exempt.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 scripts/requirements.sh --lints
 
 shell=() python=() typed=() c=() cpp=()
@@ -17,7 +17,7 @@ while IFS= read -r -d '' file; do
     *.cpp | *.cc) cpp+=("$file") ;;
     *) [[ ! -x $file ]] || ! head -n 1 "$file" | grep -qaE '^#!.*\b(ba)?sh\b' || shell+=("$file") ;;
     esac
-done < <(git ls-files -z --cached --others --exclude-standard | grep -zvxFf scripts/unlinted.txt)
+done < <(git ls-files -z --cached --others --exclude-standard | grep -zvxFf scripts/checks/unlinted.txt)
 
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Fuzzes the parsers (fuzz/) with libFuzzer, on the project's own toolchain:
-#   scripts/fuzz.sh [TARGET [SECONDS [LIBFUZZER-ARGUMENT…]]]   one target, or each, for SECONDS (default: 60)
-#   scripts/fuzz.sh SECONDS                                    each target for SECONDS
-#   scripts/fuzz.sh --ci                                       each target for a fixed number of seeded runs from its seeds alone, on all cores
-#   scripts/fuzz.sh --build                                    only builds the targets
-# Findings go to fuzz/artifacts/TARGET; `scripts/fuzz.sh TARGET 0 FILE` reproduces one.
+#   scripts/checks/fuzz.sh [TARGET [SECONDS [LIBFUZZER-ARGUMENT…]]]   one target, or each, for SECONDS (default: 60)
+#   scripts/checks/fuzz.sh SECONDS                                    each target for SECONDS
+#   scripts/checks/fuzz.sh --ci                                       each target for a fixed number of seeded runs from its seeds alone, on all cores
+#   scripts/checks/fuzz.sh --build                                    only builds the targets
+# Findings go to fuzz/artifacts/TARGET; `scripts/checks/fuzz.sh TARGET 0 FILE` reproduces one.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 targets=(answer evaluate gcno model mutants parse_print record settings theory trace)
 corpora=fuzz/corpus

@@ -2,7 +2,7 @@
 # Runs all tests, prints how many lines and functions of each module they executed, and writes the lines to
 # target/coverage/lcov.info. Files named tests.rs are left out; test modules within other files count as code.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 folder=$(realpath -m "${CARGO_TARGET_DIR:-target}/coverage")
 # The format of the counters changes with LLVM's version, so the tools must be the compiler's.
@@ -18,7 +18,7 @@ fi
 rm -rf "$folder"
 mkdir -p "$folder"
 # All processes of one program add to one file.
-export RUSTC_WORKSPACE_WRAPPER=$PWD/scripts/coverage-rustc.sh LLVM_PROFILE_FILE=$folder/counters/%m.profraw
+export RUSTC_WORKSPACE_WRAPPER=$PWD/scripts/checks/coverage-rustc.sh LLVM_PROFILE_FILE=$folder/counters/%m.profraw
 scripts/test.sh --no-fail-fast
 cargo test --locked --no-run --message-format=json --quiet | sed -n 's/.*"executable":"\([^"]*\)".*/\1/p' >"$folder/programs"
 

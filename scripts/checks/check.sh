@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Formatting, lints of all languages, documentation and dependencies (deny.toml), with warnings as errors.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
-scripts/lint.sh
+scripts/checks/lint.sh
 cargo fmt --all --check
 cargo clippy --locked --workspace --all-targets -- -D warnings
 RUSTDOCFLAGS="-D warnings" cargo doc --locked --no-deps --features internals --document-private-items

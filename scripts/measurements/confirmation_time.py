@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Prints the CPU time that two programs take to confirm scripts that are slow on all seeds, as CSV.
 
-    scripts/confirmation_time.py PROGRAM OLD_PROGRAM
+    scripts/measurements/confirmation_time.py PROGRAM OLD_PROGRAM
 
 The scripts are the first ones in the lists of results/regressions. Set up z3@5.5.0, z3@4.15.4, cvc5@1.4.2 and cvc5@1.3.2 first.
 """
@@ -13,7 +13,7 @@ from pathlib import Path
 
 from releases import call
 
-LISTS = Path(__file__).parent.parent / "results/regressions"
+LISTS = Path(__file__).parents[2] / "results/regressions"
 PAIRS = {"z3": ("z3@5.5.0", "z3@4.15.4"), "cvc5": ("cvc5@1.4.2", "cvc5@1.3.2")}
 OF_EACH_LIST = 3
 

@@ -2,7 +2,7 @@
 # Gives every .smt2 file of some folders to the subcommands that read scripts, and counts their exit codes. A refusal is a
 # proper answer. Exit code 1 if a subcommand refuses everything, fails in another way or runs for 15 minutes.
 #
-#   scripts/inputs.sh OUT FOLDER…     OUT is a new folder; OUT/log has every command with its output
+#   scripts/checks/inputs.sh OUT FOLDER…     OUT is a new folder; OUT/log has every command with its output
 #
 # MULSTRINGFUZZ names the program.
 set -euo pipefail

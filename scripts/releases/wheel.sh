@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Builds a Python wheel that holds the program, and prints its path. `pip install` takes it without Rust.
 #
-#   scripts/wheel.sh [FOLDER]    default: target/wheels
+#   scripts/releases/wheel.sh [FOLDER]    default: target/wheels
 #
 # The wheel's platform tag names the oldest glibc that has all symbols of the program. Build on the oldest system that is to run it.
 set -euo pipefail
 [[ $# -le 1 && ${1:-} != -* ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
 out=${1:+$(realpath -m "$1")}
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 target=$(realpath -m "${CARGO_TARGET_DIR:-target}")
 
 scratch=$(mktemp -d)

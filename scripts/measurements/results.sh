@@ -2,12 +2,12 @@
 # Reproduces results/NAME: runs experiments/NAME.toml and replaces the folder's plan and tables, and for campaigns also
 # its plots and versions. After an interrupt it continues where it was. results/README.md lists the commands.
 #
-#   scripts/results.sh [NAME [SCALE [FOLDER [further options of `experiment run`]]]]
+#   scripts/measurements/results.sh [NAME [SCALE [FOLDER [further options of `experiment run`]]]]
 #
 # The defaults are table1, the scale that results/NAME has (else evening), and results/NAME.
 # MULSTRINGFUZZ names the program; the default is a release build.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 name=${1:-table1}
 scale=${2:-}
 if [ -z "$scale" ] && [ -f "results/$name/experiment.toml" ]; then
@@ -43,7 +43,7 @@ fi
 cp -R "$runs/report/plots" "$results/"
 # The runs keep the list of defects; the plots and their data are enough here.
 rm -f "$results/plots/defects.csv"
-scripts/arm-plots.sh "$program" "results/$name/arm-plots.txt" "$runs" "$results/plots"
+scripts/measurements/arm-plots.sh "$program" "results/$name/arm-plots.txt" "$runs" "$results/plots"
 first=$(find "$runs/runs" -name environment.json | sort | head -n 1)
 python3 - "$first" >"$results/environment.json" <<'PYTHON'
 """The machine and the solvers, without the paths and the command line of the one run that they are read from."""

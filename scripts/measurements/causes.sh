@@ -2,12 +2,12 @@
 # Reproduces a folder of results/: runs its campaigns with one job, and copies every cause that they list.
 # After an interrupt it continues where it was. PROGRAM names a mulstringfuzz that is built already.
 #
-#   scripts/causes.sh causes|regressions|z3str3-hour [CAMPAIGN]
+#   scripts/measurements/causes.sh causes|regressions|z3str3-hour [CAMPAIGN]
 #
 # CAMPAIGN names one folder of the result, so that several can run at once. With AGAIN=1 there is no search: the folder's
 # reduced scripts get a new triage.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 [[ ${1:-} =~ ^(causes|regressions|z3str3-hour)$ ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
 result=$1 only=${2:-}
 if [ -z "${PROGRAM:-}" ]; then
@@ -59,7 +59,7 @@ if [ "$result" = causes ]; then
     campaign cvc5-bit-vectors cvc5@1.4.2 bitwuzla@0.10.0 2m qf-bv
 elif [ "$result" = regressions ]; then
     # The releases in between tell regressions apart.
-    python3 scripts/releases.py z3@4.15.4 cvc5@1.3.2 | xargs "$PROGRAM" setup >/dev/null
+    python3 scripts/measurements/releases.py z3@4.15.4 cvc5@1.3.2 | xargs "$PROGRAM" setup >/dev/null
     campaign z3 z3@5.5.0 z3@4.15.4 1h all z3@4.16.0 z3@5.4.2
     campaign cvc5 cvc5@1.4.2 cvc5@1.3.2 1h all
 else

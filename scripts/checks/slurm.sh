@@ -2,10 +2,10 @@
 # A Slurm cluster of virtual nodes on this one machine, to try `experiment run --engine slurm`. Everything is in one folder; it uses
 # no systemd, no cgroups, and free ports of the loopback interface. It installs nothing, and runs as whoever starts it.
 #
-#   scripts/slurm.sh start DIR [NODES]   starts it (2 nodes of one core each), and prints the line that makes Slurm's
-#                                        commands use it: eval "$(scripts/slurm.sh start DIR)"
-#   scripts/slurm.sh stop DIR            cancels its jobs and ends its processes; its logs stay
-#   scripts/slurm.sh status DIR          shows nodes and jobs
+#   scripts/checks/slurm.sh start DIR [NODES]   starts it (2 nodes of one core each), and prints the line that makes Slurm's
+#                                        commands use it: eval "$(scripts/checks/slurm.sh start DIR)"
+#   scripts/checks/slurm.sh stop DIR            cancels its jobs and ends its processes; its logs stay
+#   scripts/checks/slurm.sh status DIR          shows nodes and jobs
 set -euo pipefail
 
 fail() {

@@ -4,7 +4,7 @@
 It draws 20 of all pairs of scripts that share a confirmed defect in these triages. For each script it finds the first
 release after the target that answers within 1 s, or `none`. It prints CSV. The later releases must be set up.
 
-    scripts/joined_pairs.py PROGRAM SEED TRIAGE…
+    scripts/measurements/joined_pairs.py PROGRAM SEED TRIAGE…
 """
 
 import functools

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Draws the plots that show only some arms of an experiment. results.sh and overnight.sh call it.
+# Draws the plots that show only some arms of an experiment. results.sh and stored-runs.sh call it.
 #
-#   scripts/arm-plots.sh PROGRAM LIST EXPERIMENT PLOTS
+#   scripts/measurements/arm-plots.sh PROGRAM LIST EXPERIMENT PLOTS
 #
 # Each line of LIST, if that file exists, has a folder to make in PLOTS, the arms, and the plots.
 set -euo pipefail

@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
-"""Reproduces the speeds in results/searches. The two runs of each seed go side by side, so keep two cores free.
+"""Reproduces results/searches/breakpoints.csv: the same search on Z3, with and without block coverage.
 
-    scripts/search_speed.py PROGRAM release OLD_PROGRAM    both default searches on cvc5
-    scripts/search_speed.py PROGRAM breakpoints            the same search on Z3, with and without block coverage
+    scripts/measurements/breakpoints.py PROGRAM
 
-Each run gets a row in results/searches/release.csv or breakpoints.csv. Set up z3@5.5.0, z3@5.4.2 and cvc5@1.4.2 first.
+The two runs of each seed go side by side, so keep two cores free. Set up z3@5.5.0 and z3@5.4.2 first.
 """
 
 import json
@@ -15,17 +14,11 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from releases import call
-from searches import SEEDS, Row, table, write_table
+from searches import SEEDS, Row, write_table
 
 ONLY_SEARCH = ["fuzz", "--jobs=1", "--no-triage", "--no-hunt", "--no-learn", "--no-confirm", "--instrumented=none"]
 FIRST_MINUTE = 60
-
-
-def on_cvc5(program: str, seed: int, out: Path) -> Row:
-    options = ["--target=cvc5@1.4.2", "--reference=z3@5.5.0", "--solver-budget=2m"]
-    summary = call(program, *ONLY_SEARCH, *options, f"--seed={seed}", f"--out={out}")
-    seconds = float(table(out / "generations.csv")[-1]["solver_seconds"])
-    return {"scripts": summary["evaluations"], "solver_seconds": round(seconds, 1)}
+TABLE = Path("results/searches/breakpoints.csv")
 
 
 def on_z3(program: str, target: Path, seed: int, out: Path) -> Row:
@@ -57,21 +50,18 @@ def copies_of_z3(program: str, folder: Path) -> list[Path]:
 
 
 def main() -> None:
-    if (sys.argv[2:3], len(sys.argv)) not in ((["release"], 4), (["breakpoints"], 3)):
+    if len(sys.argv) != 2:
         sys.exit(__doc__)
-    program, part = sys.argv[1:3]
+    program = sys.argv[1]
+
     rows: list[Row] = []
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as pool:
         folder = Path(scratch)
-        targets = copies_of_z3(program, folder) if part == "breakpoints" else []
+        targets = copies_of_z3(program, folder)
         for seed in SEEDS:
-            if part == "release":
-                programs = {"new": program, "old": sys.argv[3]}
-                runs = {name: pool.submit(on_cvc5, it, seed, folder / f"{name}{seed}") for name, it in programs.items()}
-            else:
-                runs = {it.name: pool.submit(on_z3, program, it, seed, folder / f"{it.name}{seed}") for it in targets}
+            runs = {it.name: pool.submit(on_z3, program, it, seed, folder / f"{it.name}{seed}") for it in targets}
             rows += [{"side": name, "seed": seed, **run.result()} for name, run in runs.items()]
-            write_table(part, rows)
+            write_table(TABLE, rows)
 
 
 if __name__ == "__main__":

@@ -5,14 +5,14 @@
 # the CPU time of the run and its solvers, because other work on the machine changes the rate by the clock. The samples and a
 # plot of the memory are written beside the run's folder.
 #
-#   scripts/soak.sh [TIME [DIR [further options of `fuzz`]]]     default: 2h, and a new folder below runs/
-#   scripts/soak.sh --crowded [TIME [DIR [further options]]]     with four jobs per core: each candidate and each reduced
+#   scripts/checks/soak.sh [TIME [DIR [further options of `fuzz`]]]     default: 2h, and a new folder below runs/
+#   scripts/checks/soak.sh --crowded [TIME [DIR [further options]]]     with four jobs per core: each candidate and each reduced
 #                                                                defect is run alone afterwards, and must be as slow again
-#   scripts/soak.sh --faults                                     instead: 200 kills at random moments, and a full disk and lost
+#   scripts/checks/soak.sh --faults                                     instead: 200 kills at random moments, and a full disk and lost
 #                                                                rights at every write of a hunt, a triage and an experiment
 # MULSTRINGFUZZ names a program to use instead of the one that this script builds.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 if [ "${1:-}" = --faults ]; then
     MULSTRINGFUZZ_ALL_FAULTS=1 exec cargo test --locked --test integration injected_faults:: -- --nocapture

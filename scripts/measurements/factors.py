@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Prints the factors of results/niches: the causes that niches with learning keep, over those of the paper's search.
 
-    scripts/factors.py runs/table1-afternoon
+    scripts/measurements/factors.py runs/table1-afternoon
 """
 
 import csv

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Installs what we distribute outside the checkout, and lets it set solvers up and confirm a defect there.
 #
-#   scripts/packages.sh [wheel] [crate]    default: both, with one release build
+#   scripts/releases/packages.sh [wheel] [crate]    default: both, with one release build
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 [ $# != 0 ] || set -- wheel crate
 for asked in "$@"; do
-    [[ $asked == wheel || $asked == crate ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' scripts/packages.sh >&2 && exit 2; }
+    [[ $asked == wheel || $asked == crate ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' scripts/releases/packages.sh >&2 && exit 2; }
 done
 
 version=$(sed -n '0,/^version = "\(.*\)"/s//\1/p' Cargo.toml)
@@ -39,7 +39,7 @@ unpack_crate() {
 # Each of these installs into $home.
 install_wheel() {
     local wheel
-    wheel=$("$source/scripts/wheel.sh" "$scratch")
+    wheel=$("$source/scripts/releases/wheel.sh" "$scratch")
     at_most 15 "$wheel"
     # Debian's Python can put pip into an environment only with a further package.
     python3 -m venv --without-pip "$home"

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Checks with cargo-semver-checks that programs written against the library of a release still compile (docs/reference/releases.md).
 #
-#   scripts/api.sh [COMMIT]    default: the last release
+#   scripts/releases/api.sh [COMMIT]    default: the last release
 #
 # The folder $MULSTRINGFUZZ_API (default: target/api) keeps the compiled dependencies and the description of each release.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 commit=$(git rev-parse --verify "${1:-df47eb4a}^{commit}")
 folder=$(realpath -m "${MULSTRINGFUZZ_API:-${CARGO_TARGET_DIR:-target}/api}")

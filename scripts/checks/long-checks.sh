@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The checks that take too long for every change; run them before a release. All run, whichever fails.
 #
-#   scripts/long-checks.sh [CHECK…]    default: all
+#   scripts/checks/long-checks.sh [CHECK…]    default: all
 #
 #   api        programs written against the last release still compile
 #   fuzzing    a minute for each fuzz target
@@ -10,14 +10,14 @@
 #
 # The output of each check is in target/long-checks/.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 logs=${CARGO_TARGET_DIR:-target}/long-checks
 
 all=(api fuzzing packages tests)
 [ $# != 0 ] || set -- "${all[@]}"
 for name in "$@"; do
     if [[ " ${all[*]} " != *" $name "* ]]; then
-        sed -n '2,/^set/s/^# \{0,1\}//p' scripts/long-checks.sh >&2
+        sed -n '2,/^set/s/^# \{0,1\}//p' scripts/checks/long-checks.sh >&2
         [[ $name == -h || $name == --help ]] && exit
         echo "long-checks.sh: there is no check $name" >&2
         exit 2
@@ -34,9 +34,9 @@ run_whole_tests() {
 
 run_check() {
     case $1 in
-    api) scripts/api.sh ;;
-    fuzzing) scripts/fuzz.sh 60 ;;
-    packages) scripts/packages.sh ;;
+    api) scripts/releases/api.sh ;;
+    fuzzing) scripts/checks/fuzz.sh 60 ;;
+    packages) scripts/releases/packages.sh ;;
     tests) run_whole_tests ;;
     esac
 }

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Records what a release offers and stores, for the tests of the two release promises (docs/reference/releases.md):
 #
-#   scripts/record-release.sh COMMIT PROGRAM    PROGRAM is built from COMMIT; writes tests/releases/COMMIT.tar.zst
+#   scripts/releases/record-release.sh COMMIT PROGRAM    PROGRAM is built from COMMIT; writes tests/releases/COMMIT.tar.zst
 #
 # It needs zstd, and the instrumented Z3 built by Debian 12's GCC.
 set -euo pipefail
 [ $# = 2 ] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
 program=$(realpath "$2")
-releases=$(realpath "$(dirname "$0")/../tests/releases")
+releases=$(realpath "$(dirname "$0")/../../tests/releases")
 cache=${MULSTRINGFUZZ_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/mulstringfuzz}
 
 scratch=$(realpath "$(mktemp -d)")

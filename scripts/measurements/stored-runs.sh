@@ -2,17 +2,17 @@
 # Takes experiments/overnight.toml from one machine to the next, and examines the timeouts of its result sets.
 # results/overnight/README.md has the order of the commands.
 #
-#   scripts/overnight.sh restore           unpacks the stored runs that runs/overnight-workstation lacks
-#   scripts/overnight.sh store             packs each run whose search is over into results/overnight/runs
-#   scripts/overnight.sh report            writes the tables, the plots and the report of the stored runs
-#   scripts/overnight.sh causes            counts the causes in each result set
-#   scripts/overnight.sh long ARM [LIMIT]  runs three timeouts of the arm's first result set for LIMIT (default 2400s)
+#   scripts/measurements/stored-runs.sh restore           unpacks the stored runs that runs/overnight-workstation lacks
+#   scripts/measurements/stored-runs.sh store             packs each run whose search is over into results/overnight/runs
+#   scripts/measurements/stored-runs.sh report            writes the tables, the plots and the report of the stored runs
+#   scripts/measurements/stored-runs.sh causes            counts the causes in each result set
+#   scripts/measurements/stored-runs.sh long ARM [LIMIT]  runs three timeouts of the arm's first result set for LIMIT (default 2400s)
 #
 # EXPERIMENT=NAME-SCALE selects runs/NAME-SCALE and results/NAME instead.
 # MULSTRINGFUZZ names the program; the default is a release build.
 set -euo pipefail
 shopt -s nullglob
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 name=${EXPERIMENT:-overnight-workstation}
 experiment=runs/$name
 results=results/${name%-*}
@@ -20,7 +20,7 @@ scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
 fail() {
-    echo "overnight.sh: $1" >&2
+    echo "stored-runs.sh: $1" >&2
     exit 2
 }
 
@@ -96,7 +96,7 @@ report() {
         fail "the report reads the runs in $results/runs: store a finished run first"
     rm -rf "$results/tables" "$results/plots"
     cp -R "$scratch/$experiment"/{tables,report/plots} "$results/"
-    scripts/arm-plots.sh "$program" "$results/arm-plots.txt" "$scratch/$experiment" "$results/plots"
+    scripts/measurements/arm-plots.sh "$program" "$results/arm-plots.txt" "$scratch/$experiment" "$results/plots"
     # The runs' files are in archives here, so links to them become text.
     sed -E 's|<a href="\.\./runs/[^"]*"|<a|g' "$scratch/$experiment/report/report.html" >"$results/report.html"
     echo "wrote $results/report.html, tables and plots"

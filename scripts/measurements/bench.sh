@@ -1,19 +1,19 @@
 #!/usr/bin/env bash
 # Benchmarks, stated as ratios against something that runs beside them on the same machine.
 #
-#   scripts/bench.sh                              our own parts (divan); coverage beside gcov and fastcov; traces
+#   scripts/measurements/bench.sh                              our own parts (divan); coverage beside gcov and fastcov; traces
 #                                                 beside cat and GNU diff; evaluations beside the naive pipeline
-#   scripts/bench.sh search [PART…] [OPTION…]     the search beside release 6aea6c8 and the floor: results/speed/README.md
-#   scripts/bench.sh jobs FOLDER [PART…]          whole runs beside release df47eb4a: results/jobs/README.md
-#   scripts/bench.sh ddsmt DDSMT QUERY…           reduce beside ddSMT (pip install ddsmt==2.0.6): docs/reference/reduce.md
-#   STRINGFUZZ=path/to/a/checkout scripts/bench.sh     also StringFuzz's generator and fuzzer, in scripts per CPU second
-#   YINYANG=path/to/a/venv scripts/bench.sh            also the published TypeFuzz and OpFuzz (pip install yinyang==0.3.0),
+#   scripts/measurements/bench.sh search [PART…] [OPTION…]     the search beside release 6aea6c8 and the floor: results/speed/README.md
+#   scripts/measurements/bench.sh jobs FOLDER [PART…]          whole runs beside release df47eb4a: results/jobs/README.md
+#   scripts/measurements/bench.sh ddsmt DDSMT QUERY…           reduce beside ddSMT (pip install ddsmt==2.0.6): docs/reference/reduce.md
+#   STRINGFUZZ=path/to/a/checkout scripts/measurements/bench.sh     also StringFuzz's generator and fuzzer, in scripts per CPU second
+#   YINYANG=path/to/a/venv scripts/measurements/bench.sh            also the published TypeFuzz and OpFuzz (pip install yinyang==0.3.0),
 #                                                      in mutants per CPU second, asking two trivial solvers
 #
 # The long comparison of two campaigns is `cargo bench --bench pipelines -- campaign 10m`. The check of common lines
 # against `diff --minimal` is `cargo bench --bench traces -- equality 300`.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 # Fully optimised, as the release that it is compared with.
 cargo build --locked --profile bench

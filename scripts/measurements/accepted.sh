@@ -2,11 +2,11 @@
 # Counts how many of FuzzSMT's layered formulas the solvers read. Generates COUNT formulas of each logic, gives them to each solver
 # without their (check-sat), many in one process, and counts those that it accepts without complaint. Prints a table.
 #
-#   scripts/accepted.sh [COUNT] [OPTION…]     default: 20000; options of `mulstringfuzz generate` that shape the formulas
+#   scripts/measurements/accepted.sh [COUNT] [OPTION…]     default: 20000; options of `mulstringfuzz generate` that shape the formulas
 #
 # MULSTRINGFUZZ names the program if it is not the release build; LOGICS and SOLVERS replace the default lists.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 count=${1:-20000}
 shift || true
 program=${MULSTRINGFUZZ:-${CARGO_TARGET_DIR:-target}/release/mulstringfuzz}

@@ -1,3 +1,0 @@
-#!/bin/sh
-# Runs the compiler so that our own code counts the lines that it executes: for `scripts/coverage.sh`.
-exec "$@" -Cinstrument-coverage
