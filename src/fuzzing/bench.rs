@@ -9,7 +9,7 @@ use crate::defects::store::{Examine, Session, Solvers};
 use crate::fuzzing::blocks;
 use crate::fuzzing::campaign::{CheckSuspects, Examiner, Pace, Source};
 use crate::fuzzing::config::{RunConfig, Screening};
-use crate::fuzzing::screen::{Account, Ladder, Rungs};
+use crate::fuzzing::screen::{Account, Comparing, Ladder, Rungs};
 use crate::fuzzing::search::reach::CodeMap;
 use crate::fuzzing::vocabulary::Answers;
 use crate::smt::generator::general::{General, parts};
@@ -256,12 +256,17 @@ impl Bench {
         );
         let reads_counters =
             screening.compares_work && (self.breakpoints.is_none() || self.has_added_objectives);
+        let comparing = match (self.follows_work, reads_counters) {
+            (true, _) => Comparing::Costliest,
+            (false, true) => Comparing::Costly,
+            (false, false) => Comparing::Never,
+        };
         Ladder {
             target,
             references,
             rungs: screening.ladder,
             has_versions: screening.unknown_counts,
-            compares_work: reads_counters || self.follows_work,
+            comparing,
             reads_counters,
             account: &self.account,
             breakpoints: self.breakpoints.as_ref(),

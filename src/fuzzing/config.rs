@@ -31,6 +31,7 @@ use crate::defects::reports::Conditions;
 use crate::defects::store::Setting;
 use crate::fuzzing::screen::Rungs;
 use crate::fuzzing::search::Variant;
+use crate::fuzzing::search::design::{Blocks, Scripts};
 use crate::smt::generator::{self, general::parts};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::solvers::evaluate::Fusion;
@@ -305,8 +306,8 @@ impl RunConfig {
 
     /// Whether it measures block coverage, if the target allows that.
     pub(crate) fn wants_blocks(&self) -> bool {
-        self.variant.is_guided()
-            || (self.variant.takes_any_theory() && parts::is_scheduled(&self.generator))
+        let counts = self.variant.design().scripts == Scripts::Unguided(Blocks::Counted);
+        self.variant.is_guided() || (counts && parts::is_scheduled(&self.generator))
     }
 
     /// The calibrated limits of the ladder, if the run has one.
@@ -319,8 +320,8 @@ impl RunConfig {
         self.screening.is_some_and(|it| it.compares_work)
     }
 
-    /// Whether `evaluations.csv` has columns for that. The default search keeps them, because a
-    /// release's had them.
+    /// Whether `evaluations.csv` has columns for that. `corpus` keeps them, because a release's
+    /// default had them.
     pub(crate) fn has_columns_of_work(&self) -> bool {
         self.compares_work() || self.variant.is_guided()
     }

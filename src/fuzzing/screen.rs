@@ -40,8 +40,8 @@ const WASTE_ONE_IN: u64 = 8;
 const SMALL_TOKENS: u64 = 16;
 /// From so many of the target's own units on, its work is compared with the reference's.
 const LEAST_WORK: u64 = 8000;
-/// That bound doubles with each such share of the solver time that comparisons have taken. So they
-/// stay cheap, and go to the costliest scripts.
+/// For `Comparing::Costliest`, that bound doubles with each such share of the solver time that
+/// comparisons have taken. So they stay cheap.
 const DOUBLING_SHARE: f64 = 0.01;
 /// The share counts so much further solver time, or a run's first comparison would stop the next.
 const ADVANCE_MICROSECONDS: f64 = 20e6;
@@ -61,8 +61,7 @@ pub(crate) struct Ladder<'a> {
     /// Whether the reference is another version of the target. It is then asked where the target
     /// gives up.
     pub(crate) has_versions: bool,
-    /// Whether the search needs the work of both solvers, also on a script that the target answers.
-    pub(crate) compares_work: bool,
+    pub(crate) comparing: Comparing,
     /// Whether the solvers are asked for all their counters too. That takes cvc5 longer than most
     /// scripts do.
     pub(crate) reads_counters: bool,
@@ -71,6 +70,16 @@ pub(crate) struct Ladder<'a> {
     pub(crate) breakpoints: Option<&'a Breakpoints>,
     /// What else is observed of the target.
     pub(crate) observe: &'a Observe,
+}
+
+/// On which scripts the reference runs only to have its work counted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Comparing {
+    Never,
+    /// For a search that ranks all scripts by the difference.
+    Costly,
+    /// For one that needs only parents: the costliest that the target answers.
+    Costliest,
 }
 
 /// Where the solver time of a run's ladder went, in microseconds.
@@ -155,7 +164,7 @@ impl Ladder<'_> {
             _ => false,
         };
         let mut referred = referred.into_inner();
-        let (behaviour, of_comparison) = if self.compares_work && !is_known {
+        let (behaviour, of_comparison) = if self.comparing != Comparing::Never && !is_known {
             self.compare(individual, &run, &mut referred, interrupt)?
         } else {
             Default::default()
@@ -206,8 +215,10 @@ impl Ladder<'_> {
             Some(work) => work as f64 / LEAST_WORK as f64,
             None => 2.0 * run.timed.cpu_seconds / self.rungs.first.as_secs_f64(),
         };
-        let is_costly = cost >= self.account.bound_of_comparisons();
+        let is_solved = run.timed.answer.is_solved();
+        let may_be_parent = is_solved && cost >= self.account.bound_of_comparisons();
         let is_worth = match referred {
+            _ if self.comparing == Comparing::Costliest && !may_be_parent => false,
             _ if run.counted_work().is_none() && share_of_breakpoints(run) > NEGLIGIBLE => false,
             // A quick script has been referred only because of breakpoints.
             Some(referred) if run.timed.cpu_seconds >= self.rungs.first.as_secs_f64() => {
@@ -218,7 +229,7 @@ impl Ladder<'_> {
                             && timed.cpu_seconds < run.timed.cpu_seconds * 0.7
                 )
             }
-            _ => run.timed.answer.is_solved() && is_costly,
+            _ => is_solved && cost >= 1.0,
         };
         let Some(reference) = self.references.first().filter(|_| is_worth) else {
             return Ok((Behaviour::new(None, &run.counters), 0.0));

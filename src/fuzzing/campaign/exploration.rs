@@ -40,10 +40,12 @@ impl Archived {
         let counts = evaluated.observation.coverage.take();
         evaluated.observation.trace = None;
 
-        Archived {
-            known: Known { evaluated: Arc::new(evaluated), ..known.clone() },
-            lines: counts.map(|it| it.len()),
-        }
+        let mut known = Known { evaluated: Arc::new(evaluated), ..known.clone() };
+        // The population follows differences in work, and a family that has ended there must not
+        // return through the archive.
+        known.behaviour.work = None;
+
+        Archived { known, lines: counts.map(|it| it.len()) }
     }
 
     /// What Algorithm 2 gives it now. All its lines are known by now, so each earns one point.

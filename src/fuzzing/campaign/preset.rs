@@ -25,12 +25,12 @@ const FEW_PROBES: Probes = Probes { share: 0.05 };
 
 type Sources<'a> = Vec<(&'a dyn ScriptSource, u32)>;
 
-/// What a search keeps beside its population.
+/// What a search keeps as an archive beside its population.
 #[derive(Clone, Copy, PartialEq)]
-enum Archive {
+enum Kept {
     Corpus,
     /// The target has no block coverage, or the variant does without.
-    None,
+    Nothing,
 }
 
 pub(crate) struct Preset<'a> {
@@ -47,8 +47,8 @@ impl<'a> Preset<'a> {
         let Setup { config, extensions, .. } = *setup;
         let design = config.variant.design();
         let archive = match (setup.code, design.coverage) {
-            (Some(_), Some(_)) => Archive::Corpus,
-            _ => Archive::None,
+            (Some(_), Some(_)) => Kept::Corpus,
+            _ => Kept::Nothing,
         };
 
         let mut sources = if config.is_scheduled() && !config.variant.takes_any_theory() {
@@ -104,10 +104,10 @@ fn scheduled_sources<'a>(setup: &Setup<'_>) -> Sources<'a> {
     ]
 }
 
-fn sources_of<'a>(scripts: Scripts, config: &RunConfig, archive: Archive) -> Sources<'a> {
+fn sources_of<'a>(scripts: Scripts, config: &RunConfig, archive: Kept) -> Sources<'a> {
     let size = config.population;
     let few = size.div_ceil(4);
-    let of =
+    let all_from =
         |offspring: &'a Offspring| -> Sources<'a> { vec![(offspring, size.saturating_add(few))] };
 
     match scripts {
@@ -116,12 +116,12 @@ fn sources_of<'a>(scripts: Scripts, config: &RunConfig, archive: Archive) -> Sou
         Scripts::Swarm => children_and_fresh(size, 0.25),
         Scripts::Stringbreak => vec![(&Stringbreak, size)],
         Scripts::Diverse => diverse_sources(config),
-        Scripts::Corpus => evolving_sources(config, of(&Offspring::Corpus)),
+        Scripts::Corpus => evolving_sources(config, all_from(&Offspring::Corpus)),
         Scripts::Guided(probing) => {
             let offspring: Sources<'a> = match archive {
-                Archive::Corpus => of(&Offspring::Selected),
+                Kept::Corpus => all_from(&Offspring::Selected),
                 // The population alone has too few different parents.
-                Archive::None => vec![(&Offspring::Random, size), (&Offspring::Selected, few)],
+                Kept::Nothing => vec![(&Offspring::Random, size), (&Offspring::Selected, few)],
             };
             let mut sources = evolving_sources(config, offspring);
             if probing == Probing::Off {
@@ -129,7 +129,7 @@ fn sources_of<'a>(scripts: Scripts, config: &RunConfig, archive: Archive) -> Sou
             }
             sources
         }
-        Scripts::Unguided => evolving_sources(config, of(&Offspring::Random)),
+        Scripts::Unguided(_) => evolving_sources(config, all_from(&Offspring::Random)),
         Scripts::Fresh => vec![(&Fresh, size)],
         Scripts::Smallest => vec![(&Smallest, size)],
     }
@@ -147,7 +147,7 @@ fn feedbacks_of(design: Design) -> Vec<Feedback> {
     [slowness, coverage, simplicity].into_iter().flatten().collect()
 }
 
-fn scheduler_of(design: Design, config: &RunConfig, archive: Archive) -> Box<dyn Scheduler> {
+fn scheduler_of(design: Design, config: &RunConfig, archive: Kept) -> Box<dyn Scheduler> {
     match design.selection {
         Selection::Nsga2(Crowded::Traces) if !config.crowds_by_traces() => {
             Box::new(Nsga2(Crowded::Distance))
@@ -156,7 +156,7 @@ fn scheduler_of(design: Design, config: &RunConfig, archive: Archive) -> Box<dyn
         Selection::ResultSet => Box::new(Nsga2(Crowded::Distance)),
         Selection::Lineages(crowded) => Box::new(Lineages {
             nsga2: Nsga2(crowded),
-            has_archive: archive == Archive::Corpus,
+            has_archive: archive == Kept::Corpus,
             needs_difference: design.slowness.is_some(),
             per_complexity: design.prefers_simple,
         }),
@@ -200,7 +200,7 @@ mod tests {
                 toml::from_str(&format!("variant = '{variant}'\ngenerator = 'stringfuzz-regex'"));
             let config =
                 RunConfig::resolve(options.expect("valid options")).expect("a valid configuration");
-            let sources = sources_of(config.variant.design().scripts, &config, Archive::Corpus);
+            let sources = sources_of(config.variant.design().scripts, &config, Kept::Corpus);
             assert!(
                 sources.iter().any(|(source, _)| source.probing_share().is_some()),
                 "{variant}"

@@ -116,8 +116,11 @@ impl Nsga2 {
         } else {
             Behaviour::similarity
         };
-        let similarity =
-            |one: usize, other: usize| compare(&scripts[one].behaviour, &scripts[other].behaviour);
+        let similarity = |one: usize, other: usize| {
+            let [one, other] = [scripts[one], scripts[other]];
+            // A sample repeats those scripts most that have the most blocks to compare.
+            if one.id() == other.id() { 1.0 } else { compare(&one.behaviour, &other.behaviour) }
+        };
 
         survivors(points, size, |front| match self.0 {
             Crowded::Traces | Crowded::Coverage => trace_crowding(front, &similarity),

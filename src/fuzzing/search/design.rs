@@ -29,9 +29,17 @@ pub(crate) enum Scripts {
     /// Like `Corpus`, but NSGA-II chooses the parents, among the corpus and the population.
     Guided(Probing),
     /// Like `Corpus`, but the parents are fresh scripts and seeds.
-    Unguided,
+    Unguided(Blocks),
     /// Small scripts, the smallest first.
     Smallest,
+}
+
+/// Whether a search without feedback still pays for breakpoints, to report what it has reached.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Blocks {
+    /// With the general generator or seeds alone.
+    Counted,
+    Ignored,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

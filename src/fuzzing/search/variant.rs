@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use super::design::{Coverage, Crowded, Design, Probing, Scripts, Selection, Slowness};
+use super::design::{Blocks, Coverage, Crowded, Design, Probing, Scripts, Selection, Slowness};
 use super::single_objective::TIMINGS;
 use crate::solvers::evaluate::individual::Needs;
 
@@ -32,6 +32,7 @@ pub(crate) enum Variant {
     WorkNoCrowding,
     WorkNoProbes,
     Fresh,
+    FreshNoBlocks,
     Smallest,
 }
 
@@ -63,11 +64,15 @@ const WORK: Design = Design {
 };
 
 /// The control without feedback.
-const FRESH: Design =
-    Design { scripts: Scripts::Unguided, coverage: None, selection: Selection::ResultSet, ..PAPER };
+const FRESH: Design = Design {
+    scripts: Scripts::Unguided(Blocks::Counted),
+    coverage: None,
+    selection: Selection::ResultSet,
+    ..PAPER
+};
 
 /// Each variant with its name on the command line and in records, and its design.
-const VARIANTS: [(Variant, &str, Design); 21] = [
+const VARIANTS: [(Variant, &str, Design); 22] = [
     // Records keep the name from when this was the default.
     (Variant::Paper, "default", PAPER),
     (Variant::OnlyTime, "only-time", Design { slowness: Some(Slowness::TargetTime), ..PAPER }),
@@ -117,6 +122,11 @@ const VARIANTS: [(Variant, &str, Design); 21] = [
         Design { scripts: Scripts::Guided(Probing::Off), ..WORK },
     ),
     (Variant::Fresh, "fresh", FRESH),
+    (
+        Variant::FreshNoBlocks,
+        "fresh-no-blocks",
+        Design { scripts: Scripts::Unguided(Blocks::Ignored), ..FRESH },
+    ),
     (Variant::Smallest, "smallest", Design { scripts: Scripts::Smallest, ..FRESH }),
     (
         Variant::Niches,
@@ -156,7 +166,7 @@ impl Variant {
 
     /// Whether its own sources serve the general generator and the user's seeds too.
     pub(crate) fn takes_any_theory(self) -> bool {
-        self.is_guided() || self.design().scripts == Scripts::Unguided
+        self.is_guided() || matches!(self.design().scripts, Scripts::Unguided(_))
     }
 
     /// Whether the difference between the solvers' work is an objective.
@@ -289,7 +299,7 @@ mod tests {
             VARIANTS.into_iter().filter(|(variant, ..)| variant.is_ours() && !variant.is_guided());
         assert_eq!(
             ours.map(|(_, name, _)| name).collect::<Vec<_>>(),
-            ["swarm", "diverse", "fresh", "smallest"]
+            ["swarm", "diverse", "fresh", "fresh-no-blocks", "smallest"]
         );
     }
 
@@ -314,6 +324,7 @@ mod tests {
                 "diverse",
                 "corpus",
                 "fresh",
+                "fresh-no-blocks",
                 "smallest"
             ]
         );

@@ -122,7 +122,7 @@ impl Seed {
         let normal_form = normalise(&script, fragment);
 
         // The crossover of the other searches needs the normal form.
-        let takes_whole = has_all_theories(fragment) || config.variant.is_guided();
+        let takes_whole = has_all_theories(fragment) || config.variant.takes_any_theory();
         let has_more = script.queries().next().is_some() && !is_plain_query(&script);
         if takes_whole && has_more && check_within(&script, fragment).is_ok() {
             return Ok(Seed { first: script.compacted(), normal_form: normal_form.ok() });

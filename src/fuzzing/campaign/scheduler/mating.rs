@@ -9,9 +9,6 @@ use crate::fuzzing::search::nsga2::tournament::crowded_tournament;
 use crate::solvers::evaluate::individual::Individual;
 use crate::support::random::FuzzRng;
 
-/// The archive has thousands of scripts, so only a sample competes: so many for each parent.
-const SAMPLED_PER_PARENT: usize = 4;
-
 /// The scripts that compete to be parents.
 pub(super) struct MatingPool<'s, 'a> {
     state: &'s State,
@@ -31,12 +28,12 @@ impl<'s, 'a> MatingPool<'s, 'a> {
         self.points.push(self.state.objectives(script, coverage_reward, self.setup.config));
     }
 
-    /// Adds the archive's sample for so many parents.
-    pub(super) fn add_from_archive(&mut self, parents: usize, rng: &mut FuzzRng) {
+    /// Adds so many scripts of the archive. It has thousands, so only a sample competes.
+    pub(super) fn add_from_archive(&mut self, count: usize, rng: &mut FuzzRng) {
         let Some(code) = self.setup.code else { return };
         let exploration = &self.state.exploration;
 
-        for archived in exploration.sample(SAMPLED_PER_PARENT * parents, rng) {
+        for archived in exploration.sample(count, rng) {
             self.add(&archived.known, archived.coverage_reward(&exploration.reach, code));
         }
     }

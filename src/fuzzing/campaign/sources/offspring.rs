@@ -39,15 +39,18 @@ pub(in crate::fuzzing::campaign) enum Offspring {
 impl ScriptSource for Offspring {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let Generation { setup, state, .. } = *generation;
+        // A child may have two.
+        let count = 2 * slots.len();
+        let rng = &mut generation.rng_of_parents(&slots);
         let parents: Vec<&Individual> = match self {
             Offspring::Corpus => {
-                let rng = &mut generation.rng_of_parents(&slots);
-                let drawn = state.exploration.sample(2 * slots.len(), rng);
-                drawn.into_iter().map(|it| it.known.individual()).collect()
+                let sample = state.exploration.sample(count, rng);
+                sample.into_iter().map(|it| it.known.individual()).collect()
             }
-            Offspring::Selected => generation.parents(&slots),
+            Offspring::Selected => generation.scheduler.parents(state, setup, count, rng),
             Offspring::Random => Vec::new(),
         };
+
         let generated = |rng: &mut FuzzRng| match &state.schedule {
             Some(schedule) => schedule.any_script(setup, rng),
             None => Some(setup.fresh.generate(rng)),

@@ -7,8 +7,7 @@ use crate::fuzzing::search::objectives::dominates;
 /// *k* those whom only members of fronts before *k* dominate. Every position occurs exactly once;
 /// each front is in ascending order.
 ///
-/// Quadratic in the number of individuals, which is at most twice the population: 3,160 comparisons
-/// at 80.
+/// Quadratic in the number of individuals: 3,160 comparisons at 80.
 pub fn fast_non_dominated_sort(objectives: &[Objectives]) -> Vec<Vec<usize>> {
     fronts(objectives)
 }
