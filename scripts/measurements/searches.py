@@ -3,8 +3,8 @@
 
     scripts/measurements/searches.py PROGRAM
 
-Each run has a core of its own, so keep the machine idle. Only the runs without a row are made, and an interrupted one
-begins again. Remove the table and runs/searches before you measure another build. The sums are printed at the end.
+Each search has a core of its own, so keep the machine idle. Finished searches in runs/searches are kept, and so are
+rows of the table; remove both before you measure another build. The sums are printed at the end.
 """
 
 import csv
@@ -23,7 +23,7 @@ from releases import answers, call, since
 
 TABLE = Path("results/searches/defects.csv")
 SEEDS = range(5)
-VARIANTS = ["work", "corpus", "fresh"]
+VARIANTS = ["work", "corpus", "fresh-no-blocks"]
 BUDGET = "3m"
 # The reference and the generator of each target.
 PAIRS = {
@@ -35,7 +35,7 @@ PAIRS = {
 CURED_WITHIN = "300ms"
 # A single release that answers may be lucky.
 IN_A_ROW = 3
-SUMMED = ["scripts", "confirmed", "surviving", "listed", "curing_releases", "uncured"]
+SUMMED = ["core_seconds", "search_seconds", "scripts", "confirmed", "surviving", "listed", "curing_releases", "uncured"]
 
 Row = dict[str, object]
 
@@ -50,6 +50,11 @@ class Run:
     def folder(self) -> Path:
         return Path("runs/searches", f"{self.target}-{self.variant}-{self.seed}")
 
+    @property
+    def summary(self) -> Path:
+        """It exists once the search has ended by its budget."""
+        return self.folder / "finished.json"
+
 
 def read_table(path: Path) -> list[dict[str, str]]:
     with path.open(newline="") as file:
@@ -63,18 +68,22 @@ def write_table(path: Path, rows: list[Row]) -> None:
         writer.writerows(rows)
 
 
-def search(program: str, run: Run) -> Any:
+def search(program: str, run: Run) -> None:
     reference, generator = PAIRS[run.target]
     shutil.rmtree(run.folder, ignore_errors=True)
 
     options = [f"--target={run.target}", f"--reference={reference}", f"--generator={generator}"]
     options += [f"--variant={run.variant}", f"--seed={run.seed}", f"--budget={BUDGET}", "--jobs=1"]
     options += ["--limit=1s", "--confirm-limit=1s", "--instrumented=none", "--no-triage", "--no-hunt"]
-    return call(program, "fuzz", *options, f"--out={run.folder}")
+    summary = call(program, "fuzz", *options, f"--out={run.folder}")
+
+    if summary["stop_reason"] != "budget":
+        raise RuntimeError(f"{run.folder} was stopped by: {summary['stop_reason']}")
+    run.summary.write_text(json.dumps(summary))
 
 
 def first_cure(program: str, target: str, script: Path) -> str | None:
-    """The first of three later releases in a row that answer."""
+    """The first of three later releases in a row that answer. Fewer do if no further release follows."""
     later = since(target)[1:]
     first = 0
     while first < len(later):
@@ -88,12 +97,17 @@ def first_cure(program: str, target: str, script: Path) -> str | None:
 
 
 def survives_other_seeds(report: Any) -> bool:
-    profile = report["confirmed"].get("profile") or {}
-    return profile.get("stability") != "seed-sensitive" and report["cause"].get("folded") != "luck"
+    """Whether the target fails with other random seeds too, and its difference from an older release is no luck."""
+    profile = (report["confirmed"] or {}).get("profile") or {}
+    if profile.get("stability") == "seed-sensitive":
+        return False
+
+    test = report["comparison"]
+    return not test or test["significant"] or (test["target_fails"] == test["forms"] and test["other_fails"] == 0)
 
 
 def measure(program: str, run: Run) -> Row:
-    summary = search(program, run)
+    summary = json.loads(run.summary.read_text())
 
     reports = {it.parent: json.loads(it.read_text()) for it in sorted(run.folder.glob("defects/*/report.json"))}
     surviving = [folder for folder, report in reports.items() if survives_other_seeds(report)]
@@ -135,6 +149,7 @@ def main() -> None:
     earlier = read_table(TABLE) if TABLE.exists() else []
     done = {Run(it["target"], it["variant"], int(it["seed"])) for it in earlier}
     runs = [Run(target, variant, seed) for seed in SEEDS for target in PAIRS for variant in VARIANTS]
+    runs = [it for it in runs if it not in done]
 
     cores: SimpleQueue[int] = SimpleQueue()
     for core in os.sched_getaffinity(0):
@@ -142,8 +157,13 @@ def main() -> None:
 
     # The processes of a thread inherit its core.
     with ThreadPoolExecutor(cores.qsize(), initializer=lambda: os.sched_setaffinity(0, {cores.get()})) as pool:
+        searches = [pool.submit(search, program, it) for it in runs if not it.summary.exists()]
+        failures = [str(it.exception()) for it in searches if it.exception()]
+        if failures:
+            sys.exit("\n".join(failures))
+
         rows: list[Row] = [dict(it) for it in earlier]
-        for row in pool.map(lambda run: measure(program, run), [it for it in runs if it not in done]):
+        for row in pool.map(lambda run: measure(program, run), runs):
             rows.append(row)
             write_table(TABLE, rows)
     print_sums()
