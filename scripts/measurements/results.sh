@@ -41,8 +41,8 @@ if grep -qE '^\[(hunt|coverage)\]' "$results/experiment.toml"; then
 fi
 "$program" report "$runs"
 cp -R "$runs/report/plots" "$results/"
-# The runs keep the list of defects; the plots and their data are enough here.
-rm -f "$results/plots/defects.csv"
+# These have a row for each script, and `report` makes them again from the runs.
+rm -f "$results"/plots/{defects,scatter}.csv
 scripts/measurements/arm-plots.sh "$program" "results/$name/arm-plots.txt" "$runs" "$results/plots"
 first=$(find "$runs/runs" -name environment.json | sort | head -n 1)
 python3 - "$first" >"$results/environment.json" <<'PYTHON'

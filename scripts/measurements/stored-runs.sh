@@ -96,9 +96,11 @@ report() {
         fail "the report reads the runs in $results/runs: store a finished run first"
     rm -rf "$results/tables" "$results/plots"
     cp -R "$scratch/$experiment"/{tables,report/plots} "$results/"
+    # These have a row for each script, and the archives have the same.
+    rm -f "$results"/plots/{defects,scatter}.csv
     scripts/measurements/arm-plots.sh "$program" "$results/arm-plots.txt" "$scratch/$experiment" "$results/plots"
     # The runs' files are in archives here, so links to them become text.
-    sed -E 's|<a href="\.\./runs/[^"]*"|<a|g' "$scratch/$experiment/report/report.html" >"$results/report.html"
+    sed -E 's,<a href="(\.\./runs/[^"]*|plots/(defects|scatter)\.csv)",<a,g' "$scratch/$experiment/report/report.html" >"$results/report.html"
     echo "wrote $results/report.html, tables and plots"
 }
 
