@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # From a fresh clone to confirmed performance defects and a report, in two runs on the paper's solvers:
 #
-# 1. the default search, as soon as the program is compiled; meanwhile the instrumented Z3 is built at low priority;
+# 1. the default search, as soon as the program is compiled, with a first report; meanwhile the instrumented Z3 is built at low priority;
 # 2. the paper's engine (NSGA-II with coverage and traces) on that Z3, without the defects of the first run.
 #
 #   scripts/quickstart.sh [OPTION…]    options of `mulstringfuzz fuzz` for both runs, such as --budget 10m or --jobs 1
@@ -56,6 +56,9 @@ step "2 of 5: the default search, on Z3str3 against CVC4"
 log=$name.setup.log
 in_background "$log" nice -n 19 "$program" setup
 "$program" fuzz --config "$settings" --instrumented none --out "$name-first" "$@"
+page=$("$program" report "$name-first")
+echo "First report: $(realpath "$page")"
+echo "You can read it now. The next steps wait for the instrumented Z3 and add the paper's search; Ctrl-C skips them."
 
 step "3 of 5: building the instrumented Z3, once for this machine"
 if ! follow "$background" "$log"; then
