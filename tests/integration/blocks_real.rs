@@ -93,6 +93,23 @@ fn a_run_says_what_it_has_reached_and_resumes_and_replays_exactly() {
 }
 
 #[test]
+fn the_default_search_takes_parents_by_work_ratio_and_from_the_corpus_and_compares_few_scripts() {
+    let folder = Folder::new("", &["z3@5.5.0", "z3@5.4.2"]);
+    folder.run(&format!("fuzz --generator all {Z3} {ONLY_SEARCH} --generations 5 --out run"));
+    let evaluations = rows(&folder, "run/evaluations.csv");
+
+    let ratio = |row: &Row| row["work_ratio"].parse::<f64>().ok();
+    let first_parent = |row: &Row| row["parents"].split(' ').next()?.parse::<usize>().ok();
+    let parents: Vec<Option<f64>> =
+        evaluations.iter().filter_map(first_parent).map(|id| ratio(&evaluations[id])).collect();
+    let with_difference = parents.iter().flatten().filter(|&&ratio| ratio >= 2.0).count();
+    let compared = evaluations.iter().filter_map(ratio).count();
+
+    assert!(with_difference > 0 && parents.contains(&None), "{parents:?}");
+    assert!(compared < evaluations.len() / 4, "{compared} of {}", evaluations.len());
+}
+
+#[test]
 fn breakpoints_make_no_script_slow_and_find_the_library_of_a_launcher() {
     let script =
         "(set-logic ALL)(declare-const a String)(assert (= (str.len (str.++ a a)) 4))(check-sat)";
