@@ -24,7 +24,7 @@ from releases import answers, call, since
 TABLE = Path("results/searches/defects.csv")
 SEEDS = range(5)
 VARIANTS = ["work", "corpus", "fresh-no-blocks"]
-BUDGET = "6m"
+BUDGET = "4m"
 # The reference and the generator of each target.
 PAIRS = {
     "z3str3@4.8.10": ("cvc4@1.6", "strings"),
