@@ -102,7 +102,7 @@ def survives_other_seeds(report: Any) -> bool:
     if profile.get("stability") == "seed-sensitive":
         return False
 
-    test = report["comparison"]
+    test = report.get("comparison")
     return not test or test["significant"] or (test["target_fails"] == test["forms"] and test["other_fails"] == 0)
 
 
