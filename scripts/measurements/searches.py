@@ -112,7 +112,7 @@ def measure(program: str, run: Run) -> Row:
     reports = {it.parent: json.loads(it.read_text()) for it in sorted(run.folder.glob("defects/*/report.json"))}
     surviving = [folder for folder, report in reports.items() if survives_other_seeds(report)]
     cures = [first_cure(program, run.target, it / "reduced.smt2") for it in surviving]
-    searched = float(read_table(run.folder / "generations.csv")[-1]["solver_seconds"])
+    searched = sum(float(it["solver_seconds"]) for it in read_table(run.folder / "evaluations.csv"))
 
     return {
         "target": run.target,
