@@ -143,6 +143,6 @@ impl Settings {
     /// What a run is like unless its user says otherwise.
     #[must_use]
     pub fn unless_told(&self) -> Settings {
-        RunOptions::from(self.clone()).unless_told().into()
+        RunOptions::from(self.clone()).unless_told(Variant::Diverse.into()).into()
     }
 }

@@ -1,6 +1,7 @@
 //! One run on a planted solver: `fuzz` as a process of its own, and then the record of what it
 //! found.
 
+use std::num::NonZeroUsize;
 use std::path::Path;
 
 use super::{Planted, copy, labels, names};
@@ -51,7 +52,7 @@ pub(super) fn run(planted: &Planted, run: &TaskRun<'_>) -> anyhow::Result<()> {
         target: &target,
         reference,
         generator,
-        jobs: std::num::NonZeroUsize::MIN,
+        jobs: NonZeroUsize::MIN,
         out: &root.join(names::RUN),
     };
     let budget = format_duration(planted.budget);

@@ -29,7 +29,7 @@ const SLOW: Duration = Duration::from_secs(1);
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Outcome {
     pub(super) link: String,
-    /// The run's confirmed defects, and how many of their reduced scripts have the report's features.
+    /// The run's confirmed defects, and those whose reduced script has the report's features.
     pub(super) defects: usize,
     pub(super) with_features: usize,
     /// The first of those that is slow on the same releases, and the seconds after which it was

@@ -111,10 +111,15 @@ impl Exploration {
         self.corpus.contains(id)
     }
 
-    /// Keeps those of these scripts and the earlier ones that are in the corpus now.
-    pub(super) fn keep<'k>(&mut self, scripts: impl IntoIterator<Item = &'k Known>) {
-        let entering = scripts.into_iter().filter(|it| self.corpus.contains(it.id()));
-        self.scripts.extend(entering.map(|it| (it.id(), Archived::of(it))));
+    /// Keeps the script if it is in the corpus.
+    pub(super) fn keep(&mut self, script: &Known) {
+        if self.is_in_corpus(script.id()) {
+            self.scripts.insert(script.id(), Archived::of(script));
+        }
+    }
+
+    /// Drops the scripts that have left the corpus.
+    pub(super) fn prune(&mut self) {
         self.scripts.retain(|&id, _| self.corpus.contains(id));
     }
 

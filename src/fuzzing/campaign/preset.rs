@@ -3,7 +3,7 @@
 use super::feedback::{
     COVERAGE, Feedback, RUNTIME_DIFFERENCE, SIMPLICITY, TARGET_TIME, WORK_DIFFERENCE,
 };
-use super::scheduler::{Elites, Lineages, Niches, Nsga2, Scheduler, Slowest};
+use super::scheduler::{Elites, Kept, Lineages, Niches, Nsga2, Scheduler, Slowest};
 use super::setup::Setup;
 use super::sources::{
     Children, Extended, Fresh, Immigrants, Offspring, Probes, ScriptSource, Seeds, Smallest,
@@ -24,14 +24,6 @@ const PROBES: Probes = Probes { share: 1.0 };
 const FEW_PROBES: Probes = Probes { share: 0.05 };
 
 type Sources<'a> = Vec<(&'a dyn ScriptSource, u32)>;
-
-/// What a search keeps as an archive beside its population.
-#[derive(Clone, Copy, PartialEq)]
-enum Kept {
-    Corpus,
-    /// The target has no block coverage, or the variant does without.
-    Nothing,
-}
 
 pub(crate) struct Preset<'a> {
     /// Each with its slots in a generation.
@@ -156,7 +148,7 @@ fn scheduler_of(design: Design, config: &RunConfig, archive: Kept) -> Box<dyn Sc
         Selection::ResultSet => Box::new(Nsga2(Crowded::Distance)),
         Selection::Lineages(crowded) => Box::new(Lineages {
             nsga2: Nsga2(crowded),
-            has_archive: archive == Kept::Corpus,
+            archive,
             needs_difference: design.slowness.is_some(),
             per_complexity: design.prefers_simple,
         }),

@@ -216,13 +216,13 @@ fn with_evaluations(
     births.retain(|&(id, _)| state.exploration.is_in_corpus(id));
     births.dedup_by_key(|&mut (_, generation)| generation);
     for (_, generation) in births {
-        let mut scripts = Vec::new();
         for individual in recorder.scripts().generation(generation)?.unwrap_or_default() {
-            if state.exploration.is_in_corpus(individual.id.0) {
-                scripts.extend(recorded(individual, setup, recorder)?);
+            if state.exploration.is_in_corpus(individual.id.0)
+                && let Some(script) = recorded(individual, setup, recorder)?
+            {
+                state.exploration.keep(&script);
             }
         }
-        state.exploration.keep(&scripts);
     }
     Ok(state)
 }

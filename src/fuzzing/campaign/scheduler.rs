@@ -36,6 +36,14 @@ const SURVIVAL_SLOT: u32 = u32::MAX - 1;
 /// some hundred in all.
 const CELLS_PER_OFFSPRING: usize = 5;
 
+/// What a search keeps as an archive beside its population.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Kept {
+    Corpus,
+    /// The target has no block coverage, or the variant does without.
+    Nothing,
+}
+
 /// Parents and offspring at the end of a generation.
 pub(super) struct Contest<'a> {
     pub(super) setup: &'a Setup<'a>,

@@ -37,7 +37,10 @@ impl Campaign<'_> {
         for (row, blocks) in rows.iter().zip(&blocks) {
             self.state.exploration.note(row, blocks, &self.setup);
         }
-        self.state.exploration.keep(contenders[parents..].iter().map(|it| &it.known));
+        for new in &contenders[parents..] {
+            self.state.exploration.keep(&new.known);
+        }
+        self.state.exploration.prune();
 
         let points: Vec<Point> = contenders
             .iter()

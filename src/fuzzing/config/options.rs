@@ -214,8 +214,8 @@ impl RunOptions {
     /// The defaults of a user's new run, which is to find many different defects. Where the paper's
     /// variants and limits are not asked for, a short limit tries more scripts, and a long one
     /// confirms.
-    pub(crate) fn unless_told(&self) -> Self {
-        let variant = self.variant.unwrap_or(Variant::Diverse);
+    pub(crate) fn unless_told(&self, default: Variant) -> Self {
+        let variant = self.variant.unwrap_or(default);
         let unless =
             RunOptions { learn: Some(true), variant: Some(variant), ..RunOptions::default() };
         if !variant.is_ours() || self.limit.is_some() {
@@ -225,15 +225,18 @@ impl RunOptions {
         RunOptions { limit: Some(LIMIT), observe_limit: Some(OBSERVE_LIMIT), confirm, ..unless }
     }
 
-    /// The guided search that a user's new run takes in place of `diverse`, if it does.
-    pub(crate) fn guided_default(&self) -> Option<Variant> {
+    /// The search of a user's new run that names none.
+    pub(crate) fn default_variant(&self) -> Variant {
         // These steer `diverse`, and would have little effect on `work`. But `diverse` ignores
         // added objectives.
         let steers = self.crossover.or(self.mutation).is_some() || self.stagnation.is_some();
         let has_objectives = self.added.as_ref().is_some_and(|it| !it.objectives.is_empty());
 
-        (self.variant.is_none() && self.ladder != Some(false) && (has_objectives || !steers))
-            .then_some(Variant::Work)
+        if self.ladder == Some(false) || (steers && !has_objectives) {
+            Variant::Diverse
+        } else {
+            Variant::Work
+        }
     }
 
     /// Whether ladder and generator leave room for a variant.

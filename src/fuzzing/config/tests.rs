@@ -183,15 +183,10 @@ fn work_is_the_default_unless_an_option_needs_another_search() {
         "added.mutators = ['mine']",
         "mutation = 0.5\nadded.objectives = ['mine']",
     ] {
-        assert_eq!(settings(text).guided_default(), Some(Variant::Work), "{text}");
+        assert_eq!(settings(text).default_variant(), Variant::Work, "{text}");
     }
-    for text in [
-        "mutation = 0.5",
-        "mutation = 0.5\ninstrumented = 'z3-gcov'",
-        "ladder = false",
-        "variant = 'diverse'",
-    ] {
-        assert_eq!(settings(text).guided_default(), None, "{text}");
+    for text in ["mutation = 0.5", "mutation = 0.5\ninstrumented = 'z3-gcov'", "ladder = false"] {
+        assert_eq!(settings(text).default_variant(), Variant::Diverse, "{text}");
     }
 }
 

@@ -3,7 +3,7 @@
 //! population for good.
 
 use super::mating::MatingPool;
-use super::{Contest, Nsga2, Scheduler};
+use super::{Contest, Kept, Nsga2, Scheduler};
 use crate::fuzzing::campaign::error::CampaignError;
 use crate::fuzzing::campaign::feedback::Point;
 use crate::fuzzing::campaign::population::{Contender, Known};
@@ -30,8 +30,8 @@ const OWN_FEEDBACKS: usize = 3;
 #[derive(Debug)]
 pub(in crate::fuzzing::campaign) struct Lineages {
     pub(in crate::fuzzing::campaign) nsga2: Nsga2,
-    /// Whether scripts of the corpus compete with the population to be parents.
-    pub(in crate::fuzzing::campaign) has_archive: bool,
+    /// Its scripts compete with the population to be parents.
+    pub(in crate::fuzzing::campaign) archive: Kept,
     /// Whether a member has offspring only if the solvers' work differs on it.
     pub(in crate::fuzzing::campaign) needs_difference: bool,
     /// Whether merit is divided by complexity. Any script becomes costly if it grows, but those are
@@ -79,7 +79,7 @@ impl Scheduler for Lineages {
                 pool.add(&member.known, member.coverage_score);
             }
         }
-        if self.has_archive {
+        if self.archive == Kept::Corpus {
             pool.add_from_archive(count, rng);
         }
 
