@@ -56,11 +56,7 @@ impl Component {
                 Some(Component::using_arithmetic(stacks))
             }
             Some((component, LEAST_SHARE..)) => Some(component),
-            _ => {
-                let function = stacks.looping_function()?;
-                let class = function.rsplit_once("::").map_or(function, |(class, _)| class);
-                Some(Component::Other(class.to_owned()))
-            }
+            _ => Some(Component::Other(class_of(stacks.looping_function()?).to_owned())),
         }
     }
 
@@ -110,6 +106,23 @@ impl Component {
     }
 }
 
+/// The class or namespace of a function, or else its name. The arguments of a template may name
+/// other classes.
+fn class_of(function: &str) -> &str {
+    let mut depth = 0;
+    for (place, character) in function.char_indices().rev() {
+        match character {
+            '>' => depth += 1,
+            '<' if depth > 0 => depth -= 1,
+            ':' if depth == 0 => return function[..place].trim_end_matches(':'),
+            _ => {}
+        }
+    }
+
+    // Only the name of an operator such as `>` leaves a bracket open.
+    function.split_once("::operator").map_or(function, |(class, _)| class)
+}
+
 fn has_any(stack: &[&str], parts: &[&str]) -> bool {
     stack.iter().any(|function| parts.iter().any(|part| function.contains(part)))
 }
@@ -156,6 +169,15 @@ mod tests {
         assert_eq!(of("main;cvc5::theory::arith::Simplex::check"), Some(Component::Arithmetic));
         assert_eq!(of("main;sat::solver::search"), Some(Component::Other("sat::solver".into())));
         assert_eq!(Component::stuck_in(&Stacks::default()), None);
+    }
+
+    #[test]
+    fn the_arguments_of_a_template_do_not_name_the_class() {
+        assert_eq!(class_of("poly::buffer::add<poly::term, false>"), "poly::buffer");
+        assert_eq!(class_of("lp::solver<lp::mpq>::pivot"), "lp::solver<lp::mpq>");
+        assert_eq!(class_of("sort<lp::mpq>"), "sort<lp::mpq>");
+        assert_eq!(class_of("mpq::operator<"), "mpq");
+        assert_eq!(class_of("mpq::operator>="), "mpq");
     }
 
     #[test]

@@ -49,7 +49,8 @@ impl Theory {
             return Theory::Incremental;
         }
 
-        let has_datatypes = script.declares_datatypes();
+        let of_functions =
+            if script.declares_datatypes() { Theory::Datatypes } else { Theory::Functions };
         let of_term = |(id, is_nonlinear)| {
             let parts = terms.parts(TermId(id));
             Some(match (parts.head, parts.sort.expression().name.as_str()) {
@@ -61,13 +62,13 @@ impl Theory {
                 (_, "BitVec") => Theory::BitVectors,
                 _ if is_nonlinear && parts.sort == Sort::INT => Theory::NonlinearIntegers,
                 _ if is_nonlinear => Theory::NonlinearReals,
-                (Head::Function(_), _) if has_datatypes => Theory::Datatypes,
-                (Head::Function(_), _) => Theory::Functions,
+                (Head::Function(_), _) => of_functions,
                 (_, "Int" | "Real") => Theory::LinearArithmetic,
                 _ => return None,
             })
         };
-        (0..).zip(nonlinear_terms(terms)).filter_map(of_term).min().unwrap_or(Theory::Functions)
+        let named = (0..).zip(nonlinear_terms(terms)).filter_map(of_term).min();
+        named.unwrap_or(of_functions)
     }
 
     /// Whether the theory says more about a cause than a script's operators do. Strings and
@@ -148,5 +149,14 @@ mod tests {
             terms.map(of),
             [Theory::LinearArithmetic, Theory::NonlinearIntegers, Theory::Quantifiers]
         );
+    }
+
+    #[test]
+    fn a_tester_alone_is_about_datatypes() {
+        let text =
+            "(declare-datatypes ((D 0)) (((a) (b))))(declare-const d D)(assert ((_ is a) d))";
+        let script = parse(text, "", &ParseOptions::default()).expect("a script");
+
+        assert_eq!(Theory::of(&script), Theory::Datatypes);
     }
 }

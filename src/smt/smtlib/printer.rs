@@ -48,10 +48,17 @@ pub fn first_assertion(text: &str) -> &str {
 }
 
 /// The assertions of a printed script on one line: the first, and as many more as fit into 100
-/// bytes. `…` stands for the rest.
+/// bytes. `…` stands for the rest, also of a first one that has over 300 characters.
 pub fn assertions_in_brief(text: &str) -> String {
     const MOST_BYTES: usize = 100;
-    let mut brief = first_assertion(text).to_owned();
+    const MOST_OF_FIRST: usize = 300;
+
+    let first = first_assertion(text);
+    if let Some((end, _)) = first.char_indices().nth(MOST_OF_FIRST) {
+        return format!("{}…", &first[..end]);
+    }
+
+    let mut brief = first.to_owned();
     for line in assertion_lines(text).skip(1) {
         brief.push(' ');
         if brief.len() + line.len() > MOST_BYTES {
@@ -285,5 +292,19 @@ impl<'a> Printer<'a> {
             }
         }
         self.out.extend(digits[first..].iter().map(|&digit| char::from(digit)));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_brief_has_few_assertions_and_cuts_a_long_one() {
+        let of_length = |count| format!("(assert (= s \"{}\"))\n", "ä".repeat(count));
+
+        assert_eq!(assertions_in_brief("(assert a)\n(assert b)\n"), "(assert a) (assert b)");
+        assert!(assertions_in_brief(&of_length(100).repeat(2)).ends_with("\")) …"));
+        assert_eq!(assertions_in_brief(&of_length(1000)).chars().count(), 301);
     }
 }
