@@ -9,12 +9,15 @@ pub(crate) const NOTE: &str = "note";
 /// The same for lines that they always see.
 pub(crate) const WARNING: &str = "warning";
 
+const FEW_NOTES: isize = 8;
+
 /// How many notes are still shown.
 static NOTES_LEFT: AtomicIsize = AtomicIsize::new(isize::MAX);
 
-/// After so many further notes, the others go only to the log.
-pub(crate) fn show_at_most(count: u8) {
-    NOTES_LEFT.store(count.into(), Ordering::Relaxed);
+/// After a few further notes, the others go only to the log. Many scripts have hundreds of options
+/// that some solver refuses, and the notes on those would bury the result.
+pub(crate) fn show_only_a_few() {
+    NOTES_LEFT.store(FEW_NOTES, Ordering::Relaxed);
 }
 
 fn is_new(text: &str) -> bool {

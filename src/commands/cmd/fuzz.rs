@@ -27,6 +27,7 @@ use crate::solvers::solver::likeness;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::trace::TraceLines;
 use crate::support::duration::parse_duration;
+use crate::support::note;
 use crate::support::number::{positive, whole};
 
 /// What `--help` prints below the options.
@@ -365,6 +366,8 @@ impl Arguments {
         interrupt: &Interrupt,
         output: &mut dyn Write,
     ) -> anyhow::Result<Status> {
+        note::show_only_a_few();
+
         let out = self.out.clone().unwrap_or_else(|| first_free("runs/fuzz"));
         let fuzzed = job::run(|| self.course(&out), &self.afterwards(), interrupt)
             .map_err(|error| self.with_line(error))?;

@@ -27,9 +27,6 @@ use solvers::Build;
 /// reduce.
 const EXPLAINING_TIME: Duration = Duration::from_mins(5);
 
-/// Another solver's test suite has hundreds of unknown options, whose notes would bury the result.
-const MOST_NOTES: u8 = 8;
-
 #[derive(Clone, Debug)]
 pub(crate) struct CompareRequest {
     /// Scripts, and folders of scripts.
@@ -89,7 +86,7 @@ pub(crate) fn run(
     on_verdicts: &mut dyn FnMut(&Compared) -> anyhow::Result<()>,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Compared> {
-    note::show_at_most(MOST_NOTES);
+    note::show_only_a_few();
     folder::check(request)?;
     let files = queries::list(request)?;
     let builds = Build::find_both(request, interrupt)?;

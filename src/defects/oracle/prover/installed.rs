@@ -146,7 +146,7 @@ impl Prover for InstalledProver {
                 let form = Form { plain, model: additions == Additions::Model };
                 if !reply.timed.answer.is_refusal() {
                     if let Some(ModelReply { reply: Reply { timed, .. }, .. }) = &refusal {
-                        let why = timed.answer.detail().splitn(2, ": ").last().unwrap_or_default();
+                        let why = reason_in(timed.answer.detail());
                         crate::support::note::once(&format!(
                             "{} runs without the script's options and tactics, which it refuses: \
                              {why}",
@@ -241,5 +241,23 @@ impl InstalledProver {
             command,
             output,
         })
+    }
+}
+
+/// The words of a solver's error message, without the place, which differs between scripts.
+fn reason_in(message: &str) -> &str {
+    let line = message.lines().next().unwrap_or_default();
+    let text = line.trim_start_matches("(error \"").trim_end_matches("\")");
+    text.split_once(": ").map_or(text, |(_, reason)| reason)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reason_has_no_place_and_no_brackets() {
+        assert_eq!(reason_in("(error \"line 2 column 9: unknown tactic\")"), "unknown tactic");
+        assert_eq!(reason_in("(error \"not implemented\nin f()\")"), "not implemented");
     }
 }
