@@ -11,11 +11,11 @@ pub(crate) const WARNING: &str = "warning";
 
 const FEW_NOTES: isize = 8;
 
-/// How many notes are still shown.
+/// How many notes on single scripts are still shown.
 static NOTES_LEFT: AtomicIsize = AtomicIsize::new(isize::MAX);
 
-/// After a few further notes, the others go only to the log. Many scripts have hundreds of options
-/// that some solver refuses, and the notes on those would bury the result.
+/// After a few further notes on single scripts, the others go only to the log. Many scripts have
+/// hundreds of options that some solver refuses, and the notes on those would bury the result.
 pub(crate) fn show_only_a_few() {
     NOTES_LEFT.store(FEW_NOTES, Ordering::Relaxed);
 }
@@ -26,6 +26,13 @@ fn is_new(text: &str) -> bool {
 }
 
 pub(crate) fn once(text: &str) {
+    if is_new(text) {
+        tracing::info!(target: NOTE, "note: {text}");
+    }
+}
+
+/// A note of which each script may cause another.
+pub(crate) fn on_script(text: &str) {
     if !is_new(text) {
         return;
     }
@@ -36,7 +43,7 @@ pub(crate) fn once(text: &str) {
         return;
     }
     if left == 0 {
-        tracing::info!(target: NOTE, "note: further notes are shown only with -v");
+        tracing::info!(target: NOTE, "note: further notes on scripts are shown only with -v");
     }
     tracing::info!("{text}");
 }

@@ -62,7 +62,7 @@ impl<'a> Reader<'a> {
                 })
             };
             let Some(solver) = self.solvers().iter().find(reads) else { return Err(error.into()) };
-            note::once(&format!(
+            note::on_script(&format!(
                 "{error}. {} does not refuse its declarations and terms, so the script runs as it \
                  is written",
                 solver.name()
@@ -112,7 +112,7 @@ impl<'a> Reader<'a> {
         let Some(slow) = run.and_then(|run| run.slow) else {
             return Ok(with_only(whole, &[]).into_owned());
         };
-        note::once(&format!("{}: the slow command is {}", file.display(), slow.text));
+        note::on_script(&format!("{}: the slow command is {}", file.display(), slow.text));
         Ok(slow.script)
     }
 

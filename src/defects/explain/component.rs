@@ -114,7 +114,7 @@ fn class_of(function: &str) -> &str {
         match character {
             '>' => depth += 1,
             '<' if depth > 0 => depth -= 1,
-            ':' if depth == 0 => return function[..place].trim_end_matches(':'),
+            ':' if depth == 0 && function[place..].starts_with("::") => return &function[..place],
             _ => {}
         }
     }
@@ -175,6 +175,7 @@ mod tests {
     fn the_arguments_of_a_template_do_not_name_the_class() {
         assert_eq!(class_of("poly::buffer::add<poly::term, false>"), "poly::buffer");
         assert_eq!(class_of("lp::solver<lp::mpq>::pivot"), "lp::solver<lp::mpq>");
+        assert_eq!(class_of("zstring::encode[abi:cxx11]"), "zstring");
         assert_eq!(class_of("sort<lp::mpq>"), "sort<lp::mpq>");
         assert_eq!(class_of("mpq::operator<"), "mpq");
         assert_eq!(class_of("mpq::operator>="), "mpq");

@@ -4,6 +4,8 @@ use std::fs;
 
 use serde::{Deserialize, Serialize};
 
+use crate::support::number::counted;
+
 /// A machine: processor, cores, operating system.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Machine {
@@ -28,7 +30,7 @@ impl Machine {
 
 impl std::fmt::Display for Machine {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}, {} cores, {}", self.processor, self.cores, self.system)
+        write!(f, "{}, {}, {}", self.processor, counted(self.cores, "core"), self.system)
     }
 }
 

@@ -146,7 +146,7 @@ impl Pending<'_> {
                 store.grouping.causes.iter().flat_map(|it| self.doubtful(it)).collect()
             }
             Occasion::Promising => {
-                store.defects().filter_map(|it| self.most_promising(it)).collect()
+                store.defects().filter_map(|it| most_promising(it, &store.entries)).collect()
             }
             Occasion::Unfinished => self.reported(Entry::is_partly_reduced),
             Occasion::Retry => {
@@ -215,15 +215,6 @@ impl Pending<'_> {
             .find(|&id| !best.is_confirmed() || rank(self.entry(id)) < rank(best))
     }
 
-    /// The unreduced script whose diagnosis promises a better report than the defect has.
-    fn most_promising(&self, cause: &Cause) -> Option<usize> {
-        let reported = self.entry(cause.best).merit()?;
-        let merits = cause.unreduced_ids().filter_map(|id| Some((self.entry(id).merit()?, id)));
-        let (merit, id) = merits.min()?;
-
-        (merit < reported && cause.witnesses.len() < MOST_WITNESSES).then_some(id)
-    }
-
     /// The candidates that need an operator which no reduction for this cause began with. Also
     /// those that need only its missing rewrite, while the reported witness needs more.
     fn doubtful(&self, cause: &Cause) -> Vec<usize> {
@@ -267,4 +258,17 @@ impl Pending<'_> {
         let allowed = (MOST_KNOWN * self.store.causes().count()).saturating_sub(done);
         ranked.into_iter().map(|(.., id)| id).take(allowed).collect()
     }
+}
+
+/// The unreduced script whose diagnosis promises a better report than the defect has.
+pub(super) fn most_promising(cause: &Cause, entries: &[Entry]) -> Option<usize> {
+    let reported = entries[cause.best].merit()?;
+    let merits = cause.unreduced_ids().filter_map(|id| Some((entries[id].merit()?, id)));
+    let (merit, id) = merits.min()?;
+
+    // A worse symptom ranks the whole defect lower, so that is worth further attempts.
+    let has_better_symptom = entries[id].symptom() < entries[cause.best].symptom();
+    let most = if has_better_symptom { 2 * MOST_WITNESSES } else { MOST_WITNESSES };
+
+    (merit < reported && cause.witnesses.len() < most).then_some(id)
 }

@@ -138,7 +138,7 @@ fn with_standard_conversions(script: &Script, solver: &Solver) -> Option<Script>
 /// `None` if the script has a logic, or the solver needs none.
 pub(crate) fn with_needed_logic(script: &Script, solver: &Solver) -> Option<Script> {
     let script = solver.needs_logic().then(|| with_logic(script))??;
-    note::once(&format!(
+    note::on_script(&format!(
         "{} needs a logic, so it gets {}",
         solver.label(),
         script.logic()?.as_str()
@@ -185,7 +185,7 @@ fn replace_unknown(command: &Command, stage: Stage, solver: &Solver) -> Option<V
 
     if command.has_tactic() && !solver.knows("(check-sat-using smt)") {
         let name = solver.label();
-        note::once(&format!("{name} does not support check-sat-using, so it gets check-sat"));
+        note::on_script(&format!("{name} does not support check-sat-using, so it gets check-sat"));
         return Some(vec![Command::CheckSat]);
     }
 
@@ -204,6 +204,6 @@ fn replace_unknown(command: &Command, stage: Stage, solver: &Solver) -> Option<V
         return Some(vec![Command::Other(Symbol::new(&standard))]);
     }
 
-    note::once(&format!("{} does not accept {text}, so it runs without it", solver.label()));
+    note::on_script(&format!("{} does not accept {text}, so it runs without it", solver.label()));
     Some(Vec::new())
 }

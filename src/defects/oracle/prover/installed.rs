@@ -147,7 +147,7 @@ impl Prover for InstalledProver {
                 if !reply.timed.answer.is_refusal() {
                     if let Some(ModelReply { reply: Reply { timed, .. }, .. }) = &refusal {
                         let why = reason_in(timed.answer.detail());
-                        crate::support::note::once(&format!(
+                        crate::support::note::on_script(&format!(
                             "{} runs without the script's options and tactics, which it refuses: \
                              {why}",
                             self.name

@@ -130,7 +130,7 @@ impl Analysis<'_> {
         let Some((query, script)) = stuck else { return Ok(whole.clone()) };
 
         self.work.meter.charge(self.limit.as_secs_f64());
-        note::once(&format!(
+        note::on_script(&format!(
             "{}: the target is stuck in query {} of {}",
             entry.found.name,
             query + 1,
