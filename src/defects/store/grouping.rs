@@ -52,12 +52,16 @@ impl Cause {
         self.attributed.iter().map(|&(id, _)| id)
     }
 
-    /// The unreduced scripts that may be regressions, although the reported one is folded.
+    /// The unreduced scripts that may be regressions, and would rank the defect higher: its
+    /// reported script is folded, or gives up where they time out.
     pub(super) fn hidden_regressions(&self, entries: &[Entry]) -> Vec<usize> {
-        if entries[self.best].fold().is_none() {
-            return Vec::new();
-        }
-        self.unreduced_ids().filter(|&id| entries[id].promises_regression()).collect()
+        let reported = &entries[self.best];
+        let fails_worse =
+            |it: &Entry| it.symptom() < reported.symptom() && it.merit() < reported.merit();
+        let ranks_higher =
+            |it: &Entry| it.promises_regression() && (reported.fold().is_some() || fails_worse(it));
+
+        self.unreduced_ids().filter(|&id| ranks_higher(&entries[id])).collect()
     }
 
     /// The signature by which the cause is described. Diagnosed scripts need not share operators,

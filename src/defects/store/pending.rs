@@ -20,6 +20,9 @@ const MOST_KNOWN: usize = 16;
 const CONFIRM_TRIES: usize = 3;
 /// Witnesses of a cause after which no further one is reduced to get a better report.
 const MOST_WITNESSES: usize = 5;
+/// The same to get a higher rank or a further example. Scripts that were reduced as new causes can
+/// join a cause and use up the lower bound.
+const MOST_WITNESSES_FOR_RANK: usize = 10;
 
 pub(super) struct Pending<'a> {
     pub(super) store: &'a Store,
@@ -146,7 +149,7 @@ impl Pending<'_> {
                 store.grouping.causes.iter().flat_map(|it| self.doubtful(it)).collect()
             }
             Occasion::Promising => {
-                store.defects().filter_map(|it| most_promising(it, &store.entries)).collect()
+                store.defects().filter_map(|it| self.most_promising(it)).collect()
             }
             Occasion::Unfinished => self.reported(Entry::is_partly_reduced),
             Occasion::Retry => {
@@ -155,7 +158,8 @@ impl Pending<'_> {
             }
             Occasion::Example => {
                 // A reduction can change an example's symptom, so that another takes its place.
-                let open = store.defects().filter(|it| it.witnesses.len() < 2 * MOST_WITNESSES);
+                let open =
+                    store.defects().filter(|it| it.witnesses.len() < MOST_WITNESSES_FOR_RANK);
                 let examples = open.flat_map(|it| it.further_examples(&store.entries));
                 examples.filter(|&id| self.entry(id).reduced.is_none()).collect()
             }
@@ -168,13 +172,14 @@ impl Pending<'_> {
         }
     }
 
-    /// The candidates that have no cause, or one whose witnesses have all failed or are folded.
+    /// The candidates that have no cause, one whose witnesses have all failed, or one that
+    /// they would rank higher.
     fn without_witness(&self) -> impl Iterator<Item = usize> {
         let has_no_cause = |&id: &usize| {
             self.entry(id).has_evidence() && self.store.grouping.cause_of(id).is_none()
         };
         let failed = self.store.causes().filter(|cause| self.needs_witness(cause));
-        let open = self.store.defects().filter(|cause| cause.witnesses.len() < MOST_WITNESSES);
+        let open = self.store.defects().filter(|it| it.witnesses.len() < MOST_WITNESSES_FOR_RANK);
         let hidden = open.flat_map(|cause| cause.hidden_regressions(&self.store.entries));
 
         self.own_ids()
@@ -213,6 +218,15 @@ impl Pending<'_> {
             .witness_ids()
             .filter(|&id| self.entry(id).judged.is_none() && self.is_open(Step::Confirm, id))
             .find(|&id| !best.is_confirmed() || rank(self.entry(id)) < rank(best))
+    }
+
+    /// The unreduced script whose diagnosis promises a better report than the defect has.
+    fn most_promising(&self, cause: &Cause) -> Option<usize> {
+        let reported = self.entry(cause.best).merit()?;
+        let merits = cause.unreduced_ids().filter_map(|id| Some((self.entry(id).merit()?, id)));
+        let (merit, id) = merits.min()?;
+
+        (merit < reported && cause.witnesses.len() < MOST_WITNESSES).then_some(id)
     }
 
     /// The candidates that need an operator which no reduction for this cause began with. Also
@@ -258,17 +272,4 @@ impl Pending<'_> {
         let allowed = (MOST_KNOWN * self.store.causes().count()).saturating_sub(done);
         ranked.into_iter().map(|(.., id)| id).take(allowed).collect()
     }
-}
-
-/// The unreduced script whose diagnosis promises a better report than the defect has.
-pub(super) fn most_promising(cause: &Cause, entries: &[Entry]) -> Option<usize> {
-    let reported = entries[cause.best].merit()?;
-    let merits = cause.unreduced_ids().filter_map(|id| Some((entries[id].merit()?, id)));
-    let (merit, id) = merits.min()?;
-
-    // A worse symptom ranks the whole defect lower, so that is worth further attempts.
-    let has_better_symptom = entries[id].symptom() < entries[cause.best].symptom();
-    let most = if has_better_symptom { 2 * MOST_WITNESSES } else { MOST_WITNESSES };
-
-    (merit < reported && cause.witnesses.len() < most).then_some(id)
 }

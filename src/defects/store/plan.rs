@@ -210,17 +210,14 @@ impl Goal {
 }
 
 /// A long queue of scripts with one cause must not keep a new cause waiting. So after so many CPU
-/// seconds of attribution, the reductions of new causes come first. So do those that promise a
-/// better report, because the cause with the longest queue matters most.
-pub(super) fn order_steps(store: &Store, most_attribution: f64) -> Vec<Step> {
+/// seconds of attribution, the reductions of new causes come first.
+fn order_steps(store: &Store, most_attribution: f64) -> Vec<Step> {
     let mut steps = PRIORITY.to_vec();
     if store.attribution_seconds > most_attribution {
         steps.sort_by_key(|step| {
             !matches!(
                 step,
-                Step::Confirm
-                    | Step::Locate
-                    | Step::Reduce(Occasion::New | Occasion::Vague | Occasion::Promising)
+                Step::Confirm | Step::Locate | Step::Reduce(Occasion::New | Occasion::Vague)
             )
         });
     }

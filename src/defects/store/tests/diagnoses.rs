@@ -1,8 +1,6 @@
 //! Grouping and ranking between two releases.
 
-use super::super::pending::most_promising;
-use super::super::plan::order_steps;
-use super::super::steps::{Occasion, Step};
+use super::super::steps::Occasion;
 use super::*;
 use crate::defects::explain::Component;
 use crate::defects::oracle::performance::Verdict;
@@ -215,22 +213,17 @@ fn a_search_reduces_no_further_script_of_a_cause_while_a_new_one_waits() {
 }
 
 #[test]
-fn a_timeout_replaces_scripts_that_give_up_and_waits_for_no_long_queue() {
-    let mut store = of(&[]);
-    for atom in &ATOMS[..5] {
-        let gives_up =
-            Signature { symptom: Symptom::GivesUp, ..signature(atom, strings_since("2")) };
-        witness(&mut store, atom, |it| it.form.signature = Some(gives_up));
-    }
-    let timeout = add_unreduced(&mut store, ATOMS[5], strings_since("2"));
+fn a_script_that_gives_up_hides_no_timeout_of_its_cause() {
+    let hidden = |symptom| {
+        let reported = Signature { symptom, ..signature(AT, strings_since("2")) };
+        let mut store = of(&[]);
+        witness(&mut store, AT, |it| it.form.signature = Some(reported));
+        add_unreduced(&mut store, BOTH, strings_since("2"));
 
-    let causes = store.causes().map(|it| most_promising(it, &store.entries));
-    assert_eq!(causes.collect::<Vec<_>>(), [Some(timeout)]);
+        store.causes().flat_map(|it| it.hidden_regressions(&store.entries)).collect::<Vec<_>>()
+    };
 
-    store.attribution_seconds = 2.0;
-    let steps = order_steps(&store, 1.0);
-    let place = |step| steps.iter().position(|&it| it == step);
-    assert!(place(Step::Reduce(Occasion::Promising)) < place(Step::Attribute));
+    assert_eq!([Symptom::GivesUp, Symptom::Time].map(hidden), [vec![1], vec![]]);
 }
 
 #[test]
