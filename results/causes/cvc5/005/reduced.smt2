@@ -1,3 +1,0 @@
-(declare-fun a () String)
-(assert (str.< (str.++ a "b") (str.++ a "aa" a a)))
-(check-sat)

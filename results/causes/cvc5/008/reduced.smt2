@@ -1,5 +1,0 @@
-(declare-fun a () String)
-(declare-fun b () String)
-(assert (str.is_digit a))
-(assert (not (distinct (str.++ "a" b) (str.++ b a))))
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () String)
-(declare-fun b () String)
-(declare-fun c () Int)
-(assert (= (str.++ a (str.replace b "b" (str.from_code c))) b))
-(check-sat)

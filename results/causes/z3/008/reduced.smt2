@@ -1,6 +1,0 @@
-(declare-fun a () String)
-(declare-fun b () String)
-(declare-fun c () Bool)
-(declare-fun d () String)
-(assert (not (str.suffixof (ite c (str.++ a b) d) (str.++ a a))))
-(check-sat)

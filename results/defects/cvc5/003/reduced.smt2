@@ -1,0 +1,6 @@
+(set-logic QF_NIA)
+(declare-fun a () Int)
+(declare-fun b () Int)
+(push 1)
+(assert (distinct (mod a b) (mod b (ite (distinct (mod a b) (mod b a)) (mod a b) a))))
+(check-sat)

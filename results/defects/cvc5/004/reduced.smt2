@@ -1,0 +1,5 @@
+(declare-fun a () Int)
+(declare-fun b () Int)
+(declare-fun c () Int)
+(assert (distinct (abs a) (+ a b (* (- c b) 4097))))
+(check-sat)

@@ -1,0 +1,7 @@
+(declare-fun x0 () Int)
+(declare-fun x1 () Int)
+(assert (not (< x0 (div 0 x0))))
+(assert (= (div x0 x1) x1))
+(define-fun var0 () Int (* x0 x1))
+(maximize var0)
+(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () (Seq Int))
+(declare-fun b () Int)
+(declare-fun c () Int)
+(assert (not (seq.prefixof (seq.extract a b c) a)))
+(check-sat)

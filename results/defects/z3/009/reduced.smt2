@@ -1,0 +1,3 @@
+(declare-fun a () String)
+(assert (= re.none (re.range "a" a)))
+(check-sat)

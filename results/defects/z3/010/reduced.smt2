@@ -1,0 +1,4 @@
+(declare-fun a () (Seq RoundingMode))
+(declare-fun b () (Seq RoundingMode))
+(assert (not (seq.suffixof a b)))
+(check-sat)

@@ -1,0 +1,6 @@
+(set-option :sat.euf true)
+(declare-fun a () Real)
+(declare-fun b () Real)
+(assert (< (* (* a (+ a b)) (* (+ a 0.0 1.0) b)) (+ a 0.0)))
+(assert (< b 4.0))
+(check-sat-using (then (or-else sat-preprocess skip) smt))

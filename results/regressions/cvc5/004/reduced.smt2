@@ -1,4 +1,0 @@
-(declare-fun a () Int)
-(declare-fun b () Int)
-(assert (< (int.log2 a) (int.log2 b)))
-(check-sat)

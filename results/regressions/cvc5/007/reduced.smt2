@@ -1,6 +1,0 @@
-(set-logic QF_NIA)
-(declare-fun a () Int)
-(declare-fun b () Int)
-(declare-fun c () Int)
-(assert (< 1 (div (div 0 a b) (div c b))))
-(check-sat)

@@ -1,6 +1,0 @@
-(set-logic QF_NIA)
-(declare-fun a () Int)
-(declare-fun b () Int)
-(assert (= 0 (mod 0 b)))
-(assert (= (mod a 8) b))
-(check-sat)

@@ -1,6 +1,0 @@
-(declare-fun a () Real)
-(declare-fun b () Real)
-(assert (is_int b))
-(assert (is_int (+ a (+ b a))))
-(assert (not (is_int a)))
-(check-sat)

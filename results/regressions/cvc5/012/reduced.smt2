@@ -1,5 +1,0 @@
-(declare-fun a () Real)
-(declare-fun b () Real)
-(assert (> (* a b) 0.0))
-(assert (not (> (- b a) (* a b a))))
-(check-sat)

@@ -1,6 +1,0 @@
-(set-option :nl-ext-tplanes-interleave true)
-(set-logic QF_NIA)
-(declare-fun a () Int)
-(declare-fun b () Int)
-(assert ((_ divisible 4) (div a (div a b))))
-(check-sat)

@@ -1,3 +1,0 @@
-(declare-fun a () Real)
-(assert (> (sqrt a) (exp a)))
-(check-sat)

@@ -1,5 +1,0 @@
-(set-logic QF_NIA)
-(declare-fun a () Int)
-(assert (not ((_ divisible 2) (div a 0))))
-(assert ((_ divisible 2) (div 0 0)))
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () Int)
-(declare-fun b () Int)
-(assert (= 0 (int.log2 a)))
-(assert (> 0.0 (cos (to_real b))))
-(check-sat)

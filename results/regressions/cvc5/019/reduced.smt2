@@ -1,5 +1,0 @@
-(declare-fun x0 () Real)
-(declare-fun x1 () Real)
-(assert (not (<= (sqrt (arcsec (sqrt (arcsec 1.0)))) (csc (ite (<= 2.5 x0) (arcsec (sqrt (sqrt x1))) (arcsec 1.0))))))
-(assert (is_int (arcsec (arcsec (sqrt (sqrt (arcsec (sqrt (sqrt x1)))))))))
-(check-sat)

@@ -1,6 +1,0 @@
-(declare-fun a ((Seq RoundingMode)) (Seq Unicode))
-(declare-fun b () (Seq Unicode))
-(declare-fun c () (-> Unicode RoundingMode))
-(push 1)
-(assert (= b (a (seq.map c "a"))))
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () String)
-(declare-fun b () String)
-(declare-fun c () Int)
-(assert (str.contains (str.++ (str.from_int c) b b) (str.++ a a)))
-(check-sat)

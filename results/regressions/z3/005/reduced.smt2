@@ -1,5 +1,0 @@
-(declare-fun a () (Array Bool Int))
-(declare-fun b () Int)
-(assert (forall ((c (Array Bool Int))) (exists ((d (Array Bool Int))) (not (distinct (store d (distinct c a) b) d)))))
-(assert (not (distinct (store a true 1) a)))
-(check-sat)

@@ -1,5 +1,0 @@
-(set-option :produce-proofs true)
-(declare-fun a () String)
-(declare-fun b () String)
-(assert (>= (str.to_int (str.++ a b)) (str.len b)))
-(check-sat)

@@ -1,7 +1,0 @@
-(declare-datatypes ((a 0)) (((b (c Bool)))))
-(declare-fun d (String) a)
-(declare-fun e () String)
-(declare-fun f () Int)
-(assert (= (d (str.at e f)) (b true)))
-(maximize f)
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a ((Array Int Int) Int) Int)
-(declare-fun b () (Array Int Int))
-(declare-fun c () Int)
-(assert (= b (store (lambda ((q0 Int)) (a b q0)) 0 c)))
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () Int)
-(declare-fun b () String)
-(declare-fun c () String)
-(assert (= 1 (str.indexof b c a)))
-(check-sat)

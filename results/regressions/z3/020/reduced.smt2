@@ -1,2 +1,0 @@
-(assert (forall ((a String)) (= re.allchar (re.range a a))))
-(check-sat)

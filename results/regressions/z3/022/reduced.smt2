@@ -1,8 +1,0 @@
-(declare-fun x0 () Real)
-(declare-fun x1 () Real)
-(assert (= (/ x0 x1) x1))
-(assert (is_int (/ x0 x0)))
-(assert (not (is_int (- x1))))
-(define-fun var0 () Real (- x0))
-(maximize var0)
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a ((Array Int String)) (Array Int String))
-(declare-fun b () (Array Int String))
-(declare-fun c () String)
-(assert (= b (a (a (store (a b) 0 c)))))
-(check-sat)

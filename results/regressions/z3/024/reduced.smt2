@@ -1,6 +1,0 @@
-(declare-fun a () String)
-(declare-fun b () String)
-(assert (<= (str.len a) (str.len b)))
-(assert (str.contains a b))
-(assert (not (= b a)))
-(check-sat)

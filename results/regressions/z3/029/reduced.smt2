@@ -1,6 +1,0 @@
-(declare-fun a () (Array Int Int))
-(declare-fun b () (Seq Int))
-(declare-fun c () (Seq Int))
-(assert (seq.contains b (seq.map a c)))
-(assert (not (seq.contains (seq.map a b) c)))
-(check-sat)

@@ -1,6 +1,0 @@
-(declare-fun x1 () Int)
-(declare-fun x2 () Int)
-(assert (= (+ 0 x2) (div 6 x1)))
-(define-fun var0 () Int x2)
-(maximize var0)
-(check-sat)

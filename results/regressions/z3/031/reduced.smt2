@@ -1,6 +1,0 @@
-(declare-fun x0 () Int)
-(declare-fun x1 () Int)
-(assert (= (mod (mod (mod x0 x1) x0) x1) x0))
-(define-fun var0 () Int x0)
-(minimize var0)
-(check-sat)

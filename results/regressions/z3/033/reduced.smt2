@@ -1,2 +1,0 @@
-(assert (forall ((a String)) (= (str.to_re a) re.allchar)))
-(check-sat)

@@ -1,7 +1,0 @@
-(declare-fun f0 (Int Int) Int)
-(declare-fun x0 () Int)
-(declare-fun x2 () Int)
-(assert (forall ((q0 Int)) (< (div q0 3) q0 (div x0 8388608))))
-(define-fun var0 () Int (f0 x2 x2))
-(maximize var0)
-(check-sat)

@@ -1,2 +1,0 @@
-(assert (distinct "a" ""))
-(check-sat-using (then (or-else smtfd skip) smt))

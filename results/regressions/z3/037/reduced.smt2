@@ -1,6 +1,0 @@
-(declare-fun x2 () (Array Int Int))
-(declare-fun x3 () (Array Int Int))
-(declare-fun x4 () (Array Int Int))
-(assert (= 0 (array-ext x2 x2)))
-(assert (= (lambda ((q0 Int)) 0) (lambda ((q0 Int)) (array-ext (lambda ((q2 Int)) (array-ext ((as const (Array Int Int)) q0) x3)) (lambda ((q2 Int)) (array-ext (lambda ((q3 Int)) (array-ext x2 ((as const (Array Int Int)) 0))) (lambda ((q3 Int)) (array-ext x4 x2))))))))
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () (Seq Int))
-(declare-fun b () (Seq Int))
-(declare-fun c () Int)
-(assert (not (>= 0 (seq.indexof a b c))))
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () (Array (Seq Int) Bool))
-(declare-fun b () (Array (Seq Int) Bool))
-(push 1)
-(assert (distinct a (store b (seq.unit 0) true)))
-(check-sat)

@@ -1,8 +1,0 @@
-(declare-fun a () (Seq (_ BitVec 64)))
-(declare-fun b () Int)
-(declare-fun c () (Seq (_ BitVec 64)))
-(declare-fun d () (Seq (_ BitVec 64)))
-(define-funs-rec ((r0 ((q0 Int)) Int)(r1 ((q0 Int)) Int)) ((seq.indexof c d q0) 0))
-(assert (= 0 (seq.last_indexof c a)))
-(assert (= 1 (r0 b)))
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () String)
-(declare-fun b () String)
-(assert (str.suffixof (str.++ "a" b) (str.++ b a)))
-(assert (not (str.suffixof (str.++ a a) (str.++ "a" b))))
-(check-sat)

@@ -1,2 +1,0 @@
-(assert (distinct 0 1))
-(check-sat-using (then (or-else smtfd skip) smt))

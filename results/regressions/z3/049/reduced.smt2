@@ -1,5 +1,0 @@
-(declare-fun a (Int) String)
-(declare-fun b () String)
-(declare-fun c () String)
-(assert (str.< (a (seq.last_indexof (str.++ c c) (str.++ b b))) (str.++ b c)))
-(check-sat)

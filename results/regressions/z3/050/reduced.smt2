@@ -1,5 +1,0 @@
-(declare-fun a () (Array Real Int Real))
-(declare-fun b () (Seq Int))
-(assert (forall ((c (Array Real Int Real))) (= 0.0 (seq.foldl c 0.0 (seq.unit 0)))))
-(assert (= 0.0 (seq.foldl a 512.5 b)))
-(check-sat)

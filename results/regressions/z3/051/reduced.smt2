@@ -1,5 +1,0 @@
-(declare-fun a () RoundingMode)
-(declare-fun b () (Array Int RoundingMode))
-(assert (= a (select b 0)))
-(assert (distinct (store b 1 a) b))
-(check-sat)

@@ -1,7 +1,0 @@
-(declare-fun a (Int) Bool)
-(declare-fun b () Int)
-(declare-fun c () Int)
-(assert (a (* b (* b c))))
-(define-fun d () Int (* b c))
-(minimize d)
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun x2 () (Seq String))
-(declare-fun x3 () Int)
-(assert (= (seq.nth x2 x3) "a"))
-(maximize x3)
-(check-sat)

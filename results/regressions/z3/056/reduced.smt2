@@ -1,6 +1,0 @@
-(declare-sort a 0)
-(declare-fun b () a)
-(declare-fun c () (Array a a))
-(assert (forall ((d a)) (distinct ((as const (Array a a)) d) c)))
-(assert (distinct c ((as const (Array a a)) b)))
-(check-sat)

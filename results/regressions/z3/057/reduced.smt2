@@ -1,4 +1,0 @@
-(declare-fun a () (Seq RoundingMode))
-(declare-fun b () (Seq RoundingMode))
-(assert (= 1 (seq.last_indexof b a)))
-(check-sat)

@@ -1,7 +1,0 @@
-(declare-datatypes ((a 0)) (((b) (c))))
-(declare-fun d () a)
-(declare-fun e () Int)
-(assert (=> ((_ is c) d) false))
-(push 1)
-(assert (exists ((f (Seq Int))) (= (seq.extract f 2 e) (seq.extract f 0 0))))
-(check-sat)

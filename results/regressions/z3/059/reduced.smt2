@@ -1,6 +1,0 @@
-(declare-fun x0 () (Array Int Int Int))
-(declare-fun x1 () Int)
-(declare-fun x2 () (Seq Int))
-(assert (forall ((q0 (Seq Int)) (q1 (Seq Int))) (not (= q1 (seq.mapi x0 (seq.fold_left x0 x1 q1) x2)))))
-(assert (not (forall ((q0 (Array Int Int Int)) (q1 (Seq Int))) (not (<= (seq.fold_left x0 x1 q1) (seq.fold_left q0 x1 q1))))))
-(check-sat)

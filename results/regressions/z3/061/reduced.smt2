@@ -1,6 +1,0 @@
-(declare-fun a () String)
-(declare-fun b () Int)
-(declare-fun c () Int)
-(assert (distinct "a" "" (str.replace a "a" (str.at a b))))
-(assert (distinct "" (str.replace a (str.at a c) a)))
-(check-sat)

@@ -1,7 +1,0 @@
-(set-option :produce-unsat-cores true)
-(declare-fun f1 () String)
-(declare-fun x1 () Int)
-(declare-fun x2 () Int)
-(assert (= 0 (- x1 x2)))
-(assert (! (forall ((q0 Int)) (not (distinct (str.to_int f1) q0 1))) :named n1))
-(check-sat)

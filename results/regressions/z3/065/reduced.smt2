@@ -1,5 +1,0 @@
-(declare-fun a () Int)
-(define-fun-rec r0 ((q0 Int) (q1 Real)) Int (ite (< q0 0) a (r0 (- q0 1) q1)))
-(assert (= 0.0 0.0))
-(assert (= 984 a (r0 a 0.0)))
-(check-sat)

@@ -1,7 +1,0 @@
-(declare-datatypes ((a 0)) (((b (c RoundingMode)) (d (e RoundingMode)))))
-(declare-fun f (RegLan) RoundingMode)
-(declare-fun g () RoundingMode)
-(declare-fun h () Bool)
-(declare-fun i () Bool)
-(assert (= g (c (d (f re.allchar)))))
-(check-sat-assuming (h i))

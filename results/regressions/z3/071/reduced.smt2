@@ -1,6 +1,0 @@
-(declare-fun a () Int)
-(declare-fun b () String)
-(declare-fun c () String)
-(declare-fun d () Int)
-(assert (= (str.substr (str.++ b c) d a) (str.substr b 0 1)))
-(check-sat)

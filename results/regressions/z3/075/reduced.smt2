@@ -1,5 +1,0 @@
-(declare-fun a ((Array RegLan Int)) (Array RegLan Int))
-(declare-fun b () (Array RegLan Int))
-(declare-fun c () (Array RegLan Int))
-(assert (distinct (a b) (a c)))
-(check-sat)

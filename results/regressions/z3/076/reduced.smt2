@@ -1,5 +1,0 @@
-(declare-fun a () (Seq (_ BitVec 8)))
-(declare-fun b () (Seq (_ BitVec 8)))
-(declare-fun c () Bool)
-(assert (> (seq.indexof a b 1) 0))
-(check-sat-assuming (c))

@@ -1,5 +1,0 @@
-(declare-fun a () (Seq RoundingMode))
-(declare-fun b () (Seq RoundingMode))
-(declare-fun c () Bool)
-(assert (or c (seq.suffixof a b)))
-(check-sat)

@@ -1,8 +1,0 @@
-(set-option :produce-proofs true)
-(declare-fun a () Int)
-(declare-fun b () Int)
-(push 1)
-(assert (forall ((c Real)) (<= a b)))
-(check-sat)
-(assert (forall ((c Int)) (< (to_real c) 1.5)))
-(check-sat)

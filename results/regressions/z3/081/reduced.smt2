@@ -1,5 +1,0 @@
-(declare-fun a () (Array Int Int))
-(push 1)
-(assert (= (lambda ((b Int)) b) a))
-(assert (forall ((b (Array Int Int)) (c (Array Int Int))) (not (= (lambda ((q2 Int)) q2) b))))
-(check-sat)

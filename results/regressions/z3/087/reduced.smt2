@@ -1,5 +1,0 @@
-(set-option :produce-proofs true)
-(declare-fun a (RegLan) String)
-(assert (not (distinct "a" (a re.allchar))))
-(assert (not (str.is_digit (a re.allchar))))
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () (Array Int Int))
-(declare-fun b () (Array Int Int))
-(assert (forall ((c Int)) (>= 0 (select a c))))
-(assert (= (array-ext ((as const (Array Int Int)) 0) b) 0))
-(check-sat)

@@ -1,6 +1,0 @@
-(declare-fun a () (Seq Int))
-(declare-fun b () Int)
-(declare-fun c () Int)
-(declare-fun d () Int)
-(assert (not (seq.contains (seq.extract a b c) (seq.extract (seq.extract a d c) c b))))
-(check-sat)

@@ -1,6 +1,0 @@
-(set-option :produce-unsat-cores true)
-(declare-fun a () (Seq Int))
-(declare-fun b () (Seq Int))
-(declare-fun c () (Seq Int))
-(assert (! (distinct (seq.replace a b a) (seq.replace c a b)) :named n0))
-(check-sat)

@@ -1,6 +1,0 @@
-(declare-datatypes ((a 0)) (((b) (c (d RegLan)))))
-(declare-fun e () a)
-(declare-fun f () a)
-(push 1)
-(assert (forall ((g RegLan) (h RegLan)) (= e f)))
-(check-sat)

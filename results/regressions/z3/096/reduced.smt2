@@ -1,5 +1,0 @@
-(declare-fun a () (Seq (_ BitVec 61)))
-(define-fun-rec r0 ((q0 (Seq (_ BitVec 61))) (q1 Int)) Int (ite false 0 (r0 a q1)))
-(declare-fun b () (Seq (_ BitVec 61)))
-(assert (= (seq.extract a (r0 b 2) 1) a))
-(check-sat)

@@ -1,6 +1,0 @@
-(declare-fun a () Real)
-(declare-fun b () (Seq Real))
-(declare-fun c () Int)
-(assert (not (= (seq.unit 0.0) b)))
-(assert (= c (seq.indexof b (seq.unit a) c)))
-(check-sat)

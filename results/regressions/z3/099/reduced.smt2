@@ -1,8 +1,0 @@
-(declare-fun x0 () (Seq (Set Int)))
-(declare-fun x1 () (Seq (Set Int)))
-(declare-fun x2 () Int)
-(declare-fun x3 () Int)
-(assert (not (seq.prefixof x0 (seq.extract x1 x2 x3))))
-(maximize x2)
-(minimize x2)
-(check-sat)

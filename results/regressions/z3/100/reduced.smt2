@@ -1,8 +1,0 @@
-(set-option :produce-proofs true)
-(declare-fun x0 () (Seq Int))
-(declare-fun x1 () (Seq Int))
-(declare-fun x2 () (Seq Int))
-(declare-fun var0 () (Seq Int))
-(assert (not (seq.suffixof (seq.replace (seq.unit 2) x0 x1) (seq.++ (seq.++ (as seq.empty (Seq Int)) x1) x2))))
-(assert (= (seq.unit 1) (seq.++ (seq.replace (seq.unit 4294967297) x0 var0) x1)))
-(check-sat)

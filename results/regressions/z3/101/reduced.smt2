@@ -1,6 +1,0 @@
-(declare-fun a () (Array Int Int RegLan Int))
-(declare-fun b () (Seq RegLan))
-(declare-fun c () (-> Int Int RegLan Int))
-(assert (not (< (seq.fold_lefti a 0 0 b) 0)))
-(assert (= (seq.fold_lefti c 0 0 b) 0))
-(check-sat)

@@ -1,7 +1,0 @@
-(declare-fun a () Int)
-(declare-fun b () String)
-(declare-fun c () String)
-(declare-fun d () String)
-(define-fun-rec r0 ((q0 Int) (q1 String)) Bool true)
-(assert (distinct a (str.to_int (str.replace b (str.replace b d c) d))))
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () Int)
-(declare-fun b () (Seq (_ BitVec 8)))
-(declare-fun c () (Seq (_ BitVec 8)))
-(assert (not (seq.contains b (seq.extract c 1 a))))
-(check-sat)

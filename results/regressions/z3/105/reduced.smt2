@@ -1,7 +1,0 @@
-(declare-fun x2 () (Seq Int))
-(declare-fun x3 () (Array Int Int Int))
-(declare-fun x4 () (Seq Int))
-(declare-fun x5 () Int)
-(assert (= (seq.mapi x3 1 x2) (seq.mapi x3 1 x4)))
-(minimize x5)
-(check-sat)

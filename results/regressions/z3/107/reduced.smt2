@@ -1,6 +1,0 @@
-(declare-fun a ((Seq Int)) Int)
-(declare-fun b () (Seq Int))
-(declare-fun c () Bool)
-(declare-fun d () Bool)
-(assert (forall ((e (Seq Int))) (! (=> (ite true (= (a (seq.extract b (a e) 3)) (a b)) c) d) :pattern ((a e)))))
-(check-sat)

@@ -1,3 +1,0 @@
-(declare-fun a () Int)
-(assert (distinct "" (int.to.str a)))
-(check-sat)
