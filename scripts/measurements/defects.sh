@@ -1,67 +1,101 @@
 #!/usr/bin/env bash
-# Reproduces a folder of results/: runs its campaigns with one job, and copies every cause that they list.
-# After an interrupt it continues where it was. PROGRAM names a mulstringfuzz that is built already.
+# Reproduces a list of results/defects: an hour of the default search with one job, and a further triage.
 #
-#   scripts/measurements/causes.sh causes|regressions|z3str3-hour [CAMPAIGN]
+#   scripts/measurements/defects.sh PROGRAM z3|cvc5|z3str3 [STEP…]
 #
-# CAMPAIGN names one folder of the result, so that several can run at once. With AGAIN=1 there is no search: the folder's
-# reduced scripts get a new triage.
+# The steps are `search`, `triage` and `publish`; the default is all three. The run stays in runs/defects,
+# and a search that was interrupted continues.
 set -euo pipefail
-cd "$(dirname "$0")/../.."
-[[ ${1:-} =~ ^(causes|regressions|z3str3-hour)$ ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
-result=$1 only=${2:-}
-if [ -z "${PROGRAM:-}" ]; then
-    scripts/requirements.sh
-    cargo build --release --locked
-    PROGRAM=${CARGO_TARGET_DIR:-target}/release/mulstringfuzz
-fi
 
-# campaign NAME TARGET REFERENCE BUDGET GENERATOR [OTHER VERSION OF THE TARGET…]
-campaign() {
-    local run=runs/$result/$1 out=results/$result/$1 target=$2 reference=$3 budget=$4 generator=$5 cause file
-    [[ -z $only || $only == "$1" ]] || return 0
-    shift 5
-    "$PROGRAM" setup "$target" "$reference" "$@" >/dev/null
-    if [ -n "${AGAIN:-}" ]; then
-        run=$run-again
-        for cause in "$out"/*/; do
-            [ -d "$run/triage" ] || install -D -m 644 "$cause/reduced.smt2" "$run/scripts/$(basename "$cause").smt2"
-        done
-        "$PROGRAM" triage "$run/scripts" --target "$target" --reference "$reference" --limit 1s --confirm-limit 5s \
-            --out "$run/triage" --jobs 1 "${@/#/--also=}" >/dev/null
-    else
-        if [ -d "$run" ]; then
-            "$PROGRAM" fuzz --resume "$run" --jobs 1
-        else
-            "$PROGRAM" fuzz --target "$target" --reference "$reference" --budget "$budget" --generator "$generator" \
-                --variant diverse --instrumented none --seed 1 --jobs 1 --out "$run"
-        fi
-        [ ! -d "$run/triage" ] || "$PROGRAM" triage "$run" --out "$run/triage" --budget 90s --jobs 1 "${@/#/--also=}" >/dev/null
-    fi
-    rm -rf "$out"
-    # A run without candidates has no list.
-    [ -d "$run/triage" ] || return 0
-    mkdir -p "$out"
-    cp "$run/triage/triage.md" "$out/README.md"
-    for cause in "$run"/triage/clusters/*; do
-        for file in reduced.smt2 report.md issue.md flamegraph.svg growth.svg; do
-            [ ! -f "$cause/$file" ] || install -D -m 644 "$cause/$file" "$out/${cause##*/}/$file"
-        done
-    done
+fail() {
+    echo "defects.sh: $1" >&2
+    exit 2
 }
 
-# These verify `unsat`. A name without a version would change what the user's `z3` and `cvc5` mean.
-"$PROGRAM" setup z3seq cvc5@1.4.2 z3@5.4.1 cvc4@1.8 cvc4 >/dev/null
-if [ "$result" = causes ]; then
-    campaign z3 z3@5.5.0 cvc5@1.4.2 8m strings z3@4.16.0 z3@5.4.2
-    campaign cvc5 cvc5@1.4.2 z3@5.5.0 8m strings cvc5@1.0.3 cvc5@1.1.2
-    campaign z3-bit-vectors z3@5.5.0 bitwuzla@0.10.0 2m qf-bv
-    campaign cvc5-bit-vectors cvc5@1.4.2 bitwuzla@0.10.0 2m qf-bv
-elif [ "$result" = regressions ]; then
-    # The releases in between tell regressions apart.
-    python3 scripts/measurements/releases.py z3@4.15.4 cvc5@1.3.2 | xargs "$PROGRAM" setup >/dev/null
-    campaign z3 z3@5.5.0 z3@4.15.4 1h all z3@4.16.0 z3@5.4.2
-    campaign cvc5 cvc5@1.4.2 cvc5@1.3.2 1h all
-else
-    campaign causes z3str3 cvc4 1h strings z3str3@4.13.4 z3@5.4.2
-fi
+[[ $# -ge 2 && $2 =~ ^(z3|cvc5|z3str3)$ ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
+program=$(realpath -se "$(command -v "$1")")
+name=$2
+shift 2
+[ $# != 0 ] || set -- search triage publish
+for step in "$@"; do
+    [[ $step =~ ^(search|triage|publish)$ ]] || fail "$step is no step: name search, triage or publish"
+done
+
+cd "$(dirname "$0")/../.."
+run=runs/defects/$name
+list=results/defects/$name
+
+case $name in
+z3) options=(--target z3@5.5.0 --reference z3@4.15.4 --generator all) ;;
+cvc5) options=(--target cvc5@1.5.0 --reference cvc5@1.3.2 --generator all) ;;
+z3str3) options=(--target z3str3@4.8.10 --reference cvc4@1.6 --generator strings) ;;
+esac
+
+search() {
+    # The releases in between tell changes apart, and the other solvers verify answers.
+    python3 scripts/measurements/releases.py z3@4.15.4 cvc5@1.3.2 |
+        xargs "$program" setup z3str3 z3seq cvc4 cvc4@1.8 >/dev/null
+
+    if [ -d "$run" ]; then
+        "$program" fuzz --resume "$run" --jobs 1
+    else
+        "$program" fuzz "${options[@]}" --budget 1h --seed 1 --jobs 1 --out "$run"
+    fi
+}
+
+triage() {
+    "$program" triage "$run" --out "$run/triage" --budget 8m --jobs 1 >/dev/null
+}
+
+# Prints the numbers of the confirmed defects that are not folded, the first of the list first.
+print_listed() {
+    python3 -c '
+import json, sys
+for defect in json.load(sys.stdin)["defects"]:
+    if defect["confirmed"] and not defect["cause"].get("folded"):
+        print("{number:03}".format(**defect))' <"$run/triage/triage.json"
+}
+
+# The archive has the defects and all candidates' scripts. The records of all other scripts take over 30 MB.
+pack_run() {
+    local copy
+    copy=$(mktemp -d)
+    cp -Rp "$run"/{format,config.toml,environment.json,summary.json,defects.jsonl,defects,triage} "$copy"
+    [ ! -d "$run/hunt" ] || cp -Rp "$run/hunt" "$copy"
+    # The paths and dates of the programs hold on this machine only.
+    sed -i -E 's|"/[^"]*/([^"/]*)"|"\1"|; s|("modified_at": )[0-9]+|\1null|; /"command"/{n; s/".*"/"mulstringfuzz"/}' \
+        "$copy/environment.json"
+
+    tar -c -C "$copy" --sort=name --owner=0 --group=0 --numeric-owner . | xz -9 >"$list/run.tar.xz"
+    rm -r "$copy"
+}
+
+publish() {
+    local numbers number
+    mapfile -t numbers < <(print_listed)
+    [ ${#numbers[@]} != 0 ] || fail "$run lists no defect: search first"
+
+    rm -rf "$list"
+    mkdir -p "$list"
+    cp "$run/triage/triage.md" "$list/README.md"
+    for number in "${numbers[@]}"; do
+        install -D -m 644 -t "$list/$number" "$run/triage/clusters/$number"/{reduced.smt2,issue.md}
+        sed -i -E "s,^\| $number \|,| [$number]($number/issue.md) |," "$list/README.md"
+    done
+
+    # Flame graphs are large, so only the first report keeps its own.
+    find "$run/triage/clusters/${numbers[0]}" \( -name report.md -o -name flamegraph.svg \) -exec cp -t "$list/${numbers[0]}" {} +
+    for number in "${numbers[@]:1:4}"; do
+        grep -vF '(flamegraph.svg)' "$run/triage/clusters/$number/report.md" | cat -s >"$list/$number/report.md"
+    done
+
+    pack_run
+}
+
+for step in "$@"; do
+    case $step in
+    search) search ;;
+    triage) triage ;;
+    publish) publish ;;
+    esac
+done

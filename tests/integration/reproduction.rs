@@ -13,7 +13,7 @@ use crate::support::markdown::Page;
 use crate::support::sweep::Sweep;
 use crate::support::timing::{limit_for, option};
 
-const PUBLISHED: Sweep = Sweep::one_in(24);
+const PUBLISHED: Sweep = Sweep::one_in(6);
 /// A slow target must have no answer in this part of its reported time, because this machine may be
 /// faster.
 const SHARE_OF_TIME: f64 = 0.2;
@@ -53,23 +53,23 @@ fn result(ended: &Run) -> String {
 
 /// The claims in a defect's folder that its commands do not show.
 fn false_claims(defect: &Path) -> Vec<String> {
-    let [issue, report] =
-        ["issue.md", "report.md"].map(|it| fs::read_to_string(defect.join(it)).expect("a page"));
+    let issue = fs::read_to_string(defect.join("issue.md")).expect("an issue");
     let title = issue.lines().next().expect("a title");
     let target = title.split(' ').next().expect("a target");
     let command = between(&issue, "- Command: `", "`").expect("a command");
     let reference = between(title, "; ", " says ").expect("a reference");
     let answer = between(title, " says ", " in ").expect("an answer");
-    let row = report
-        .lines()
-        .find(|line| line.starts_with(&format!("| {reference} |")) && line.ends_with("` |"));
 
-    let mut claims = vec![(
-        reference.to_owned(),
-        between(row.expect("a row"), "`", "`").expect("a command"),
-        AMPLE,
-        answer,
-    )];
+    // Only a report has the reference's command, and not every published defect has one.
+    let report = fs::read_to_string(defect.join("report.md")).ok();
+    let mut claims = Vec::new();
+    if let Some(report) = &report {
+        let start = format!("| {reference} |");
+        let row = report.lines().find(|line| line.starts_with(&start) && line.ends_with("` |"));
+        let command = between(row.expect("a row"), "`", "`").expect("a command");
+        claims.push((reference.to_owned(), command, AMPLE, answer));
+    }
+
     if title.contains(" gives up;") {
         claims.push((target.to_owned(), command, AMPLE, "unknown"));
     } else {
@@ -115,7 +115,8 @@ fn the_commands_of_published_defects_show_their_claims() {
         PUBLISHED.draw(below(&list).into_iter().filter(|it| it.join("issue.md").is_file()))
     };
     let defects: Vec<PathBuf> = lists.flat_map(of_list).collect();
-    assert!(defects.len() > PUBLISHED.share_of(120), "{defects:?}");
+    assert!(defects.len() > PUBLISHED.share_of(20), "{defects:?}");
+
     let wrong: Vec<String> = defects.iter().flat_map(|defect| false_claims(defect)).collect();
     assert!(
         wrong.is_empty(),
@@ -169,5 +170,6 @@ fn the_commands_of_a_new_report_on_cvc5_show_its_claims() {
          {limit} --no-explain --out out"
     ));
     has(&folder.read("out/clusters/001/issue.md"), &["Last working version"]);
+    has(&folder.read("out/clusters/001/report.md"), &["| cvc5@1.3.2 |"]);
     assert_eq!(false_claims(&folder.path("out/clusters/001")), [""; 0]);
 }
