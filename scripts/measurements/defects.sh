@@ -56,6 +56,25 @@ for defect in json.load(sys.stdin)["defects"]:
         print("{number:03}".format(**defect))' <"$run/triage/triage.json"
 }
 
+# Prints the number and the title of each wrong answer or crash of the target, without probable duplicates.
+print_findings() {
+    python3 -c '
+import json, pathlib, sys
+for file in sorted(pathlib.Path(sys.argv[1]).glob("hunt/findings/*/finding.json")):
+    finding = json.loads(file.read_text())["defect"]
+    if sys.argv[2] in finding["solvers"] and not finding["like"]:
+        print(finding["number"], finding["because"])' "$run" "${options[1]}"
+}
+
+publish_findings() {
+    local number title heading='\n## Wrong answers and crashes\n'
+    print_findings | while read -r number title; do
+        cp "$run/hunt/findings/$number/finding.md" "$list/finding-$number.md"
+        printf '%b- [%s](finding-%s.md): %s\n' "$heading" "$number" "$number" "$title" >>"$list/README.md"
+        heading=
+    done
+}
+
 # The archive has the defects and all candidates' scripts. The records of all other scripts take over 30 MB.
 pack_run() {
     local copy
@@ -89,6 +108,7 @@ publish() {
         grep -vF '(flamegraph.svg)' "$run/triage/clusters/$number/report.md" | cat -s >"$list/$number/report.md"
     done
 
+    publish_findings
     pack_run
 }
 
