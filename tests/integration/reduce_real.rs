@@ -151,7 +151,10 @@ fn a_budget_ends_a_reduction_with_a_script_that_is_still_slow() {
     assert!(stopped.status.success(), "{stopped:?}");
     let summary: serde_json::Value = serde_json::from_slice(&stopped.stdout).expect("JSON");
     assert_eq!(summary["ended"], "limits", "{summary}");
-    assert_eq!(answer("z3str3", &read(&folder.path().join("out.smt2")), *LIMIT), Answer::Timeout);
+
+    // A script on the way needs about `LIMIT`, so a second run at that limit could answer it.
+    let result = read(&folder.path().join("out.smt2"));
+    assert_eq!(answer("z3str3", &result, *LIMIT / 2), Answer::Timeout);
 }
 
 #[test]

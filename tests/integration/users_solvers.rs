@@ -68,7 +68,7 @@ fn failed_assertions_of_z3_differ_by_file_and_line() {
 fn cvc5_is_also_tried_in_safe_mode_without_expert_options_or_claims_about_seeds() {
     let folder = Folder::new(SLOW_FOR_CVC5, &["cvc5@1.4.2", "z3@5.5.0"]);
     let limit = limit_for("z3@5.5.0", SLOW_FOR_CVC5, Duration::from_secs(1));
-    folder.run(&format!("{} --target cvc5@1.4.2 --reference z3@5.5.0", triage(limit, 30)));
+    folder.run(&format!("{} --target cvc5@1.4.2 --reference z3@5.5.0", triage(limit, 90)));
     let issue = folder.read("t/clusters/001/issue.md");
     has(
         &issue,

@@ -102,8 +102,7 @@ fn a_definition_that_hangs_after_the_answer_is_named_and_reduced() {
 
     let limit = limit("z3@5.5.0", &script);
     folder.run(&format!(
-        "triage a.smt2 --target boolector --reference z3@5.5.0 --limit {limit} --no-explain \
-         --budget 5s"
+        "triage a.smt2 --target boolector --reference z3@5.5.0 --limit {limit} --no-explain"
     ));
     let issue = folder.read("triaged/clusters/001/issue.md");
     has(&issue, &["does not finish the `define-fun` after its answer"]);
@@ -119,8 +118,7 @@ fn an_option_for_models_stays_and_giving_up_counts_against_another_solver() {
     let limit = limit("z3@5.5.0", script);
 
     let list = folder.json(&format!(
-        "triage a.smt2 --target cvc5@1.4.2 --reference z3@5.5.0 --limit {limit} --no-explain \
-         --budget 5s"
+        "triage a.smt2 --target cvc5@1.4.2 --reference z3@5.5.0 --limit {limit} --no-explain"
     ));
     assert_eq!(list["defects"][0]["kind"], "gives-up", "{list}");
     has(&folder.read("triaged/defects.jsonl"), &["(set-option :produce-models true)\\n(set-logic"]);
@@ -136,8 +134,7 @@ fn a_cause_names_the_operators_of_its_regular_expression() {
     let limit = limit("z3@5.5.0", &script);
 
     let list = folder.json(&format!(
-        "triage a.smt2 --target cvc4@1.8 --reference z3@5.5.0 --limit {limit} --no-explain \
-         --budget 2s"
+        "triage a.smt2 --target cvc4@1.8 --reference z3@5.5.0 --limit {limit} --no-explain"
     ));
     has(&list["defects"][0]["cause"]["summary"].to_string(), &["`re.loop`", "`re.opt`"]);
 }

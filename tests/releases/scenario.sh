@@ -121,8 +121,13 @@ mulstringfuzz setup z3@5.4.2 cvc5@1.4.2 >/dev/null
 screened=(--target z3@5.4.2 --reference cvc5@1.4.2 --reference small-models --jobs 1)
 use fuzz-screened fuzz "${screened[@]}" --pop 1 --generations 0 --no-confirm --no-triage --no-hunt --out screened --json
 [ "${1:-}" != --stored ] || mulstringfuzz fuzz "${screened[@]}" --pop 10 --solver-budget 20s --no-hunt --out work >/dev/null
-# In this search a slow seed has offspring, so its defect gets further witnesses.
-mulstringfuzz fuzz "${plain[@]}" --variant diverse --pop 1 --generations 1 --no-triage --no-hunt --out witnessed >/dev/null
+# Two seeds have one cause, so its defect gets a further witness.
+mkdir twins
+cp seeds/slow.smt2 twins/a.smt2
+sed 's/"a"/"bc"/' seeds/slow.smt2 >twins/b.smt2
+mulstringfuzz fuzz --instrumented none --seeds twins "${limits[@]}" --observe-limit 100ms --trace-max-lines 200 \
+    --variant diverse --pop 2 --generations 0 --no-triage --no-hunt --out witnessed >/dev/null
+rm -r twins
 use regress-fails regress confirmed --target z3str3 --json
 use regress-passes regress confirmed --target z3seq --limit 10s
 use export export confirmed --format z3 --out exported
