@@ -2,6 +2,7 @@
 //! shell, in a clean folder.
 
 use std::fs;
+use std::iter::once;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -51,6 +52,18 @@ fn result(ended: &Run) -> String {
     result.filter(|_| !printed.contains("(error")).unwrap_or(&printed).to_owned()
 }
 
+/// Only a report has the reference's command. A published defect without one takes it from another
+/// report of its list.
+fn reference_command(defect: &Path, reference: &str) -> String {
+    let mut folders = once(defect.to_owned()).chain(below(defect.parent().expect("a list")));
+    let report = folders.find_map(|it| fs::read_to_string(it.join("report.md")).ok());
+    let report = report.expect("a report");
+
+    let start = format!("| {reference} |");
+    let row = report.lines().find(|line| line.starts_with(&start) && line.ends_with("` |"));
+    between(row.expect("a row"), "`", "`").expect("a command").to_owned()
+}
+
 /// The claims in a defect's folder that its commands do not show.
 fn false_claims(defect: &Path) -> Vec<String> {
     let issue = fs::read_to_string(defect.join("issue.md")).expect("an issue");
@@ -60,16 +73,8 @@ fn false_claims(defect: &Path) -> Vec<String> {
     let reference = between(title, "; ", " says ").expect("a reference");
     let answer = between(title, " says ", " in ").expect("an answer");
 
-    // Only a report has the reference's command, and not every published defect has one.
-    let report = fs::read_to_string(defect.join("report.md")).ok();
-    let mut claims = Vec::new();
-    if let Some(report) = &report {
-        let start = format!("| {reference} |");
-        let row = report.lines().find(|line| line.starts_with(&start) && line.ends_with("` |"));
-        let command = between(row.expect("a row"), "`", "`").expect("a command");
-        claims.push((reference.to_owned(), command, AMPLE, answer));
-    }
-
+    let of_reference = reference_command(defect, reference);
+    let mut claims = vec![(reference.to_owned(), of_reference.as_str(), AMPLE, answer)];
     if title.contains(" gives up;") {
         claims.push((target.to_owned(), command, AMPLE, "unknown"));
     } else {

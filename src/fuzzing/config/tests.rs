@@ -188,6 +188,9 @@ fn work_is_the_default_unless_an_option_needs_another_search() {
     for text in ["mutation = 0.5", "mutation = 0.5\ninstrumented = 'z3-gcov'", "ladder = false"] {
         assert_eq!(settings(text).default_variant(), Variant::Diverse, "{text}");
     }
+
+    let named = settings("variant = 'diverse'").unless_told(Variant::Work);
+    assert_eq!(named.variant, Some(Variant::Diverse));
 }
 
 #[test]
