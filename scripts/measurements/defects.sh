@@ -26,9 +26,18 @@ run=runs/defects/$name
 list=results/defects/$name
 
 case $name in
-z3) options=(--target z3@5.5.0 --reference z3@4.15.4 --generator all) ;;
-cvc5) options=(--target cvc5@1.5.0 --reference cvc5@1.3.2 --generator all) ;;
-z3str3) options=(--target z3str3@4.8.10 --reference cvc4@1.6 --generator strings) ;;
+z3)
+    target=z3@5.5.0
+    options=(--reference z3@4.15.4 --generator all)
+    ;;
+cvc5)
+    target=cvc5@1.5.0
+    options=(--reference cvc5@1.3.2 --generator all)
+    ;;
+z3str3)
+    target=z3str3@4.8.10
+    options=(--reference cvc4@1.6 --generator strings)
+    ;;
 esac
 
 search() {
@@ -39,7 +48,7 @@ search() {
     if [ -d "$run" ]; then
         "$program" fuzz --resume "$run" --jobs 1
     else
-        "$program" fuzz "${options[@]}" --budget 1h --seed 1 --jobs 1 --out "$run"
+        "$program" fuzz --target "$target" "${options[@]}" --budget 1h --seed 1 --jobs 1 --out "$run"
     fi
 }
 
@@ -63,7 +72,7 @@ import json, pathlib, sys
 for file in sorted(pathlib.Path(sys.argv[1]).glob("hunt/findings/*/finding.json")):
     finding = json.loads(file.read_text())["defect"]
     if sys.argv[2] in finding["solvers"] and not finding["like"]:
-        print(finding["number"], finding["because"])' "$run" "${options[1]}"
+        print(finding["number"], finding["because"])' "$run" "$target"
 }
 
 publish_findings() {
@@ -81,9 +90,7 @@ pack_run() {
     copy=$(mktemp -d)
     cp -Rp "$run"/{format,config.toml,environment.json,summary.json,defects.jsonl,defects,triage} "$copy"
     [ ! -d "$run/hunt" ] || cp -Rp "$run/hunt" "$copy"
-    # The paths and dates of the programs hold on this machine only.
-    sed -i -E 's|"/[^"]*/([^"/]*)"|"\1"|; s|("modified_at": )[0-9]+|\1null|; /"command"/{n; s/".*"/"mulstringfuzz"/}' \
-        "$copy/environment.json"
+    sed -i -E -f scripts/measurements/portable-environment.sed "$copy/environment.json"
 
     tar -c -C "$copy" --sort=name --owner=0 --group=0 --numeric-owner . | xz -9 >"$list/run.tar.xz"
     rm -r "$copy"

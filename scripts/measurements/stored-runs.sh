@@ -74,8 +74,7 @@ store() {
         mkdir -p "$copy" "$(dirname "$archive")"
         # Only a search that goes on needs the observations, which are tens of megabytes. No table needs the lists of lines.
         tar -c -C "$experiment/runs/$run" --exclude={./observations,./checkpoint,./coverage.info,./coverage.csv,./log.jsonl,./report} . | tar -x -C "$copy"
-        # The paths and dates of the programs hold on this machine only.
-        sed -i -E 's|"/[^"]*/([^"/]*)"|"\1"|; s|("modified_at": )[0-9]+|\1null|; /"command"/{n; s/".*"/"mulstringfuzz"/}' "$copy/environment.json"
+        sed -i -E -f scripts/measurements/portable-environment.sed "$copy/environment.json"
         # Equal runs give equal bytes, so that git keeps each once.
         tar -c -C "$copy" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner . | gzip -9n >"$archive.new"
         if [ "$(progress "$archive.new")" -lt "$(progress "$archive")" ]; then
