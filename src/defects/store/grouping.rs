@@ -52,16 +52,28 @@ impl Cause {
         self.attributed.iter().map(|&(id, _)| id)
     }
 
-    /// The unreduced scripts that may be regressions, and would rank the defect higher: its
-    /// reported script is folded, or gives up where they time out.
+    /// The unreduced scripts that may be regressions, although the reported one is folded.
     pub(super) fn hidden_regressions(&self, entries: &[Entry]) -> Vec<usize> {
-        let reported = &entries[self.best];
-        let fails_worse =
-            |it: &Entry| it.symptom() < reported.symptom() && it.merit() < reported.merit();
-        let ranks_higher =
-            |it: &Entry| it.promises_regression() && (reported.fold().is_some() || fails_worse(it));
+        if entries[self.best].fold().is_none() {
+            return Vec::new();
+        }
+        self.unreduced_ids().filter(|&id| entries[id].promises_regression()).collect()
+    }
 
-        self.unreduced_ids().filter(|&id| ranks_higher(&entries[id])).collect()
+    /// The unreduced scripts that would rank the defect higher: its hidden regressions, or those
+    /// with a worse symptom, such as a timeout where the reported one gives up.
+    pub(super) fn better_examples(&self, entries: &[Entry]) -> Vec<usize> {
+        let reported = &entries[self.best];
+        if reported.fold().is_some() {
+            return self.hidden_regressions(entries);
+        }
+
+        let fails_worse = |it: &Entry| {
+            it.promises_regression()
+                && it.symptom() < reported.symptom()
+                && it.merit() < reported.merit()
+        };
+        self.unreduced_ids().filter(|&id| fails_worse(&entries[id])).collect()
     }
 
     /// The signature by which the cause is described. Diagnosed scripts need not share operators,

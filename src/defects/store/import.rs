@@ -141,10 +141,7 @@ pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path, scope: S
 pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
     let mut open: Vec<&Entry> =
         met(store).filter(|&(id, _)| !is_reported(store, id)).map(|(_, it)| it).collect();
-
-    // Any other defect has been reported as a regression.
-    let folded = store.defects().filter(|cause| store.entries[cause.best].fold().is_some());
-    let hidden = folded.flat_map(|cause| cause.hidden_regressions(&store.entries));
+    let hidden = store.defects().flat_map(|cause| cause.hidden_regressions(&store.entries));
     open.extend(hidden.map(|id| &store.entries[id]));
 
     open.sort_by_key(|entry| !entry.is_witness());

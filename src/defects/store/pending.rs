@@ -20,8 +20,8 @@ const MOST_KNOWN: usize = 16;
 const CONFIRM_TRIES: usize = 3;
 /// Witnesses of a cause after which no further one is reduced to get a better report.
 const MOST_WITNESSES: usize = 5;
-/// The same to get a higher rank or a further example. Scripts that were reduced as new causes can
-/// join a cause and use up the lower bound.
+/// Witnesses after which none is reduced for a higher rank or a further example. Scripts that were
+/// reduced as new causes can join a cause, and reach [`MOST_WITNESSES`] by themselves.
 const MOST_WITNESSES_FOR_RANK: usize = 10;
 
 pub(super) struct Pending<'a> {
@@ -180,12 +180,12 @@ impl Pending<'_> {
         };
         let failed = self.store.causes().filter(|cause| self.needs_witness(cause));
         let open = self.store.defects().filter(|it| it.witnesses.len() < MOST_WITNESSES_FOR_RANK);
-        let hidden = open.flat_map(|cause| cause.hidden_regressions(&self.store.entries));
+        let better = open.flat_map(|cause| cause.better_examples(&self.store.entries));
 
         self.own_ids()
             .filter(has_no_cause)
             .chain(failed.flat_map(Cause::unreduced_ids))
-            .chain(hidden)
+            .chain(better)
     }
 
     /// Whether all witnesses of a cause failed their confirmation, and another is worth a try.

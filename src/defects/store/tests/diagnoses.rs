@@ -214,16 +214,19 @@ fn a_search_reduces_no_further_script_of_a_cause_while_a_new_one_waits() {
 
 #[test]
 fn a_script_that_gives_up_hides_no_timeout_of_its_cause() {
-    let hidden = |symptom| {
+    let better = |symptom| {
         let reported = Signature { symptom, ..signature(AT, strings_since("2")) };
         let mut store = of(&[]);
         witness(&mut store, AT, |it| it.form.signature = Some(reported));
         add_unreduced(&mut store, BOTH, strings_since("2"));
 
-        store.causes().flat_map(|it| it.hidden_regressions(&store.entries)).collect::<Vec<_>>()
+        let cause = store.causes().next().expect("a cause");
+        // The defect itself is reported as a regression, so the next night need not try the script.
+        assert!(cause.hidden_regressions(&store.entries).is_empty());
+        cause.better_examples(&store.entries)
     };
 
-    assert_eq!([Symptom::GivesUp, Symptom::Time].map(hidden), [vec![1], vec![]]);
+    assert_eq!([Symptom::GivesUp, Symptom::Time].map(better), [vec![1], vec![]]);
 }
 
 #[test]
