@@ -250,7 +250,7 @@ impl Matrix {
                 .take_if(|_| measure == Measure::Time && has_option_of_meaning(&subject.script))
                 .is_some()
             {
-                crate::support::note::once(&format!(
+                crate::support::note::on_script(&format!(
                     "{}: an option changes what it means, so different answers are no \
                      contradiction",
                     subject.name

@@ -25,9 +25,13 @@ fn is_new(text: &str) -> bool {
     TOLD.lock().unwrap_or_else(PoisonError::into_inner).insert(text.to_owned())
 }
 
+fn show(text: &str) {
+    tracing::info!(target: NOTE, "note: {text}");
+}
+
 pub(crate) fn once(text: &str) {
     if is_new(text) {
-        tracing::info!(target: NOTE, "note: {text}");
+        show(text);
     }
 }
 
@@ -39,11 +43,10 @@ pub(crate) fn on_script(text: &str) {
 
     let left = NOTES_LEFT.fetch_sub(1, Ordering::Relaxed);
     if left > 0 {
-        tracing::info!(target: NOTE, "note: {text}");
-        return;
+        return show(text);
     }
     if left == 0 {
-        tracing::info!(target: NOTE, "note: further notes on scripts are shown only with -v");
+        show("further notes on scripts are shown only with -v");
     }
     tracing::info!("{text}");
 }

@@ -248,7 +248,7 @@ pub(crate) fn remove_options_of_meaning(script: &mut Script) {
         let (Command::Other(text), true) = (&*command, is_option_of_meaning(command)) else {
             return true;
         };
-        crate::support::note::once(&format!(
+        crate::support::note::on_script(&format!(
             "{} changes what a script means, so answers are compared without it",
             text.as_str()
         ));

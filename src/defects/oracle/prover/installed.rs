@@ -248,6 +248,7 @@ impl InstalledProver {
 fn reason_in(message: &str) -> &str {
     let line = message.lines().next().unwrap_or_default();
     let text = line.trim_start_matches("(error \"").trim_end_matches("\")");
+    let text = text.trim_start_matches("Parse Error: ");
     text.split_once(": ").map_or(text, |(_, reason)| reason)
 }
 
@@ -259,5 +260,6 @@ mod tests {
     fn a_reason_has_no_place_and_no_brackets() {
         assert_eq!(reason_in("(error \"line 2 column 9: unknown tactic\")"), "unknown tactic");
         assert_eq!(reason_in("(error \"not implemented\nin f()\")"), "not implemented");
+        assert_eq!(reason_in("(error \"Parse Error: a.smt2:2.15: no symbol\")"), "no symbol");
     }
 }
