@@ -205,12 +205,13 @@ impl fmt::Display for Comparison {
         if *repeated > 0 {
             write!(f, "of which {repeated} repeat another run's work and do not count, ")?;
         }
-        write!(
-            f,
-            "this version fails on {target_fails} and {other} on {other_fails} (Fisher's exact \
-             test: p = {:.3}).",
-            self.chance()
-        )
+        write!(f, "this version fails on {target_fails} and {other} on {other_fails}")?;
+
+        if self.significant || self.may_be_luck() {
+            write!(f, " (Fisher's exact test: p = {:.3}).", self.chance())
+        } else {
+            f.write_str(". That is too few for a statistical test.")
+        }
     }
 }
 
@@ -249,6 +250,12 @@ mod tests {
         assert_eq!((comparison.forms, comparison.repeated), (0, 10));
         assert!(!comparison.significant && !comparison.may_be_luck());
         assert!(!comparison.to_string().contains("p ="));
+    }
+
+    #[test]
+    fn a_failure_on_each_of_too_few_forms_gives_no_p_value() {
+        let few = Comparison { forms: 1, target_fails: 1, ..compare(|_| Answer::Timeout) };
+        assert!(few.to_string().ends_with("on 0. That is too few for a statistical test."));
     }
 
     #[test]

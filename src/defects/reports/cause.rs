@@ -42,6 +42,9 @@ pub(crate) struct CauseReport {
     pub(crate) culprit: Option<Culprit>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) onset: Option<Onset>,
+    /// The onset of the script before its reduction, if the reported form was not tried.
+    #[serde(skip)]
+    pub(crate) onset_as_found: Option<Onset>,
     /// The only function that the failure runs among those in which the two builds differ.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) changed_function: Option<String>,
@@ -82,6 +85,16 @@ impl CauseReport {
         self.function
             .as_ref()
             .map_or_else(|| "-".to_owned(), |name| code(&cell(name)) + &own.unwrap_or_default())
+    }
+
+    /// Where the script begins to fail, by the best evidence.
+    fn describe_releases(&self) -> Option<String> {
+        match (&self.culprit, &self.onset, &self.onset_as_found) {
+            (Some(culprit), ..) => Some(format!("Bisection: {}.", plain(&culprit.to_string()))),
+            (_, Some(onset), _) => Some(onset.describe("the script")),
+            (.., Some(onset)) => Some(onset.describe("the unreduced script")),
+            (None, None, None) => None,
+        }
     }
 
     /// The cause in a paragraph, and the terms that show it.
@@ -126,22 +139,8 @@ impl CauseReport {
         if !self.caveats.is_empty() {
             let _ = write!(cause, "\n\n{}", self.caveats.join(" "));
         }
-        if let Some(culprit) = &self.culprit {
-            let _ = write!(cause, "\n\nBisection: {}.", plain(&culprit.to_string()));
-        } else if let Some(Onset { good, bad, also_good, also_bad }) = &self.onset {
-            let [good, bad] = [good, bad].map(|version| plain(version.as_str()));
-            let _ = write!(
-                cause,
-                "\n\nIn short runs, version {good} answers the script and {bad} does not."
-            );
-            for (versions, outcome) in [(also_bad, "fail too"), (also_good, "answer")] {
-                if !versions.is_empty() {
-                    let names: Vec<String> =
-                        versions.iter().map(|version| plain(version.as_str())).collect();
-                    let _ =
-                        write!(cause, " Earlier versions that {outcome}: {}.", names.join(", "));
-                }
-            }
+        if let Some(releases) = self.describe_releases() {
+            let _ = write!(cause, "\n\n{releases}");
         }
         if !self.cures.is_empty() {
             let _ = write!(
@@ -201,6 +200,24 @@ pub(crate) struct Onset {
 }
 
 impl Onset {
+    /// Sentences of Markdown about `script`.
+    fn describe(&self, script: &str) -> String {
+        let name = |version: &Version| plain(version.as_str());
+        let mut text = format!(
+            "In short runs, version {} answers {script} and {} does not.",
+            name(&self.good),
+            name(&self.bad)
+        );
+
+        for (versions, outcome) in [(&self.also_bad, "fail too"), (&self.also_good, "answer")] {
+            if !versions.is_empty() {
+                let names: Vec<String> = versions.iter().map(name).collect();
+                let _ = write!(text, " Earlier versions that {outcome}: {}.", names.join(", "));
+            }
+        }
+        text
+    }
+
     /// Whether the same releases may cure both scripts.
     pub(crate) fn agrees_with(&self, other: &Onset) -> bool {
         let is_cured_alone =
@@ -256,5 +273,19 @@ impl fmt::Display for Culprit {
         } else {
             write!(f, "; the cause may also be in the skipped {}", skipped.join(", "))
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_releases_of_the_unreduced_script_are_named_as_such() {
+        let onset = serde_json::from_str(r#"{ "good": "4.16.0", "bad": "5.0.0" }"#).ok();
+        let cause = CauseReport { onset_as_found: onset, ..CauseReport::default() };
+
+        let said = cause.explanation();
+        assert!(said.contains("4.16.0 answers the unreduced script and 5.0.0 does not."), "{said}");
     }
 }

@@ -112,9 +112,11 @@ impl Sections<'_> {
     fn write_commands(&self, out: &mut String) -> std::fmt::Result {
         writeln!(out, "## Solvers and how to reproduce\n")?;
         writeln!(out, "| solver | version | command |\n| --- | --- | --- |")?;
+
+        // A solver's later commands may be for a changed script, such as one that asks for a model.
         let mut seen = BTreeSet::new();
         for row in self.confirmed.runs.iter().filter(|row| row.seed.is_none()) {
-            if seen.insert((&row.solver, &row.command)) {
+            if seen.insert(&row.solver) {
                 writeln!(
                     out,
                     "| {} | {} | `{}` |",

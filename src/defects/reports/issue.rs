@@ -199,6 +199,7 @@ pub(crate) mod tests {
 
     use super::*;
     use crate::defects::matrix::{Measure, Row, Verdict};
+    use crate::defects::reports::Onset;
 
     pub(crate) fn confirmed(target: &str) -> Confirmed {
         let run = |step: serde_json::Value, solver: &str, result: &str, seconds: f64| {
@@ -239,6 +240,15 @@ pub(crate) mod tests {
 
     /// The text of an issue on a defect of `target`.
     pub(super) fn issue(target: &str, family: &str, versions: Option<&Matrix>) -> String {
+        issue_with_onset(target, family, versions, None)
+    }
+
+    fn issue_with_onset(
+        target: &str,
+        family: &str,
+        versions: Option<&Matrix>,
+        onset: Option<&Onset>,
+    ) -> String {
         let title = format!(
             "{target} gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s"
         );
@@ -258,7 +268,12 @@ pub(crate) mod tests {
             logic: Some("QF_BV"),
             versions,
         };
-        issue.markdown(&issue.history(None, None))
+
+        let mut history = issue.history(None, None);
+        if let Some(onset) = onset {
+            history.add(onset);
+        }
+        issue.markdown(&history)
     }
 
     /// What versions made of it: CPU seconds where they answer.
@@ -329,5 +344,17 @@ pub(crate) mod tests {
             ),
             "{text}"
         );
+    }
+
+    #[test]
+    fn a_release_that_had_only_a_short_run_is_not_called_as_slow_as_the_target() {
+        let range = |bad| {
+            let onset = serde_json::from_value(json!({ "good": "5.0.0", "bad": bad }));
+            issue_with_onset("z3@5.5.0", "z3", None, Some(&onset.expect("an onset")))
+        };
+
+        let short = "5.0.0; 5.1.0 is the next version tried that gives no answer in a short run.";
+        assert!(range("5.1.0").contains(short));
+        assert!(range("5.5.0").contains("5.0.0; 5.5.0 is the next version tried that fails."));
     }
 }

@@ -11,10 +11,17 @@ use crate::defects::reports::cause::Onset;
 use crate::solvers::solver::profile::{Profiles, SolverSpec, Version};
 use crate::support::markdown::plain;
 
-/// The older versions that were asked, oldest first, each with its verdict and CPU seconds, if
-/// these are known.
+/// What an older version made of the script.
+struct Trial {
+    version: Version,
+    verdict: Verdict,
+    /// CPU seconds; `None` for a short run, whose time is not kept.
+    seconds: Option<f64>,
+}
+
 pub(crate) struct History {
-    older: Vec<(Version, Verdict, Option<f64>)>,
+    /// The oldest comes first.
+    older: Vec<Trial>,
     target: String,
     /// The solver without its version and options.
     name: String,
@@ -54,9 +61,12 @@ impl Issue<'_> {
         let asked =
             self.asked().map(|(name, cell)| (name, cell.verdict, cell.seconds)).chain(reference);
         let mut older: Vec<_> = asked
-            .filter_map(|(name, verdict, seconds)| Some((older(name)?, verdict, Some(seconds))))
+            .filter_map(|(name, verdict, seconds)| {
+                Some(Trial { version: older(name)?, verdict, seconds: Some(seconds) })
+            })
             .collect();
-        older.sort_by(|one, other| one.0.cmp(&other.0));
+        older.sort_by(|one, other| one.version.cmp(&other.version));
+
         History {
             older,
             comparison: comparison.cloned(),
@@ -79,16 +89,36 @@ impl History {
     /// Adds the two releases that short runs have found.
     pub(crate) fn add(&mut self, Onset { good, bad, .. }: &Onset) {
         for (version, verdict) in [(good, Verdict::Answers), (bad, Verdict::Slow)] {
-            if let Err(place) = self.older.binary_search_by(|(known, ..)| known.cmp(version))
+            if let Err(place) = self.older.binary_search_by(|known| known.version.cmp(version))
                 && self.newest.as_ref().is_none_or(|newest| version < newest)
             {
-                self.older.insert(place, (version.clone(), verdict, None));
+                self.older
+                    .insert(place, Trial { version: version.clone(), verdict, seconds: None });
             }
         }
     }
 
     fn last_good(&self) -> Option<usize> {
-        self.older.iter().rposition(|(_, verdict, _)| *verdict == Verdict::Answers)
+        self.older.iter().rposition(|trial| trial.verdict == Verdict::Answers)
+    }
+
+    /// Names the first version that fails after the one at `last_good`.
+    fn describe_first_bad(&self, last_good: usize) -> String {
+        let fails = |trial: &&Trial| matches!(trial.verdict, Verdict::Slow | Verdict::GivesUp);
+        let has_same_number = self.newest.as_ref() == Some(&self.older[last_good].version);
+
+        match self.older[last_good..].iter().find(fails) {
+            Some(Trial { version, seconds: None, .. }) => {
+                format!("{version} is the next version tried that gives no answer in a short run")
+            }
+            Some(Trial { version, .. }) => {
+                format!("{version} is the next version tried that fails")
+            }
+            None if has_same_number => {
+                format!("{} has the same version number, and fails", self.target)
+            }
+            None => format!("{} is the next version tried that fails", self.target),
+        }
     }
 
     pub(crate) fn is_regression(&self) -> bool {
@@ -109,7 +139,7 @@ impl fmt::Display for History {
             return match self
                 .older
                 .iter()
-                .map(|(version, ..)| version.as_str())
+                .map(|trial| trial.version.as_str())
                 .collect::<Vec<_>>()
                 .join(", ")
                 .as_str()
@@ -139,18 +169,10 @@ impl fmt::Display for History {
             }
             Some(_) => return write!(f, "Not shown: the difference is not significant.{counts}"),
         };
-        let (good, _, seconds) = &self.older[last_good];
-        let bad = self.older[last_good..]
-            .iter()
-            .find(|(_, verdict, _)| matches!(verdict, Verdict::Slow | Verdict::GivesUp));
-        let bad = bad.map_or(self.target.as_str(), |(version, ..)| version.as_str());
+
+        let Trial { version: good, seconds, .. } = &self.older[last_good];
         let seconds = seconds.map(|seconds| format!(" ({seconds:.2} s)")).unwrap_or_default();
-        let has_same_number = self.newest.as_ref() == Some(good);
-        let fails = if has_same_number {
-            "has the same version number, and fails"
-        } else {
-            "is the next version tried that fails"
-        };
-        write!(f, "{verdict}. Last working version: {good}{seconds}; {bad} {fails}.{counts}")
+        let bad = self.describe_first_bad(last_good);
+        write!(f, "{verdict}. Last working version: {good}{seconds}; {bad}.{counts}")
     }
 }

@@ -107,6 +107,8 @@ fn cause_report(store: &Store, cause: &Cause, links: &[(usize, Link)]) -> CauseR
     let explained = best.explained.as_deref();
     let key = cause.reported_key(&store.entries).unwrap_or_default();
     let measured = if best.reports_smallest_form() { best.signature() } else { None };
+    // If a larger form is reported, the script as it was found is nearer to that.
+    let as_found = best.diagnosed.as_deref().filter(|_| measured.is_none());
 
     let support = best.signature().map_or(Support::Standard, |it| it.support);
     let support = support.max(Support::of(best.reported()));
@@ -134,9 +136,9 @@ fn cause_report(store: &Store, cause: &Cause, links: &[(usize, Link)]) -> CauseR
         support,
         rank: 0,
         folded,
-        // If a larger form is reported, the script as it was found is nearer to that.
-        diagnosis: measured.or(best.diagnosed.as_deref()).and_then(|it| it.diagnosis.clone()),
+        diagnosis: measured.or(as_found).and_then(|it| it.diagnosis.clone()),
         onset: measured.and_then(|it| it.onset.clone()),
+        onset_as_found: as_found.and_then(|it| it.onset.clone()),
         cures: explained.map(|it| it.cures.clone()).unwrap_or_default(),
         culprit: links.iter().find_map(|&(id, _)| store.entries[id].culprit.clone()),
         function: best.location.as_deref().and_then(Location::function).map(str::to_owned),
