@@ -117,9 +117,7 @@ fn compared(comparison: &Comparison) -> String {
     let verdict = match () {
         () if comparison.significant => "The difference is significant.",
         () if comparison.is_unstable_in_both() => "The script is **unstable in both**.",
-        () if !comparison.may_be_luck() => {
-            "Every form shows the difference, but too few differ for a test."
-        }
+        () if !comparison.may_be_luck() => "Every form shows the difference.",
         () => "The difference is not significant.",
     };
     format!("\n## Is it luck?\n\n{} {verdict}\n", plain(&comparison.to_string()))
