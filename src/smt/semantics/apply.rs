@@ -23,6 +23,8 @@ use super::value::{Array, BitVector, Sequence, Value};
 use crate::smt::smtlib::signature::{Op, table};
 use crate::smt::smtlib::symbol::Symbol;
 
+pub(super) use reals::steps_for_reals;
+
 /// An operator applied to values.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Call<'a> {

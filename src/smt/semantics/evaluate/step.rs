@@ -1,7 +1,7 @@
 //! The steps of evaluation: visiting a term, and finishing it when its arguments' outcomes are
 //! there.
 
-use super::super::apply::{Call, Connective, Rule, equal, rule};
+use super::super::apply::{Call, Connective, Rule, equal, rule, steps_for_reals};
 use super::super::interpretation::{Function, Partial};
 use super::super::value::{Value, mentions_languages};
 use super::connective::Progress;
@@ -85,10 +85,9 @@ impl Evaluator<'_> {
         if let Some(outcome) = self.kept(term, place) {
             return self.outcomes.push(outcome);
         }
-        let Some(left) = self.steps.checked_sub(1) else {
-            return self.outcomes.push(Err(Open::GaveUp("more steps than allowed")));
-        };
-        self.steps = left;
+        if let Err(why) = self.take_steps(1) {
+            return self.outcomes.push(Err(why));
+        }
         let arguments = terms.arguments(term);
         match head {
             Head::Literal(kind) => {
@@ -133,6 +132,12 @@ impl Evaluator<'_> {
             ),
             Head::Bound(_) => {}
         }
+    }
+
+    fn take_steps(&mut self, count: u64) -> Result<(), Open> {
+        let left = self.steps.checked_sub(count);
+        self.steps = left.ok_or(Open::GaveUp("more steps than allowed"))?;
+        Ok(())
     }
 
     fn arguments_first(&mut self, term: TermId, task: Task) {
@@ -200,6 +205,8 @@ impl Evaluator<'_> {
     }
 
     fn strict(&mut self, rule: Rule, op: Op, indices: &[u32], arguments: &[Value]) -> Outcome {
+        self.take_steps(steps_for_reals(arguments))?;
+
         let call = Call { op, indices, arguments, languages: &self.languages };
         let (partial, apply) = match rule {
             Rule::Strict(apply) => return apply(&call),

@@ -342,6 +342,22 @@ fn a_part_that_is_shared_takes_its_steps_once() {
 }
 
 #[test]
+fn long_fractions_use_up_the_steps() {
+    let is_positive_after = |divisions: u32| {
+        let text = format!(
+            "(define-fun-rec r ((n Int)) Real (ite (= n 0) 1.0 (/ (r (- n 1)) 4294967295.0)))\
+             (assert (> (r {divisions}) 0.0))"
+        );
+        let script = parse(&text, "test", &ParseOptions::default()).unwrap();
+        let root = script.assertions().next().unwrap();
+        Evaluator::with_limits(&script, &Interpretation::new(), Limits::SMALL).value(root)
+    };
+
+    assert_eq!(is_positive_after(50), Ok(Value::Bool(true)));
+    assert_eq!(is_positive_after(500), Err(Open::GaveUp("more steps than allowed")));
+}
+
+#[test]
 fn a_name_is_bound_until_its_let_ends() {
     assert_all(true, &["(let ((q 1)) (and (let ((q 2)) (= q 2)) (= q 1)))"]);
 }
