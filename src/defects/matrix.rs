@@ -13,7 +13,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::AllCommands;
-use crate::defects::oracle::each_query::Judge;
+use crate::defects::oracle::each_query::AnswerCheck;
+use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::model::has_option_of_meaning;
 use crate::defects::oracle::prover::Prover;
 use crate::smt::semantics::interpretation::Interpretation;
@@ -238,11 +239,13 @@ impl Matrix {
                     })
                     .collect::<Option<_>>()?,
                 // Who is wrong is said of all answers together.
-                Measure::Answers => judged::runs(subject, Judge { provers, limit, interrupt })?
-                    .into_iter()
-                    .zip(provers)
-                    .map(|(run, prover)| told(run, *prover))
-                    .collect(),
+                Measure::Answers => {
+                    judged::runs(subject, AnswerCheck { provers, limit, interrupt })?
+                        .into_iter()
+                        .zip(provers)
+                        .map(|(run, prover)| told(run, *prover))
+                        .collect()
+                }
             };
             let mut row = Row::of(subject, &runs, provers, measure);
             if row
@@ -283,7 +286,7 @@ fn timed(
     limit: Duration,
     interrupt: &Interrupt,
 ) -> Option<Run> {
-    let all = or_cell(|| AllCommands::of(script, prover, limit, interrupt))?;
+    let all = or_cell(|| AllCommands::of(script, prover, limit, Judge::new(interrupt)))?;
     Some(all.map_or_else(Run::from, |all| Run::of_all_commands(script, &all, limit)))
 }
 

@@ -19,6 +19,7 @@ pub(crate) mod markdown;
 pub(crate) mod names;
 pub(crate) mod rank;
 pub mod severity;
+mod symptom;
 
 pub use candidate::{DefectRecord, DefectState};
 pub(crate) use cause::{CauseReport, Certainty, Culprit, Joined, Onset};

@@ -10,10 +10,11 @@ use serde::Serialize;
 use super::matrix::LeftOut;
 use super::oracle::OracleError;
 use super::oracle::forms::{Change, Form};
+use super::oracle::judge::Judge;
+use super::oracle::judge::thresholds::clearly_within;
 use super::oracle::prover::Prover;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::is_starved;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 
@@ -74,14 +75,12 @@ impl Stability {
         interrupt: &Interrupt,
     ) -> Result<Self, OracleError> {
         let run = |form: Form| -> Result<Run, OracleError> {
-            let reply = form.run(script, prover, limit, interrupt)?;
-            let decided_queries = reply.answers(script).iter().filter(|it| it.is_solved()).count();
-            let answered = match &reply.timed.answer {
-                answer if answer.is_refusal() || is_starved(&reply.timed, limit) => None,
-                Answer::Killed | Answer::Ignored(_) => None,
-                answer => Some(answer.is_solved() || matches!(answer, Answer::Unknown(_))),
-            };
-            let Timed { answer, cpu_seconds: seconds, .. } = reply.timed;
+            let run = Judge::new(interrupt).run_form(prover, script, form, limit)?;
+            let decided_queries = run.answers().iter().filter(|it| it.is_solved()).count();
+            let has_ended = run.is_solved() || matches!(run.timed.answer, Answer::Unknown(_));
+            let answered = (!run.is_refused() && !run.says_nothing()).then_some(has_ended);
+
+            let Timed { answer, cpu_seconds: seconds, .. } = run.timed;
             Ok(Run { form, answer, seconds, answered, decided_queries })
         };
         let mut runs = vec![run(Form::ORIGINAL)?];
@@ -136,7 +135,7 @@ fn verdict(runs: &[Run], limit: Duration) -> Verdict {
     };
     let (good, bad) = (those(true), those(false));
     let is_late = |run: &&Run| matches!(run.answer, Answer::Timeout | Answer::MemoryOut);
-    let is_close = |run: &&Run| run.seconds > limit.as_secs_f64() / 2.0;
+    let is_close = |run: &&Run| run.seconds > clearly_within(limit).as_secs_f64();
     match (good.is_empty(), bad.is_empty()) {
         (true, true) => Verdict::Unclear,
         (false, true) if good.len() == 1 => Verdict::Unclear,

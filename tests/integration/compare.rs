@@ -7,7 +7,7 @@ use serde_json::Value;
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
 use crate::support::shell_solver::solver_that;
-use crate::support::timing::{ample_for, limit_for, option};
+use crate::support::timing::{ample_for, limit_for, option, with_enough_time};
 
 /// Z3 5.4.2 answers both. 5.5.0 is slow on the first, and gives up on the second.
 const SLOW: &str = "(declare-const a Int)(declare-const b Int)(declare-const c String)\
@@ -195,4 +195,21 @@ fn a_search_first_runs_a_seed_with_its_options_and_later_queries() {
     has(&candidate, &[":smt.relevancy 0", "str.prefixof"]);
     assert_eq!(candidate.matches("(check-sat)").count(), 2);
     assert!(!candidate.contains(":timeout"), "{candidate}");
+}
+
+#[test]
+fn a_slower_query_gets_a_cause() {
+    let script = "(declare-const key String)(assert (= (str.len key) 120))(check-sat)";
+    let folder = Folder::new(script, &["z3@4.15.1", "z3@4.15.3"]);
+    let compare = "compare a.smt2 --target z3@4.15.3 --reference z3@4.15.1 --limit 1m";
+
+    let compared = with_enough_time(Duration::from_secs(40), |budget| {
+        let compared = folder.json(&format!("{compare} --budget {}", option(budget)));
+        let change = &compared["changes"][0];
+        (compared["stopped"].is_null() || (change.is_object() && change["doubt"].is_null()))
+            .then_some(compared)
+    });
+    assert_eq!(find(&compared, "a")["verdict"], "slower", "{compared}");
+    assert_eq!(find(&compared, "a")["change"], 1, "{compared}");
+    has(&folder.read("compared/triage/clusters/001/report.json"), &["\"kind\": \"slower\""]);
 }

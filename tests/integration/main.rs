@@ -8,6 +8,7 @@ mod solver_free;
 mod bad_input;
 mod blocks_real;
 mod browser;
+mod budgets;
 mod campaign_real;
 mod causes;
 mod changes;

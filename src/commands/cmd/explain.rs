@@ -65,7 +65,7 @@ pub struct ExplainArgs {
     /// repeatable, but may end a run early; 0 for none
     #[arg(long, value_name = "N", default_value_t = 0, help_heading = "Limits")]
     pub observe_soft_limit: u64,
-    /// Total CPU time of the runs on scaled copies
+    /// CPU time of all solver runs together
     #[arg(
         long,
         value_name = "TIME",

@@ -75,7 +75,7 @@ pub struct TriageArgs {
     /// four times --limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub confirm_limit: Option<Duration>,
-    /// Start no new work after this much solver CPU time; the list is still written
+    /// Start no solver after this much solver CPU time; the list is still written
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub budget: Option<Duration>,
     /// Scripts to reduce at once
@@ -108,7 +108,8 @@ pub struct TriageArgs {
 }
 
 impl TriageArgs {
-    fn request(&self, interrupt: &Interrupt) -> anyhow::Result<TriageRequest> {
+    /// It comes with the CPU time that the search for a reference took.
+    fn request(&self, interrupt: &Interrupt) -> anyhow::Result<(TriageRequest, Duration)> {
         let inputs = job::with_runs_of_experiments(&self.inputs)?;
         let defaults = if self.target.is_some() && self.reference.is_some() && self.limit.is_some()
         {
@@ -135,10 +136,12 @@ impl TriageArgs {
             profiles: self.profiles.clone(),
             extent: Extent::Reports,
         };
+
+        let mut spent = Duration::ZERO;
         if reference.is_none() {
-            request.reference = choose_reference(&request, interrupt)?;
+            (request.reference, spent) = choose_reference(&request, interrupt)?;
         }
-        Ok(request)
+        Ok((request, spent))
     }
 }
 
@@ -167,8 +170,9 @@ pub fn run(
     interrupt: &Interrupt,
     output: &mut dyn Write,
 ) -> anyhow::Result<Status> {
-    let request = args.request(interrupt)?;
-    let list = job::listed(&request, interrupt)?;
+    let (request, spent) = args.request(interrupt)?;
+    let budget = request.budget.map(|budget| budget.saturating_sub(spent));
+    let list = job::listed(&TriageRequest { budget, ..request.clone() }, interrupt)?;
     let printed = if args.json { list.json() + "\n" } else { list.brief() };
 
     output.write_all(printed.as_bytes()).context("cannot print the list")?;

@@ -217,12 +217,7 @@ fn evaluate(
     for input in inputs.iter().filter(|input| input.script.queries().nth(1).is_some()) {
         if let Some(Some(Entry::Evaluated(row))) = entries.get_mut(input.index) {
             // An evaluation keeps one answer for all queries.
-            let question = Question {
-                script: &input.script,
-                seed: None,
-                limit: evaluator.limit,
-                check_model: false,
-            };
+            let question = Question::new(&input.script, evaluator.limit);
             for (solver, answers) in [
                 (&evaluator.target, &mut row.target_answers),
                 (&evaluator.reference, &mut row.reference_answers),

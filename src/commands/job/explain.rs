@@ -3,7 +3,7 @@
 mod premise;
 
 use std::num::NonZeroUsize;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use super::input::read;
@@ -13,6 +13,7 @@ use crate::defects::explain::{
     Contrast, Explanation, FLAME_GRAPH, Instantiations, Location, Sampler,
 };
 use crate::defects::oracle::all_commands::with_only;
+use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::reduce::property::Meter;
 use crate::report;
@@ -20,11 +21,16 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, find_working, known_profiles};
+use crate::support::duration::format_duration;
 use crate::support::failure::NotWritten;
+use crate::support::note;
 use crate::support::storage::write_atomically;
 
 /// CPU time for which stacks are sampled, unless the limit is shorter.
 const SAMPLED: Duration = Duration::from_secs(1);
+/// Runs at the whole limit that come before the scaled copies: of the target, of the reference, and
+/// the one that counts instantiations.
+const FIRST_RUNS: u32 = 3;
 /// The explanation as Markdown, in the folder of the results.
 pub const EXPLANATION: &str = "explanation.md";
 
@@ -50,7 +56,7 @@ pub struct ExplainRequest {
     /// The target's own limit of those runs, in its own units (Z3: rlimit), so that counts are the
     /// same each time; default: none, because such a limit may come long before the time goes.
     pub observe_soft_limit: u64,
-    /// CPU time of all runs on scaled copies together.
+    /// CPU time of all runs together.
     pub budget: Duration,
     /// Dimensions to measure at once.
     pub jobs: NonZeroUsize,
@@ -87,6 +93,14 @@ impl Explained {
         sections.fold(self.location.markdown(has_graph), |all, section| format!("{all}\n{section}"))
     }
 
+    fn write(&self, folder: &Path) -> anyhow::Result<()> {
+        report::write_growth(&self.explanation.growth, folder)?;
+        if let Some(graph) = self.location.flame_graph() {
+            write_atomically(&folder.join(FLAME_GRAPH), graph.as_bytes())?;
+        }
+        Ok(write_atomically(&folder.join(EXPLANATION), self.markdown(true).as_bytes())?)
+    }
+
     pub(crate) fn json(&self) -> serde_json::Result<String> {
         let Explanation { where_time_goes, growth } = &self.explanation;
         let json = serde_json::json!({
@@ -100,10 +114,30 @@ impl Explained {
     }
 }
 
+/// The request with limits at which the budget pays for the first runs.
+fn fit_to_budget(args: &ExplainRequest) -> ExplainRequest {
+    let most = Duration::from_secs((args.budget / FIRST_RUNS).as_secs()).max(SAMPLED);
+    if most < args.limit {
+        let most = format_duration(most);
+        note::once(&format!("each run gets only {most}: raise --budget for the whole --limit"));
+    }
+    ExplainRequest {
+        limit: args.limit.min(most),
+        observe_limit: args.observe_limit.min(most),
+        ..args.clone()
+    }
+}
+
 /// As [`run`], with where the solver is stuck.
 pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Explained> {
+    let args = &fit_to_budget(args);
+    let interrupt = &interrupt.with_budget(None);
+    let log = RunLog::default();
+    let judge = Judge::new(interrupt).with_log(&log);
+
     let reader =
-        Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
+        Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt)
+            .with_judge(judge);
     let script = reader.slow_part(&args.file, &read(&args.file)?, args.limit)?;
     let relative =
         args.against.as_deref().map(|file| reader.whole(file, &read(file)?)).transpose()?;
@@ -113,24 +147,24 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
         std::fs::create_dir_all(folder)
             .map_err(|source| NotWritten { path: folder.clone(), source })?;
     }
+
     let cache = Cache::locate()?;
     let profiles = known_profiles(args.profiles.as_deref(), &cache)?;
     let target = find_working(&args.target, &profiles, &cache, interrupt)?;
     let reference =
         InstalledProver::new(find_working(&args.reference, &profiles, &cache, interrupt)?);
     let prover = InstalledProver::new(target.clone());
-    let run = premise::check(args, &script, relative.as_ref(), &prover, &reference, interrupt)?;
+    let run = premise::check(args, &script, relative.as_ref(), &prover, &reference, judge)?;
+
     let named = args.instrumented.as_ref();
     let observed = Observed { cpu: args.observe_limit, soft: args.observe_soft_limit };
     let scaled = Limits { each: args.limit, all: args.budget };
-    let explainer =
+    let mut explainer =
         Explainer::open(&target, named, observed, scaled, &profiles, &cache, interrupt)?;
-    let pool = crate::support::threads::thread_pool(args.jobs.get())?;
-    let explanation = Explanation {
-        where_time_goes: explainer.where_time_goes(&script, relative.as_ref(), interrupt)?,
-        growth: explainer.growth(&script, &prover, &reference, &pool, interrupt)?,
-    };
-    let (sampler, limit) = (Sampler::default(), args.limit.min(SAMPLED));
+    let where_time_goes = explainer.where_time_goes(&script, relative.as_ref(), interrupt)?;
+
+    let sampler = Sampler::default();
+    let limit = args.limit.min(SAMPLED);
     let meter = Meter::default();
     let gives_up =
         matches!(run.answer, Answer::Unknown(_)) && run.cpu_seconds < limit.as_secs_f64();
@@ -144,13 +178,13 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let against = relative.as_ref().map(contrast).transpose()?;
     let quantifiers =
         Instantiations::of(&script, relative.as_ref(), &target, args.limit, interrupt)?;
+
+    explainer.scaled.all = args.budget.saturating_sub(interrupt.spent());
+    let pool = crate::support::threads::thread_pool(args.jobs.get())?;
+    let growth = explainer.growth(&script, &prover, &reference, &pool, judge)?;
+
+    let explanation = Explanation { where_time_goes, growth };
     let explained = Explained { explanation, location, against, quantifiers };
-    if let Some(folder) = &args.out {
-        report::write_growth(&explained.explanation.growth, folder)?;
-        if let Some(graph) = explained.location.flame_graph() {
-            write_atomically(&folder.join(FLAME_GRAPH), graph.as_bytes())?;
-        }
-        write_atomically(&folder.join(EXPLANATION), explained.markdown(true).as_bytes())?;
-    }
+    args.out.iter().try_for_each(|folder| explained.write(folder))?;
     Ok(explained)
 }

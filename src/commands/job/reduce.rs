@@ -30,6 +30,7 @@ use crate::commands::job::input::{dialect_of, read};
 use crate::commands::job::patterns::patterns_at;
 use crate::commands::job::reference::default_reference;
 use crate::defects::known::{Modulo, Pattern};
+use crate::defects::oracle::judge::RunLog;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::reduce::property::{
     CRASH_PATIENCE, ExitCode, Keeps, KeptAnswer, Meter, Property, RunLimit, refusal,
@@ -71,6 +72,7 @@ struct Workshop<'a> {
     /// The dialect of the file.
     detected: Dialect,
     meter: &'a Meter,
+    log: &'a RunLog,
     pool: &'a rayon::ThreadPool,
     /// It is also set at the end of the budget.
     interrupt: &'a Interrupt,
@@ -128,6 +130,7 @@ fn reduce_file(
         text: &text,
         detected: dialect_of(&args.file, &text),
         meter: &Meter::default(),
+        log: &RunLog::default(),
         pool: &pool,
         good,
         interrupt,

@@ -7,7 +7,8 @@ use std::time::Duration;
 
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
-use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
+use crate::defects::oracle::judge::{Judge, RunLog};
+use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::stuck_query;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::installed::Solver;
@@ -16,7 +17,6 @@ use crate::solvers::solver::profile::{Profiles, SolverSpec};
 use crate::solvers::solver::provision::{
     Cache, find, find_working, installed_releases, known_profiles,
 };
-use crate::support::allowance::Allowance;
 use crate::support::note;
 use crate::support::number::counted;
 
@@ -26,6 +26,9 @@ const DEFAULT: &str = "cvc4";
 const OTHERS: [&str; 6] = ["z3", "cvc5", "bitwuzla", "yices", "boolector", "cvc4"];
 /// Slow scripts of a folder by which a reference is chosen.
 const SAMPLED_SCRIPTS: usize = 4;
+
+/// A search gets this much CPU time whatever the budget, so that it tries some solver.
+const LEAST_BUDGET: Duration = Duration::from_secs(1);
 
 pub(crate) fn default_reference() -> SolverSpec {
     SolverSpec { name: DEFAULT.to_owned(), version: None, options: Vec::new() }
@@ -37,7 +40,7 @@ pub(crate) struct ReferenceSearch<'a> {
     pub(crate) limit: Duration,
     /// CPU time in which a reference must answer.
     pub(crate) reference_limit: Duration,
-    /// CPU time after which no further solver is tried.
+    /// CPU time of all runs.
     pub(crate) budget: Option<Duration>,
     pub(crate) profiles: Option<&'a Path>,
     pub(crate) interrupt: &'a Interrupt,
@@ -46,31 +49,41 @@ pub(crate) struct ReferenceSearch<'a> {
 impl ReferenceSearch<'_> {
     /// The first solver that answers half of the slow ones among these scripts, or else most. If
     /// none answers any, it is the target, because a solver in both roles stands for no reference.
+    /// It comes with the CPU time of the search.
     pub(crate) fn choose(
         &self,
         scripts: impl IntoIterator<Item = Script>,
-    ) -> anyhow::Result<SolverSpec> {
+    ) -> anyhow::Result<(SolverSpec, Duration)> {
         let cache = Cache::locate()?;
         let profiles = known_profiles(self.profiles, &cache)?;
         let target =
             InstalledProver::new(find_working(self.target, &profiles, &cache, self.interrupt)?);
 
-        let allowance = Allowance::new(self.budget);
-        let scripts = self.sample(scripts, &target, &allowance)?;
+        let budget = self.budget.map(|budget| budget.max(LEAST_BUDGET));
+        let halt = self.interrupt.with_budget(budget);
+        let log = RunLog::default();
+        let judge = Judge::new(&halt).with_log(&log);
+
+        // The target's runs leave half of the budget to the other solvers.
+        let share = budget.map_or(self.limit, |budget| budget / (2 * SAMPLED_SCRIPTS as u32));
+        let scripts = self.sample(scripts, &target, self.limit.min(share), judge)?;
 
         let mut tried = BTreeSet::new();
         let mut best = None;
         let mut most = 0;
         for (solver, limit) in self.list_attempts(target.solver(), &profiles, &cache) {
             let solver = InstalledProver::new(solver);
-            let answered = self.count_answered(&solver, &scripts, limit, &allowance)?;
+            let answered = match count_answered(&solver, &scripts, limit, judge) {
+                Err(OracleError::Interrupted) if !self.interrupt.is_set() => break,
+                answered => answered?,
+            };
 
             tried.insert(solver.name().to_owned());
             if answered > most {
                 most = answered;
                 best = Some(solver);
             }
-            if 2 * most >= scripts.len() || allowance.is_used_up() {
+            if 2 * most >= scripts.len() {
                 break;
             }
         }
@@ -80,10 +93,10 @@ impl ReferenceSearch<'_> {
             note::once(&format!(
                 "there is no reference: of {tried} that were tried, none is quick"
             ));
-            return Ok(self.target.clone());
+            return Ok((self.target.clone(), halt.spent()));
         };
         note::once(&format!("{} is the reference, because it is quick", best.name()));
-        Ok(best.solver().spec.clone())
+        Ok((best.solver().spec.clone(), halt.spent()))
     }
 
     /// The first few scripts that the target does not answer at once; else the last script. Each
@@ -92,7 +105,8 @@ impl ReferenceSearch<'_> {
         &self,
         scripts: impl IntoIterator<Item = Script>,
         target: &InstalledProver,
-        allowance: &Allowance,
+        limit: Duration,
+        judge: Judge<'_>,
     ) -> Result<Vec<Script>, OracleError> {
         let mut scripts = scripts.into_iter().peekable();
         let mut sample = Vec::new();
@@ -100,12 +114,17 @@ impl ReferenceSearch<'_> {
         while sample.len() < SAMPLED_SCRIPTS
             && let Some(script) = scripts.next()
         {
-            let is_only_one = sample.is_empty() && scripts.peek().is_none();
+            let is_last = scripts.peek().is_none()
+                || judge.interrupt.spent() >= limit * SAMPLED_SCRIPTS as u32;
             let one = std::slice::from_ref(&script);
-            if is_only_one || self.count_answered(target, one, self.short_limit(), allowance)? == 0
+            if (is_last && sample.is_empty())
+                || count_answered(target, one, self.short_limit().min(limit), judge)? == 0
             {
-                let stuck = stuck_query(&script, target, target, self.limit, self.interrupt)?;
+                let stuck = stuck_query(&script, target, target, limit, judge)?;
                 sample.push(stuck.map_or(script, |(_, cut)| cut));
+            }
+            if is_last {
+                break;
             }
         }
         Ok(sample)
@@ -136,25 +155,21 @@ impl ReferenceSearch<'_> {
         attempts.retain(|(solver, _)| !solver.is_same_as(target));
         attempts
     }
+}
 
-    /// Only the last query of a script counts.
-    fn count_answered(
-        &self,
-        solver: &InstalledProver,
-        scripts: &[Script],
-        limit: Duration,
-        allowance: &Allowance,
-    ) -> Result<usize, OracleError> {
-        let mut answered = 0;
-        for script in scripts {
-            let question = Question { script, seed: None, limit, check_model: false };
-            let reply = solver.ask(&question, self.interrupt)?;
-
-            allowance.charge(reply.timed.cpu_seconds);
-            answered += usize::from(reply.answers(script).pop().is_some_and(|it| it.is_solved()));
-        }
-        Ok(answered)
+/// Only the last query of a script counts.
+fn count_answered(
+    solver: &InstalledProver,
+    scripts: &[Script],
+    limit: Duration,
+    judge: Judge<'_>,
+) -> Result<usize, OracleError> {
+    let mut answered = 0;
+    for script in scripts {
+        let last = judge.run(solver, script, limit)?.answers().pop();
+        answered += usize::from(last.is_some_and(|it| it.is_solved()));
     }
+    Ok(answered)
 }
 
 /// The target's older releases come first, because they show a regression. Then come its newer

@@ -207,7 +207,7 @@ impl<'a> Tracer<'a> {
             && self_test(target, self.interrupt).is_ok()
         {
             let limit = self.request.limit;
-            let question = Question { script: &script, seed: None, limit, check_model: false };
+            let question = Question::new(&script, limit);
             let reply = InstalledProver::new(target.clone()).ask(&question, self.interrupt)?;
             if let Some(why) = refusal(&target.label(), &reply.timed.answer) {
                 bail!("{}: {why}", file.display());

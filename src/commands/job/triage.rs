@@ -5,13 +5,17 @@ pub(crate) mod defaults;
 mod gather;
 mod solvers;
 
+use std::collections::HashMap;
 use std::fs;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use crate::commands::job::fuzz::aftermath::recount;
 use crate::commands::job::recorded::recorded;
+use crate::commands::job::users_script::Reader;
+use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::reports::Stopped;
 use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
 use crate::defects::store::{
@@ -88,12 +92,12 @@ impl TriageRequest {
         })
     }
 
-    /// The command that continues it, with as much budget again.
+    /// The command that continues it, with twice the budget, because a stopped step begins again.
     pub(crate) fn continuation(&self) -> Offer {
         Offer::of_runs("triage", self.limit, self.profiles.as_deref())
             .on(&self.inputs)
             .with_time("--confirm-limit", self.confirm_limit)
-            .with_time("--budget", self.budget)
+            .with_time("--budget", self.budget.map(|budget| budget.saturating_mul(2)))
             .with("--target", [&self.target])
             .with("--reference", [&self.reference])
             .with("--also", &self.also)
@@ -115,6 +119,16 @@ pub enum Extent {
     /// triage has reduced costs what it did, so that one that was stopped comes to what it would
     /// have come to without the stop.
     Counts,
+}
+
+/// What a triage gets from the job that it is a part of.
+#[derive(Debug, Default)]
+pub(super) struct Given {
+    /// At this time solvers are stopped, and the list is written.
+    pub(super) deadline: Option<Instant>,
+    pub(super) log: Arc<RunLog>,
+    /// The files on which a comparison has found the target worse, each with its own limit.
+    pub(super) limits: HashMap<PathBuf, Duration>,
 }
 
 /// These inputs, with the searches of each experiment in its place.
@@ -139,7 +153,7 @@ pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::
     let run = gather::own_run(request).filter(|root| !RunDirectory::is_in_use(root));
     let run = run.map(|root| RunDirectory::open(&root)).transpose()?;
     let mut folders = run.as_ref().map(|run| RunFolders::new(run.root()));
-    let list = triaged(request, folders.as_mut(), interrupt, None)?;
+    let list = triaged(request, folders.as_mut(), interrupt, &Given::default())?;
     if let Some(run) = run
         && let Some(mut summary) = read_summary(run.root())?
     {
@@ -148,51 +162,50 @@ pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::
     Ok(list)
 }
 
-/// Triages the inputs, or advances the store of `run`. At the `deadline` solvers are stopped at
-/// once, and the list is written.
-///
-/// # Errors
-/// An input that cannot be read, a solver that is missing, or a result that cannot be written.
+/// Triages the inputs, or advances the store of `run`.
 pub(super) fn triaged(
     args: &TriageRequest,
     run: Option<&mut RunFolders>,
     interrupt: &Interrupt,
-    deadline: Option<Instant>,
+    given: &Given,
 ) -> anyhow::Result<List> {
-    interrupt.until(deadline, |halt| {
-        let inputs = run.is_none().then(|| gather::inputs(args, halt)).transpose()?;
+    interrupt.until(given.deadline, |halt| {
+        let reading = halt.with_budget(args.budget.map(|budget| budget / 2));
+        let reader =
+            Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), halt)
+                .with_judge(Judge::new(&reading).with_log(&*given.log));
+        let read_inputs = || gather::inputs(args, given, &reader);
+
+        let inputs = run.is_none().then(read_inputs).transpose()?;
         // What cannot be written must show now, not after runs.
         fs::create_dir_all(&args.out)
             .map_err(|source| NotWritten { path: args.out.clone(), source })?;
 
-        let session = solvers::session(args, gather::known_patterns(args)?, halt)?;
+        let mut session = solvers::session(args, gather::known_patterns(args)?, halt)?;
+        session.log = Arc::clone(&given.log);
         let _alone = RunDirectory::claim(&args.out)?;
-        let (mut store, run) = match run
-            .as_ref()
-            .map(|run| store_of_run(run.root(), &args.out, &session, halt))
-            .transpose()?
-            .flatten()
-        {
-            Some(store) => (store, run),
-            None => (
-                gather::store(
-                    args,
-                    inputs.map_or_else(|| gather::inputs(args, halt), Ok)?,
-                    &session,
-                    halt,
-                )?,
-                None,
-            ),
+
+        let of_run = run.as_ref().map(|run| store_of_run(run.root(), &args.out, &session, halt));
+        let of_run = of_run.transpose()?.flatten();
+        let run = run.filter(|_| of_run.is_some());
+        let mut store = match of_run {
+            Some(store) => store,
+            None => gather::store(args, inputs.map_or_else(read_inputs, Ok)?, &session, halt)?,
         };
         store.save()?;
+
         let taken_over = if run.is_some() { 0 } else { store.defects().count() };
         let goal = match args.extent {
             Extent::Counts => Goal::Counts,
             Extent::Reports if run.is_some() || taken_over > 0 => Goal::Evidence,
             Extent::Reports => Goal::Retries,
         };
+        let earlier = if args.extent == Extent::Counts { store.seconds() } else { 0.0 };
+        let spent = reading.spent() + Duration::try_from_secs_f64(earlier).unwrap_or_default();
+        let budget = args.budget.map(|budget| budget.saturating_sub(spent));
+
         let mut triaging = Triaging { args, run, session: &session };
-        triaging.advance_all(&mut store, goal, halt)?;
+        triaging.advance_all(&mut store, goal, budget, given.deadline, halt)?;
 
         let required = Plan::of_triage(&store, &session, None, goal.min(Goal::Reports));
         let is_cut = store.is_pending(&session, &required);
@@ -277,14 +290,24 @@ impl Triaging<'_> {
         &mut self,
         store: &mut Store,
         goal: Goal,
+        budget: Option<Duration>,
+        deadline: Option<Instant>,
         halt: &Interrupt,
     ) -> anyhow::Result<()> {
-        let free = if self.args.extent == Extent::Counts { 0.0 } else { store.seconds() };
-        let budget = self.args.budget;
         let session = self.session;
+        let halt = &halt.with_budget(budget);
+        let began = Instant::now();
         let plan = |store: &Store| {
-            let left = budget.map(|budget| budget.as_secs_f64() + free - store.seconds());
-            Plan::of_triage(store, session, left, goal)
+            // Until the deadline, solvers will likely get the cores that they have had so far.
+            let cores = (1.0 + halt.spent().as_secs_f64()) / (1.0 + began.elapsed().as_secs_f64());
+            let in_time = deadline.map(|end| cores * (end - Instant::now()).as_secs_f64());
+            let in_budget = budget.map(|budget| budget.saturating_sub(halt.spent()).as_secs_f64());
+            Plan::of_triage(
+                store,
+                session,
+                in_time.into_iter().chain(in_budget).reduce(f64::min),
+                goal,
+            )
         };
 
         let mut on_end = |store: &mut Store, Ended { step, id, result }| {

@@ -8,9 +8,11 @@ use anyhow::ensure;
 
 use super::input::{dialect_in_run, with_query};
 use super::solvers::provided;
+use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::{
     AllCommands, asks_anything, computes, further_commands, with_only,
 };
+use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::model::{children, remove_idle_printing};
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::smt::smtlib::parser::{ParseOptions, parse_keeping};
@@ -34,6 +36,8 @@ pub(crate) struct Reader<'a> {
     specs: &'a [SolverSpec],
     profiles: Option<&'a Path>,
     interrupt: &'a Interrupt,
+    /// It times the commands of a script.
+    judge: Judge<'a>,
     solvers: OnceLock<Vec<InstalledProver>>,
 }
 
@@ -43,7 +47,17 @@ impl<'a> Reader<'a> {
         profiles: Option<&'a Path>,
         interrupt: &'a Interrupt,
     ) -> Self {
-        Reader { specs, profiles, interrupt, solvers: OnceLock::new() }
+        Reader {
+            specs,
+            profiles,
+            interrupt,
+            judge: Judge::new(interrupt),
+            solvers: OnceLock::new(),
+        }
+    }
+
+    pub(crate) fn with_judge(self, judge: Judge<'a>) -> Self {
+        Reader { judge, ..self }
     }
 
     /// The script with all commands that may take time. Our parser's error stands unless a solver
@@ -54,8 +68,7 @@ impl<'a> Reader<'a> {
         remove_idle_printing(&mut script);
         if let Some(error) = unchecked {
             let unasked = without_work(&script);
-            let question =
-                Question { script: &unasked, seed: None, limit: READING, check_model: false };
+            let question = Question::new(&unasked, READING);
             let reads = |solver: &&InstalledProver| {
                 solver.ask(&question, self.interrupt).is_ok_and(|reply| {
                     !reply.timed.answer.is_refusal() && reply.timed.answer != Answer::Killed
@@ -105,11 +118,20 @@ impl<'a> Reader<'a> {
         let with_logic = target.and_then(|target| with_needed_logic(whole, target.solver()));
         let whole = with_logic.as_ref().unwrap_or(whole);
 
-        let run = target
-            .filter(|_| !further_commands(whole).is_empty())
-            .map(|target| AllCommands::of(whole, target, limit, self.interrupt))
-            .transpose()?;
-        let Some(slow) = run.and_then(|run| run.slow) else {
+        let target = target.filter(|_| !further_commands(whole).is_empty());
+        let slow = match target.map(|target| AllCommands::of(whole, target, limit, self.judge)) {
+            Some(Err(OracleError::Interrupted)) if !self.interrupt.is_set() => {
+                note::on_script(&format!(
+                    "{}: commands such as get-value are left out, because --budget is too short \
+                     to time them",
+                    file.display()
+                ));
+                None
+            }
+            run => run.transpose()?.and_then(|run| run.slow),
+        };
+
+        let Some(slow) = slow else {
             return Ok(with_only(whole, &[]).into_owned());
         };
         note::on_script(&format!("{}: the slow command is {}", file.display(), slow.text));

@@ -138,10 +138,14 @@ impl Examine for Released<'_> {
         runs: Runs<'_>,
         work: &Work<'_>,
     ) -> Result<Verdict, OracleError> {
+        let on_run = |run: &RunRow| {
+            work.meter.add(&run.timed, false);
+            (runs.on_run)(run);
+        };
         self.confirm.ok_or(OracleError::Interrupted)?.confirm(
             script,
             runs.known,
-            runs.on_run,
+            &on_run,
             work.interrupt,
         )
     }

@@ -1,112 +1,111 @@
-//! Every run of a comparison. None is made twice, so a comparison resumes by starting again, and a
-//! solver that has not changed costs nothing.
+//! Saves the judge's log of a comparison. No run is made twice, so a comparison resumes by starting
+//! again, and a solver that has not changed costs nothing.
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 
 use super::run::Run;
+use crate::defects::oracle::judge::{self, Key, RunLog, name_build};
+use crate::defects::oracle::prover::Prover;
 use crate::support::storage::{RecordError, json_lines};
 
 pub(crate) const RUNS: &str = "runs.jsonl";
 /// Saving waits for the disk, which takes longer than most runs.
 const SAVING_INTERVAL: Duration = Duration::from_secs(1);
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Key {
-    /// The digest of the query.
-    pub(super) query: String,
-    pub(super) build: String,
-    pub(super) form: String,
-}
-
 #[derive(Clone, Debug, Serialize, Deserialize)]
 struct Entry {
+    /// Its build is an identity, which changes with the solver's files.
     key: Key,
     limit_milliseconds: u128,
     run: Run,
+    /// 0.5.0 did not write this. No version uses the runs of another.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    measured: Option<judge::Run>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum Line {
-    Entry(Entry),
+    Entry(Box<Entry>),
     Saved,
 }
 
 #[derive(Debug)]
-pub(crate) struct RunLog {
+pub(crate) struct SavedLog {
+    pub(crate) runs: Arc<RunLog>,
     path: PathBuf,
     state: Mutex<State>,
 }
 
 #[derive(Debug)]
 struct State {
-    entries: HashMap<Key, Vec<Entry>>,
-    unsaved: Vec<Line>,
+    /// The saved runs of the builds that were not added yet.
+    waiting: Vec<Entry>,
+    /// The identity of each added build, by its name in the judge's log.
+    identities: HashMap<String, String>,
     saved_bytes: u64,
     saved_at: Instant,
 }
 
-impl State {
-    fn insert(&mut self, entry: Entry) {
-        self.entries.entry(entry.key.clone()).or_default().push(entry);
-    }
-}
-
-impl RunLog {
+impl SavedLog {
     /// The log in `folder`, without the runs of the `stale` builds.
     pub(crate) fn open(folder: &Path, stale: &[&str]) -> Result<Self, RecordError> {
         let path = folder.join(RUNS);
-        let mut kept = read_entries(&path, stale)?;
-        let lines: Vec<Line> = kept.iter().cloned().map(Line::Entry).collect();
+        let waiting = read_entries(&path, stale)?;
+        let lines: Vec<Line> = waiting.iter().cloned().map(Box::new).map(Line::Entry).collect();
 
-        let mut state = State {
-            entries: HashMap::new(),
-            unsaved: Vec::new(),
+        let state = State {
+            waiting,
+            identities: HashMap::new(),
             saved_bytes: json_lines::append(&path, 0, &lines)?,
             saved_at: Instant::now(),
         };
-        kept.drain(..).for_each(|entry| state.insert(entry));
-        Ok(RunLog { path, state: Mutex::new(state) })
+        Ok(SavedLog { runs: Arc::new(RunLog::for_saving()), path, state: Mutex::new(state) })
     }
 
     /// Also uses the runs of the comparison in another folder.
     pub(crate) fn borrow_from(&self, folder: &Path, stale: &[&str]) -> Result<(), RecordError> {
-        for entry in read_entries(&folder.join(RUNS), stale)? {
-            self.lock().insert(entry);
-        }
+        self.lock().waiting.extend(read_entries(&folder.join(RUNS), stale)?);
         Ok(())
     }
 
-    /// A run that had this limit, or did not need it.
-    pub(super) fn find(&self, key: &Key, limit: Duration) -> Option<Run> {
-        let fits = |entry: &&Entry| {
-            entry.limit_milliseconds == limit.as_millis()
-                || (!entry.run.has_run_out() && entry.run.seconds() <= limit.as_secs_f64())
-        };
-        self.lock().entries.get(key)?.iter().find(fits).map(|entry| entry.run.clone())
+    /// Gives the judge the saved runs of this build, and saves its new ones from now on.
+    pub(crate) fn add_build(&self, prover: &dyn Prover, identity: &str) {
+        let name = name_build(prover);
+        let mut state = self.lock();
+
+        for entry in state.waiting.extract_if(.., |it| it.key.build == identity) {
+            if let Some(run) = entry.measured {
+                self.runs.add_saved(Key { build: name.clone(), ..entry.key }, run);
+            }
+        }
+        state.identities.insert(name, identity.to_owned());
     }
 
-    pub(super) fn add(&self, key: Key, limit: Duration, run: Run) -> Result<(), RecordError> {
-        let entry = Entry { key, limit_milliseconds: limit.as_millis(), run };
-        let is_due = {
-            let mut state = self.lock();
-            state.unsaved.push(Line::Entry(entry.clone()));
-            state.insert(entry);
-            state.saved_at.elapsed() > SAVING_INTERVAL
-        };
+    pub(crate) fn save_if_due(&self) -> Result<(), RecordError> {
+        let is_due = self.lock().saved_at.elapsed() > SAVING_INTERVAL;
         if is_due { self.save() } else { Ok(()) }
     }
 
     pub(crate) fn save(&self) -> Result<(), RecordError> {
         let mut state = self.lock();
-        if !state.unsaved.is_empty() {
-            state.saved_bytes = json_lines::append(&self.path, state.saved_bytes, &state.unsaved)?;
-            state.unsaved.clear();
+        let make_line = |(key, run): (Key, judge::Run)| {
+            Some(Line::Entry(Box::new(Entry {
+                key: Key { build: state.identities.get(&key.build)?.clone(), ..key },
+                limit_milliseconds: run.limit.as_millis(),
+                run: Run::from(&run),
+                measured: Some(run),
+            })))
+        };
+
+        let lines: Vec<Line> = self.runs.take_unsaved().into_iter().filter_map(make_line).collect();
+        if !lines.is_empty() {
+            state.saved_bytes = json_lines::append(&self.path, state.saved_bytes, &lines)?;
         }
         state.saved_at = Instant::now();
         Ok(())
@@ -120,7 +119,7 @@ impl RunLog {
 fn read_entries(path: &Path, stale: &[&str]) -> Result<Vec<Entry>, RecordError> {
     let (lines, _) = json_lines::read(path, "remove this file, and the queries run again")?;
     let entries = lines.into_iter().filter_map(|line| match line {
-        Line::Entry(entry) if !stale.contains(&entry.key.build.as_str()) => Some(entry),
+        Line::Entry(entry) if !stale.contains(&entry.key.build.as_str()) => Some(*entry),
         _ => None,
     });
     Ok(entries.collect())

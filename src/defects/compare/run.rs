@@ -5,16 +5,9 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::matrix::{Cell, Verdict};
-use crate::defects::oracle::OracleError;
-use crate::defects::oracle::all_commands::ask_whole;
-use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::oracle::judge::{self, thresholds::slower_than};
+use crate::defects::oracle::prover::Prover;
 use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-
-/// Short times are mostly noise.
-const MARGIN_SECONDS: f64 = 0.1;
-/// A solver is slower if it takes so many times as long.
-const SLOWER_FACTOR: f64 = 3.0;
 
 /// The fields are the keys of the `runs` of each query in `compare.json`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -37,25 +30,20 @@ enum Decision {
 /// Tells whether a run has one kind of fault.
 pub(super) type Fault = fn(&Run) -> bool;
 
-impl Run {
-    pub(super) fn make(
-        question: &Question<'_>,
-        prover: &dyn Prover,
-        interrupt: &Interrupt,
-    ) -> Result<Self, OracleError> {
-        let reply = ask_whole(question, prover, interrupt)?;
+impl From<&judge::Run> for Run {
+    fn from(measured: &judge::Run) -> Self {
         let decide = |answer: Answer| match answer {
             Answer::Sat => Decision::Sat,
             Answer::Unsat => Decision::Unsat,
             _ => Decision::Open,
         };
         let mut run = Run {
-            cell: Cell::of(&reply.timed, question.limit),
-            answers: reply.answers(question.script).into_iter().map(decide).collect(),
+            cell: Cell::of(&measured.timed, measured.limit),
+            answers: measured.answers().into_iter().map(decide).collect(),
         };
 
         if run.answers.is_empty() {
-            run.cell = Cell::of_no_query(&reply.timed, question.limit);
+            run.cell = Cell::of_no_query(&measured.timed, measured.limit);
             run.answers.push(Decision::Done);
         }
         // A command after the last answer may be the one that hangs.
@@ -64,9 +52,11 @@ impl Run {
         {
             *last = Decision::Open;
         }
-        Ok(run)
+        run
     }
+}
 
+impl Run {
     pub(crate) fn seconds(&self) -> f64 {
         self.cell.seconds
     }
@@ -131,12 +121,7 @@ impl Run {
     pub(super) fn is_slower_than(&self, other: &Run) -> bool {
         self.ends_with_answers()
             && other.ends_with_answers()
-            && self.seconds() > SLOWER_FACTOR * other.padded_seconds()
-    }
-
-    /// The time that is multiplied to get a slower one.
-    pub(super) fn padded_seconds(&self) -> f64 {
-        self.seconds() + MARGIN_SECONDS
+            && self.seconds() > slower_than(other.seconds()).as_secs_f64()
     }
 
     pub(super) fn find_contradiction(&self, other: &Run) -> Option<usize> {

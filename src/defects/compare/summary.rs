@@ -108,6 +108,10 @@ impl Row {
 
     pub(crate) fn add_detail(&mut self, more: &str) {
         let detail = &mut self.outcome.detail;
+        if detail.ends_with(more) {
+            return;
+        }
+
         if !detail.is_empty() {
             detail.push_str("; ");
         }

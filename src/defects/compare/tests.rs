@@ -2,6 +2,7 @@ use std::time::Duration;
 
 use super::verdict::Outcome;
 use super::*;
+use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::scripted::Scripted;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
@@ -19,31 +20,26 @@ const CRASHES: Scripted = Scripted::new("crashes", |_| Answer::Crash("signal 11"
 const REFUSES: Scripted = Scripted::new("refuses", |_| Answer::Rejected("no".to_owned()));
 const KILLED: Scripted = Scripted::new("killed", |_| Answer::Killed);
 
-fn judge_in(log: &RunLog, text: &str, sides: Pair<Side<'_>>) -> Outcome {
+fn judge_in(log: Option<&RunLog>, text: &str, solvers: Pair<&dyn Prover>) -> Outcome {
     let script = parse(text, "", &ParseOptions::default()).expect("a script");
-    let query = Query { digest: text.to_owned(), script };
-    let judge = Judge { sides, limit: LIMIT, log, interrupt: &Interrupt::new() };
+    let interrupt = Interrupt::new();
+    let comparer = Comparer { solvers, limit: LIMIT, judge: Judge::new(&interrupt).with_log(log) };
 
     let mut outcome = Outcome::default();
     for round in Round::list_up_to(LIMIT) {
         if outcome.verdict == Verdict::Unsettled {
-            outcome = judge.judge(&query, round).expect("nothing is started");
+            outcome = comparer.compare(&script, round).expect("nothing is started");
         }
     }
     outcome
 }
 
-fn name_sides<'a>(target: &'a dyn Prover, reference: &'a dyn Prover) -> Pair<Side<'a>> {
-    Pair {
-        target: Side { prover: target, served: None, build: "new" },
-        reference: Side { prover: reference, served: None, build: "old" },
-    }
-}
-
 fn judge_text(text: &str, target: Scripted, reference: Scripted) -> Outcome {
-    let folder = tempfile::tempdir().expect("a folder");
-    let log = RunLog::open(folder.path(), &[]).expect("a log");
-    judge_in(&log, text, name_sides(&target.keeping_limits(), &reference.keeping_limits()))
+    judge_in(
+        None,
+        text,
+        Pair { target: &target.keeping_limits(), reference: &reference.keeping_limits() },
+    )
 }
 
 fn judge(target: Scripted, reference: Scripted) -> Outcome {
@@ -116,8 +112,13 @@ fn a_form_whose_run_is_killed_confirms_nothing() {
 fn the_runs_of_a_build_are_used_again_unless_it_is_stale() {
     let folder = tempfile::tempdir().expect("a folder");
     let judge_with = |stale: &[&str], target: Scripted| {
-        let log = RunLog::open(folder.path(), stale).expect("a log");
-        let outcome = judge_in(&log, SCRIPT, name_sides(&target, &SAT));
+        let log = SavedLog::open(folder.path(), stale).expect("a log");
+        let reference = Scripted::new("old", |_| Answer::Sat).taking(0.05);
+        log.add_build(&target, "new");
+        log.add_build(&reference, "old");
+
+        let outcome =
+            judge_in(Some(&log.runs), SCRIPT, Pair { target: &target, reference: &reference });
         log.save().expect("a file");
         outcome.verdict
     };

@@ -6,6 +6,7 @@ use anyhow::Context;
 
 use super::{Growth, Scaling, WhereTime, hot};
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::coverage::FunctionTable;
@@ -38,7 +39,7 @@ pub(crate) struct Observed {
 pub(crate) struct Explainer {
     counting: Result<(Observe, FunctionTable), String>,
     /// CPU time of the runs on scaled copies.
-    scaled: Limits,
+    pub(crate) scaled: Limits,
 }
 
 impl Explainer {
@@ -104,10 +105,10 @@ impl Explainer {
         target: &InstalledProver,
         reference: &dyn Prover,
         pool: &rayon::ThreadPool,
-        interrupt: &Interrupt,
+        judge: Judge<'_>,
     ) -> Result<Growth, OracleError> {
         let Limits { each: limit, all: budget } = self.scaled;
-        Scaling { target, reference, limit, budget, pool }.measure(script, interrupt)
+        Scaling { target, reference, limit, budget, pool }.measure_with(script, judge)
     }
 }
 

@@ -15,6 +15,8 @@ use serde::{Deserialize, Serialize};
 use super::fit::{Law, fit};
 use super::scaling::{Dimension, Scaled, scaled, without_assertions, without_status};
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::forms::Form;
+use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::runtime::ran_out;
@@ -111,28 +113,41 @@ impl Scaling<'_> {
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
     pub fn measure(&self, script: &Script, interrupt: &Interrupt) -> Result<Growth, OracleError> {
+        self.measure_with(script, Judge::new(interrupt))
+    }
+
+    pub(super) fn measure_with(
+        &self,
+        script: &Script,
+        judge: Judge<'_>,
+    ) -> Result<Growth, OracleError> {
         let trivial_script = without_assertions(script);
         let mut trivial = f64::INFINITY;
         for _ in 0..TRIVIAL_RUNS {
-            trivial = trivial.min(self.ask(self.target, &trivial_script, interrupt)?.seconds);
+            trivial =
+                trivial.min(self.ask(self.target, &trivial_script, judge.without_log())?.seconds);
         }
         let copies: Vec<(Dimension, Vec<Scaled>)> = Dimension::ALL
             .into_iter()
             .map(|dimension| (dimension, scaled(script, dimension)))
             .filter(|(_, copies)| !copies.is_empty())
             .collect();
-        let script = without_status(script);
-        // The instance itself is a size of every dimension.
-        let of_reference = self.ask_reference(&script, interrupt)?;
-        let of_target = self.ask(self.target, &script, interrupt)?;
+
+        // The instance itself is a size of every dimension. Its runs are free if the log has them.
+        let is_free = judge.find_run(self.target, script, Form::ORIGINAL, self.limit).is_some();
+        let script = if is_free { script } else { &without_status(script) };
+        let of_reference = self.ask_reference(script, judge)?;
+        let of_target = self.ask(self.target, script, judge)?;
         let all = Allowance::new(Some(self.budget));
-        all.charge(of_target.seconds + seconds_of(of_reference.as_ref()));
+        if !is_free {
+            all.charge(of_target.seconds + seconds_of(of_reference.as_ref()));
+        }
         let itself = (of_target.clone(), of_reference.unwrap_or(of_target));
 
         let share = all.left().unwrap_or_default().as_secs_f64() / copies.len().max(1) as f64;
         let budget = Budget { share, all };
         let along = |(dimension, copies): (Dimension, Vec<Scaled>)| {
-            self.along(dimension, &copies, &itself, &budget, trivial, interrupt)
+            self.along(dimension, &copies, &itself, &budget, trivial, judge)
         };
         let dimensions = self
             .pool
@@ -153,7 +168,7 @@ impl Scaling<'_> {
         itself: &(Measured, Measured),
         budget: &Budget,
         trivial: f64,
-        interrupt: &Interrupt,
+        judge: Judge<'_>,
     ) -> Result<Along, OracleError> {
         let mut points = Vec::with_capacity(copies.len());
         let mut spent = 0.0;
@@ -166,8 +181,7 @@ impl Scaling<'_> {
             } else if out_in_a_row >= PATIENCE {
                 continue;
             } else if spent < budget.share
-                && let Some(both) =
-                    self.ask_both(&copy.script, &budget.all, &mut spent, interrupt)?
+                && let Some(both) = self.ask_both(&copy.script, &budget.all, &mut spent, judge)?
             {
                 both
             } else {
@@ -188,18 +202,18 @@ impl Scaling<'_> {
         script: &Script,
         budget: &Allowance,
         spent: &mut f64,
-        interrupt: &Interrupt,
+        judge: Judge<'_>,
     ) -> Result<Option<(Measured, Measured)>, OracleError> {
         if budget.is_used_up() {
             return Ok(None);
         }
-        let reference = self.ask_reference(script, interrupt)?;
+        let reference = self.ask_reference(script, judge)?;
         budget.charge(seconds_of(reference.as_ref()));
         if budget.is_used_up() {
             return Ok(None);
         }
 
-        let target = self.ask(self.target, script, interrupt)?;
+        let target = self.ask(self.target, script, judge)?;
         budget.charge(target.seconds);
         *spent += target.seconds + seconds_of(reference.as_ref());
         Ok(Some((target.clone(), reference.unwrap_or(target))))
@@ -209,20 +223,19 @@ impl Scaling<'_> {
     fn ask_reference(
         &self,
         script: &Script,
-        interrupt: &Interrupt,
+        judge: Judge<'_>,
     ) -> Result<Option<Measured>, OracleError> {
         let is_other = self.reference.name() != self.target.name();
-        is_other.then(|| self.ask(self.reference, script, interrupt)).transpose()
+        is_other.then(|| self.ask(self.reference, script, judge)).transpose()
     }
 
     fn ask(
         &self,
         prover: &dyn Prover,
         script: &Script,
-        interrupt: &Interrupt,
+        judge: Judge<'_>,
     ) -> Result<Measured, OracleError> {
-        let question = Question { script, seed: None, limit: self.limit, check_model: false };
-        let timed = prover.ask(&question, interrupt)?.timed;
+        let timed = judge.run(prover, script, self.limit)?.timed;
         Ok(Measured {
             result: timed.answer.name().to_owned(),
             seconds: timed.cpu_seconds,

@@ -6,7 +6,8 @@ use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::oracle::judge::Judge;
+use crate::defects::oracle::prover::Prover;
 use crate::defects::reduce::cosmetics::{renamable, rename};
 use crate::smt::smtlib::logic::likely_logic;
 use crate::smt::smtlib::script::{Command, Script};
@@ -68,10 +69,17 @@ pub fn run(
     pool: &rayon::ThreadPool,
     interrupt: &Interrupt,
 ) -> Result<Vec<Variant>, OracleError> {
-    let run = |(name, script): (&'static str, Script)| {
-        let question = Question { script: &script, seed: None, limit, check_model: false };
-        Ok(Variant { name, timed: target.ask(&question, interrupt)?.timed })
-    };
+    run_with(script, target, limit, pool, Judge::new(interrupt))
+}
+
+pub(crate) fn run_with(
+    script: &Script,
+    target: &dyn Prover,
+    limit: Duration,
+    pool: &rayon::ThreadPool,
+    judge: Judge<'_>,
+) -> Result<Vec<Variant>, OracleError> {
+    let run = |(name, form)| Ok(Variant { name, timed: judge.run(target, &form, limit)?.timed });
 
     let mut forms = forms(script);
     forms.retain(|(_, form)| form.logic().is_some() || !target.needs_logic());

@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::suite_test::without_tactics;
 use super::test::Test;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::each_query::{Judge, plain_query};
+use crate::defects::oracle::each_query::{AnswerCheck, plain_query};
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::has_warm_up;
 use crate::defects::oracle::testimony::Testimony;
@@ -32,7 +32,7 @@ impl Test {
     /// nobody decides gets `unknown`.
     pub(crate) fn verified_answers(
         &self,
-        judge: Judge<'_>,
+        judge: AnswerCheck<'_>,
     ) -> Result<Option<Vec<Answer>>, OracleError> {
         let script = self.queries_alone();
         let verified = |query| {
@@ -79,12 +79,9 @@ impl Test {
         if profile.is_none_or(|(profile, _)| profile.family() == own.family()) {
             return Ok(false);
         }
-        let question = Question {
-            script: &without_tactics(&self.queries_alone()),
-            seed: None,
-            limit: READING,
-            check_model: false,
-        };
+
+        let script = without_tactics(&self.queries_alone());
+        let question = Question::new(&script, READING);
         Ok(own.ask(&question, interrupt)?.timed.answer.is_refusal())
     }
 }

@@ -6,7 +6,8 @@ use super::suite_test::{PATIENCE_SECONDS, SuiteTest, Trial};
 use super::test::Test;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::{AllCommands, further_commands};
-use crate::defects::oracle::candidate::MUCH_MEMORY;
+use crate::defects::oracle::judge::Judge;
+use crate::defects::oracle::judge::thresholds::MUCH_MEMORY;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::{Command, Script};
@@ -90,7 +91,9 @@ impl Fitting<'_> {
         if further_commands(script).is_empty() {
             return Ok(None);
         }
-        Ok(AllCommands::of(script, bad, *limit, self.interrupt)?.slow.map(|it| it.script))
+        Ok(AllCommands::of(script, bad, *limit, Judge::new(self.interrupt))?
+            .slow
+            .map(|it| it.script))
     }
 
     fn draft(&self, script: &Script) -> anyhow::Result<SuiteTest> {

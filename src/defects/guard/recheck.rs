@@ -105,9 +105,7 @@ fn passes(
         ..Test::default()
     };
     if !was_fixed {
-        let reply = session
-            .references
-            .ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        let reply = session.references.ask(&Question::new(script, limit), interrupt)?;
         test.expected =
             reply.answers(script).into_iter().map(|it| it.is_solved().then_some(it)).collect();
     }

@@ -113,12 +113,7 @@ impl Suite<'_> {
             answered_by: None,
         };
         if let Some(confirmed) = folder.and_then(report_in).and_then(|report| report.confirmed) {
-            // What is only slower may be answered just after the limit.
-            test.limit = confirmed.settings.search_limit
-                / if confirmed.answered_after().is_some() { 2 } else { 1 };
-            if confirmed.gigabytes().is_some() {
-                (test.limit, test.checks_memory) = (confirmed.settings.confirm_limit, true);
-            }
+            test.fit_to(&confirmed);
             (test.checks_model, test.found_in) = (false, confirmed.target.parse().ok());
             test.answered_by = confirmed.reference.parse().ok();
             test.expected.pop();

@@ -8,15 +8,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::{AllCommands, SlowCommand, with_only};
-use crate::defects::oracle::candidate::MUCH_MEMORY;
+use crate::defects::oracle::judge::{Judge, Symptom};
 use crate::defects::oracle::model::has_option_of_meaning;
 use crate::defects::oracle::model_search::ModelSearch;
+use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::{alone, has_warm_up, listed, to_query};
 use crate::defects::oracle::testimony::Testimony;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::{is_starved, ran_out};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
@@ -73,6 +73,12 @@ fn may_be_cut_short(run: &Timed) -> bool {
 }
 
 impl Test {
+    /// Makes this the test of a confirmed defect.
+    pub(super) fn fit_to(&mut self, confirmed: &Confirmed) {
+        self.limit = confirmed.test_limit();
+        self.checks_memory = confirmed.symptom() == Symptom::Memory;
+    }
+
     /// The script without those commands that compute something beside the queries.
     pub(super) fn queries_alone(&self) -> Cow<'_, Script> {
         with_only(&self.script, &[])
@@ -92,9 +98,8 @@ impl Test {
         }
         let mut seconds = 0.0;
         for _ in 0..ATTEMPTS {
-            let all = AllCommands::of(&self.script, solver, self.limit, interrupt)?;
-            let is_doubtful =
-                solver.family().starts_with("z3") && may_be_cut_short(&all.reply.timed);
+            let all = AllCommands::of(&self.script, solver, self.limit, Judge::new(interrupt))?;
+            let is_doubtful = solver.family().starts_with("z3") && may_be_cut_short(&all.run.timed);
             let tested = self.judged(all, solver, interrupt)?;
             if tested.outcome != Outcome::Pass || !is_doubtful {
                 return Ok(tested);
@@ -114,11 +119,10 @@ impl Test {
     ) -> Result<Tested, OracleError> {
         let script = &*self.queries_alone();
         let limit = &self.limit;
-        let question = Question { script, seed: None, limit: *limit, check_model: false };
-        let AllCommands { reply, slow } = all;
-        let (answers, ended) = (reply.answers(script), |outcome, detail| {
-            Ok(Tested { outcome, detail, seconds: reply.timed.cpu_seconds })
-        });
+        let question = Question::new(script, *limit);
+        let AllCommands { run, slow } = all;
+        let answers = run.answers();
+        let ended = |outcome, detail| Ok(Tested { outcome, detail, seconds: run.seconds() });
         let is_judged = self.checks_model && !has_option_of_meaning(script);
         // A defect's reference has decided all its queries.
         let is_warm_up_open = self.found_in.is_none()
@@ -154,13 +158,13 @@ impl Test {
                 }
                 (Answer::Sat | Answer::Unsat, _) => {}
                 (_, None) if query == 0 && is_warm_up_open => {}
-                (Answer::Timeout, _) if ran_out(&reply.timed, *limit) => {
+                (Answer::Timeout, _) if run.has_run_out() => {
                     return ended(
                         Outcome::Fail,
                         format!("no answer{place} in {} s", limit.as_secs_f64()),
                     );
                 }
-                (Answer::Timeout, _) if is_starved(&reply.timed, *limit) => {
+                (Answer::Timeout, _) if run.says_nothing() => {
                     return ended(
                         Outcome::Error,
                         "the solver slept, or got no CPU time".to_owned(),
@@ -172,10 +176,10 @@ impl Test {
                 _ => return ended(Outcome::Fail, format!("{answer}{place}")),
             }
         }
-        if self.checks_memory && reply.timed.peak_memory_bytes >= MUCH_MEMORY {
+        if self.checks_memory && Symptom::Memory.shows_in(&run.timed, None, *limit) {
             return ended(
                 Outcome::Fail,
-                format!("takes {} MB", reply.timed.peak_memory_bytes / 1_000_000),
+                format!("takes {} MB", run.timed.peak_memory_bytes / 1_000_000),
             );
         }
         if let Some(SlowCommand { text, stopped: Some(run), .. }) = &slow {
@@ -186,8 +190,8 @@ impl Test {
             return ended(Outcome::Fail, why);
         }
         if answers.is_empty() {
-            let is_done = matches!(reply.timed.answer, Answer::Unknown(_));
-            let detail = if is_done { "done".to_owned() } else { reply.timed.answer.to_string() };
+            let is_done = matches!(run.timed.answer, Answer::Unknown(_));
+            let detail = if is_done { "done".to_owned() } else { run.timed.answer.to_string() };
             return ended(if is_done { Outcome::Pass } else { Outcome::Error }, detail);
         }
         if is_judged && answers == [Answer::Sat] {
@@ -203,9 +207,9 @@ impl Test {
         if is_warm_up_open {
             return ended(Outcome::Pass, format!("{}; query 1 is a warm-up", listed(&answers)));
         }
-        if answers.len() > 1 && !reply.timed.answer.is_solved() {
+        if answers.len() > 1 && !run.timed.answer.is_solved() {
             return ended(Outcome::Pass, listed(&answers));
         }
-        ended(Outcome::Pass, reply.timed.answer.name().to_owned())
+        ended(Outcome::Pass, run.timed.answer.name().to_owned())
     }
 }

@@ -5,7 +5,7 @@ use super::source::Case;
 use super::together;
 use super::{Plan, Screening};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::each_query::Judge;
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::Prover;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::allowance::Allowance;
@@ -81,8 +81,9 @@ impl Asking<'_> {
             Some(all) => all.of(case).into_iter().map(|at| self.provers[at]).collect(),
             None => self.provers.to_vec(),
         };
-        let judge = Judge { provers: &provers, limit: self.plan.limit, interrupt: self.interrupt };
-        let result = isolated(|| judge.hear(case, self.screening));
+        let check =
+            AnswerCheck { provers: &provers, limit: self.plan.limit, interrupt: self.interrupt };
+        let result = isolated(|| check.hear(case, self.screening));
 
         if let Ok(Ok(heard)) = &result {
             self.allowance.charge(heard.seconds);

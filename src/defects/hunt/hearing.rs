@@ -8,7 +8,7 @@ use super::source::Case;
 use super::{Found, Screening};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::{Finding, Kind, judge};
-use crate::defects::oracle::each_query::{Accusation, Judge};
+use crate::defects::oracle::each_query::{Accusation, AnswerCheck};
 use crate::defects::oracle::model::without_own_options;
 use crate::defects::oracle::testimony::Testimony;
 use crate::solvers::solver::answer::Answer;
@@ -30,7 +30,7 @@ pub(super) struct Heard {
     pub(super) seconds: f64,
 }
 
-impl Judge<'_> {
+impl AnswerCheck<'_> {
     /// What all say of a case. If anybody seems wrong in the screening, only new processes under
     /// the whole limit count.
     ///

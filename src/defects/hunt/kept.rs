@@ -9,7 +9,7 @@ use super::shown::Shown;
 use super::witness::Witness;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::Kind;
-use crate::defects::oracle::each_query::Judge;
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::model::{asking_for_model, is_question};
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
@@ -159,7 +159,7 @@ impl<'a> KeptFinding<'a> {
         script: &Script,
         interrupt: &Interrupt,
     ) -> Result<Answer, OracleError> {
-        let question = Question { script, seed: None, limit: self.limit, check_model: false };
+        let question = Question::new(script, self.limit);
         let timed = prover.ask(&question, interrupt)?.timed;
         self.add(timed.cpu_seconds);
         Ok(timed.answer)
@@ -226,7 +226,7 @@ impl Property for KeptFinding<'_> {
             let shown = Shown::asked(
                 found,
                 script,
-                Judge { provers, limit: self.limit, interrupt },
+                AnswerCheck { provers, limit: self.limit, interrupt },
                 &mut seconds,
             )?;
             self.add(seconds);

@@ -6,7 +6,7 @@ use super::Found;
 use super::witness::Witness;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::{Finding, Kind, Truth};
-use crate::defects::oracle::each_query::Judge;
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use crate::smt::smtlib::script::Script;
@@ -43,15 +43,15 @@ impl<'a> Shown<'a> {
     pub(crate) fn asked(
         found: &'a Found,
         script: &Script,
-        judge: Judge<'_>,
+        check: AnswerCheck<'_>,
         seconds: &mut f64,
     ) -> Result<Option<Self>, OracleError> {
         let was_asked = |prover: &&dyn Prover| {
             found.testimonies.iter().any(|each| each.solver == prover.name())
         };
-        let provers: Vec<&dyn Prover> = judge.provers.iter().copied().filter(was_asked).collect();
-        let judge = Judge { provers: &provers, ..judge };
-        let testimonies = judge.testimonies(script)?;
+        let provers: Vec<&dyn Prover> = check.provers.iter().copied().filter(was_asked).collect();
+        let check = AnswerCheck { provers: &provers, ..check };
+        let testimonies = check.testimonies(script)?;
         *seconds += testimonies.iter().map(Testimony::seconds).sum::<f64>();
         let witness = found.witness(&provers).and_then(|witness| witness.carried_to(script));
         // The model that proved it may satisfy the smaller script, although no solver gives one for
@@ -63,7 +63,7 @@ impl<'a> Shown<'a> {
         };
         truths.dedup();
         for truth in truths {
-            let (accusations, further) = judge.accusations(script, truth, &testimonies)?;
+            let (accusations, further) = check.accusations(script, truth, &testimonies)?;
             *seconds += further;
             let mut findings =
                 accusations.into_iter().filter(|it| it.alone.is_none()).map(|it| it.finding);

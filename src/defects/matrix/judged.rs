@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::{Cell, Run, Subject, Verdict, or_cell};
 use crate::defects::oracle::correctness::{Kind, Truth};
-use crate::defects::oracle::each_query::{Accusation, Judge};
+use crate::defects::oracle::each_query::{Accusation, AnswerCheck};
 use crate::defects::oracle::model::as_judged;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::spread;
@@ -15,18 +15,18 @@ use crate::smt::smtlib::script::Command;
 use crate::solvers::solver::answer::Answer;
 
 /// What each solver says, judged by our evaluator; `None` after an interrupt.
-pub(super) fn runs(subject: &Subject, judge: Judge<'_>) -> Option<Vec<Run>> {
+pub(super) fn runs(subject: &Subject, check: AnswerCheck<'_>) -> Option<Vec<Run>> {
     let script = as_judged(&subject.script).unwrap_or_default();
     let ask = |prover: &&dyn Prover| {
-        or_cell(|| Testimony::of(*prover, &script, judge.limit, judge.interrupt))
+        or_cell(|| Testimony::of(*prover, &script, check.limit, check.interrupt))
     };
     let heard: Vec<Result<Testimony, Cell>> =
-        judge.provers.iter().map(ask).collect::<Option<_>>()?;
+        check.provers.iter().map(ask).collect::<Option<_>>()?;
     let testimonies: Vec<Testimony> = heard.iter().flatten().cloned().collect();
-    let accusations = or_cell(|| judge.accusations(&script, subject.truth(), &testimonies))?;
+    let accusations = or_cell(|| check.accusations(&script, subject.truth(), &testimonies))?;
     let run = |each: &Result<Testimony, Cell>| match (each, &accusations) {
         (Ok(testimony), Ok((accusations, _))) => {
-            judged(testimony, script.queries().count(), accusations, judge.limit)
+            judged(testimony, script.queries().count(), accusations, check.limit)
         }
         (Err(cell), _) | (_, Err(cell)) => cell.clone().into(),
     };

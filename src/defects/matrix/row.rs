@@ -50,15 +50,13 @@ impl Run {
 
     pub(super) fn of_all_commands(
         script: &Script,
-        AllCommands { reply, slow }: &AllCommands,
+        AllCommands { run: all, slow }: &AllCommands,
         limit: Duration,
     ) -> Self {
         let mut run = match slow.as_ref().and_then(|it| it.stopped.as_ref()) {
             Some(stopped) => Cell::of(stopped, limit).into(),
-            None if script.queries().next().is_some() => {
-                Run::of(&reply.timed, &reply.answers(script), limit)
-            }
-            None => Cell::of_no_query(&reply.timed, limit).into(),
+            None if script.queries().next().is_some() => Run::of(&all.timed, &all.answers(), limit),
+            None => Cell::of_no_query(&all.timed, limit).into(),
         };
         if let Some(slow) = slow {
             for cell in &mut run.cells {

@@ -5,14 +5,16 @@ use std::borrow::Cow;
 use std::time::Duration;
 
 use super::OracleError;
-use super::prover::{Prover, Question, Reply};
+use super::forms::Form;
+use super::judge::thresholds::clearly_within;
+use super::judge::{Judge, Run};
+use super::prover::Prover;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::runtime::ran_out_as_recorded;
 use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
 use crate::support::text::shortened;
 
 /// A command that ends is called slow if it adds the time of the queries, and so many seconds more.
@@ -56,7 +58,7 @@ pub(crate) fn asks_anything(script: &Script) -> bool {
 #[derive(Debug)]
 pub(crate) struct AllCommands {
     /// The answers to the queries, with the time of all commands.
-    pub(crate) reply: Reply,
+    pub(crate) run: Run,
     pub(crate) slow: Option<SlowCommand>,
 }
 
@@ -78,36 +80,30 @@ impl AllCommands {
         script: &Script,
         prover: &dyn Prover,
         limit: Duration,
-        interrupt: &Interrupt,
+        judge: Judge<'_>,
     ) -> Result<Self, OracleError> {
         let further = further_commands(script);
-        let ask = |kept: &[usize]| {
-            let script = with_only(script, kept);
-            prover.ask(
-                &Question { script: &script, seed: None, limit, check_model: false },
-                interrupt,
-            )
-        };
-        let mut reply = ask(&[])?;
+        let ask = |kept: &[usize]| judge.run(prover, &with_only(script, kept), limit);
+        let mut run = ask(&[])?;
         if further.is_empty()
-            || !(reply.timed.answer.is_solved() || matches!(reply.timed.answer, Answer::Unknown(_)))
+            || !(run.timed.answer.is_solved() || matches!(run.timed.answer, Answer::Unknown(_)))
         {
-            return Ok(AllCommands { reply, slow: None });
+            return Ok(AllCommands { run, slow: None });
         }
-        let (whole, queries_seconds) = (ask(&further)?.timed, reply.timed.cpu_seconds);
+        let (whole, queries_seconds) = (ask(&further)?.timed, run.timed.cpu_seconds);
         // Noise alone may stop a run whose queries take most of the limit.
         let is_noise = |run: &Timed| {
-            run.answer == Answer::Timeout && 2.0 * queries_seconds > limit.as_secs_f64()
+            run.answer == Answer::Timeout && queries_seconds > clearly_within(limit).as_secs_f64()
         };
         let is_slow = |run: &Timed| {
             stopped(run, limit).is_some_and(|it| !is_noise(&it))
                 || run.cpu_seconds > 2.0 * queries_seconds + NOTICEABLE_SECONDS
         };
-        reply.timed.cpu_seconds = whole.cpu_seconds.max(queries_seconds);
+        run.timed.cpu_seconds = whole.cpu_seconds.max(queries_seconds);
         if !is_slow(&whole) {
             let is_refused = whole.answer.is_refusal() && script.queries().next().is_none();
-            reply.timed = if is_refused { whole } else { reply.timed };
-            return Ok(AllCommands { reply, slow: None });
+            run.timed = if is_refused { whole } else { run.timed };
+            return Ok(AllCommands { run, slow: None });
         }
         let (mut quick, mut slow) = (0, further.len());
         while quick + 1 < slow {
@@ -119,33 +115,33 @@ impl AllCommands {
         let script = with_only(&cut, &further[quick..slow]).into_owned();
         let slow =
             SlowCommand { text: last_command(&script), script, stopped: stopped(&whole, limit) };
-        Ok(AllCommands { reply, slow: Some(slow) })
+        Ok(AllCommands { run, slow: Some(slow) })
     }
 }
 
 /// Runs all commands once. If the solver refuses one, such as a `get-model` after `unsat`, the
 /// answers come from a second run of the queries alone.
-pub(crate) fn ask_whole(
-    question: &Question<'_>,
+pub(crate) fn run_whole(
+    judge: Judge<'_>,
     prover: &dyn Prover,
-    interrupt: &Interrupt,
-) -> Result<Reply, OracleError> {
-    let whole = prover.ask(question, interrupt)?;
-    let script = question.script;
-    if !whole.timed.answer.is_refusal()
+    script: &Script,
+    form: Form,
+    limit: Duration,
+) -> Result<Run, OracleError> {
+    let whole = judge.run_form(prover, script, form, limit)?;
+    if !whole.is_refused()
         || script.queries().next().is_none()
         || further_commands(script).is_empty()
     {
         return Ok(whole);
     }
 
-    let mut reply =
-        prover.ask(&Question { script: &with_only(script, &[]), ..*question }, interrupt)?;
-    match stopped(&whole.timed, question.limit) {
-        Some(stopped) if !reply.timed.answer.is_refusal() => reply.timed = stopped,
-        _ => reply.timed.cpu_seconds = reply.timed.cpu_seconds.max(whole.timed.cpu_seconds),
+    let mut run = judge.run_form(prover, &with_only(script, &[]), form, limit)?;
+    match stopped(&whole.timed, limit) {
+        Some(stopped) if !run.timed.answer.is_refusal() => run.timed = stopped,
+        _ => run.timed.cpu_seconds = run.timed.cpu_seconds.max(whole.timed.cpu_seconds),
     }
-    Ok(reply)
+    Ok(run)
 }
 
 /// The run, if it did not end. An error about an earlier command hides a timeout in the answer, so
@@ -199,6 +195,7 @@ mod tests {
     use super::*;
     use crate::defects::oracle::scripted::Scripted;
     use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::solvers::solver::process::Interrupt;
 
     #[test]
     fn the_command_that_does_not_end_is_named_and_a_refused_one_changes_no_answer() {
@@ -210,11 +207,11 @@ mod tests {
         let of = |commands: &str| {
             let text = format!("(declare-const q Bool)(check-sat){commands}");
             let script = parse(&text, "", &ParseOptions::default()).expect("a script");
-            AllCommands::of(&script, &solver, Duration::from_secs(5), &Interrupt::new())
+            AllCommands::of(&script, &solver, Duration::from_secs(5), Judge::new(&Interrupt::new()))
                 .expect("nothing is run")
         };
         let refused = of("(get-model)");
-        assert!(refused.slow.is_none() && refused.reply.timed.answer == Answer::Unsat);
+        assert!(refused.slow.is_none() && refused.run.timed.answer == Answer::Unsat);
         let slow = of("(get-model)(get-value (q))(get-proof)").slow.expect("a command");
         assert_eq!((slow.text.as_str(), slow.script.commands.len()), ("(get-value (q))", 3));
     }

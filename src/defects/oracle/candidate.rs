@@ -4,21 +4,9 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+pub use super::judge::thresholds::REFERENCE_SHARE;
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::runtime::{is_solved_as_recorded, ran_out};
-
-/// The reference must answer within this part of the limit: a tenth.
-pub const REFERENCE_SHARE: u32 = 10;
-
-/// A target that takes so many bytes, and ten times the reference's, has a defect even if it
-/// answers.
-pub(crate) const MUCH_MEMORY: u64 = 1_000_000_000;
-
-/// Whether the target takes much more memory than the reference.
-pub(crate) fn takes_much_memory(target: &Timed, reference: &Timed) -> bool {
-    let least = MUCH_MEMORY.max(u64::from(REFERENCE_SHARE) * reference.peak_memory_bytes);
-    !target.answer.is_refusal() && target.peak_memory_bytes >= least
-}
 
 /// How a target fails to answer what the reference answers quickly.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

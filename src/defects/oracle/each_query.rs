@@ -28,13 +28,13 @@ pub(crate) struct Accusation {
 
 /// Who is asked, and with how much CPU time for each run.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Judge<'a> {
+pub(crate) struct AnswerCheck<'a> {
     pub(crate) provers: &'a [&'a dyn Prover],
     pub(crate) limit: Duration,
     pub(crate) interrupt: &'a Interrupt,
 }
 
-impl Judge<'_> {
+impl AnswerCheck<'_> {
     pub(crate) fn testimonies(self, script: &Script) -> Result<Vec<Testimony>, OracleError> {
         self.provers
             .iter()

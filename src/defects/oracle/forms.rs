@@ -3,16 +3,13 @@
 
 use std::borrow::Cow;
 use std::fmt;
-use std::time::Duration;
 
 use serde::Serialize;
 
-use super::OracleError;
-use super::prover::{Prover, Question, Reply};
+use super::prover::Prover;
 use crate::smt::operator::perturbation::{renamed, shuffled};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
-use crate::solvers::solver::process::Interrupt;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
@@ -40,6 +37,10 @@ pub(crate) struct Form {
 
 impl Form {
     pub(crate) const ORIGINAL: Form = Form { change: Change::None, number: 0 };
+
+    pub(crate) fn with_seed(number: u32) -> Form {
+        Form { change: Change::Seed, number }
+    }
 
     /// So many forms of each change that the solver notices. The changes take turns.
     pub(crate) fn all(count: u32, prover: &dyn Prover) -> Vec<Form> {
@@ -71,24 +72,6 @@ impl Form {
         (self.change == Change::Seed).then_some(self.number)
     }
 
-    pub(crate) fn run(
-        self,
-        script: &Script,
-        prover: &dyn Prover,
-        limit: Duration,
-        interrupt: &Interrupt,
-    ) -> Result<Reply, OracleError> {
-        prover.ask(
-            &Question {
-                script: &self.script(script),
-                seed: self.seed(),
-                limit,
-                check_model: false,
-            },
-            interrupt,
-        )
-    }
-
     /// The form as a script that needs no argument on the command line of a solver of this family.
     pub(crate) fn standing_alone(self, script: &Script, family: &str) -> Script {
         let options: &[&str] = match self.change {
@@ -106,7 +89,7 @@ impl Form {
 }
 
 /// The script without a seed of its own. Verifiers set one, which would replace ours.
-pub(super) fn unseeded(script: &Script) -> Script {
+fn unseeded(script: &Script) -> Script {
     let mut unseeded = script.clone();
     unseeded.commands.retain(|command| !sets_seed(command));
     unseeded

@@ -8,6 +8,7 @@ pub(crate) mod comparison;
 pub mod correctness;
 pub(crate) mod evidence;
 pub(crate) mod forms;
+pub(crate) mod judge;
 pub mod machine;
 pub mod model;
 pub(crate) mod model_search;

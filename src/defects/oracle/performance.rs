@@ -14,12 +14,15 @@ pub(super) use ledger::Ledger;
 pub use ledger::{RunRow, Step};
 
 use super::OracleError;
-use super::candidate::{Failing, REFERENCE_SHARE, failing, is_quick, takes_much_memory};
+use super::candidate::{Failing, REFERENCE_SHARE, is_quick};
 use super::caveats::is_beyond_judgement;
+use super::judge::thresholds::{clearly_within, still_slower_than};
+use super::judge::{Judge, Source, Symptom, Thresholds};
 use super::profile::{PROFILE_SEEDS, SeedProfile};
 use super::prover::{Prover, Question};
 use super::verification::{Contradiction, Verification, Verified, Verifiers};
 use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 
@@ -44,6 +47,10 @@ impl ConfirmSettings {
     pub fn new(confirm_limit: Duration, search_limit: Duration) -> Self {
         let verify_limit = search_limit.max(confirm_limit / REFERENCE_SHARE);
         ConfirmSettings { confirm_limit, search_limit, verify_limit, runs: 3, seeds: PROFILE_SEEDS }
+    }
+
+    pub(crate) fn thresholds(&self, source: Source) -> Thresholds {
+        Thresholds { source, limit: self.search_limit, confirm_limit: self.confirm_limit }
     }
 
     /// The runs of a confirmation that succeeds with the first verifier.
@@ -76,45 +83,50 @@ pub struct Confirmed {
 }
 
 impl Confirmed {
-    /// The CPU seconds of the target's quickest answer, if it is only slower than the reference.
-    pub(crate) fn answered_after(&self) -> Option<f64> {
-        let answered = self
-            .runs
-            .iter()
-            .filter(|row| matches!(row.step, Step::Confirm(_)) && row.timed.answer.is_solved());
-        answered.map(|row| row.timed.cpu_seconds).reduce(f64::min)
+    /// The target's runs at the confirm limit.
+    pub(crate) fn target_runs(&self) -> impl Iterator<Item = &Timed> {
+        self.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_))).map(|row| &row.timed)
     }
 
-    /// The fewest gigabytes that the target took, if memory and not time is its defect.
-    pub(crate) fn gigabytes(&self) -> Option<f64> {
-        let reference = self.runs.iter().find(|row| matches!(row.step, Step::Reference(_)))?;
-        let target = || self.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_)));
-        let least = target().map(|row| row.timed.peak_memory_bytes).min()?;
-        // A release took seeds of such a defect, and called it slow.
-        (self.profile.seeds == 0 && target().all(|row| is_of_memory(row, reference)))
-            .then_some(least as f64 / 1e9)
+    fn reference_runs(&self) -> impl Iterator<Item = &Timed> {
+        self.runs.iter().filter(|row| matches!(row.step, Step::Reference(_))).map(|row| &row.timed)
+    }
+
+    /// The CPU seconds of the reference's slowest run.
+    pub(crate) fn reference_seconds(&self) -> f64 {
+        self.reference_runs().map(|run| run.cpu_seconds).fold(0.0, f64::max)
     }
 
     /// Why the target gives up, in its own words.
     pub(crate) fn reason_unknown(&self) -> Option<&str> {
-        let mut target = self
-            .runs
-            .iter()
-            .filter(|row| matches!(row.step, Step::Confirm(_)))
-            .map(|row| &row.timed.answer);
-        target
-            .find(|it| matches!(it, Answer::Unknown(_)))
-            .map(Answer::detail)
-            .filter(|it| !it.is_empty())
+        let unknown = self.target_runs().find(|run| matches!(run.answer, Answer::Unknown(_)))?;
+        Some(unknown.answer.detail()).filter(|it| !it.is_empty())
     }
 
-    /// `no-answer`, `slower`, `memory` or `gives-up`.
-    pub(crate) fn kind(&self) -> &'static str {
-        match (self.failing, self.answered_after()) {
-            _ if self.gigabytes().is_some() => "memory",
-            (Failing::GivesUp, _) => "gives-up",
-            (_, Some(_)) => "slower",
-            _ => "no-answer",
+    /// This type is released, so the symptom follows from its runs.
+    pub(crate) fn symptom(&self) -> Symptom {
+        let limit = self.settings.confirm_limit;
+        let of_run = |run| Symptom::confirm(run, self.reference_runs().next()?, limit, None);
+        let least = self.target_runs().map(of_run).min().flatten();
+
+        match least {
+            // A release took seeds of a defect of memory, and called it slow.
+            Some(symptom) if symptom.needs_whole_limit() && self.profile.seeds == 0 => symptom,
+            _ if self.failing == Failing::GivesUp => Symptom::GivesUp,
+            _ if self.target_runs().any(|run| run.answer.is_solved()) => Symptom::Slower,
+            _ => Symptom::NoAnswer,
+        }
+    }
+
+    /// The limit of a regression test, which the target fails and the reference passes.
+    pub(crate) fn test_limit(&self) -> Duration {
+        let ConfirmSettings { search_limit, confirm_limit, .. } = self.settings;
+        match self.symptom() {
+            Symptom::Slower => {
+                clearly_within(search_limit).max(still_slower_than(self.reference_seconds()))
+            }
+            symptom if symptom.needs_whole_limit() => confirm_limit,
+            _ => search_limit,
         }
     }
 
@@ -195,31 +207,24 @@ impl Confirmation<'_> {
         on_run: &(dyn Fn(&RunRow) + Sync),
         interrupt: &Interrupt,
     ) -> Result<Verdict, OracleError> {
-        let search_limit = self.settings.search_limit;
-        self.confirm_with(
-            script,
-            PerScript {
-                seeds: search_limit,
-                reference: search_limit / REFERENCE_SHARE,
-                is_users: false,
-            },
-            known,
-            on_run,
-            interrupt,
-        )
+        let per_script = PerScript {
+            source: Source::Search,
+            seed_limit: self.settings.search_limit,
+            is_fuzzed: true,
+        };
+        self.confirm_with(script, per_script, known, on_run, Judge::new(interrupt))
     }
 
-    /// The same with other limits for the seed profile and the reference.
     pub(crate) fn confirm_with(
         &self,
         script: &Script,
-        limits: PerScript,
+        per_script: PerScript,
         known: &[RunRow],
         on_run: &(dyn Fn(&RunRow) + Sync),
-        interrupt: &Interrupt,
+        judge: Judge<'_>,
     ) -> Result<Verdict, OracleError> {
-        let ledger = Ledger::new(known, on_run);
-        let mut evidence = self.evidence(script, limits, &ledger, interrupt)?;
+        let ledger = Ledger::new(judge, known, on_run);
+        let mut evidence = self.evidence(script, per_script, &ledger)?;
         if is_beyond_judgement(script) {
             let (Ok(Confirmed { contradictions, .. }) | Err((_, contradictions))) = &mut evidence;
             contradictions.clear();
@@ -239,46 +244,47 @@ impl Confirmation<'_> {
     fn evidence(
         &self,
         script: &Script,
-        PerScript { seeds: seed_limit, reference: quick, is_users }: PerScript,
+        PerScript { source, seed_limit, is_fuzzed }: PerScript,
         ledger: &Ledger<'_>,
-        interrupt: &Interrupt,
     ) -> Result<Evidence, OracleError> {
-        let claim = match self.reference_runs(script, quick, ledger, interrupt)? {
+        let thresholds = self.settings.thresholds(source);
+        let claim = match self.reference_runs(script, thresholds.reference_limit(), ledger)? {
             Ok(claim) => claim,
             Err(refusal) => return Ok(Err(refusal)),
         };
+
         let verifiers = Verifiers {
             reference: self.reference,
             others: self.verifiers,
             limit: self.settings.verify_limit,
         };
         let may_stay_unverified = claim.timed.answer == Answer::Unsat
-            || is_users
+            || !is_fuzzed
             || self.target.family() == self.reference.family();
-        let verification = match verifiers.verify(script, &claim, ledger, interrupt)? {
+        let verification = match verifiers.verify(script, &claim, ledger)? {
             Verified::Yes(verification) => verification,
             Verified::Contradicted(found) => return Ok(Err((Reason::Contradicted, vec![*found]))),
             Verified::Undecided
-                if may_stay_unverified && !verifiers.is_refuted(script, &claim, interrupt)? =>
+                if may_stay_unverified
+                    && !verifiers.is_refuted(script, &claim, ledger.judge.interrupt)? =>
             {
                 Verification::nobody()
             }
             Verified::Undecided => return Ok(Err((Reason::Unverified, vec![]))),
         };
-        let slow = self.target_runs(script, &claim, ledger, interrupt)?;
-        if let Some(row) = slow.iter().find(|row| !self.fails(row, &claim)) {
+
+        let symptom = |row: &RunRow| self.find_symptom(row, &claim, thresholds);
+        let slow = self.target_runs(script, &|row| symptom(row).is_some(), ledger)?;
+        if let Some(row) = slow.iter().find(|row| symptom(row).is_none()) {
             let reason = Reason::TargetEnds(row.timed.answer.clone());
             return Ok(Err((reason, contradictions(&claim, &slow))));
         }
-        let gives_up = slow
-            .iter()
-            .any(|row| failing(&row.timed, self.settings.confirm_limit) == Some(Failing::GivesUp));
-        // Short runs would end before the memory is taken.
-        let is_memory = slow.iter().all(|row| is_of_memory(row, &claim));
-        let seeds = if is_memory {
+
+        let gives_up = slow.iter().any(|row| symptom(row) == Some(Symptom::GivesUp));
+        let seeds = if slow.iter().filter_map(symptom).all(Symptom::needs_whole_limit) {
             Vec::new()
         } else {
-            self.profile_runs(script, seed_limit, ledger, interrupt)?
+            self.profile_runs(script, seed_limit, ledger)?
         };
         Ok(Ok(Confirmed {
             target: self.target.name().to_owned(),
@@ -293,20 +299,20 @@ impl Confirmation<'_> {
         }))
     }
 
-    /// Against another version of the target, the right answer after the search limit fails too:
-    /// the reference took a tenth.
-    fn fails(&self, row: &RunRow, claim: &RunRow) -> bool {
-        let late = self
-            .settings
-            .search_limit
-            .as_secs_f64()
-            .max(f64::from(REFERENCE_SHARE) * claim.timed.cpu_seconds);
-        let is_late = row.timed.answer == claim.timed.answer && row.timed.cpu_seconds >= late;
-        failing(&row.timed, self.settings.confirm_limit).is_some()
-            || is_of_memory(row, claim)
-            || (is_late
-                && self.target.family() == self.reference.family()
-                && self.target.executable() != self.reference.executable())
+    /// One solver is often slower than another, so a late answer counts only between versions, or
+    /// for a user who compares the two.
+    fn find_symptom(
+        &self,
+        row: &RunRow,
+        claim: &RunRow,
+        thresholds: Thresholds,
+    ) -> Option<Symptom> {
+        let are_versions = self.target.family() == self.reference.family()
+            && self.target.executable() != self.reference.executable();
+        let slower_limit = (are_versions || thresholds.source == Source::Comparison)
+            .then(|| thresholds.slower_limit(claim.timed.cpu_seconds));
+
+        Symptom::confirm(&row.timed, &claim.timed, thresholds.confirm_limit, slower_limit)
     }
 
     /// The reference's runs, up to the first that is not quick; the first of them if all are and
@@ -316,13 +322,12 @@ impl Confirmation<'_> {
         script: &Script,
         quick: Duration,
         ledger: &Ledger<'_>,
-        interrupt: &Interrupt,
     ) -> Result<Result<RunRow, Refusal>, OracleError> {
         let limit = quick.max(self.settings.confirm_limit / REFERENCE_SHARE);
-        let question = Question { script, seed: None, limit, check_model: false };
+        let question = Question::new(script, limit);
         let mut claim: Option<RunRow> = None;
         for number in 0..self.settings.runs.max(1) {
-            let row = ledger.run(Step::Reference(number), self.reference, &question, interrupt)?;
+            let row = ledger.run(Step::Reference(number), self.reference, &question)?;
             if !is_quick(&row.timed, quick * REFERENCE_SHARE) {
                 return Ok(Err((Reason::ReferenceNotQuick(row.timed.answer), vec![])));
             }
@@ -339,19 +344,17 @@ impl Confirmation<'_> {
     fn target_runs(
         &self,
         script: &Script,
-        claim: &RunRow,
+        fails: &(dyn Fn(&RunRow) -> bool + Sync),
         ledger: &Ledger<'_>,
-        interrupt: &Interrupt,
     ) -> Result<Vec<RunRow>, OracleError> {
-        let question =
-            Question { script, seed: None, limit: self.settings.confirm_limit, check_model: false };
+        let question = Question::new(script, self.settings.confirm_limit);
         let ended = AtomicBool::new(false);
         let run = |number| -> Result<Option<RunRow>, OracleError> {
             if ended.load(Ordering::Relaxed) {
                 return Ok(None);
             }
-            let row = ledger.run(Step::Confirm(number), self.target, &question, interrupt)?;
-            if !self.fails(&row, claim) {
+            let row = ledger.run(Step::Confirm(number), self.target, &question)?;
+            if !fails(&row) {
                 ended.store(true, Ordering::Relaxed);
             }
             Ok(Some(row))
@@ -366,39 +369,24 @@ impl Confirmation<'_> {
         script: &Script,
         limit: Duration,
         ledger: &Ledger<'_>,
-        interrupt: &Interrupt,
     ) -> Result<Vec<RunRow>, OracleError> {
-        let script = &super::forms::unseeded(script);
         let run = |seed| {
             let question = Question { script, seed: Some(seed), limit, check_model: false };
-            ledger.run(Step::Profile(seed), self.target, &question, interrupt)
+            ledger.run(Step::Profile(seed), self.target, &question)
         };
         let seeds = if self.target.reacts_to_seed() { self.settings.seeds } else { 0 };
         self.pool.install(|| (1..=seeds).into_par_iter().map(run).collect())
     }
 }
 
-/// The most CPU time that the reference may take on a user's script.
-pub(crate) fn longest_reference(limit: Duration, confirm_limit: Duration) -> Duration {
-    limit.min(confirm_limit / 2)
-}
-
 /// What a confirmation asks that may differ from script to script.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct PerScript {
+    pub(crate) source: Source,
     /// CPU time of each run of the seed profile.
-    pub(crate) seeds: Duration,
-    /// CPU time within which the reference must answer.
-    pub(crate) reference: Duration,
-    /// Whether it comes from a user. A search would collect the reference's wrong answers, so it
-    /// needs more proof of a `sat`.
-    pub(crate) is_users: bool,
-}
-
-/// Whether the target runs out of memory, or takes much of it for the right answer.
-fn is_of_memory(row: &RunRow, claim: &RunRow) -> bool {
-    [&claim.timed.answer, &Answer::MemoryOut].contains(&&row.timed.answer)
-        && takes_much_memory(&row.timed, &claim.timed)
+    pub(crate) seed_limit: Duration,
+    /// A search would collect the reference's wrong answers, so its scripts need proof of a `sat`.
+    pub(crate) is_fuzzed: bool,
 }
 
 /// Why a candidate is refused, and the contradictions that showed.

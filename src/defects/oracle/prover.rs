@@ -49,6 +49,12 @@ pub struct Question<'a> {
     pub check_model: bool,
 }
 
+impl<'a> Question<'a> {
+    pub(crate) fn new(script: &'a Script, limit: Duration) -> Self {
+        Question { script, seed: None, limit, check_model: false }
+    }
+}
+
 /// What came of a question.
 #[derive(Clone, Debug)]
 pub struct Reply {

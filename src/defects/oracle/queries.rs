@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use super::OracleError;
-use super::prover::{Prover, Question, Reply};
+use super::judge::Judge;
+use super::prover::{Prover, Reply};
 use crate::smt::operator::declarations::is_status;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::Head;
 use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
 
 /// What is said behind the name of a script that asks nothing.
 pub(crate) const NO_QUERY: &str = "has no check-sat before its end or (exit), so it asks nothing";
@@ -174,23 +174,14 @@ pub(crate) fn stuck_query(
     target: &dyn Prover,
     reference: &dyn Prover,
     limit: Duration,
-    interrupt: &Interrupt,
+    judge: Judge<'_>,
 ) -> Result<Option<(usize, Script)>, OracleError> {
     if script.queries().nth(1).is_none() {
         return Ok(None);
     }
-    let ask = |prover: &dyn Prover, script: &Script| {
-        prover
-            .ask(&Question { script, seed: None, limit, check_model: false }, interrupt)
-            .map(|reply| reply.answers(script))
-    };
-    let Some(query) = ask(target, script)?
-        .iter()
-        .position(|it| matches!(it, Answer::Timeout | Answer::MemoryOut))
-    else {
-        return Ok(None);
-    };
-    let decided = ask(reference, &up_to(script, query, |_| true))?;
+
+    let Some(query) = judge.run(target, script, limit)?.find_stuck_query() else { return Ok(None) };
+    let decided = judge.run(reference, &up_to(script, query, |_| true), limit)?.answers();
     Ok(Some((query, up_to(script, query, |earlier| decided[earlier].is_solved()))))
 }
 

@@ -6,6 +6,7 @@ use std::time::Duration;
 use super::OracleError;
 use super::candidate::REFERENCE_SHARE;
 use super::evidence::Instance;
+use super::judge::Judge;
 use super::model_search::ModelSearch;
 use super::prover::{InstalledProver, Prover, Question, Reply};
 use crate::smt::smtlib::dialect::Dialect;
@@ -75,6 +76,11 @@ impl References {
         self.all.iter().find(|each| each.prover().name() == name).unwrap_or(&self.all[0])
     }
 
+    /// All as one prover. A single reference stays itself, so that its logged runs are found.
+    pub(crate) fn as_prover(&self) -> &dyn Prover {
+        if let [only] = &self.all[..] { only.prover() } else { self }
+    }
+
     /// The form of them that screens.
     pub(crate) fn screening(&self, interrupt: &Interrupt) -> &References {
         self.screening.get_or_init(|| {
@@ -135,14 +141,12 @@ impl References {
         &self,
         script: &Script,
         limit: Duration,
-        interrupt: &Interrupt,
+        judge: Judge<'_>,
     ) -> Result<&Reference, OracleError> {
-        let question =
-            Question { script, seed: None, limit: limit / REFERENCE_SHARE, check_model: false };
         let mut order: Vec<&Reference> = self.all.iter().filter(|_| self.all.len() > 1).collect();
         order.sort_by_key(|each| matches!(each, Reference::ModelSearch));
         for each in order {
-            if each.prover().ask(&question, interrupt)?.timed.answer.is_solved() {
+            if judge.run(each.prover(), script, limit / REFERENCE_SHARE)?.is_solved() {
                 return Ok(each);
             }
         }

@@ -154,8 +154,7 @@ impl Testimony {
         interrupt: &Interrupt,
     ) -> Result<Testimony, OracleError> {
         let asked = self.form.of(script);
-        let again = prover
-            .ask(&Question { script: &asked, seed: None, limit, check_model: false }, interrupt)?;
+        let again = prover.ask(&Question::new(&asked, limit), interrupt)?;
         self.check_seconds = again.timed.cpu_seconds;
         if matches!(again.timed.answer, Answer::Crash(_)) {
             self.timed.answer = again.timed.answer;

@@ -46,8 +46,7 @@ pub(crate) fn unsat_core(
     named.commands.retain(|it| !it.is_other("set-option :produce-unsat-cores"));
     named.commands.insert(0, Command::Other(Symbol::new("(set-option :produce-unsat-cores true)")));
     named.commands.push(Command::Other(Symbol::new("(get-unsat-core)")));
-    let reply = solver
-        .ask(&Question { script: &named, seed: None, limit, check_model: false }, interrupt)?;
+    let reply = solver.ask(&Question::new(&named, limit), interrupt)?;
     let output = if reply.answers(&named).last() == Some(&Answer::Unsat) {
         reply.output.as_str()
     } else {

@@ -4,6 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::OracleError;
+use super::judge::Judge;
 use super::model::{self, Model};
 use super::model_search::ModelSearch;
 use super::performance::{Ledger, RunRow, Step};
@@ -146,20 +147,21 @@ impl Verifiers<'_> {
     pub(crate) fn check_answer(
         &self,
         script: &Script,
-        on_run: &(dyn Fn(&RunRow) + Sync),
-        interrupt: &Interrupt,
+        judge: Judge<'_>,
     ) -> Result<Trust, OracleError> {
-        let ledger = Ledger::new(&[], on_run);
-        let question = Question { script, seed: None, limit: self.limit, check_model: false };
-        let claim = ledger.run(Step::Reference(0), self.reference, &question, interrupt)?;
+        let ledger = Ledger::new(judge, &[], &|_| {});
+        let question = Question::new(script, self.limit);
+        let claim = ledger.run(Step::Reference(0), self.reference, &question)?;
         if !claim.timed.answer.is_solved() {
             return Ok(Trust::Unverified);
         }
 
-        Ok(match self.verify(script, &claim, &ledger, interrupt)? {
+        Ok(match self.verify(script, &claim, &ledger)? {
             Verified::Yes(_) => Trust::Verified,
             Verified::Contradicted(_) => Trust::Contradicted,
-            Verified::Undecided if self.is_refuted(script, &claim, interrupt)? => Trust::Refuted,
+            Verified::Undecided if self.is_refuted(script, &claim, judge.interrupt)? => {
+                Trust::Refuted
+            }
             Verified::Undecided => Trust::Unverified,
         })
     }
@@ -173,16 +175,15 @@ impl Verifiers<'_> {
         script: &Script,
         claim: &RunRow,
         ledger: &Ledger<'_>,
-        interrupt: &Interrupt,
     ) -> Result<Verified, OracleError> {
         if claim.timed.answer == Answer::Sat {
-            let by_model = self.verify_model(script, claim, ledger, interrupt)?;
+            let by_model = self.verify_model(script, claim, ledger)?;
             if by_model != Verified::Undecided {
                 return Ok(by_model);
             }
         }
 
-        let by_agreement = self.verify_by_agreement(script, claim, ledger, interrupt)?;
+        let by_agreement = self.verify_by_agreement(script, claim, ledger)?;
         let is_open = by_agreement == Verified::Undecided && claim.timed.answer == Answer::Sat;
         if is_open && self.holds_without_model(script) {
             return Ok(Verified::Yes(Verification::ModelEvaluated { model: Model::default() }));
@@ -207,7 +208,7 @@ impl Verifiers<'_> {
         interrupt: &Interrupt,
     ) -> Result<bool, OracleError> {
         if claim.timed.answer == Answer::Unsat {
-            let question = Question { script, seed: None, limit: self.limit, check_model: false };
+            let question = Question::new(script, self.limit);
             return Ok(ModelSearch.ask(&question, interrupt)?.timed.answer == Answer::Sat);
         }
         Ok(Testimony::of(self.reference, script, self.limit, interrupt)?.model_is_wrong())
@@ -218,14 +219,12 @@ impl Verifiers<'_> {
         script: &Script,
         claim: &RunRow,
         ledger: &Ledger<'_>,
-        interrupt: &Interrupt,
     ) -> Result<Verified, OracleError> {
         // The claim is about the last query.
         let script = &queries::alone(script, script.queries().count().saturating_sub(1));
         let Some(asking) = model::asking_for_values(script) else { return Ok(Verified::Undecided) };
-        let question =
-            Question { script: &asking, seed: None, limit: self.limit, check_model: false };
-        let output = ledger.ask(Step::Values, self.reference, &question, interrupt)?;
+        let question = Question::new(&asking, self.limit);
+        let output = ledger.ask(Step::Values, self.reference, &question)?;
         let Some(model) = Model::read(&output) else { return Ok(Verified::Undecided) };
         if verdict(model_in(&output), script, self.reference.dialect()) == ModelVerdict::Satisfies {
             return Ok(Verified::Yes(Verification::ModelEvaluated { model }));
@@ -237,10 +236,9 @@ impl Verifiers<'_> {
                 return Ok(Verified::Undecided);
             }
         };
-        let question =
-            Question { script: &with_model, seed: None, limit: self.limit, check_model: false };
+        let question = Question::new(&with_model, self.limit);
         for (number, verifier) in self.with_standing(Standing::Independent) {
-            let row = ledger.run(Step::ModelCheck(number), verifier, &question, interrupt)?;
+            let row = ledger.run(Step::ModelCheck(number), verifier, &question)?;
             match row.timed.answer {
                 Answer::Sat => {
                     return Ok(Verified::Yes(Verification::ModelChecked { by: row.solver, model }));
@@ -257,11 +255,10 @@ impl Verifiers<'_> {
         script: &Script,
         claim: &RunRow,
         ledger: &Ledger<'_>,
-        interrupt: &Interrupt,
     ) -> Result<Verified, OracleError> {
-        let question = Question { script, seed: None, limit: self.limit, check_model: false };
+        let question = Question::new(script, self.limit);
         for (number, verifier) in self.with_standing(Standing::Independent) {
-            let row = ledger.run(Step::Agreement(number), verifier, &question, interrupt)?;
+            let row = ledger.run(Step::Agreement(number), verifier, &question)?;
             if row.timed.answer == claim.timed.answer {
                 return Ok(Verified::Yes(Verification::Agreed { by: row.solver }));
             }
@@ -271,7 +268,7 @@ impl Verifiers<'_> {
         }
         if claim.timed.answer == Answer::Sat {
             for (number, verifier) in self.with_standing(Standing::ChecksItself) {
-                let row = ledger.run(Step::Agreement(number), verifier, &question, interrupt)?;
+                let row = ledger.run(Step::Agreement(number), verifier, &question)?;
                 if row.timed.answer == Answer::Sat {
                     return Ok(Verified::Yes(Verification::ModelCheckedItself { by: row.solver }));
                 }

@@ -3,7 +3,6 @@
 mod answer;
 mod command;
 mod good;
-mod meter;
 mod opposed;
 mod prescreen;
 mod slow;
@@ -14,13 +13,12 @@ use crate::defects::oracle::prover::{Prover, screening};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 
+pub use crate::defects::oracle::judge::meter::{Meter, Spent};
 pub use answer::{CRASH_MARGIN, CRASH_PATIENCE, Keeps, KeptAnswer, RunLimit};
 pub use command::ExitCode;
 pub(crate) use good::StillGood;
-pub use meter::{Meter, Spent};
 pub use opposed::Opposed;
 pub(crate) use prescreen::Prescreen;
-pub(crate) use slow::Symptom;
 pub use slow::{Robustness, Slow, SlowSettings, not_quick, refusal};
 pub(crate) use unstable::Unstable;
 

@@ -7,8 +7,9 @@ use super::severity::Severity;
 use crate::defects::explain::variants::Variant;
 use crate::defects::explain::{Growth, WhereTime};
 use crate::defects::matrix::Matrix;
-use crate::defects::oracle::comparison::Comparison;
+use crate::defects::oracle::comparison::{Comparison, Conclusion};
 use crate::defects::oracle::evidence::{Inputs, Instance};
+use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::performance::{Confirmed, NotConfirmed};
 use crate::defects::reduce::size::Size;
 
@@ -39,7 +40,7 @@ pub(crate) struct DefectReport {
     /// Without a reference, a cause is only described, and never confirmed.
     #[serde(skip)]
     pub(crate) has_reference: bool,
-    pub(crate) kind: Option<&'static str>,
+    pub(crate) kind: Option<Symptom>,
     pub(crate) answer_verified: Option<bool>,
     pub(crate) not_confirmed: Option<NotConfirmed>,
     /// Whether a run has confirmed one of the members.
@@ -138,7 +139,7 @@ impl DefectReport {
     }
 
     pub(crate) fn is_unstable_in_both(&self) -> bool {
-        self.comparison.as_ref().is_some_and(Comparison::is_unstable_in_both)
+        self.comparison.as_ref().is_some_and(|it| it.conclude() == Conclusion::UnstableInBoth)
     }
 
     /// The word for what is known of it: its class, or that only a run has confirmed it, or that

@@ -3,67 +3,19 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-use crate::defects::oracle::all_commands::computes;
-use crate::defects::oracle::candidate::Failing;
+use super::symptom::Words;
 use crate::defects::oracle::evidence::{Inputs, Instance};
 use crate::defects::oracle::model::Model;
-use crate::defects::oracle::performance::{Confirmed, Step};
+use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::verification::Verification;
-use crate::smt::smtlib::expression::expression_length;
-use crate::smt::smtlib::script::Command;
-use crate::smt::smtlib::symbol::Symbol;
 use crate::support::markdown::{cell, code, fenced, plain};
-
-const QUERY: &str = "(check-sat";
-
-/// The name of the last command of `instance`, if that is no query and the target is stuck. Such a
-/// command is only kept if it is the slow one.
-pub(super) fn stuck_command<'a>(confirmed: &Confirmed, instance: &'a str) -> Option<&'a str> {
-    let mut last = instance.trim();
-    while let Some(length) = expression_length(last).filter(|&it| 0 < it && it < last.len()) {
-        last = last[length..].trim_start();
-    }
-
-    let name = last.split(['(', ')', ' ', '\n']).find(|word| !word.is_empty())?;
-    let has_term =
-        ["assert", "define-", "minimize", "maximize"].iter().any(|it| name.starts_with(it));
-    let is_further =
-        computes(&Command::Other(Symbol::new(last))) || (has_term && instance.contains(QUERY));
-    (confirmed.kind() == "no-answer" && is_further).then_some(name)
-}
-
-/// What a target does that uses up its time on `instance`.
-pub(super) fn words_for_stuck(confirmed: &Confirmed, instance: &str) -> String {
-    match stuck_command(confirmed, instance).map(code) {
-        Some(name) if instance.contains(QUERY) => {
-            format!("does not finish the {name} after its answer")
-        }
-        Some(name) => format!("does not finish the {name}"),
-        None => "gives no answer".to_owned(),
-    }
-}
 
 /// One line that says which solver fails how on `instance`, and which does not.
 pub(crate) fn title(confirmed: &Confirmed, instance: &str) -> String {
-    let Confirmed { target, reference, answer, settings, runs, .. } = confirmed;
-    let what = match confirmed.failing {
-        _ if let Some(gigabytes) = confirmed.gigabytes() => {
-            format!("{target} takes {gigabytes:.1} GB of memory")
-        }
-        Failing::Slow if let Some(time) = confirmed.answered_after() => {
-            format!("{target} needs {} of CPU time", seconds(time))
-        }
-        Failing::Slow => {
-            let fails = words_for_stuck(confirmed, instance);
-            format!("{target} {fails} in {} s of CPU time", settings.confirm_limit.as_secs_f64())
-        }
-        Failing::GivesUp => format!("{target} gives up"),
-    };
-    let times = runs
-        .iter()
-        .filter(|row| matches!(row.step, Step::Reference(_)))
-        .map(|row| row.timed.cpu_seconds);
-    format!("{what}; {reference} says {} in {}", answer.name(), seconds(times.fold(0.0, f64::max)))
+    let Confirmed { target, reference, answer, .. } = confirmed;
+    let fails = Words::of(confirmed, instance).in_title;
+    let time = seconds(confirmed.reference_seconds());
+    format!("{target} {fails}; {reference} says {} in {time}", answer.name())
 }
 
 /// The sections from the title to the random seeds. `cause` stands between the script and the runs.
@@ -204,7 +156,7 @@ impl Sections<'_> {
     fn write_profile(&self, out: &mut String) -> std::fmt::Result {
         let profile = &self.confirmed.profile;
         writeln!(out, "## Random seeds\n")?;
-        if self.confirmed.gigabytes().is_some() {
+        if self.confirmed.symptom().needs_whole_limit() {
             return writeln!(out, "None were tried.");
         }
         if profile.seeds == 0 {
@@ -259,6 +211,6 @@ fn write_instance(out: &mut String, heading: &str, instance: &Instance) -> std::
 }
 
 /// Seconds with three significant decimals at least where runs are short.
-fn seconds(value: f64) -> String {
+pub(super) fn seconds(value: f64) -> String {
     if value < 1.0 { format!("{value:.3} s") } else { format!("{value:.1} s") }
 }

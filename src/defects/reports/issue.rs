@@ -9,9 +9,8 @@ mod tracker;
 
 use std::fmt::Write;
 
-use super::evidence::{stuck_command, words_for_stuck};
+use super::symptom::{Words, stuck_command};
 use crate::defects::matrix::{Cell, Matrix};
-use crate::defects::oracle::candidate::Failing;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Step};
 use crate::defects::oracle::verification::Verification;
@@ -48,8 +47,7 @@ impl Issue<'_> {
 
     /// What happens, and how sure it is.
     fn description(&self) -> String {
-        let Confirmed { target, reference, answer, failing, profile, settings, .. } =
-            self.confirmed;
+        let Confirmed { target, reference, answer, profile, settings, .. } = self.confirmed;
         let (all, limit) = (profile.seeds, self.confirmed.seed_limit_seconds());
         let [gives, give] = if stuck_command(self.confirmed, self.instance).is_some() {
             ["does not finish", "do not finish"]
@@ -67,20 +65,7 @@ impl Issue<'_> {
         };
         let mut text = format!(
             "{target} {} in {} of {} runs{seeds}.",
-            match failing {
-                _ if let Some(gigabytes) = self.confirmed.gigabytes() =>
-                    format!("takes {gigabytes:.1} GB of memory or more"),
-                Failing::Slow if let Some(time) = self.confirmed.answered_after() =>
-                    format!("needs {time:.1} s of CPU time or more"),
-                Failing::Slow => format!(
-                    "{} within {} s of CPU time",
-                    words_for_stuck(self.confirmed, self.instance),
-                    settings.confirm_limit.as_secs_f64()
-                ),
-                Failing::GivesUp if let Some(reason) = self.confirmed.reason_unknown() =>
-                    format!("gives up (`unknown`, with the reason {})", code(reason)),
-                Failing::GivesUp => "gives up (`unknown`)".to_owned(),
-            },
+            Words::of(self.confirmed, self.instance).in_issue,
             settings.runs,
             settings.runs,
         );
@@ -110,11 +95,9 @@ impl Issue<'_> {
     }
 
     fn measurements(&self) -> String {
-        let runs: Vec<&RunRow> =
-            self.confirmed.runs.iter().filter(|row| matches!(row.step, Step::Confirm(_))).collect();
-        let seconds: Vec<_> =
-            runs.iter().map(|row| format!("{:.1} s", row.timed.cpu_seconds)).collect();
-        let memory = runs.iter().map(|row| row.timed.peak_memory_bytes).max().unwrap_or_default();
+        let runs = || self.confirmed.target_runs();
+        let seconds: Vec<_> = runs().map(|run| format!("{:.1} s", run.cpu_seconds)).collect();
+        let memory = runs().map(|run| run.peak_memory_bytes).max().unwrap_or_default();
         let memory = match memory {
             0 => "not measured".to_owned(),
             bytes => format!("{} MB at most", bytes.div_ceil(1_000_000)),
@@ -129,20 +112,11 @@ impl Issue<'_> {
 
     /// The line with the reference's answer. Only a verified one is expected of the target.
     fn expected(&self) -> String {
-        let Confirmed { reference, answer, runs, .. } = self.confirmed;
-        let took = runs
-            .iter()
-            .filter(|row| matches!(row.step, Step::Reference(_)))
-            .map(|row| row.timed.cpu_seconds);
-        let reference = plain(reference);
-        let memory = self
-            .confirmed
-            .gigabytes()
-            .and(runs.first())
-            .filter(|row| row.timed.peak_memory_bytes > 0);
-        let memory = memory
-            .map(|row| format!(" and {} MB", row.timed.peak_memory_bytes.div_ceil(1_000_000)));
-        let (seconds, memory) = (took.fold(0.0, f64::max), memory.unwrap_or_default());
+        let answer = &self.confirmed.answer;
+        let reference = plain(&self.confirmed.reference);
+        let seconds = self.confirmed.reference_seconds();
+        let memory = Words::of(self.confirmed, self.instance).of_reference;
+
         let is_verified = self.confirmed.verification.is_verified();
         let label = if is_verified { "Expected" } else { "Unverified answer" };
         format!("{label}: `{}`, for which {reference} takes {seconds:.3} s{memory}", answer.name())

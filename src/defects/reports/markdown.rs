@@ -8,7 +8,7 @@ use crate::defects::explain::variants::Variant;
 use crate::defects::explain::{Growth, WhereTime};
 use crate::defects::known;
 use crate::defects::matrix::Matrix;
-use crate::defects::oracle::comparison::Comparison;
+use crate::defects::oracle::comparison::{Comparison, Conclusion};
 use crate::defects::oracle::performance::NotConfirmed;
 use crate::support::markdown::{fenced, plain, plain_cell};
 
@@ -114,11 +114,11 @@ impl DefectReport {
 }
 
 fn compared(comparison: &Comparison) -> String {
-    let verdict = match () {
-        () if comparison.significant => "The difference is significant.",
-        () if comparison.is_unstable_in_both() => "The script is **unstable in both**.",
-        () if !comparison.may_be_luck() => "Every form shows the difference.",
-        () => "The difference is not significant.",
+    let verdict = match comparison.conclude() {
+        Conclusion::Significant => "The difference is significant.",
+        Conclusion::UnstableInBoth => "The script is **unstable in both**.",
+        Conclusion::InEveryForm => "Every form shows the difference.",
+        Conclusion::NotSignificant => "The difference is not significant.",
     };
     format!("\n## Is it luck?\n\n{} {verdict}\n", plain(&comparison.to_string()))
 }

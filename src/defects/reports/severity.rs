@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::defects::oracle::candidate::Failing;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::profile::Stability;
 use crate::solvers::solver::answer::Answer;
@@ -70,8 +69,7 @@ impl Severity {
     /// The same, where the confirmation tells the defects of the highest class apart.
     pub(crate) fn label_by(&self, confirmed: Option<&Confirmed>) -> &'static str {
         match confirmed.filter(|_| self.class == Class::Stable as u8) {
-            Some(confirmed) if confirmed.gigabytes().is_some() => "memory",
-            Some(confirmed) if confirmed.answered_after().is_some() => "slower",
+            Some(confirmed) if let Some(class) = confirmed.symptom().name_class() => class,
             Some(confirmed) if confirmed.profile.seeds == 0 => "confirmed",
             _ => self.label(),
         }
@@ -94,7 +92,7 @@ impl Severity {
 
 fn class_of(confirmed: &Confirmed) -> Class {
     match confirmed.profile.stability {
-        _ if confirmed.failing == Failing::GivesUp => Class::GivesUp,
+        _ if confirmed.symptom().ends_early() => Class::GivesUp,
         Stability::Stable => Class::Stable,
         Stability::SeedSensitive => Class::SeedSensitive,
         Stability::GivesUp => Class::GivesUp,
@@ -104,17 +102,10 @@ fn class_of(confirmed: &Confirmed) -> Class {
 /// How many times slower the target is than the reference's slowest run, at least. Runs that take
 /// less than a millisecond count as one: the clock does not tell them apart.
 fn ratio_of(confirmed: &Confirmed) -> f64 {
-    use crate::defects::oracle::performance::Step;
-    let reference = confirmed.runs.iter().filter(|row| matches!(row.step, Step::Reference(_)));
-    let slowest = reference.map(|row| row.timed.cpu_seconds).fold(0.001, f64::max);
-    let ended = confirmed
-        .runs
-        .iter()
-        .filter(|row| matches!(row.step, Step::Confirm(_)) && row.timed.answer != Answer::Timeout);
-    ended
-        .map(|row| row.timed.cpu_seconds)
-        .fold(confirmed.settings.confirm_limit.as_secs_f64(), f64::min)
-        / slowest
+    let limit = confirmed.settings.confirm_limit.as_secs_f64();
+    let ended = confirmed.target_runs().filter(|run| run.answer != Answer::Timeout);
+    let quickest = ended.map(|run| run.cpu_seconds).fold(limit, f64::min);
+    quickest / confirmed.reference_seconds().max(0.001)
 }
 
 #[cfg(test)]

@@ -22,21 +22,20 @@ use super::signature::{MissingRewrites, Pairing, Signature};
 use crate::defects::explain::{Change, Sampled};
 use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use crate::defects::oracle::forms::Form;
-use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::oracle::judge::thresholds::SHORTEST_RUN;
+use crate::defects::oracle::judge::{Judge, RunLog, Symptom, Thresholds};
+use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::support::Support;
-use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow, Symptom};
+use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow};
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::TermId;
 use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::settings::OptionChange;
 use cores::Cores;
 
-/// A short run gets the limit divided by this, and at least [`SHORTEST_RUN`].
-const SHORT_SHARE: u32 = 4;
-const SHORTEST_RUN: Duration = Duration::from_millis(125);
 /// CPU time for which a witness is sampled. It does not depend on the limit, so that stacks of
 /// different runs compare.
 pub(super) const SAMPLED: Duration = Duration::from_millis(250);
@@ -102,20 +101,29 @@ pub(super) struct Analysis<'a> {
     pub(super) solvers: &'a dyn SolverAccess,
     pub(super) setting: &'a Setting,
     pub(super) pairing: Pairing,
-    /// CPU time in which the target must fail to answer.
-    pub(super) limit: Duration,
-    /// CPU time in which the reference must answer.
-    pub(super) reference_limit: Duration,
+    pub(super) log: &'a RunLog,
+    pub(super) thresholds: Thresholds,
+    pub(super) fit: Fit,
     /// How the target fails on the candidate. No step may change that.
     pub(super) symptom: Symptom,
-    /// CPU time after which the target gives up on the candidate; zero if that was not measured.
-    pub(super) gives_up_after: Duration,
-    /// Whether any scripts come from a user, and not from a search.
-    pub(super) has_users_scripts: bool,
     /// The patterns of `--known`.
     pub(super) known: &'a [Pattern],
     pub(super) fragment: &'a Fragment,
     pub(super) work: &'a Work<'a>,
+}
+
+/// What the runs of one script say about the checks of its smaller forms.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Fit {
+    /// CPU time that is enough for the reference, if that is less than the thresholds allow.
+    reference_limit: Option<Duration>,
+    /// A shorter check would stop the target before it shows how it fails.
+    least_check: Duration,
+    /// Whether the target is known to answer in the end. Its time then falls step by step in a
+    /// reduction, which the shortest checks would miss.
+    is_gradual: bool,
+    /// Whether it is a user's proof. A `sat` example would show another problem than theirs.
+    stays_unsat: bool,
 }
 
 /// What a step has found out about a candidate.
@@ -138,43 +146,58 @@ impl From<Dismissal> for Finding {
     }
 }
 
-/// The limit of samples, of variants, and of the seeds of a first confirmation.
-pub(super) fn short_limit(limit: Duration) -> Duration {
-    (limit / SHORT_SHARE).max(SHORTEST_RUN).min(limit)
-}
-
 impl<'a> Analysis<'a> {
     /// Fits the limits of the checks to what both solvers take for this script.
-    fn fit_limits(self, script: &Script) -> Result<Self> {
-        self.fit_reference_limit(script)?.with_symptom(self.symptom, script)
+    pub(super) fn fit_limits(self, script: &Script) -> Result<Self> {
+        Analysis { fit: self.fit_to_users_script(script)?, ..self }
+            .with_symptom(self.symptom, script)
     }
 
     /// The analysis of a script on which the target is taken to fail in this way.
     fn with_symptom(mut self, symptom: Symptom, script: &Script) -> Result<Self> {
         self.symptom = symptom;
-        if symptom == Symptom::GivesUp {
-            let timed = self.run(self.solvers.target(), script, self.limit)?;
-            if symptom.shows_in(&timed, None, self.limit) {
-                self.gives_up_after = Duration::from_secs_f64(timed.cpu_seconds);
+        if symptom.ends_early() {
+            let timed = self.run(self.solvers.target(), script, self.thresholds.limit)?;
+            if symptom.shows_in(&timed, None, self.thresholds.limit) {
+                self.fit.least_check = Duration::from_secs_f64(2.0 * timed.cpu_seconds);
             }
         }
         Ok(self)
     }
 
-    /// Lowers the reference's limit to three times what it needs for this script. With less, a busy
-    /// machine would dismiss the script itself. A tenth of the limit is always allowed.
-    fn fit_reference_limit(self, script: &Script) -> Result<Self> {
-        let tenth = self.limit / REFERENCE_SHARE;
-        if self.reference_limit <= tenth || !self.setting.conditions.has_reference() {
-            return Ok(self);
+    fn fit_to_users_script(&self, script: &Script) -> Result<Fit> {
+        let Analysis { thresholds, solvers, .. } = *self;
+        if !thresholds.is_users() || !self.setting.conditions.has_reference() {
+            return Ok(Fit::default());
         }
 
-        let timed = self.run(self.solvers.any_reference(), script, self.reference_limit)?;
-        if !timed.answer.is_solved() {
-            return Ok(self);
+        let reference = self.run(solvers.any_reference(), script, thresholds.reference_limit())?;
+        if !reference.answer.is_solved() {
+            return Ok(Fit::default());
         }
-        let needed = Duration::from_secs_f64(3.0 * timed.cpu_seconds);
-        Ok(Analysis { reference_limit: needed.clamp(tenth, self.reference_limit), ..self })
+
+        let target = self.judge().find_run(solvers.target(), script, Form::ORIGINAL, Duration::MAX);
+        let is_gradual = target.is_some_and(|run| run.is_solved());
+        let seconds = reference.cpu_seconds;
+        Ok(Fit {
+            reference_limit: Some(thresholds.fit_reference_limit(seconds)),
+            least_check: if is_gradual {
+                thresholds.limit
+            } else {
+                thresholds.trial_limit(seconds)
+            },
+            is_gradual,
+            stays_unsat: reference.answer == Answer::Unsat,
+        })
+    }
+
+    fn reference_limit(&self) -> Duration {
+        self.fit.reference_limit.unwrap_or(self.thresholds.reference_limit())
+    }
+
+    pub(super) fn judge(&self) -> Judge<'a> {
+        let judge = Judge::new(self.work.interrupt).with_log(self.log);
+        judge.with_meter(&self.work.meter, self.solvers.target())
     }
 
     pub(super) fn run(
@@ -183,22 +206,7 @@ impl<'a> Analysis<'a> {
         script: &Script,
         limit: Duration,
     ) -> Result<Timed> {
-        let question = Question { script, seed: None, limit, check_model: false };
-        let timed = prover.ask(&question, self.work.interrupt)?.timed;
-        self.work.meter.add(&timed, false);
-        Ok(timed)
-    }
-
-    fn run_form(
-        &self,
-        prover: &dyn Prover,
-        script: &Script,
-        form: Form,
-        limit: Duration,
-    ) -> Result<Timed> {
-        let timed = form.run(script, prover, limit, self.work.interrupt)?.timed;
-        self.work.meter.add(&timed, false);
-        Ok(timed)
+        Ok(self.judge().run(prover, script, limit)?.timed)
     }
 
     fn cores<'b>(&'b self, is_over: &'b (dyn Fn() -> bool + Sync)) -> Cores<'b> {
@@ -210,7 +218,7 @@ impl<'a> Analysis<'a> {
         Cores {
             target: self.solvers.target(),
             reference,
-            limit: self.limit,
+            limit: self.thresholds.limit,
             check_models: reference.checks_models(),
             fragment: self.fragment,
             dialect: self.setting.dialect,
@@ -223,21 +231,22 @@ impl<'a> Analysis<'a> {
 
     /// The property of failing as the candidate does, with quick checks of the usual length.
     pub(super) fn careful_property(&self) -> Slow<'a> {
-        let mut slow = self.unlimited_cores().slow().showing(self.symptom);
-        slow.settings.reference_limit = self.reference_limit;
+        let slow = self.unlimited_cores().slow().showing(self.symptom);
+        let mut slow = slow.with_log(self.log).with_thresholds(self.thresholds);
+        slow.settings.reference_limit = self.reference_limit();
+        slow.settings.status = self.fit.stays_unsat.then_some(Answer::Unsat);
         if !self.setting.conditions.has_reference() {
             slow = slow.without_reference();
         }
 
-        // A shorter check would stop the target before it gives up.
-        let needed = 2 * self.gives_up_after;
+        let needed = self.fit.least_check;
         if needed > slow.look() { slow.with_looks_of(needed) } else { slow }
     }
 
     /// That property with quick checks that are as short as the target allows.
     fn quick_property(&self) -> Result<Slow<'a>> {
         let slow = self.careful_property();
-        if self.symptom != Symptom::Time {
+        if !self.symptom.is_of_time() || self.fit.is_gradual {
             return Ok(slow);
         }
         Ok(slow.with_looks_of(self.solvers.quick_limit(self.work)?))
@@ -250,15 +259,13 @@ impl<'a> Analysis<'a> {
 
     /// Whether the target answers a script within this limit. A fork server may make the run.
     pub(super) fn target_answers(&self, script: &Script, limit: Duration) -> Result<bool> {
-        let timed =
-            self.careful_property().screen_target(script, None, limit, self.work.interrupt)?;
-        Ok(timed.answer.is_solved())
+        Ok(self.judge().with_fork_servers().run(self.solvers.target(), script, limit)?.is_solved())
     }
 
     /// Whether a step may end early. That is only so against another version, where rewrites and
     /// stacks tell causes apart.
     fn has_spent_enough(&self) -> bool {
-        let seconds = ENOUGH_LIMITS * self.limit.as_secs_f64().max(0.5);
+        let seconds = ENOUGH_LIMITS * self.thresholds.limit.as_secs_f64().max(0.5);
         self.setting.compares_rewrites() && self.work.meter.spent().solver_seconds > seconds
     }
 
@@ -276,7 +283,7 @@ impl<'a> Analysis<'a> {
             // is one case, and what another version answers is a regression.
             known_limit: plain.known_limit
                 && self.pairing == Pairing::Solvers
-                && !self.has_users_scripts,
+                && !self.thresholds.is_users(),
             ..plain
         })
     }
@@ -301,7 +308,7 @@ impl<'a> Analysis<'a> {
         let terms =
             if missing.is_empty() { None } else { Some(self.differing_terms(script, missing)?) };
         // The target must get as far as the reference does, or it may stop before the change.
-        let limit = short_limit(self.limit).max(self.reference_limit);
+        let limit = self.thresholds.short_limit().max(self.reference_limit());
         self.solvers.changes_run(script, terms.as_deref(), limit, self.work)
     }
 }

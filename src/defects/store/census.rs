@@ -3,9 +3,7 @@
 //! its defects are masked.
 
 use std::collections::BTreeSet;
-use std::collections::hash_map::Entry;
 
-use rustc_hash::FxHashMap;
 use serde::{Deserialize, Serialize};
 
 use super::event::Found;
@@ -38,12 +36,7 @@ pub(crate) fn census(
 ) -> anyhow::Result<Vec<CountedCause>> {
     let threads = start_threads(1)?;
     let work = Work::new(&threads, interrupt);
-    // Many copies are equal once they are masked, and each round asks about the same ones again.
-    let mut known = FxHashMap::default();
-    let mut is_slow = |script: &Script| match known.entry(run.setting().text(script)) {
-        Entry::Occupied(entry) => Ok(*entry.get()),
-        Entry::Vacant(entry) => Ok(*entry.insert(!examiner.answers_soon(script, &work)?)),
-    };
+    let is_slow = |script: &Script| Ok(!examiner.answers_soon(script, &work)?);
     let mut candidates: Vec<&Found> =
         run.entries.iter().filter(|it| it.search.is_some()).map(|it| &it.found).collect();
     candidates
@@ -63,7 +56,7 @@ pub(crate) fn census(
     }
 
     loop {
-        let causes = count_causes(store, &copies, &mut is_slow)?;
+        let causes = count_causes(store, &copies, &is_slow)?;
         // Masking also removes an operator's arguments, so it cannot tell the cause of every copy.
         let has_cause = |id: &u32| causes.iter().any(|cause| cause.individuals.contains(id));
         let unclear: Vec<_> = copies
@@ -84,7 +77,7 @@ pub(crate) fn census(
 fn count_causes(
     store: &Store,
     copies: &[&Found],
-    is_slow: &mut dyn FnMut(&Script) -> Result<bool, OracleError>,
+    is_slow: &dyn Fn(&Script) -> Result<bool, OracleError>,
 ) -> anyhow::Result<Vec<CountedCause>> {
     let all = operators_of(store.defects());
     let count = |cause: &Cause| {

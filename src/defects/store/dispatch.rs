@@ -5,7 +5,7 @@ use super::examine::{Error, Examine, start_threads};
 use super::pending::Pending;
 use super::plan::Plan;
 use super::state::Store;
-use super::steps::{Running, Step};
+use super::steps::Step;
 use super::task::Task;
 use crate::defects::oracle::no_thread;
 use crate::defects::reduce::property::Spent;
@@ -41,24 +41,17 @@ impl Store {
         free: usize,
     ) -> Vec<Task> {
         let free = free.min(examiner.jobs().saturating_sub(self.busy_jobs()));
-        let unpromised = plan.unpromised_seconds(self);
 
         let mut begun = Vec::new();
         while begun.len() < free
             && let Some((step, id)) = self.choose_step(examiner, plan)
         {
             self.fix_ids(step);
-            self.running.insert(id, Running { step, most_seconds: 0.0 });
+            self.running.insert(id, step);
             begun.push(id);
         }
 
-        let seconds_each = unpromised / begun.len() as f64;
-        for &id in &begun {
-            let step = self.running[&id].step;
-            let most_seconds = Plan::most_seconds(self, step, seconds_each);
-            self.running.insert(id, Running { step, most_seconds });
-        }
-        begun.into_iter().map(|id| Task::new(self, id)).collect()
+        begun.into_iter().map(|id| Task::new(self, plan, id)).collect()
     }
 
     /// A new candidate may be sorted in before earlier ones until an expense or a fact is stored.
@@ -72,8 +65,7 @@ impl Store {
     /// The first step of the plan that can begin, and its candidate.
     fn choose_step(&self, examiner: &dyn Examine, plan: &Plan) -> Option<(Step, usize)> {
         let pending = Pending { store: self, examiner, generation: plan.generation };
-        let mut steps = plan.steps.iter().filter(|&&step| plan.affords(self, step));
-        steps.find_map(|&step| pending.next_for(step))
+        plan.steps.iter().find_map(|&step| pending.next_for(step))
     }
 
     /// Does steps on all of the examiner's jobs, until the plan allows none or `interrupt` is set.

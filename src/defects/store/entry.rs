@@ -7,10 +7,10 @@ use super::event::{
 use super::signature::Signature;
 use crate::defects::explain::Location;
 use crate::defects::known::{self, Pattern};
+use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::performance::{Confirmed, RunRow};
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::theory::Theory;
-use crate::defects::reduce::property::Symptom;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::{Culprit, Diagnosis, Fold, Robustness};
@@ -128,7 +128,7 @@ impl Entry {
     }
 
     pub(super) fn symptom(&self) -> Symptom {
-        self.signature().map_or(Symptom::Time, |signature| signature.symptom)
+        self.signature().map_or(Symptom::NoAnswer, |signature| signature.symptom)
     }
 
     /// Whether it is narrowed, or even reduced.

@@ -1,6 +1,8 @@
 //! The lines of `defects.jsonl`. A candidate's id is its position in
 //! [`Store::entries`](super::Store::entries).
 
+use std::time::Duration;
+
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
@@ -132,6 +134,9 @@ pub(crate) struct Found {
     pub(crate) origin: Origin,
     /// Whether the run that it comes from has confirmed it.
     pub(crate) confirmed_by_run: bool,
+    /// The limit at which `compare` has found the target worse. It replaces that of the store.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) limit: Option<Duration>,
 }
 
 /// Where a candidate comes from.

@@ -1,5 +1,7 @@
 //! What the steps ask of an examiner, and the results of one step.
 
+use std::time::Duration;
+
 use super::analysis::Finding;
 use super::entry::Entry;
 use super::event::{Fact, Setting};
@@ -179,7 +181,9 @@ pub(crate) struct Work<'a> {
     pub(crate) meter: Meter,
     pub(crate) facts: Vec<Fact>,
     pub(super) parts: Vec<Script>,
-    /// CPU seconds after which a reduction pauses, or a test for luck ends.
+    /// The candidate's own limit, if it comes from a comparison.
+    pub(super) limit: Option<Duration>,
+    /// CPU seconds after which a reduction pauses.
     pub(super) most_seconds: f64,
     /// For the runs that do not depend on each other.
     pub(super) threads: &'a rayon::ThreadPool,
@@ -195,6 +199,7 @@ impl<'a> Work<'a> {
             meter: Meter::default(),
             facts: Vec::new(),
             parts: Vec::new(),
+            limit: None,
             most_seconds: f64::INFINITY,
             threads,
             on_runs: &|_| {},
@@ -202,7 +207,7 @@ impl<'a> Work<'a> {
     }
 
     pub(super) fn is_over(&self) -> bool {
-        self.interrupt.is_set() || self.meter.spent().solver_seconds > self.most_seconds
+        self.interrupt.is_set() || self.meter.spent().solver_seconds >= self.most_seconds
     }
 
     pub(super) fn note(&mut self, finding: Finding) {

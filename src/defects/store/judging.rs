@@ -55,8 +55,10 @@ impl<'a> Judging<'a, '_> {
         }
 
         let narrowed = entry.narrowed.as_ref().map_or(&entry.found.script.0, |form| &form.script.0);
+        // A comparison has already shown that its script is no luck.
+        let may_help = !is_weakened || entry.found.limit.is_some();
         let whole = Some(&entry.found.script.0).filter(|whole| {
-            !is_weakened && entry.found.part_of.is_none() && self.examiner.may_report_whole(whole)
+            may_help && entry.found.part_of.is_none() && self.examiner.may_report_whole(whole)
         });
         let wider =
             if is_answered(&first) { self.examiner.widen(script, self.work)? } else { None };
@@ -93,7 +95,6 @@ impl<'a> Judging<'a, '_> {
         let known = self.earlier_runs(script);
         let runs = Mutex::new(known.to_vec());
         let on_run = |run: &RunRow| {
-            self.work.meter.add(&run.timed, false);
             let mut runs = runs.lock().unwrap_or_else(PoisonError::into_inner);
             runs.push(run.clone());
             (self.work.on_runs)(runs.len() as u32);

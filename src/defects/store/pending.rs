@@ -61,10 +61,10 @@ impl Pending<'_> {
             signatures.is_some_and(|(ours, theirs)| may_share_cause(ours, theirs))
         };
 
-        !self.store.running.iter().any(|(&other, running)| {
+        !self.store.running.iter().any(|(&other, &running)| {
             other == id
                 || (cause_of(id).is_some() && cause_of(id) == cause_of(other))
-                || (is_reduction(step) && is_reduction(running.step) && is_related(other))
+                || (is_reduction(step) && is_reduction(running) && is_related(other))
         })
     }
 

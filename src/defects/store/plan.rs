@@ -2,7 +2,7 @@
 
 use super::examine::Examine;
 use super::state::Store;
-use super::steps::{Occasion, Running, Step};
+use super::steps::{Occasion, Step};
 use crate::defects::reports::expenses::Purpose;
 
 /// While a search runs, the steps that mostly repeat what is known may take this share of its
@@ -16,8 +16,6 @@ const REDUCTION_SHARE: f64 = 0.6;
 /// A triage diagnoses for so many CPU seconds before it reduces a script. The more it has seen, the
 /// better is the example that it chooses.
 const DIAGNOSIS_SECONDS: f64 = 300.0;
-/// A full confirmation costs about so many first ones.
-const REPEAT_COST: f64 = 5.0;
 
 /// The steps of a plan, the most useful first.
 const PRIORITY: [Step; 14] = [
@@ -138,57 +136,45 @@ impl Plan {
         goal: Goal,
     ) -> Self {
         let left = left.unwrap_or(f64::INFINITY);
-        let confirmation = store.setting().conditions.confirm_limit_seconds;
-        // A report without any confirmation is of no use, so the first one may exceed the budget.
-        let is_first =
-            goal > Goal::Counts && store.entries().iter().all(|entry| entry.judged.is_none());
-        let is_affordable = |step: &Step| match step {
-            Step::Confirm => is_first || left >= confirmation,
-            Step::Repeat => left >= REPEAT_COST * confirmation,
-            _ => left > 0.0,
-        };
-
         let attribution =
             if examiner.diagnoses() { DIAGNOSIS_SECONDS } else { longest_reduction(store) };
         let mut steps = order_steps(store, attribution.min(left / 4.0));
-        steps.retain(|step| goal.needs(*step) && is_affordable(step));
+        steps.retain(|step| goal.needs(*step) && left > 0.0);
+
+        // A confirmation that the budget will likely stop must not take the time of other steps.
+        if left < store.setting().conditions.confirm_limit_seconds {
+            steps.sort_by_key(|step| step.purpose() == Purpose::Confirmation);
+        }
         Plan { steps, left, generation: u32::MAX }
     }
 
-    /// Whether the budget pays for this step beside those that run.
-    pub(super) fn affords(&self, store: &Store, step: Step) -> bool {
-        store.running.is_empty() || usual_cost(store, step) <= self.unpromised_seconds(store)
-    }
-
-    /// What is left of the budget if the running steps take all that they may.
-    pub(super) fn unpromised_seconds(&self, store: &Store) -> f64 {
-        if self.left.is_infinite() {
-            return self.left;
-        }
-
-        let promised = |&Running { step, most_seconds }: &Running| match step {
-            Step::Reduce(_) => most_seconds.max(usual_cost(store, step)),
-            _ => usual_cost(store, step),
-        };
-        self.left - store.running.values().map(promised).sum::<f64>()
-    }
-
-    /// CPU seconds after which a reduction pauses or a test for luck ends, if so many of the budget
-    /// are left for it.
-    pub(super) fn most_seconds(store: &Store, step: Step, left: f64) -> f64 {
+    /// CPU seconds after which a step pauses, if it can. It leaves enough for a confirmation,
+    /// because a confirmed script is worth more than a small one.
+    pub(super) fn most_seconds(&self, store: &Store, step: Step) -> f64 {
         let longest = match step {
-            Step::Confirm | Step::Repeat => return left,
             Step::Reduce(Occasion::Unfinished) => f64::INFINITY,
             Step::Reduce(Occasion::Doubtful) => longest_reduction(store) / 5.0,
             _ => longest_reduction(store),
         };
-        longest.min(REDUCTION_SHARE * left)
+
+        let left = self.left / store.running.len() as f64;
+        let conditions = &store.setting().conditions;
+        let can_confirm = matches!(step, Step::Reduce(_))
+            && conditions.has_reference()
+            && left > conditions.confirm_limit_seconds;
+        let reserve = if can_confirm { estimate_confirmation(store) } else { 0.0 };
+        longest.min(REDUCTION_SHARE * left).min(left - reserve)
     }
 }
 
-fn usual_cost(store: &Store, step: Step) -> f64 {
-    let confirmation = store.setting().conditions.confirm_limit_seconds;
-    if step == Step::Repeat { REPEAT_COST * confirmation } else { confirmation }
+/// CPU seconds from the end of a reduction to its confirmation. The witness's diagnosis and its
+/// test for luck each cost about what a candidate's attribution has cost.
+fn estimate_confirmation(store: &Store) -> f64 {
+    let conditions = &store.setting().conditions;
+    let attributed = store.entries().iter().filter(|it| !it.is_new()).count();
+    let attribution = store.seconds_for(Purpose::Attribution) / attributed.max(1) as f64;
+
+    conditions.confirm_limit_seconds + 2.0 * (conditions.limit_seconds + attribution)
 }
 
 impl Goal {

@@ -8,7 +8,6 @@ use super::link::Link;
 use super::signature::{Pairing, Signature};
 use crate::defects::oracle::theory::Theory;
 use crate::defects::oracle::verification::Trust;
-use crate::defects::reduce::property::Symptom;
 use crate::defects::reports::Diagnosis;
 
 /// The strongest evidence comes first.
@@ -272,7 +271,7 @@ fn share_rewrite(one: &Signature, other: &Signature) -> bool {
 fn differ_in_kind(one: &Signature, other: &Signature) -> bool {
     let has_kind = |it: &Signature| it.theory != Theory::Unrecorded && it.rewrites.is_empty();
     let differ = one.theory != other.theory
-        || (one.symptom == Symptom::Memory) != (other.symptom == Symptom::Memory)
+        || one.symptom.needs_whole_limit() != other.symptom.needs_whole_limit()
         || one.needs.symmetric_difference(&other.needs).any(|it| !one.theory_implies(it));
 
     has_kind(one) && has_kind(other) && differ

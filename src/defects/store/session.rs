@@ -7,11 +7,12 @@ mod explanation;
 pub(crate) mod widening;
 
 use std::hash::BuildHasher;
+use std::sync::Arc;
 use std::time::Duration;
 
 use rustc_hash::FxBuildHasher;
 
-use super::analysis::{Analysis, short_limit};
+use super::analysis::{Analysis, Fit};
 use super::entry::Entry;
 use super::event::{Explained, Fact, Setting};
 use super::examine::{Depth, Error, Examine, Runs, Work};
@@ -22,14 +23,13 @@ use crate::defects::explain::explainer::Explainer;
 use crate::defects::explain::{Sampler, WhereTime};
 use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::evidence::Inputs;
+use crate::defects::oracle::judge::{self, Judge, RunLog, Symptom, Thresholds};
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{ConfirmSettings, Confirmed, Verdict};
-use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
+use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::references::{Reference, References, as_read};
-use crate::defects::reduce::property::Symptom;
 use crate::defects::reports::{Conditions, Evidence};
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::Script;
@@ -67,6 +67,7 @@ pub(crate) struct Session {
     pub(crate) has_users_scripts: bool,
     /// Whether any scripts come from a search.
     pub(crate) has_fuzzed_scripts: bool,
+    pub(crate) log: Arc<RunLog>,
     verifiers: Vec<InstalledProver>,
     between: Vec<InstalledProver>,
     limits: ConfirmSettings,
@@ -114,6 +115,7 @@ impl Session {
             explainer: None,
             has_users_scripts: false,
             has_fuzzed_scripts: true,
+            log: Arc::default(),
             verifiers: verifiers.into_iter().map(InstalledProver::new).collect(),
             between: between.into_iter().map(InstalledProver::new).collect(),
             limits,
@@ -132,11 +134,25 @@ impl Session {
     }
 
     pub(crate) fn short_limit(&self) -> Duration {
-        short_limit(self.limit())
+        self.limits.thresholds(judge::Source::Search).short_limit()
     }
 
     pub(crate) fn limit(&self) -> Duration {
         self.limits.search_limit
+    }
+
+    fn thresholds(&self, work: &Work<'_>) -> Thresholds {
+        match work.limit {
+            Some(limit) => {
+                Thresholds { limit, ..self.limits.thresholds(judge::Source::Comparison) }
+            }
+            None if self.has_users_scripts => self.limits.thresholds(judge::Source::User),
+            None => self.limits.thresholds(judge::Source::Search),
+        }
+    }
+
+    fn judge<'a>(&'a self, work: &'a Work<'a>) -> Judge<'a> {
+        self.analysis(work).judge()
     }
 
     fn first_limits(&self) -> ConfirmSettings {
@@ -151,15 +167,12 @@ impl Session {
             Duration::try_from_secs_f64(store.setting().conditions.limit_seconds)
                 .unwrap_or_default(),
         );
+        let judge = Judge::new(interrupt).with_log(&*self.log);
         let is_answered = |best: usize| {
-            let question = Question {
-                script: store.entries[best].reported(),
-                seed: None,
-                limit,
-                check_model: false,
-            };
-            self.target.ask(&question, interrupt).is_ok_and(|reply| reply.timed.answer.is_solved())
+            let run = judge.run(&self.target, store.entries[best].reported(), limit);
+            run.is_ok_and(|run| run.is_solved())
         };
+
         store.setting().has_builds_of(&self.setting)
             && !(is_own_build(self.target.solver())
                 && store.defects().any(|cause| is_answered(cause.best)))
@@ -183,11 +196,10 @@ impl Session {
             solvers: self,
             setting: &self.setting,
             pairing: self.pairing(),
-            limit: self.limit(),
-            reference_limit: self.limit() / REFERENCE_SHARE,
-            symptom: Symptom::Time,
-            gives_up_after: Duration::ZERO,
-            has_users_scripts: self.has_users_scripts,
+            log: &self.log,
+            thresholds: self.thresholds(work),
+            fit: Fit::default(),
+            symptom: Symptom::NoAnswer,
             known: &self.known,
             fragment: &self.fragment,
             work,
@@ -195,11 +207,7 @@ impl Session {
     }
 
     fn analysis_of<'a>(&'a self, entry: &Entry, work: &'a Work<'a>) -> Analysis<'a> {
-        Analysis {
-            symptom: entry.symptom(),
-            reference_limit: self.longest_reference(),
-            ..self.analysis(work)
-        }
+        Analysis { symptom: entry.symptom(), ..self.analysis(work) }
     }
 }
 
@@ -293,7 +301,7 @@ impl Examine for Session {
     }
 
     fn widen(&self, script: &Script, work: &Work<'_>) -> Result<Option<Script>, OracleError> {
-        let slow = self.analysis(work).careful_property();
+        let slow = self.analysis(work).fit_limits(script)?.careful_property();
         Widening { slow: &slow, limit: self.limits.confirm_limit, known: &self.known }
             .wider(script, work.interrupt)
     }

@@ -12,10 +12,10 @@ use super::operators::{
     operator_of_rewrite,
 };
 use crate::defects::explain::Change;
+use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::theory::Theory;
-use crate::defects::reduce::property::Symptom;
 use crate::defects::reports::{Diagnosis, Fold, Onset};
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;

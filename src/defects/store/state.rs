@@ -9,7 +9,7 @@ use super::event::{Dismissal, Event, Fact, Found, Setting};
 use super::grouping::{Cause, Grouping};
 use super::operators::Operators;
 use super::signature::Signature;
-use super::steps::{Running, Step};
+use super::steps::Step;
 use crate::defects::known::Pattern;
 use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::support::storage::{RecordError, json_lines, names};
@@ -35,7 +35,7 @@ pub(crate) struct Store {
     /// The steps that this process has ended, so that none is repeated whatever came of it.
     pub(super) done: BTreeSet<(Step, usize)>,
     /// By candidate.
-    pub(super) running: BTreeMap<usize, Running>,
+    pub(super) running: BTreeMap<usize, Step>,
     /// CPU seconds of attribution since the last reduction.
     pub(super) attribution_seconds: f64,
     /// The entries before this position have their final ids.

@@ -54,11 +54,3 @@ impl Step {
         }
     }
 }
-
-/// A step that has begun.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Running {
-    pub(super) step: Step,
-    /// CPU seconds after which it pauses, if it is a reduction.
-    pub(super) most_seconds: f64,
-}

@@ -4,8 +4,9 @@
 use super::entry::Entry;
 use super::event::{Dismissal, Event, Fact, Found, Stored};
 use super::examine::{Error, Examine, Work, start_threads};
+use super::plan::Plan;
 use super::state::Store;
-use super::steps::{Occasion, Running, Step};
+use super::steps::{Occasion, Step};
 use crate::defects::known::Pattern;
 use crate::defects::reduce::property::Spent;
 use crate::defects::reports::expenses::{Expense, Purpose};
@@ -38,8 +39,9 @@ pub(crate) struct Outcome {
 }
 
 impl Task {
-    pub(super) fn new(store: &Store, id: usize) -> Self {
-        let Running { step, most_seconds } = store.running[&id];
+    pub(super) fn new(store: &Store, plan: &Plan, id: usize) -> Self {
+        let step = store.running[&id];
+        let most_seconds = plan.most_seconds(store, step);
         let learned =
             if step.purpose() == Purpose::Attribution { Vec::new() } else { store.patterns() };
 
@@ -58,6 +60,7 @@ impl Task {
         let run = |threads: &rayon::ThreadPool| {
             let mut work = Work {
                 learned: &self.learned,
+                limit: self.entry.found.limit,
                 most_seconds: self.most_seconds,
                 on_runs,
                 ..Work::new(threads, interrupt)

@@ -327,11 +327,8 @@ impl Solver {
         options: RunOptions,
     ) -> Result<(Answer, Run), ProcessError> {
         let text = &self.as_asked(text);
-        let run = self.executor.execute(
-            Task { watching, ..self.task(text, options) },
-            limits,
-            interrupt,
-        )?;
+        let task = Task { watching, ..self.task(text, options) };
+        let run = interrupt.pay_for(limits, || self.executor.execute(task, limits, interrupt))?;
         let answer = match self.ignored_in(&run) {
             Some(text) if run.stopped != Some(Stopped::Interrupted) => {
                 Answer::Ignored(text.clone())

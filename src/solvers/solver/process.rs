@@ -10,6 +10,7 @@
 
 mod brand;
 mod breakpoints;
+mod budget;
 mod capture;
 mod cgroup;
 mod clone;
@@ -117,6 +118,22 @@ pub struct Run {
 }
 
 impl Run {
+    /// A run that the budget has refused.
+    fn refused() -> Self {
+        Run {
+            stdout: Vec::new(),
+            stderr: Vec::new(),
+            stdout_bytes: 0,
+            truncated: false,
+            exit: Exit::Signal(libc::SIGKILL),
+            stopped: Some(Stopped::Interrupted),
+            cpu_seconds: 0.0,
+            wall_seconds: 0.0,
+            peak_memory_bytes: 0,
+            preemptions: 0,
+        }
+    }
+
     /// Whether the process ended by itself with exit code 0.
     pub fn succeeded(&self) -> bool {
         self.stopped.is_none() && self.exit == Exit::Code(0)

@@ -23,7 +23,8 @@ pub(super) enum Progress {
     Cut,
 }
 
-/// Each step leaves a part of the time to the later ones.
+/// No step is cut while there is time. The hunt pauses after a third of it, because it can take any
+/// amount, and then gets what the others leave.
 pub(super) fn explain(
     compared: &mut Compared,
     rounds: &Rounds<'_>,
@@ -31,15 +32,17 @@ pub(super) fn explain(
     deadline: Instant,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Progress> {
-    let after = |share: f64| {
-        let now = Instant::now();
-        now + deadline.saturating_duration_since(now).mul_f64(share)
-    };
+    let now = Instant::now();
+    let pause = now + deadline.saturating_duration_since(now) / 3;
 
-    let hunt = suspects::hunt(compared, rounds, builds, after(0.33), interrupt)?;
-    let triage = losses::triage(compared, rounds, after(0.67), interrupt)?;
+    let mut hunt = suspects::hunt(compared, rounds, builds, pause, interrupt)?;
+    let triage = losses::triage(compared, rounds, deadline, interrupt)?;
     let options = interrupt
         .until(Some(deadline), |halt| try_options(compared, rounds, &builds.target, halt))?;
+
+    if hunt == Progress::Cut && Instant::now() < deadline && !interrupt.is_set() {
+        hunt = suspects::hunt(compared, rounds, builds, deadline, interrupt)?;
+    }
     Ok(hunt.max(triage).max(options))
 }
 

@@ -11,7 +11,7 @@ use serde::de::IgnoredAny;
 use super::CompareRequest;
 use super::solvers::Build;
 use crate::commands::job::place::is_same;
-use crate::defects::compare::{Compared, Pair, RUNS, Row, Run, RunLog, Verdict};
+use crate::defects::compare::{Compared, Pair, RUNS, Row, Run, SavedLog, Verdict};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::Stopped;
 use crate::report;
@@ -113,7 +113,7 @@ impl Known {
 
 pub(super) struct Folder {
     directory: RunDirectory,
-    pub(super) log: RunLog,
+    pub(super) log: SavedLog,
     pub(super) known: Known,
 }
 
@@ -133,7 +133,7 @@ impl Folder {
                 build.prover.name()
             ));
         }
-        let log = RunLog::open(directory.root(), if is_resumed { &[] } else { &stale })?;
+        let log = SavedLog::open(directory.root(), if is_resumed { &[] } else { &stale })?;
 
         let mut known = Known::default();
         for path in &request.known {

@@ -11,10 +11,16 @@ use crate::commands::job::input::read;
 use crate::commands::job::instances::{Instance, instances_of};
 use crate::commands::job::place::is_within;
 use crate::commands::job::users_script::Reader;
-use crate::defects::compare::{Compared, Query};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintOptions, print};
+use crate::defects::compare::Compared;
+use crate::defects::oracle::judge::digest_script;
+use crate::smt::smtlib::script::Script;
 use crate::support::digest::half_of;
+
+pub(super) struct Query {
+    /// Equal for equal scripts.
+    pub(super) digest: String,
+    pub(super) script: Script,
+}
 
 /// The scripts at the inputs, without those that a comparison has written among them.
 pub(super) fn list(request: &CompareRequest) -> anyhow::Result<Vec<Instance>> {
@@ -36,8 +42,8 @@ pub(super) fn load(file: &Path, reader: &Reader<'_>) -> anyhow::Result<Query> {
     let script = reader.runnable(file, &text)?;
 
     // Verifiers write paths and line numbers into comments, which change no result.
-    let printed = print(&script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or(text);
-    Ok(Query { digest: half_of(Sha256::new_with_prefix(printed)), script })
+    let digest = digest_script(&script).unwrap_or_else(|| half_of(Sha256::new_with_prefix(text)));
+    Ok(Query { digest, script })
 }
 
 pub(super) fn check_any_read(compared: &Compared) -> anyhow::Result<()> {

@@ -13,9 +13,10 @@ use super::{CompareRequest, queries};
 use crate::commands::console::Console;
 use crate::commands::job::instances::Instance;
 use crate::commands::job::users_script::Reader;
-use crate::defects::compare::{Compared, Judge, JudgeError, Pair, Round, Row, Verdict};
+use crate::defects::compare::{Compared, Comparer, Pair, Round, Row, Verdict};
 use crate::defects::matrix::LeftOut;
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::Prover;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::isolate::isolated;
@@ -103,8 +104,14 @@ impl Rounds<'_> {
         interrupt: &Interrupt,
     ) -> anyhow::Result<Compared> {
         let limit = self.request.limit;
-        let sides = builds.map(|build| build.side(interrupt));
-        let judge = Judge { sides, limit, log: &self.folder.log, interrupt };
+        let log = &self.folder.log;
+        for build in builds.both() {
+            log.add_build(&build.prover, &build.identity);
+        }
+
+        let solvers = builds.map(|build| &build.prover as &dyn Prover);
+        let comparer =
+            Comparer { solvers, limit, judge: Judge::new(interrupt).with_log(&*log.runs) };
         let specs = self.request.solvers.both().map(Clone::clone);
         let reader = Reader::new(&specs, self.request.profiles.as_deref(), interrupt);
 
@@ -122,8 +129,9 @@ impl Rounds<'_> {
             let places = lock().list_unsettled();
             let done = AtomicUsize::new(0);
             let run = |&place: &usize| {
-                let step = self.judge_file(&self.files[place], round, &judge, &reader)?;
+                let step = self.judge_file(&self.files[place], round, &comparer, &reader)?;
                 lock().take_in(place, step);
+                log.save_if_due()?;
 
                 let done = done.fetch_add(1, Ordering::Relaxed) + 1;
                 self.console.status(&format!("{round}: {done} of {} done", places.len()));
@@ -133,7 +141,7 @@ impl Rounds<'_> {
 
             // Unlike a parallel iterator, this begins the files in their order.
             let result = self.pool.install(|| places.iter().par_bridge().try_for_each(run));
-            self.folder.log.save()?;
+            log.save()?;
             result?;
         }
         Ok(lock().summarise())
@@ -143,25 +151,22 @@ impl Rounds<'_> {
         &self,
         file: &Instance,
         round: Round,
-        judge: &Judge<'_>,
+        comparer: &Comparer<'_>,
         reader: &Reader<'_>,
     ) -> anyhow::Result<Step> {
-        if judge.interrupt.is_set() {
+        if comparer.judge.interrupt.is_set() {
             return Ok(Step::Interrupted);
         }
 
         let work = || {
             let query = match queries::load(&file.best(), reader) {
                 Ok(query) => query,
-                Err(_) if judge.interrupt.is_set() => return Ok(Step::Interrupted),
+                Err(_) if comparer.judge.interrupt.is_set() => return Ok(Step::Interrupted),
                 Err(error) => return Ok(Step::Skipped(format!("{error:#}"))),
             };
-            let outcome = match judge.judge(&query, round) {
-                Ok(outcome) => outcome,
-                Err(JudgeError::Oracle(OracleError::Interrupted)) => return Ok(Step::Interrupted),
-                // The exit code depends on the type of the error.
-                Err(JudgeError::Oracle(error)) => return Err(error.into()),
-                Err(JudgeError::Record(error)) => return Err(error.into()),
+            let outcome = match comparer.compare(&query.script, round) {
+                Err(OracleError::Interrupted) => return Ok(Step::Interrupted),
+                outcome => outcome?,
             };
 
             let regression = outcome.is_regression();

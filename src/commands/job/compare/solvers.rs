@@ -7,7 +7,7 @@ use sha2::{Digest, Sha256};
 
 use super::CompareRequest;
 use crate::commands::job::solvers::provided;
-use crate::defects::compare::{Pair, Side};
+use crate::defects::compare::Pair;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::solvers::solver::installed::Solver;
@@ -74,13 +74,5 @@ impl Build {
         let mut solver = self.prover.solver().clone();
         solver.spec.options.push(option.to_owned());
         Build::new(solver, interrupt)
-    }
-
-    pub(super) fn side<'a>(&'a self, interrupt: &Interrupt) -> Side<'a> {
-        Side {
-            prover: &self.prover,
-            served: self.prover.for_screening(interrupt),
-            build: &self.identity,
-        }
     }
 }

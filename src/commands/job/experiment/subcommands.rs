@@ -10,7 +10,7 @@ use crate::commands::job::hunt::{self, HuntRequest, SeedFiles};
 use crate::commands::job::input::read_script;
 use crate::commands::job::recorded::{check_same, load_theories, recorded};
 use crate::commands::job::solvers::provided;
-use crate::commands::job::triage::{Extent, TriageRequest, causes_of_run, triaged};
+use crate::commands::job::triage::{Extent, Given, TriageRequest, causes_of_run, triaged};
 use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
 use crate::defects::reports::List;
 use crate::defects::store::CountedCause;
@@ -95,7 +95,7 @@ impl Jobs for Subcommands<'_> {
             extent: Extent::Counts,
             ..TriageRequest::of_run(root, &config, self.profiles)?
         };
-        triaged(&request, None, self.interrupt, None)
+        triaged(&request, None, self.interrupt, &Given::default())
     }
 
     fn causes(&self, root: &Path) -> anyhow::Result<Vec<CountedCause>> {

@@ -4,13 +4,13 @@
 use anyhow::bail;
 
 use super::ExplainRequest;
-use crate::defects::oracle::OracleError;
-use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
+use crate::defects::oracle::judge::Judge;
+use crate::defects::oracle::judge::thresholds::slower_than;
+use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::reduce::property::refusal;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::solver::process::Interrupt;
 
 /// Warns of what is not as an explanation takes it to be. Gives the target's run on the script.
 ///
@@ -22,32 +22,30 @@ pub(super) fn check(
     relative: Option<&Script>,
     target: &InstalledProver,
     reference: &InstalledProver,
-    interrupt: &Interrupt,
+    judge: Judge<'_>,
 ) -> anyhow::Result<Timed> {
     let file = args.file.display();
-    let ask = |prover: &InstalledProver, script: &Script| -> Result<Timed, OracleError> {
-        Ok(prover
-            .ask(
-                &Question { script, seed: None, limit: args.limit, check_model: false },
-                interrupt,
-            )?
-            .timed)
-    };
+    let ask = |prover, script| judge.run(prover, script, args.limit).map(|run| run.timed);
     let slow = ask(target, script)?;
     if let Some(refusal) = refusal(target.name(), &slow.answer) {
         bail!("{file}: {refusal}");
     }
-    // An unstable script may end in `unknown`, and its other form in an answer.
-    if !ran_out(&slow, args.limit) && (slow.answer.is_solved() || relative.is_none()) {
+
+    // An unstable script is explained with one solver.
+    let quick = (reference.name() != target.name()).then(|| ask(reference, script)).transpose()?;
+    let is_slower = quick.as_ref().is_some_and(|it| {
+        it.answer.is_solved() && slow.cpu_seconds > slower_than(it.cpu_seconds).as_secs_f64()
+    });
+    // It may end in `unknown`, and its other form in an answer.
+    if !ran_out(&slow, args.limit) && !is_slower && (slow.answer.is_solved() || relative.is_none())
+    {
         let Timed { answer, cpu_seconds, .. } = &slow;
         tracing::warn!(
             "{file} is not slow for {}: {answer} after {cpu_seconds:.2} s of CPU time",
             target.name()
         );
     }
-    // An unstable script is explained with one solver.
-    if reference.name() != target.name()
-        && let Timed { answer, cpu_seconds, .. } = ask(reference, script)?
+    if let Some(Timed { answer, cpu_seconds, .. }) = quick
         && !answer.is_solved()
     {
         tracing::warn!(

@@ -9,7 +9,7 @@ use super::aftermath::{Failures, recount};
 use super::suspects::{judge_suspects, say_unchecked};
 use super::unchecked::Unchecked;
 use crate::commands::job::recorded::recorded;
-use crate::commands::job::triage::{TriageRequest, triaged};
+use crate::commands::job::triage::{Given, TriageRequest, triaged};
 use crate::defects::store::views::RunFolders;
 use crate::fuzzing::campaign::{Report, StopReason};
 use crate::fuzzing::config::RunConfig;
@@ -94,13 +94,8 @@ impl Afterwards<'_> {
             jobs: self.jobs,
             ..TriageRequest::of_run(run.root(), config, self.profiles)?
         };
-        triaged(
-            &request,
-            Some(run),
-            interrupt,
-            share.map_or(Some(Instant::now()), |it| it.deadline),
-        )
-        .map(drop)
+        let deadline = share.map_or(Some(Instant::now()), |it| it.deadline);
+        triaged(&request, Some(run), interrupt, &Given { deadline, ..Given::default() }).map(drop)
     }
 
     fn triage_and_hunt(

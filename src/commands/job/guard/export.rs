@@ -10,7 +10,7 @@ use crate::commands::job::solvers::{installed_verifiers, provided};
 use crate::defects::guard::export::Format;
 use crate::defects::guard::fitting::{Fitted, Fitting};
 use crate::defects::guard::test::Test;
-use crate::defects::oracle::each_query::Judge;
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::model::remove_own_limits;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::solvers::solver::process::Interrupt;
@@ -148,8 +148,11 @@ impl Export {
                 say!("warning: {} is left out, because {suite} cannot read it", test.name);
                 continue;
             }
-            let Some(answers) =
-                test.verified_answers(Judge { provers: &provers, limit: test.limit, interrupt })?
+            let Some(answers) = test.verified_answers(AnswerCheck {
+                provers: &provers,
+                limit: test.limit,
+                interrupt,
+            })?
             else {
                 say!(
                     "warning: {} is left out, because its answer cannot be verified; {advice}",

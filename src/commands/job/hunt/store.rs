@@ -16,7 +16,7 @@ use crate::defects::hunt::plainest::{options, plainest};
 use crate::defects::hunt::shown::Shown;
 use crate::defects::hunt::{Ended, Found, InternalError, Keeper, Kept, State};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::each_query::Judge;
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::shape::shape;
@@ -167,8 +167,8 @@ impl<'a> Store<'a> {
         prover.map_or(Dialect::SmtLib26, |prover| prover.dialect())
     }
 
-    fn judge(&self) -> Judge<'a> {
-        Judge { provers: self.provers, limit: self.keeping.limit, interrupt: self.interrupt }
+    fn judge(&self) -> AnswerCheck<'a> {
+        AnswerCheck { provers: self.provers, limit: self.keeping.limit, interrupt: self.interrupt }
     }
 
     /// The finding on the small instance if all solvers were asked about that and it shows there;

@@ -10,22 +10,19 @@ use super::{Goal, Reduced, Workshop};
 use crate::commands::job::reference::ReferenceSearch;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
+use crate::defects::oracle::judge::thresholds::clearly_within;
+use crate::defects::oracle::judge::{Judge, Symptom};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::Ended;
-use crate::defects::reduce::property::{
-    Robustness, Slow, SlowSettings, Symptom, not_quick, refusal,
-};
+use crate::defects::reduce::property::{Robustness, Slow, SlowSettings, not_quick, refusal};
 use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::profile::SolverSpec;
 
 /// How many times longer than the limit the target must be slow for the result to count as
 /// confirmed.
 const CONFIRM_FACTOR: u32 = 2;
-/// A reference that needs more than this part of the limit is no quick one: half.
-const LONGEST_REFERENCE_SHARE: u32 = 2;
 /// The search for a reference takes at most the budget divided by this.
 const SEARCH_SHARE: u32 = 4;
 /// Looks begin with the limit divided by this.
@@ -40,7 +37,8 @@ impl Workshop<'_> {
         let chosen = args.reference.clone().map_or_else(|| self.choose_reference(), Ok)?;
         let reference = self.find(&chosen)?;
 
-        let stuck = stuck_query(self.script, &target, &reference, args.limit(), self.interrupt)?
+        let judge = Judge::new(self.interrupt).with_log(self.log).with_meter(self.meter, &target);
+        let stuck = stuck_query(self.script, &target, &reference, args.limit(), judge)?
             .inspect(|(query, _)| self.name_query(*query));
         let script = stuck.as_ref().map_or(self.script, |(_, script)| script);
 
@@ -49,7 +47,7 @@ impl Workshop<'_> {
     }
 
     fn longest_reference(&self) -> Duration {
-        self.args.reference_limit.unwrap_or(self.args.limit() / LONGEST_REFERENCE_SHARE)
+        self.args.reference_limit.unwrap_or(clearly_within(self.args.limit()))
     }
 
     fn choose_reference(&self) -> anyhow::Result<SolverSpec> {
@@ -61,7 +59,7 @@ impl Workshop<'_> {
             profiles: self.args.profiles.as_deref(),
             interrupt: self.interrupt,
         };
-        search.choose([self.script.clone()])
+        Ok(search.choose([self.script.clone()])?.0)
     }
 
     /// A solver in both roles stands for no reference.
@@ -71,7 +69,7 @@ impl Workshop<'_> {
         reference: &'a InstalledProver,
         settings: SlowSettings,
     ) -> Slow<'a> {
-        let slow = Slow::new(target, reference, settings, self.meter);
+        let slow = Slow::new(target, reference, settings, self.meter).with_log(self.log);
         if reference.name() == target.name() { slow.without_reference() } else { slow }
     }
 
@@ -145,7 +143,7 @@ impl Workshop<'_> {
             Robustness { seeds, at_least: wanted.min(of_input) }
         });
         let is_memory = args.keep == Goal::Memory;
-        let symptom = if is_memory { Symptom::Memory } else { Symptom::Time };
+        let symptom = if is_memory { Symptom::Memory } else { Symptom::NoAnswer };
         let property = self.property(target, reference, settings).showing(symptom);
         let dialect = args.dialect.unwrap_or(target.dialect());
         let Some(reduction) = self.reduce(&property, dialect)? else {
@@ -213,7 +211,7 @@ impl Workshop<'_> {
             seconds,
             "the reference is not quick on the input, and may be as slow on the result"
         );
-        needed.min(self.args.limit() / LONGEST_REFERENCE_SHARE)
+        needed.min(clearly_within(self.args.limit()))
     }
 
     /// Says if the reference's own check refutes its model of the input: then only a result whose
@@ -245,13 +243,10 @@ impl Workshop<'_> {
         if limit.is_zero() {
             return Ok(None);
         }
-        let runs = || {
-            (0..CONFIRM_RUNS)
-                .into_par_iter()
-                .map(|_| slow.ask_target(script, None, limit, self.interrupt))
-                .collect()
-        };
-        let runs: Result<Vec<_>, _> = self.pool.install(runs);
-        Ok(Some(runs?.iter().filter(|timed| ran_out(timed, limit)).count() as u32))
+
+        let judge = Judge::new(self.interrupt).with_meter(self.meter, slow.target);
+        let runs = (0..CONFIRM_RUNS).into_par_iter().map(|_| judge.run(slow.target, script, limit));
+        let runs: Result<Vec<_>, _> = self.pool.install(|| runs.collect());
+        Ok(Some(runs?.iter().filter(|run| run.has_run_out()).count() as u32))
     }
 }

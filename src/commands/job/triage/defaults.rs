@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use super::solvers::confirm_limit_of;
+use super::solvers::limits_of;
 use super::{TriageRequest, gather};
 use crate::commands::job::input::read;
 use crate::commands::job::instances::instances_of;
@@ -13,7 +13,7 @@ use crate::commands::job::place::is_within;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::reference::ReferenceSearch;
 use crate::commands::job::users_script::Reader;
-use crate::defects::oracle::performance::longest_reference;
+use crate::defects::oracle::judge::{Judge, Source};
 use crate::defects::store::Store;
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::solvers::solver::process::Interrupt;
@@ -100,14 +100,16 @@ pub(crate) fn read_first_run(inputs: &[PathBuf]) -> anyhow::Result<Option<RunCon
     run.map(|run| Ok(recorded(run).context(advice)?.0)).transpose()
 }
 
-/// A reference that is quick on a sample of the request's scripts.
+/// A reference that is quick on a sample of the request's scripts, and the CPU time of the search.
 pub(crate) fn choose_reference(
     request: &TriageRequest,
     interrupt: &Interrupt,
-) -> anyhow::Result<SolverSpec> {
+) -> anyhow::Result<(SolverSpec, Duration)> {
     gather::check(request)?;
     let profiles = request.profiles.as_deref();
-    let reader = Reader::new(std::slice::from_ref(&request.target), profiles, interrupt);
+    let reading = interrupt.with_budget(request.budget.map(|budget| budget / 4));
+    let reader = Reader::new(std::slice::from_ref(&request.target), profiles, interrupt)
+        .with_judge(Judge::new(&reading));
 
     // The triage itself reports the files that cannot be read.
     let instances = instances_of(&request.inputs, true)?;
@@ -116,16 +118,17 @@ pub(crate) fn choose_reference(
         .filter_map(|it| reader.slow_part(&it.path, &read(&it.path).ok()?, request.limit).ok())
         .peekable();
     if scripts.peek().is_none() {
-        return Ok(request.reference.clone());
+        return Ok((request.reference.clone(), reading.spent()));
     }
 
     let search = ReferenceSearch {
         target: &request.target,
         limit: request.limit,
-        reference_limit: longest_reference(request.limit, confirm_limit_of(request)),
-        budget: request.budget,
+        reference_limit: limits_of(request).thresholds(Source::User).reference_limit(),
+        budget: request.budget.map(|budget| budget.saturating_sub(reading.spent())),
         profiles,
         interrupt,
     };
-    search.choose(scripts)
+    let (reference, spent) = search.choose(scripts)?;
+    Ok((reference, spent + reading.spent()))
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail, ensure};
 
-use super::TriageRequest;
+use super::{Given, TriageRequest};
 use crate::commands::job::input::read as read_text;
 use crate::commands::job::instances::{holds_defects, instances_of};
 use crate::commands::job::known::add_known;
@@ -116,20 +116,23 @@ pub(super) fn known_patterns(args: &TriageRequest) -> anyhow::Result<Vec<Pattern
 }
 
 /// The scripts at the inputs. Those of a run with the same solvers come from its store.
-pub(super) fn inputs(args: &TriageRequest, interrupt: &Interrupt) -> anyhow::Result<Inputs> {
+pub(super) fn inputs(
+    args: &TriageRequest,
+    given: &Given,
+    reader: &Reader<'_>,
+) -> anyhow::Result<Inputs> {
     let (instances, mut inputs) = (instances_of(&args.inputs, true)?, Inputs::default());
     for root in runs_of_these_solvers(args) {
         inputs.add_run(import::of_run(&root, &recorded(&root)?.0.store_setting())?);
         inputs.add_triage_of(&root)?;
     }
-    let reader =
-        Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
     for instance in instances {
         let (path, name) = (&instance.path, instance.name);
-        let found = Found { name, path: path.display().to_string(), ..Found::default() };
+        let limit = given.limits.get(path).copied();
+        let found = Found { name, limit, path: path.display().to_string(), ..Found::default() };
         let in_file = || {
             let text = read_text(path)?;
-            let script = reader.slow_part(path, &text, args.limit)?;
+            let script = reader.slow_part(path, &text, limit.unwrap_or(args.limit))?;
             anyhow::Ok((text, Stored(script)))
         };
         match inputs.of_run(&found.path).map_or_else(in_file, Ok) {

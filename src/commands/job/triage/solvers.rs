@@ -1,7 +1,5 @@
 //! Finds the solvers of a triage.
 
-use std::time::Duration;
-
 use super::TriageRequest;
 use super::gather::runs_of_these_solvers;
 use crate::commands::job::instances::holds_defects;
@@ -20,8 +18,8 @@ use crate::solvers::solver::provision::{
 /// The confirm limit by default, as a multiple of the limit.
 const CONFIRM_FACTOR: u32 = 4;
 
-pub(super) fn confirm_limit_of(args: &TriageRequest) -> Duration {
-    args.confirm_limit.unwrap_or(args.limit * CONFIRM_FACTOR)
+pub(super) fn limits_of(args: &TriageRequest) -> ConfirmSettings {
+    ConfirmSettings::new(args.confirm_limit.unwrap_or(args.limit * CONFIRM_FACTOR), args.limit)
 }
 
 pub(super) fn session(
@@ -54,8 +52,7 @@ pub(super) fn session(
         target,
         reference,
     };
-    let limits = ConfirmSettings::new(confirm_limit_of(args), args.limit);
-    let mut session = Session::new(solvers, limits, known, args.jobs.get());
+    let mut session = Session::new(solvers, limits_of(args), known, args.jobs.get());
     session.has_users_scripts = !args.inputs.iter().all(|input| holds_defects(input));
     session.has_fuzzed_scripts = args.inputs.iter().any(|input| holds_defects(input));
     session.also = provers(&args.also, &profiles, interrupt)?;

@@ -10,7 +10,7 @@ fn triaged(
     user: &Interrupt,
     deadline: Option<Instant>,
 ) -> anyhow::Result<List> {
-    super::triaged(args, None, user, deadline)
+    super::triaged(args, None, user, &Given { deadline, ..Given::default() })
 }
 
 /// A profile of a solver that is this shell script.

@@ -10,7 +10,7 @@ use crate::defects::hunt::report::{Texts, markdown};
 use crate::defects::hunt::witness::Witness;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::Kind;
-use crate::defects::oracle::each_query::Judge;
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::model::without_own_options;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
@@ -119,14 +119,14 @@ impl Shown<'_> {
     }
 
     /// A paragraph on whether the solver does the same in its safe mode; empty if it has none.
-    pub(crate) fn in_safe_mode(&self, judge: Judge<'_>) -> Result<String, OracleError> {
+    pub(crate) fn in_safe_mode(&self, check: AnswerCheck<'_>) -> Result<String, OracleError> {
         let Some((safe, usual)) = self
-            .guilty(judge.provers)
+            .guilty(check.provers)
             .and_then(|(prover, said)| Some((prover.in_safe_mode()?, said)))
         else {
             return Ok(String::new());
         };
-        let said = Testimony::of(safe.as_ref(), &self.script, judge.limit, judge.interrupt)?;
+        let said = Testimony::of(safe.as_ref(), &self.script, check.limit, check.interrupt)?;
         let outcome =
             |it: &Testimony| (it.answers.clone(), it.model_is_wrong(), it.crash().is_some());
         let not = if outcome(&said) == outcome(usual) { "" } else { "not " };

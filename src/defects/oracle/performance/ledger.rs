@@ -8,9 +8,10 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::prover::{Prover, Question, Reply};
+use crate::defects::oracle::forms::Form;
+use crate::defects::oracle::judge::{Judge, Run};
+use crate::defects::oracle::prover::{Prover, Question};
 use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::process::Interrupt;
 
 /// What a run of a confirmation is for, in the order of the report.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
@@ -96,17 +97,19 @@ impl RunRow {
 
 /// The runs so far, and where new ones are delivered.
 pub(in crate::defects::oracle) struct Ledger<'a> {
+    pub(in crate::defects::oracle) judge: Judge<'a>,
     runs: Mutex<BTreeMap<Step, RunRow>>,
     on_run: &'a (dyn Fn(&RunRow) + Sync),
 }
 
 impl<'a> Ledger<'a> {
     pub(in crate::defects::oracle) fn new(
+        judge: Judge<'a>,
         known: &[RunRow],
         on_run: &'a (dyn Fn(&RunRow) + Sync),
     ) -> Self {
         let runs = known.iter().map(|row| (row.step, row.clone())).collect();
-        Ledger { runs: Mutex::new(runs), on_run }
+        Ledger { judge, runs: Mutex::new(runs), on_run }
     }
 
     /// The run of this step: the known one, or a new one.
@@ -115,13 +118,16 @@ impl<'a> Ledger<'a> {
         step: Step,
         prover: &dyn Prover,
         question: &Question<'_>,
-        interrupt: &Interrupt,
     ) -> Result<RunRow, OracleError> {
         if let Some(row) = self.known(step, prover, question) {
             return Ok(row);
         }
-        let reply = prover.ask(question, interrupt)?;
-        Ok(self.enter(step, prover, question, &reply))
+
+        let is_repeat = matches!(step, Step::Reference(1..) | Step::Confirm(1..));
+        let judge = if is_repeat { self.judge.without_log() } else { self.judge };
+        let form = question.seed.map_or(Form::ORIGINAL, Form::with_seed);
+        let run = judge.run_form(prover, question.script, form, question.limit)?;
+        Ok(self.enter(step, prover, question.seed, run))
     }
 
     /// The run of this step if it is known, of this solver and with this limit: what was asked of
@@ -143,11 +149,10 @@ impl<'a> Ledger<'a> {
         step: Step,
         prover: &dyn Prover,
         question: &Question<'_>,
-        interrupt: &Interrupt,
     ) -> Result<String, OracleError> {
-        let reply = prover.ask(question, interrupt)?;
+        let reply = self.judge.ask(prover, question)?;
         if self.known(step, prover, question).is_none() {
-            self.enter(step, prover, question, &reply);
+            self.enter(step, prover, question.seed, Run::new(question, reply.clone()));
         }
         Ok(reply.output)
     }
@@ -157,21 +162,15 @@ impl<'a> Ledger<'a> {
         self.runs.into_inner().unwrap_or_else(PoisonError::into_inner).into_values().collect()
     }
 
-    fn enter(
-        &self,
-        step: Step,
-        prover: &dyn Prover,
-        question: &Question<'_>,
-        reply: &Reply,
-    ) -> RunRow {
+    fn enter(&self, step: Step, prover: &dyn Prover, seed: Option<u32>, run: Run) -> RunRow {
         let row = RunRow {
             step,
             solver: prover.name().to_owned(),
             version: prover.version().to_owned(),
-            command: reply.command.clone(),
-            seed: question.seed,
-            limit_seconds: question.limit.as_secs_f64(),
-            timed: reply.timed.clone(),
+            command: run.command,
+            seed,
+            limit_seconds: run.limit.as_secs_f64(),
+            timed: run.timed,
         };
         (self.on_run)(&row);
         self.runs().insert(step, row.clone());

@@ -275,7 +275,7 @@ fn a_late_answer_is_a_regression_only_against_another_version() {
     let late = Fake { name: "z3@2", answer: |_| (Answer::Sat, 6.0, "sat") };
     let older = Fake { name: "z3@1", ..QUICK_SAT };
     let slower = confirmed(&late, &older, &[&SAYS_SAT]);
-    assert_eq!((slower.kind(), slower.answered_after()), ("slower", Some(6.0)));
+    assert_eq!(slower.symptom(), Symptom::Slower);
     refused(&late, &QUICK_SAT, &[&SAYS_SAT]);
     refused(&Fake { answer: |_| (Answer::Sat, 4.0, "sat"), ..late }, &older, &[&SAYS_SAT]);
 }

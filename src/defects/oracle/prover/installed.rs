@@ -141,7 +141,7 @@ impl Prover for InstalledProver {
             let asking = self.asking_for_model(script).map(|asking| (asking, Additions::Model));
             for (script, additions) in asking.into_iter().chain([(script.clone(), Additions::None)])
             {
-                let question = Question { script: &script, seed: None, limit, check_model: false };
+                let question = Question::new(&script, limit);
                 let reply = self.run(&question, additions, interrupt)?;
                 let form = Form { plain, model: additions == Additions::Model };
                 if !reply.timed.answer.is_refusal() {
@@ -163,8 +163,7 @@ impl Prover for InstalledProver {
         if let Some(refusal) = refusal {
             return Ok(refusal);
         }
-        let reply =
-            self.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        let reply = self.ask(&Question::new(script, limit), interrupt)?;
         Ok(ModelReply { reply, form: Form::default() })
     }
 

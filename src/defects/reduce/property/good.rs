@@ -37,9 +37,7 @@ impl<'a> StillGood<'a> {
         meter: &'a Meter,
         interrupt: &Interrupt,
     ) -> Result<Result<Self, Timed>, OracleError> {
-        let timed = good
-            .ask(&Question { script: input, seed: None, limit, check_model: false }, interrupt)?
-            .timed;
+        let timed = good.ask(&Question::new(input, limit), interrupt)?.timed;
         meter.add(&timed, false);
         let quick_limit =
             Duration::from_secs_f64(PATIENCE * timed.cpu_seconds).max(LEAST_TIME).min(limit);
@@ -80,10 +78,7 @@ impl Property for StillGood<'_> {
             return Ok(judgement);
         }
         let limit = if rigour == Rigour::Look { self.quick_limit } else { self.limit };
-        let timed = self
-            .good
-            .ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?
-            .timed;
+        let timed = self.good.ask(&Question::new(script, limit), interrupt)?.timed;
         self.meter.add(&timed, false);
         self.has_just_failed.store(!timed.answer.is_solved(), Ordering::Relaxed);
         Ok(if timed.answer.is_solved() { Judgement::Holds } else { Judgement::Fails })

@@ -96,10 +96,7 @@ impl<'a> Opposed<'a> {
         script: &Script,
         interrupt: &Interrupt,
     ) -> Result<Vec<Answer>, OracleError> {
-        let reply = prover.ask(
-            &Question { script, seed: None, limit: self.limit, check_model: false },
-            interrupt,
-        )?;
+        let reply = prover.ask(&Question::new(script, self.limit), interrupt)?;
         self.meter.add(&reply.timed, ran_out(&reply.timed, self.limit));
         Ok(reply.answers(script))
     }

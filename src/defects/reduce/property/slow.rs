@@ -14,10 +14,10 @@ use serde::Serialize;
 
 use super::{Judgement, Meter, Property, Rigour};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::candidate::{
-    MUCH_MEMORY, REFERENCE_SHARE, is_quick, takes_much_memory,
-};
-use crate::defects::oracle::prover::{Prover, Question, screening};
+use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick};
+use crate::defects::oracle::forms::Form;
+use crate::defects::oracle::judge::{Judge, RunLog, Source, Symptom, Thresholds};
+use crate::defects::oracle::prover::{Prover, Question};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::runtime::ran_out;
@@ -32,9 +32,6 @@ const FIRST_SHARE: u32 = 4;
 const SHORTEST_LOOK: Duration = Duration::from_millis(250);
 /// A look below that must still be so many times the reference's run.
 const LEAST_RATIO: f64 = 4.0;
-/// The margin of milestones: the target must be slow under this many fifths of the limit, so that
-/// none comes through that answers just after it.
-const MARGIN_FIFTHS: u32 = 6;
 
 /// After trusted looks have taken so many limits, the next round ends with a milestone, so that a
 /// stop loses little.
@@ -81,36 +78,6 @@ impl SlowSettings {
     }
 }
 
-/// How the target must fail.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
-pub(crate) enum Symptom {
-    /// It uses up the limit.
-    #[default]
-    Time,
-    /// It says `unknown` within the limit.
-    GivesUp,
-    /// It takes much more memory than the reference.
-    Memory,
-}
-
-impl Symptom {
-    /// Whether the target's run fails in this way. Without a run of the reference, memory is judged
-    /// by its amount alone.
-    pub(crate) fn shows_in(
-        self,
-        target: &Timed,
-        reference: Option<&Timed>,
-        limit: Duration,
-    ) -> bool {
-        match (self, reference) {
-            (Symptom::Time, _) => ran_out(target, limit),
-            (Symptom::GivesUp, _) => target.answer.gives_up(),
-            (Symptom::Memory, Some(reference)) => takes_much_memory(target, reference),
-            (Symptom::Memory, None) => target.peak_memory_bytes >= MUCH_MEMORY,
-        }
-    }
-}
-
 /// The property `slow`.
 #[derive(Debug)]
 pub struct Slow<'a> {
@@ -131,6 +98,9 @@ pub struct Slow<'a> {
     shortest_look: Duration,
     symptom: Symptom,
     has_reference: bool,
+    log: Option<&'a RunLog>,
+    /// Those of the confirmation that follows, if one does.
+    thresholds: Option<Thresholds>,
     /// With short looks: the reference's limit in them, fitted to its run on the first script that
     /// is slow.
     reference_look: OnceLock<Duration>,
@@ -154,8 +124,10 @@ impl<'a> Slow<'a> {
             unsettled_looks: AtomicU32::new(0),
             has_held: false.into(),
             shortest_look: SHORTEST_LOOK,
-            symptom: Symptom::Time,
+            symptom: Symptom::NoAnswer,
             has_reference: true,
+            log: None,
+            thresholds: None,
             reference_look: OnceLock::new(),
         }
     }
@@ -167,10 +139,17 @@ impl<'a> Slow<'a> {
         Slow { share, shortest_look, ..self }
     }
 
-    /// Memory may be taken late, so looks for it have the whole limit.
+    pub(crate) fn with_log(self, log: &'a RunLog) -> Self {
+        Slow { log: Some(log), ..self }
+    }
+
+    pub(crate) fn with_thresholds(self, thresholds: Thresholds) -> Self {
+        Slow { thresholds: Some(thresholds), ..self }
+    }
+
     pub(crate) fn showing(self, symptom: Symptom) -> Self {
         let shortest_look =
-            if symptom == Symptom::Memory { self.settings.limit } else { self.shortest_look };
+            if symptom.needs_whole_limit() { self.settings.limit } else { self.shortest_look };
         Slow { shortest_look, symptom, ..self }
     }
 
@@ -181,6 +160,20 @@ impl<'a> Slow<'a> {
 
     pub(crate) fn has_reference(&self) -> bool {
         self.has_reference
+    }
+
+    fn thresholds(&self) -> Thresholds {
+        let limit = self.settings.limit;
+        self.thresholds.unwrap_or(Thresholds {
+            source: Source::Search,
+            limit,
+            confirm_limit: limit,
+        })
+    }
+
+    fn judge_for<'b>(&'b self, rigour: Rigour, interrupt: &'b Interrupt) -> Judge<'b> {
+        let judge = Judge::new(interrupt).with_log(self.log).with_meter(self.meter, self.target);
+        if rigour == Rigour::Look { judge.with_fork_servers() } else { judge }
     }
 
     fn fails(&self, target: &Timed, reference: &Timed, limit: Duration) -> bool {
@@ -197,22 +190,15 @@ impl<'a> Slow<'a> {
         checked: bool,
         interrupt: &Interrupt,
     ) -> Result<Timed, OracleError> {
-        self.run_reference(self.reference, script, checked, interrupt)
-    }
+        let judge = self.judge_for(Rigour::Whole, interrupt);
+        let limit = self.settings.reference_limit;
+        if !checked {
+            return Ok(judge.run(self.reference, script, limit)?.timed);
+        }
 
-    fn run_reference(
-        &self,
-        reference: &dyn Prover,
-        script: &Script,
-        checked: bool,
-        interrupt: &Interrupt,
-    ) -> Result<Timed, OracleError> {
         // A check takes time of its own, which says nothing of the answer's.
-        let limit = self.settings.reference_limit * if checked { 2 } else { 1 };
-        let question = Question { script, seed: None, limit, check_model: checked };
-        let timed = reference.ask(&question, interrupt)?.timed;
-        self.meter.add(&timed, false);
-        Ok(timed)
+        let question = Question { check_model: true, ..Question::new(script, 2 * limit) };
+        Ok(judge.ask(self.reference, &question)?.timed)
     }
 
     /// The target's run.
@@ -226,11 +212,11 @@ impl<'a> Slow<'a> {
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Timed, OracleError> {
-        self.run_target(
-            self.target,
-            &Question { script, seed, limit, check_model: false },
-            interrupt,
-        )
+        let form = seed.map_or(Form::ORIGINAL, Form::with_seed);
+        Ok(self
+            .judge_for(Rigour::Whole, interrupt)
+            .run_form(self.target, script, form, limit)?
+            .timed)
     }
 
     /// The same where it is no evidence, so that a fork server may make it.
@@ -241,19 +227,11 @@ impl<'a> Slow<'a> {
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Timed, OracleError> {
-        let question = Question { script, seed, limit, check_model: false };
-        self.run_target(screening(self.target, interrupt), &question, interrupt)
-    }
-
-    fn run_target(
-        &self,
-        target: &dyn Prover,
-        question: &Question<'_>,
-        interrupt: &Interrupt,
-    ) -> Result<Timed, OracleError> {
-        let timed = target.ask(question, interrupt)?.timed;
-        self.meter.add(&timed, ran_out(&timed, question.limit));
-        Ok(timed)
+        let form = seed.map_or(Form::ORIGINAL, Form::with_seed);
+        Ok(self
+            .judge_for(Rigour::Look, interrupt)
+            .run_form(self.target, script, form, limit)?
+            .timed)
     }
 
     /// On how many of `seeds` seeds the target is slow under the limit. Ends early once `enough`
@@ -292,16 +270,9 @@ impl<'a> Slow<'a> {
         }
 
         let short = self.reference_look.get().copied().filter(|_| rigour == Rigour::Look);
-        let question = Question {
-            script,
-            seed: None,
-            limit: short.unwrap_or(self.settings.reference_limit),
-            check_model: false,
-        };
-        let timed = rigour.prover(self.reference, interrupt).ask(&question, interrupt)?.timed;
-        self.meter.add(&timed, false);
-        let limit = self.settings.reference_limit * REFERENCE_SHARE;
-        if !is_quick(&timed, limit)
+        let limit = short.unwrap_or(self.settings.reference_limit);
+        let timed = self.judge_for(rigour, interrupt).run(self.reference, script, limit)?.timed;
+        if !is_quick(&timed, self.settings.reference_limit * REFERENCE_SHARE)
             || self.settings.status.as_ref().is_some_and(|status| *status != timed.answer)
         {
             return Ok(None);
@@ -357,11 +328,10 @@ impl Property for Slow<'_> {
         let beyond_reference = Duration::from_secs_f64(LEAST_RATIO * seconds).min(SHORTEST_LOOK);
         let limit = match rigour {
             Rigour::Look => self.look().max(beyond_reference),
-            Rigour::Whole => self.settings.limit * MARGIN_FIFTHS / 5,
+            Rigour::Whole => self.thresholds().reduction_limit(seconds),
             Rigour::Input => self.settings.limit,
         };
-        let question = Question { script, seed: None, limit, check_model: false };
-        let timed = self.run_target(rigour.prover(self.target, interrupt), &question, interrupt)?;
+        let timed = self.judge_for(rigour, interrupt).run(self.target, script, limit)?.timed;
         if !self.fails(&timed, &quick, limit) {
             return Ok(if timed.answer.is_solved() {
                 Judgement::TargetAnswers

@@ -9,10 +9,11 @@ use super::{Judgement, Meter, Property, Rigour};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::failing;
 use crate::defects::oracle::forms::Form;
+use crate::defects::oracle::judge::Judge;
+use crate::defects::oracle::judge::thresholds::clearly_within;
 use crate::defects::oracle::prover::Prover;
 use crate::smt::operator::perturbation::{renamed, shuffled};
 use crate::smt::smtlib::script::{Command, Script};
-use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::process::Interrupt;
 
 /// Forms of each change. They are the first ones of `matrix --perturb`.
@@ -101,20 +102,24 @@ impl Property for Unstable<'_> {
         rigour: Rigour,
         interrupt: &Interrupt,
     ) -> Result<Judgement, OracleError> {
-        let (limit, mut answered, mut failed) = (self.limit(rigour), Vec::new(), 0);
+        let judge = Judge::new(interrupt).with_meter(self.meter, self.target);
+        let limit = self.limit(rigour);
+
+        let mut answered = Vec::new();
+        let mut failed = 0;
         for (done, form) in
             std::iter::once(Form::ORIGINAL).chain(Form::all(FORMS, self.target)).enumerate()
         {
             if rigour == Rigour::Look && done >= AGREEING && (answered.is_empty() || failed == 0) {
                 break;
             }
-            let run = form.run(script, self.target, limit, interrupt)?.timed;
-            self.meter.add(&run, ran_out(&run, limit));
+            let run = judge.run_form(self.target, script, form, limit)?.timed;
             if run.answer.is_refusal() {
                 break;
             }
             failed += usize::from(failing(&run, limit).is_some());
-            if run.answer.is_solved() && run.cpu_seconds <= self.limit.as_secs_f64() / 2.0 {
+            if run.answer.is_solved() && run.cpu_seconds <= clearly_within(self.limit).as_secs_f64()
+            {
                 answered.push(run.cpu_seconds);
             }
             if answered.len() >= OF_EACH && failed >= OF_EACH {

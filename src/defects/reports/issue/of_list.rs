@@ -4,6 +4,7 @@
 use std::fmt::Write;
 
 use super::Issue;
+use crate::defects::oracle::judge::Symptom;
 use crate::defects::reports::rank::split_folded;
 use crate::defects::reports::{DefectReport, Evidence, List, Member};
 use crate::support::markdown::{cell, plain};
@@ -34,7 +35,8 @@ impl List {
             reportable.filter_map(|defect| Some((defect, self.text(defect)?))).collect();
         let (texts, _) = split_folded(&all, |(defect, _)| defect.cause.folded);
 
-        let is_slowness = texts.iter().all(|(defect, _)| defect.kind != Some("gives-up"));
+        let is_slowness =
+            texts.iter().all(|(defect, _)| !defect.kind.is_some_and(Symptom::ends_early));
         let defects =
             counted(texts.len(), if is_slowness { "performance defect" } else { "defect" });
         let target = plain(&self.conditions.target);

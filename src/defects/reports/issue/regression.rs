@@ -5,7 +5,7 @@ use std::fmt;
 
 use super::Issue;
 use crate::defects::matrix::Verdict;
-use crate::defects::oracle::comparison::Comparison;
+use crate::defects::oracle::comparison::{Comparison, Conclusion};
 use crate::defects::oracle::performance::Step;
 use crate::defects::reports::cause::Onset;
 use crate::solvers::solver::profile::{Profiles, SolverSpec, Version};
@@ -111,13 +111,13 @@ impl History {
             Some(Trial { version, seconds: None, .. }) => {
                 format!("{version} is the next version tried that gives no answer in a short run")
             }
-            Some(Trial { version, .. }) => {
-                format!("{version} is the next version tried that fails")
-            }
             None if has_same_number => {
                 format!("{} has the same version number, and fails", self.target)
             }
-            None => format!("{} is the next version tried that fails", self.target),
+            next => {
+                let version = next.map_or(self.target.as_str(), |it| it.version.as_str());
+                format!("{version} is the next version tried that fails")
+            }
         }
     }
 
@@ -160,14 +160,16 @@ impl fmt::Display for History {
             .as_ref()
             .map(|it| format!(" {}", plain(&it.to_string())))
             .unwrap_or_default();
-        let verdict = match &self.comparison {
+        let verdict = match self.comparison.as_ref().map(Comparison::conclude) {
             None => "Perhaps, by single runs",
-            Some(it) if it.significant => "Yes",
-            Some(it) if !it.may_be_luck() => "Yes, in every form that was tried",
-            Some(it) if it.is_unstable_in_both() => {
+            Some(Conclusion::Significant) => "Yes",
+            Some(Conclusion::InEveryForm) => "Yes, in every form that was tried",
+            Some(Conclusion::UnstableInBoth) => {
                 return write!(f, "Not shown: the script is unstable in both versions.{counts}");
             }
-            Some(_) => return write!(f, "Not shown: the difference is not significant.{counts}"),
+            Some(Conclusion::NotSignificant) => {
+                return write!(f, "Not shown: the difference is not significant.{counts}");
+            }
         };
 
         let Trial { version: good, seconds, .. } = &self.older[last_good];

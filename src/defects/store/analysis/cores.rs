@@ -8,7 +8,7 @@ use crate::defects::known::{Lesson, Trial, learn};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reduce::Plan;
-use crate::defects::reduce::property::{Meter, Slow, SlowSettings, Symptom};
+use crate::defects::reduce::property::{Meter, Slow, SlowSettings};
 use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Entry, Fact};
@@ -129,7 +129,7 @@ impl Analysis<'_> {
         let is_untestable = |it: &Signature| {
             !it.needs.is_empty() || (it.pairing != Pairing::Solvers && it.theory.names_cause())
         };
-        if self.symptom != Symptom::Time || entry.signature().is_some_and(is_untestable) {
+        if !self.symptom.is_of_time() || entry.signature().is_some_and(is_untestable) {
             return Ok(Some(Fact::Generalised(None)));
         }
 

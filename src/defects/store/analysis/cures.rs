@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 
 use super::diagnosis::Baseline;
-use super::{Analysis, Result, short_limit};
+use super::{Analysis, Result};
 use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::theory::Theory;
 use crate::defects::reports::Robustness;
@@ -69,7 +69,7 @@ impl Analysis<'_> {
 
         let baseline = self.measure_baseline(script, self.solvers.any_reference())?;
         let Some(mut baseline) = baseline else { return Ok(Vec::new()) };
-        baseline.trial_limit = baseline.trial_limit.max(short_limit(self.limit));
+        baseline.trial_limit = baseline.trial_limit.max(self.thresholds.short_limit());
         let robustness = match diagnosis {
             Some(diagnosis) => diagnosis.robustness,
             None => self.measure_robustness(&baseline)?,
@@ -93,8 +93,8 @@ impl Analysis<'_> {
     fn is_cure(&self, option: &str, baseline: &Baseline<'_>) -> Result<bool> {
         let target = self.solvers.target_with(&[option]);
         let answers = |prover, form| -> Result<bool> {
-            let timed = self.run_form(prover, baseline.script, form, baseline.trial_limit)?;
-            Ok(timed.answer == baseline.run.answer)
+            let run = self.judge().run_form(prover, baseline.script, form, baseline.trial_limit)?;
+            Ok(run.timed.answer == baseline.run.answer)
         };
         if !answers(target.as_ref(), Form::ORIGINAL)? {
             return Ok(false);

@@ -6,27 +6,21 @@ use std::time::Duration;
 use super::onset::Scan;
 use super::{Analysis, Finding, Result};
 use crate::defects::explain::Component;
-use crate::defects::oracle::candidate::takes_much_memory;
-use crate::defects::oracle::forms::Form;
-use crate::defects::oracle::performance::RunRow;
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::judge::thresholds::SHORTEST_RUN;
+use crate::defects::oracle::judge::{Difference, Source, Strength, Symptom};
 use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::queries::to_query;
 use crate::defects::oracle::verification::{Trust, Verifiers};
-use crate::defects::reduce::property::{Symptom, not_quick};
+use crate::defects::reduce::property::not_quick;
 use crate::defects::reports::{Diagnosis, Robustness};
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Dismissal, Entry, Fact};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::solver::answer::Answer;
 
-/// A trial gets so many times what the reference takes, and at least [`SHORTEST_TRIAL`].
-const TRIAL_FACTOR: f64 = 4.0;
-const SHORTEST_TRIAL: Duration = Duration::from_millis(125);
 /// The target is sampled for this long, unless the limit is shorter or a trial is longer.
 const LONGEST_SAMPLE: Duration = Duration::from_secs(1);
-/// Other seeds or orders on which both solvers are tried.
-const FORMS: u32 = 2;
 
 /// A script with the reference's quick run on it, which all other runs are compared with.
 pub(super) struct Baseline<'a> {
@@ -69,24 +63,37 @@ impl Analysis<'_> {
     /// Dismisses a user's script that is slow for the reference, after one run of each solver. Of
     /// several queries, the reference may still answer the one that matters.
     fn find_slow_reference(&self, script: &Script) -> Result<Option<Dismissal>> {
-        let has_one_query = script.queries().nth(1).is_none();
-        if !(self.has_users_scripts && has_one_query && self.setting.conditions.has_reference()) {
+        if !(self.thresholds.is_users() && self.setting.conditions.has_reference()) {
             return Ok(None);
         }
 
         let reference = self.solvers.any_reference();
-        let run = self.run(reference, script, self.reference_limit)?;
-        if !ran_out(&run, self.reference_limit) {
+        let run = self.judge().run(reference, script, self.reference_limit())?;
+        let Some(query) = run.find_stuck_query().filter(|_| run.has_run_out()) else {
             return Ok(None);
-        }
+        };
 
-        let lack = not_quick(reference.name(), &run, self.reference_limit.as_secs_f64());
         let target = self.solvers.target();
-        let Timed { answer, cpu_seconds, .. } = self.run(target, script, self.limit)?;
+        let name = target.name();
+        let of_target = match self.judge().run(target, script, self.thresholds.limit) {
+            Ok(run) => match run.find_stuck_query() {
+                Some(earlier) if earlier < query => return Ok(None),
+                Some(stuck) if stuck == query => {
+                    let place = to_query(query, script.queries().count());
+                    let seconds = run.seconds();
+                    format!(" Both are slow: {name} has no answer{place} after {seconds:.2} s.")
+                }
+                _ => format!(" {name} ends in {} after {:.2} s.", run.timed.answer, run.seconds()),
+            },
+            // The budget may have paid for only one run.
+            Err(OracleError::Interrupted) if query == 0 => String::new(),
+            Err(error) => return Err(error),
+        };
+
+        let lack = not_quick(reference.name(), &run.timed, run.limit.as_secs_f64());
         Ok(Some(Dismissal::Unfit(format!(
-            "{lack}. {} ends in {answer} after {cpu_seconds:.2} s. Choose another --reference or \
-             a longer --limit, or triage it alone without a reference",
-            target.name()
+            "{lack}.{of_target} Choose another --reference or a longer --limit, or triage it \
+             alone without a reference"
         ))))
     }
 
@@ -101,12 +108,15 @@ impl Analysis<'_> {
 
         let failure = match self.observe_target(&baseline)? {
             Outcome::Fails(failure) => failure,
-            Outcome::Answers => return Ok(Some(Fact::Dismissed(Dismissal::Answered))),
-            Outcome::Other => return Ok(None),
+            // A sampled run must not overrule the runs of a comparison.
+            Outcome::Answers if self.thresholds.source != Source::Comparison => {
+                return Ok(Some(Fact::Dismissed(Dismissal::Answered)));
+            }
+            Outcome::Answers | Outcome::Other => return Ok(None),
         };
 
         // A search finds many unlucky seeds, but a user's script deserves a report.
-        if failure.robustness == Robustness::Luck && !self.has_users_scripts {
+        if failure.robustness == Robustness::Luck && !self.thresholds.is_users() {
             return Ok(Some(Fact::Dismissed(Dismissal::Luck)));
         }
         let trust = self.check_reference(&baseline)?;
@@ -186,62 +196,51 @@ impl Analysis<'_> {
         reference: &'b dyn Prover,
     ) -> Result<Option<Baseline<'b>>> {
         // The reference's limit may have been fitted to a fork server, which saves the start.
-        let run = self.run(reference, script, self.reference_limit + SHORTEST_TRIAL)?;
+        let run = self.run(reference, script, self.reference_limit() + SHORTEST_RUN)?;
         if !run.answer.is_solved() {
             return Ok(None);
         }
-        let trial_limit = Duration::from_secs_f64(TRIAL_FACTOR * run.cpu_seconds)
-            .max(SHORTEST_TRIAL)
-            .min(self.limit);
+        let trial_limit = self.thresholds.trial_limit(run.cpu_seconds);
         Ok(Some(Baseline { script, reference, run, trial_limit }))
     }
 
     pub(super) fn measure_robustness(&self, baseline: &Baseline<'_>) -> Result<Robustness> {
         let &Baseline { script, reference, trial_limit, .. } = baseline;
-        let target = self.solvers.target();
+        let difference = Difference::new(script, self.solvers.target(), reference, trial_limit);
+        let trials = self.judge().test_for_luck(&difference, Strength::Quick)?.trials;
 
-        let mut differing = 0;
-        for number in 1..=FORMS {
-            let form = Form::testing_luck(number, target);
-            let answers = |prover| -> Result<bool> {
-                Ok(self.run_form(prover, script, form, trial_limit)?.answer.is_solved())
-            };
-            differing += u32::from(answers(reference)? && !answers(target)?);
-        }
-
-        Ok(match differing {
+        Ok(match trials.iter().filter(|it| it.shows_difference).count() {
             0 => Robustness::Luck,
-            FORMS => Robustness::Stable,
+            all if all == trials.len() => Robustness::Stable,
             _ => Robustness::Sensitive,
         })
     }
 
     fn observe_target(&self, baseline: &Baseline<'_>) -> Result<Outcome> {
-        let limit = LONGEST_SAMPLE.max(baseline.trial_limit).min(self.limit);
+        let limit = LONGEST_SAMPLE.max(baseline.trial_limit).min(self.thresholds.limit);
         let sampled = self.solvers.sample_target(baseline.script, limit, self.work)?;
         let run = match sampled.run {
             Some(run) => run,
             None => self.run(self.solvers.target(), baseline.script, limit)?,
         };
 
+        let symptom = match Symptom::find(&run, &baseline.run, limit) {
+            Some(symptom) if !symptom.needs_whole_limit() => symptom,
+            None if run.answer.is_solved() => return Ok(Outcome::Answers),
+            _ => return Ok(Outcome::Other),
+        };
+
         let stacks = sampled.stacks.unwrap_or_default();
-        Ok(match &run.answer {
-            _ if ran_out(&run, limit) => Outcome::Fails(Failure {
-                symptom: Symptom::Time,
-                component: Component::stuck_in(&stacks),
-                place: stacks.looping_function().map(str::to_owned),
-                robustness: self.measure_robustness(baseline)?,
-            }),
-            _ if takes_much_memory(&run, &baseline.run) => Outcome::Other,
-            Answer::Unknown(reason) if run.answer.gives_up() => Outcome::Fails(Failure {
-                symptom: Symptom::GivesUp,
-                component: Component::giving_up(reason),
-                place: (!reason.is_empty()).then(|| reason.clone()),
-                robustness: self.measure_robustness(baseline)?,
-            }),
-            Answer::Sat | Answer::Unsat => Outcome::Answers,
-            _ => Outcome::Other,
-        })
+        let (component, place) = if symptom.ends_early() {
+            let reason = run.answer.detail();
+            (Component::giving_up(reason), Some(reason).filter(|it| !it.is_empty()))
+        } else {
+            (Component::stuck_in(&stacks), stacks.looping_function())
+        };
+
+        let place = place.map(str::to_owned);
+        let robustness = self.measure_robustness(baseline)?;
+        Ok(Outcome::Fails(Failure { symptom, component, place, robustness }))
     }
 
     fn check_reference(&self, baseline: &Baseline<'_>) -> Result<Trust> {
@@ -250,7 +249,6 @@ impl Analysis<'_> {
             others: &self.solvers.verifiers(),
             limit: baseline.trial_limit,
         };
-        let on_run = |row: &RunRow| self.work.meter.add(&row.timed, false);
-        verifiers.check_answer(baseline.script, &on_run, self.work.interrupt)
+        verifiers.check_answer(baseline.script, self.judge())
     }
 }

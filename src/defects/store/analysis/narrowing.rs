@@ -3,9 +3,10 @@
 
 use super::{Analysis, Finding, IsSlow, Result};
 use crate::defects::known::{Numbers, neutralised};
+use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::queries::stuck_query;
-use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow, Symptom};
+use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow};
 use crate::defects::store::masking::{masked, pieces, with_assertions};
 use crate::defects::store::operators::is_specific;
 use crate::defects::store::signature::{Pairing, Signature};
@@ -36,7 +37,7 @@ struct Split {
 impl Analysis<'_> {
     /// Narrows a candidate, or dismisses it.
     pub(in crate::defects::store) fn narrow(&self, entry: &Entry) -> Result<Finding> {
-        let analysis = self.fit_limits(entry.script())?;
+        let analysis = self.fit_limits(&self.cut_to_stuck_query(entry)?)?;
         let finding = analysis.narrow_for_symptom(entry)?;
         Ok(analysis.try_other_symptoms(entry, &finding.fact)?.unwrap_or(finding))
     }
@@ -45,13 +46,13 @@ impl Analysis<'_> {
     /// way. Quick checks mistake a target for slow that needs a while to give up or to fill the
     /// memory.
     pub(super) fn try_other_symptoms(&self, entry: &Entry, fact: &Fact) -> Result<Option<Finding>> {
-        if self.symptom != Symptom::Time || !matches!(fact, Fact::Dismissed(Dismissal::Unfit(_))) {
+        if !self.symptom.is_of_time() || !matches!(fact, Fact::Dismissed(Dismissal::Unfit(_))) {
             return Ok(None);
         }
 
-        let memory = self.has_users_scripts.then_some(Symptom::Memory);
+        let memory = self.thresholds.is_users().then_some(Symptom::Memory);
         // A search would collect all that one solver can do and the other cannot.
-        let may_give_up = self.has_users_scripts || self.pairing != Pairing::Solvers;
+        let may_give_up = self.thresholds.is_users() || self.pairing != Pairing::Solvers;
         let giving_up = may_give_up.then_some(Symptom::GivesUp);
         for symptom in memory.into_iter().chain(giving_up) {
             let finding =
@@ -103,7 +104,7 @@ impl Analysis<'_> {
         entry: &Entry,
         slow: &Slow<'_>,
     ) -> Result<Result<Script, Dismissal>> {
-        let found = self.cut_to_stuck_query(entry, slow)?;
+        let found = self.cut_to_stuck_query(entry)?;
         let defined = with_defined_objectives(&found);
         let script = match opened(defined.as_ref().unwrap_or(&found), &OPENINGS) {
             Some(normal) if normal != found && self.looks_slow(slow, &normal)? => normal,
@@ -123,13 +124,13 @@ impl Analysis<'_> {
         })
     }
 
-    fn cut_to_stuck_query(&self, entry: &Entry, slow: &Slow<'_>) -> Result<Script> {
+    pub(super) fn cut_to_stuck_query(&self, entry: &Entry) -> Result<Script> {
         let whole = &entry.found.script.0;
-        let stuck =
-            stuck_query(whole, slow.target, slow.reference, self.limit, self.work.interrupt)?;
+        let target = self.solvers.target();
+        let reference = self.solvers.any_reference();
+        let stuck = stuck_query(whole, target, reference, self.thresholds.limit, self.judge())?;
         let Some((query, script)) = stuck else { return Ok(whole.clone()) };
 
-        self.work.meter.charge(self.limit.as_secs_f64());
         note::on_script(&format!(
             "{}: the target is stuck in query {} of {}",
             entry.found.name,
@@ -162,7 +163,12 @@ impl Analysis<'_> {
         for part in parts {
             // Each gets a new property, because the reference may need longer for a part than for
             // the whole.
-            if self.looks_slow(&self.quick_property()?, &part)? {
+            let property = if self.thresholds.is_users() {
+                self.careful_property()
+            } else {
+                self.quick_property()?
+            };
+            if self.looks_slow(&property, &part)? {
                 slow.push(part);
             }
         }
@@ -181,6 +187,13 @@ impl Analysis<'_> {
             Judgement::Holds => None,
             Judgement::TargetAnswers if entry.found.individual.is_some() => {
                 Some(Dismissal::Answered)
+            }
+            // Only new processes dismiss a user's script. The log may have their runs.
+            _ if self.thresholds.is_users() => {
+                match slow.judge(script, Rigour::Input, interrupt)? {
+                    Judgement::Holds => None,
+                    _ => Some(Dismissal::Unfit(slow.lack(script, interrupt)?)),
+                }
             }
             _ => slow.lack_at_first_look(script, interrupt)?.map(Dismissal::Unfit),
         })

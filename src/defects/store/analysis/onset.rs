@@ -3,7 +3,6 @@
 use super::diagnosis::Baseline;
 use super::{Analysis, Result};
 use crate::defects::oracle::prover::Prover;
-use crate::defects::reduce::property::Symptom;
 use crate::defects::reports::Onset;
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::profile::Version;
@@ -35,7 +34,7 @@ impl Analysis<'_> {
             // A refusal tells nothing. Neither does the opposite answer, nor an `unknown` on a slow
             // script.
             let is_telling = !timed.answer.is_refusal() && !timed.answer.is_solved();
-            let gives_up = self.symptom == Symptom::GivesUp && is_telling;
+            let gives_up = self.symptom.ends_early() && is_telling;
             if timed.answer == baseline.run.answer {
                 answering.extend(version_of(release));
                 if scan == Scan::ToLastGood {

@@ -36,8 +36,20 @@ impl Analysis<'_> {
     /// Reduces a candidate, or dismisses it. After an interrupt the fact is a narrowed form, from
     /// which the next reduction goes on. A witness that cannot be reduced further gets no fact.
     pub(in crate::defects::store) fn reduce(&self, entry: &Entry) -> Result<Option<Fact>> {
-        let analysis = self.fit_limits(entry.script())?;
-        match analysis.reduce_narrowed_or_whole(entry)? {
+        let mut analysis = self.fit_limits(entry.script())?;
+        let mut attempt = analysis.run_reducer(entry.script(), entry)?;
+
+        // Narrowing relies on quick checks. If they have misled it, the whole script is reduced,
+        // for which the reference may need longer.
+        if attempt.is_err()
+            && entry.reduced.is_none()
+            && entry.found.script.0.compacted() != entry.script().compacted()
+        {
+            analysis = self.fit_limits(&self.cut_to_stuck_query(entry)?)?;
+            attempt = analysis.reduce_whole(entry)?;
+        }
+
+        match attempt {
             Ok(attempt) => analysis.conclude(entry, attempt).map(Some),
             Err(_) if entry.reduced.is_some() => Ok(None),
             Err(why) => {
@@ -48,18 +60,17 @@ impl Analysis<'_> {
         }
     }
 
-    /// Narrowing relies on quick checks. If they have misled it, the whole script is reduced.
-    fn reduce_narrowed_or_whole(&self, entry: &Entry) -> Result<Result<Attempt, Dismissal>> {
-        let size = |script: &Script| (script.tokens(), script.commands.len());
-        let attempt = self.run_reducer(entry.script(), entry)?;
-        if attempt.is_err()
-            && entry.reduced.is_none()
-            && size(&entry.found.script.0) != size(entry.script())
-            && let Ok(whole) = self.normalise(entry, &self.quick_property()?)?
-        {
+    fn reduce_whole(&self, entry: &Entry) -> Result<Result<Attempt, Dismissal>> {
+        // The normal form may be quick too, and the reducer tries it by itself.
+        let whole = self.cut_to_stuck_query(entry)?;
+        if self.thresholds.is_users() && !self.known.iter().any(|it| it.occurs(&whole)) {
             return self.run_reducer(&whole, entry);
         }
-        Ok(attempt)
+
+        match self.normalise(entry, &self.quick_property()?)? {
+            Ok(normal) => self.run_reducer(&normal, entry),
+            Err(why) => Ok(Err(why)),
+        }
     }
 
     fn conclude(&self, entry: &Entry, attempt: Attempt) -> Result<Fact> {
@@ -112,8 +123,11 @@ impl Analysis<'_> {
         if self.pairing == Pairing::Releases {
             self.diagnose_witness(&script, &mut signature)?;
         } else {
-            let sampled =
-                self.solvers.sample_target(&script, SAMPLED.min(self.limit), self.work)?;
+            let sampled = self.solvers.sample_target(
+                &script,
+                SAMPLED.min(self.thresholds.limit),
+                self.work,
+            )?;
             shares = sampled.stacks.unwrap_or_default().shares();
         }
         Ok((Form { script: Stored(script), signature: Some(signature) }, shares))
@@ -122,7 +136,7 @@ impl Analysis<'_> {
     fn run_reducer(&self, script: &Script, entry: &Entry) -> Result<Result<Attempt, Dismissal>> {
         // The ladder's last step, which found a search's candidate, is shorter than the limit.
         let is_untested = entry.reduced.is_none() && entry.found.individual.is_some();
-        if is_untested && self.target_answers(script, self.limit)? {
+        if is_untested && self.target_answers(script, self.thresholds.limit)? {
             return Ok(Err(Dismissal::Answered));
         }
 
@@ -163,8 +177,9 @@ impl Analysis<'_> {
     fn flatten(&self, script: &Script, property: &dyn Property) -> Result<Script> {
         if self.setting.compares_rewrites() {
             let flat = flattened(script);
+            let rigour = if self.thresholds.is_users() { Rigour::Whole } else { Rigour::Look };
             if flat.tokens() < script.tokens()
-                && property.judge(&flat, Rigour::Look, self.work.interrupt)? == Judgement::Holds
+                && property.judge(&flat, rigour, self.work.interrupt)? == Judgement::Holds
             {
                 return Ok(flat);
             }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::{Analysis, IsSlow, Result, SHORTEST_RUN, short_limit};
+use super::{Analysis, IsSlow, Result, SHORTEST_RUN};
 use crate::defects::oracle::prover::screening;
 use crate::defects::store::masking::{hidden, replaced};
 use crate::defects::store::operators::{Operators, rewrite_of};
@@ -88,7 +88,7 @@ impl Analysis<'_> {
         };
 
         let reference = screening(self.solvers.reference(), self.work.interrupt);
-        let limit = (short_limit(self.limit) / 2).max(SHORTEST_RUN);
+        let limit = (self.thresholds.short_limit() / 2).max(SHORTEST_RUN);
         Ok(ran_out(&self.run(reference, &script, limit)?, limit))
     }
 

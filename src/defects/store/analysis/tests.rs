@@ -4,6 +4,7 @@ mod solvers;
 
 use super::*;
 use crate::defects::explain::Component;
+use crate::defects::oracle::judge::Source;
 use crate::defects::reports::{Diagnosis, Robustness};
 use crate::defects::store::operators::has_named;
 use crate::defects::store::tests::{AT, NUMBER, script};
@@ -13,6 +14,11 @@ use solvers::{Releases, Rule};
 
 fn candidate(atom: &str) -> Entry {
     Entry::of(Found { script: Stored(script(atom)), ..Found::default() })
+}
+
+fn as_users(mut analysis: Analysis<'_>) -> Analysis<'_> {
+    analysis.thresholds.source = Source::User;
+    analysis
 }
 
 fn slow_if(is_slow: bool) -> Answer {
@@ -94,8 +100,7 @@ fn luck_dismisses_the_script_of_a_search_but_not_that_of_a_user() {
     for rule in [unlucky_target, lucky_reference] {
         assert!(matches!(attribute(AT, rule), Fact::Dismissed(Dismissal::Luck)));
 
-        let of_user = Releases::new(rule)
-            .analyse(|it| Analysis { has_users_scripts: true, ..it }.attribute(&candidate(AT)));
+        let of_user = Releases::new(rule).analyse(|it| as_users(it).attribute(&candidate(AT)));
         assert!(matches!(of_user.fact, Fact::Diagnosed(_)));
     }
 }
@@ -201,4 +206,19 @@ fn a_witness_of_an_older_store_stays_grouped_by_its_operators() {
 
     entry.apply(solvers.analyse(|it| it.reduce(&entry)).expect("a reduction"));
     assert_eq!(entry.diagnosis(), None);
+}
+
+#[test]
+fn a_users_unsat_stays_unsat() {
+    let solvers = Releases::new(|it| match it.release {
+        4 if it.text.contains("str.at") => Answer::Timeout,
+        _ if it.text.contains("str.from_int") => Answer::Unsat,
+        _ => Answer::Sat,
+    });
+    let mut entry = candidate(&format!("{AT})(assert (> n 0))(assert {NUMBER}"));
+
+    entry.apply(solvers.analyse(|it| as_users(it).narrow(&entry)).fact);
+    entry.apply(solvers.analyse(|it| as_users(it).reduce(&entry)).expect("a reduction"));
+    assert!(entry.tokens < entry.found.script.0.tokens());
+    assert!(has_named(entry.script(), "str.from_int"));
 }

@@ -3,7 +3,6 @@
 
 use super::{Pair, Ruling};
 use crate::defects::explain::stacks::likeness;
-use crate::defects::reduce::property::Symptom;
 use crate::defects::store::link::{ALIKE, Link};
 use crate::defects::store::operators::is_specific;
 use crate::defects::store::signature::{Pairing, Signature};
@@ -100,7 +99,7 @@ fn is_theory_all_to_go_by(key: &Signature, signature: &Signature) -> bool {
     key.rewrites.is_empty()
         && key.theory.names_cause()
         && key.symptom == signature.symptom
-        && (key.symptom == Symptom::GivesUp || (is_plain(key) && is_plain(signature)))
+        && (key.symptom.ends_early() || (is_plain(key) && is_plain(signature)))
 }
 
 /// Whether a solver meets this operator in a script, or in the definitions of its operators.

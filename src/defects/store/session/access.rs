@@ -78,7 +78,7 @@ impl SolverAccess for Session {
     }
 
     fn any_reference(&self) -> &dyn Prover {
-        &self.references
+        self.references.as_prover()
     }
 
     fn releases(&self) -> Vec<&dyn Prover> {
@@ -116,12 +116,11 @@ impl SolverAccess for Session {
         let measure = || {
             let text = self.target.solver().profile.self_test.satisfiable();
             let trivial = parse(&text, "", &ParseOptions::default()).unwrap_or_default();
-            let target = self.target.screening(work.interrupt);
+            let judge = self.judge(work).with_fork_servers().without_log();
 
             let mut least = f64::INFINITY;
             for _ in 0..TRIVIAL_RUNS {
-                least =
-                    least.min(self.analysis(work).run(target, &trivial, self.limit())?.cpu_seconds);
+                least = least.min(judge.run(&self.target, &trivial, self.limit())?.seconds());
             }
             let limit = Duration::from_secs_f64(TRIVIAL_FACTOR * least);
             Ok(limit.max(self.limit() / QUICK_SHARE).max(SHORTEST_QUICK))

@@ -2,11 +2,10 @@
 
 use super::Session;
 use crate::defects::explain::explainer::Explainer;
-use crate::defects::explain::{Growth, Location, WhereTime, variants};
+use crate::defects::explain::{Location, WhereTime, variants};
 use crate::defects::matrix::{Matrix, Measure, Subject, Verdict};
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::prover::Prover;
-use crate::defects::reduce::property::Symptom;
 use crate::defects::store::analysis::SAMPLED;
 use crate::defects::store::entry::Entry;
 use crate::defects::store::event::Explained;
@@ -19,11 +18,11 @@ impl Session {
         let script = entry.reported();
         let target = self.target.solver();
 
-        let mut location = if entry.symptom() == Symptom::GivesUp {
+        let mut location = if entry.symptom().ends_early() {
             Location::of_giving_up(script, target, meter, interrupt)?
         } else {
             let reference = self.references.first().unwrap_or(target);
-            let limit = self.short_limit().max(SAMPLED);
+            let limit = self.thresholds(work).short_limit().max(SAMPLED);
             Location::of(script, target, reference, &self.sampler, limit, meter, interrupt)?
         };
 
@@ -44,14 +43,10 @@ impl Session {
         let mut explained = entry.explained.as_deref().cloned().unwrap_or_default();
 
         if explained.variants.is_empty() {
-            let limit = self.short_limit();
+            let limit = self.thresholds(work).short_limit();
             explained.limit_seconds = limit.as_secs_f64();
             explained.variants =
-                variants::run(script, &self.target, limit, work.threads, work.interrupt)?;
-            for variant in &explained.variants {
-                work.meter.add(&variant.timed, false);
-            }
-
+                variants::run_with(script, &self.target, limit, work.threads, self.judge(work))?;
             explained.cures = self.analysis_of(entry, work).find_cures(entry)?;
             explained.fails_in_safe_mode = self.fails_in_safe_mode(entry, work)?;
         }
@@ -64,7 +59,11 @@ impl Session {
 
         if let Some(explainer) = &self.explainer {
             explained.where_time_goes = Some(find_hot_lines(explainer, entry, work)?);
-            explained.growth = Some(self.measure_growth(explainer, entry, work)?);
+
+            let judge = self.judge(work);
+            let reference = self.references.answering(script, self.limit(), judge)?.prover();
+            explained.growth =
+                Some(explainer.growth(script, &self.target, reference, work.threads, judge)?);
         }
         Ok(explained)
     }
@@ -73,11 +72,12 @@ impl Session {
     /// procedures, so all other runs are made without it.
     fn fails_in_safe_mode(&self, entry: &Entry, work: &Work<'_>) -> Result<Option<bool>, Error> {
         let Some(safe) = self.target.in_safe_mode() else { return Ok(None) };
-        let timed = self.analysis(work).run(safe.as_ref(), entry.reported(), self.limit())?;
+        let limit = self.thresholds(work).limit;
+        let timed = self.analysis(work).run(safe.as_ref(), entry.reported(), limit)?;
         if timed.answer.is_refusal() {
             return Ok(None);
         }
-        Ok(Some(entry.symptom().shows_in(&timed, None, self.limit())))
+        Ok(Some(entry.symptom().shows_in(&timed, None, limit)))
     }
 
     fn run_other_versions(&self, entry: &Entry, work: &Work<'_>) -> Matrix {
@@ -117,23 +117,6 @@ impl Session {
             return Ok(None);
         };
         Ok(self.compare_with(version, cell.seconds, entry.reported(), confirmed, work)?)
-    }
-
-    fn measure_growth(
-        &self,
-        explainer: &Explainer,
-        entry: &Entry,
-        work: &Work<'_>,
-    ) -> Result<Growth, Error> {
-        let script = entry.reported();
-        let reference = self.references.answering(script, self.limit(), work.interrupt)?.prover();
-
-        let growth =
-            explainer.growth(script, &self.target, reference, work.threads, work.interrupt)?;
-        for point in growth.dimensions.iter().flat_map(|along| &along.points) {
-            work.meter.charge(point.target.seconds + point.reference.seconds);
-        }
-        Ok(growth)
     }
 }
 

@@ -5,26 +5,29 @@
 pub(super) mod symptom {
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-    use crate::defects::reduce::property::Symptom;
+    use crate::defects::oracle::judge::Symptom;
 
     #[derive(Default, Serialize, Deserialize)]
     #[serde(default)]
     struct Flags {
         gives_up: bool,
         takes_memory: bool,
+        /// Releases up to 0.5.0 have only the flags.
+        symptom: Option<Symptom>,
     }
 
     pub(crate) fn serialize<S: Serializer>(symptom: &Symptom, out: S) -> Result<S::Ok, S::Error> {
         let gives_up = *symptom == Symptom::GivesUp;
         let takes_memory = *symptom == Symptom::Memory;
-        Flags { gives_up, takes_memory }.serialize(out)
+        Flags { gives_up, takes_memory, symptom: Some(*symptom) }.serialize(out)
     }
 
     pub(crate) fn deserialize<'de, D: Deserializer<'de>>(input: D) -> Result<Symptom, D::Error> {
         Ok(match Flags::deserialize(input)? {
+            Flags { symptom: Some(symptom), .. } => symptom,
             Flags { takes_memory: true, .. } => Symptom::Memory,
             Flags { gives_up: true, .. } => Symptom::GivesUp,
-            Flags { .. } => Symptom::Time,
+            Flags { .. } => Symptom::NoAnswer,
         })
     }
 }
@@ -58,8 +61,8 @@ pub(super) mod pairing {
 
 #[cfg(test)]
 mod tests {
+    use crate::defects::oracle::judge::Symptom;
     use crate::defects::oracle::theory::Theory;
-    use crate::defects::reduce::property::Symptom;
     use crate::defects::store::signature::{Pairing, Signature};
 
     #[test]

@@ -226,7 +226,7 @@ fn a_script_that_gives_up_hides_no_timeout_of_its_cause() {
         cause.better_examples(&store.entries)
     };
 
-    assert_eq!([Symptom::GivesUp, Symptom::Time].map(better), [vec![1], vec![]]);
+    assert_eq!([Symptom::GivesUp, Symptom::NoAnswer].map(better), [vec![1], vec![]]);
 }
 
 #[test]

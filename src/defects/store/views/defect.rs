@@ -8,7 +8,6 @@ use crate::defects::oracle::caveats::Caveat;
 use crate::defects::oracle::evidence::Instance;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::support::Support;
-use crate::defects::reduce::property::Symptom;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::evidence::title;
 use crate::defects::reports::severity::Severity;
@@ -17,7 +16,6 @@ use crate::defects::store::grouping::Cause;
 use crate::defects::store::link::Link;
 use crate::defects::store::{Entry, Origin, Signature, Store};
 use crate::smt::smtlib::logic::certain_logic;
-use crate::support::markdown::code;
 
 pub(super) fn report(store: &Store, cause: &Cause) -> DefectReport {
     let setting = store.setting();
@@ -37,12 +35,7 @@ pub(super) fn report(store: &Store, cause: &Cause) -> DefectReport {
     let title = match confirmed {
         Some(confirmed) => title(confirmed, &instance),
         None if !has_reference => {
-            let fails = match best.symptom() {
-                Symptom::Time => "is slow",
-                Symptom::GivesUp => "gives up",
-                Symptom::Memory => "takes much memory",
-            };
-            format!("{} {fails}", setting.conditions.target)
+            format!("{} {}", setting.conditions.target, best.symptom().describe())
         }
         None if best.is_confirmed() => format!("{} is slow", setting.conditions.target),
         None => format!("{} may be slow", setting.conditions.target),
@@ -67,7 +60,7 @@ pub(super) fn report(store: &Store, cause: &Cause) -> DefectReport {
         comparison: judged.and_then(|judged| judged.comparison.clone()).or(explained.comparison),
         is_fuzzed: store.entries[store.whole(cause.best)].found.individual.is_some(),
         has_reference,
-        kind: confirmed.map(Confirmed::kind),
+        kind: confirmed.map(Confirmed::symptom),
         answer_verified: confirmed.map(|it| it.verification.is_verified()),
         not_confirmed: judged.and_then(|judged| judged.refusal()).cloned(),
         confirmed_by_run,
@@ -128,7 +121,7 @@ fn cause_report(store: &Store, cause: &Cause, links: &[(usize, Link)]) -> CauseR
         caveats,
         missing_rewrite: !key.rewrites.is_empty(),
         // That test is about time, so it says nothing of a target that gives up.
-        sufficient: best.has_sufficient_rewrite() && best.symptom() != Symptom::GivesUp,
+        sufficient: best.has_sufficient_rewrite() && !best.symptom().ends_early(),
         operators: key.operators,
         needs: key.needs,
         known_limit: key.known_limit,
@@ -197,14 +190,8 @@ fn member(store: &Store, id: usize) -> Member {
 }
 
 fn example(store: &Store, entry: &Entry) -> Example {
-    let place = entry.diagnosis().and_then(|it| it.place.as_deref()).map(code);
-    let symptom = match (entry.symptom(), place) {
-        (Symptom::Time, Some(function)) => format!("the target is stuck in {function}"),
-        (Symptom::Time, None) => "the target gives no answer".to_owned(),
-        (Symptom::GivesUp, Some(reason)) => format!("the target gives up with {reason}"),
-        (Symptom::GivesUp, None) => "the target gives up".to_owned(),
-        (Symptom::Memory, _) => "the target takes much memory".to_owned(),
-    };
+    let place = entry.diagnosis().and_then(|it| it.place.as_deref());
+    let symptom = format!("the target {}", entry.symptom().describe_at(place));
 
     // This is the script that was diagnosed.
     let reduced = entry.reduced.is_some();

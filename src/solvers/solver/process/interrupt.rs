@@ -1,4 +1,4 @@
-//! The user's wish to stop, as a flag that every run looks at.
+//! What stops all runs: the user's wish, a deadline, or the end of a budget.
 
 use std::io;
 use std::sync::Arc;
@@ -9,7 +9,9 @@ use std::time::{Duration, Instant};
 use signal_hook::consts::{SIGHUP, SIGINT, SIGTERM, SIGUSR1};
 use signal_hook::flag;
 
+use super::budget::Budget;
 use super::status::of_ourselves;
+use super::{Limits, ProcessError, Run};
 
 /// How often the user's wish and the deadline are looked at.
 const LOOK_INTERVAL: Duration = Duration::from_millis(20);
@@ -17,7 +19,10 @@ const LOOK_INTERVAL: Duration = Duration::from_millis(20);
 /// A cloneable flag: once it is set, by a signal or by [`set`](Interrupt::set), running processes
 /// are killed promptly.
 #[derive(Clone, Debug, Default)]
-pub struct Interrupt(Arc<AtomicBool>);
+pub struct Interrupt {
+    flag: Arc<AtomicBool>,
+    budget: Option<Arc<Budget>>,
+}
 
 impl Interrupt {
     /// A flag that only [`set`](Interrupt::set) sets.
@@ -40,21 +45,46 @@ impl Interrupt {
             .filter(|&signal| signal != SIGHUP || !is_ignored(signal))
         {
             // In this order: the first handler acts only if the second has run before.
-            flag::register_conditional_shutdown(signal, 128 + signal, Arc::clone(&interrupt.0))?;
-            flag::register(signal, Arc::clone(&interrupt.0))?;
+            flag::register_conditional_shutdown(signal, 128 + signal, Arc::clone(&interrupt.flag))?;
+            flag::register(signal, Arc::clone(&interrupt.flag))?;
         }
-        flag::register(SIGUSR1, Arc::clone(&interrupt.0))?;
+        flag::register(SIGUSR1, Arc::clone(&interrupt.flag))?;
         Ok(interrupt)
     }
 
     /// Whether to stop.
     pub fn is_set(&self) -> bool {
-        self.0.load(Ordering::Relaxed)
+        self.flag.load(Ordering::Relaxed) || self.budget.as_ref().is_some_and(|it| it.has_refused())
+    }
+
+    /// The same flag with a budget of CPU time for solvers, in place of any earlier one. The result
+    /// counts as set once the budget has refused a run. Without a `total`, it only counts the time.
+    pub(crate) fn with_budget(&self, total: Option<Duration>) -> Interrupt {
+        let budget = Budget::new(total.unwrap_or(Duration::MAX));
+        Interrupt { flag: Arc::clone(&self.flag), budget: Some(Arc::new(budget)) }
+    }
+
+    /// The CPU time that its budget has paid.
+    pub(crate) fn spent(&self) -> Duration {
+        self.budget.as_deref().map_or(Duration::ZERO, Budget::spent)
+    }
+
+    /// Makes a solver's run if the budget allows it. A refused run counts as interrupted.
+    pub(crate) fn pay_for(
+        &self,
+        limits: &Limits,
+        run: impl FnOnce() -> Result<Run, ProcessError>,
+    ) -> Result<Run, ProcessError> {
+        let Some(budget) = &self.budget else { return run() };
+        let limit = Duration::try_from_secs_f64(limits.cpu_seconds).unwrap_or(Duration::MAX);
+        let Some(mut reservation) = budget.reserve(limit) else { return Ok(Run::refused()) };
+
+        run().inspect(|run| reservation.pay(run.cpu_seconds))
     }
 
     /// Asks every run that holds this flag to stop.
     pub fn set(&self) {
-        self.0.store(true, Ordering::Relaxed);
+        self.flag.store(true, Ordering::Relaxed);
     }
 
     /// Sets the flag when the result is dropped, so that other threads stop however this one ends.
@@ -75,14 +105,14 @@ impl Interrupt {
     /// and the caller has to stop by itself.
     #[must_use]
     pub fn exit_on_next_signal(&self) -> bool {
-        self.0.swap(true, Ordering::Relaxed)
+        self.flag.swap(true, Ordering::Relaxed)
     }
 
     /// Does `work` with a flag of its own, which is set when the deadline has come or this flag is
     /// set. Setting that flag does not set this one, so that [`is_set`](Interrupt::is_set) here
     /// tells the user's wish from the deadline.
     pub fn until<T>(&self, deadline: Option<Instant>, work: impl FnOnce(&Interrupt) -> T) -> T {
-        let halt = Interrupt::new();
+        let halt = Interrupt { flag: Arc::default(), budget: self.budget.clone() };
         // Quick work would end before the watcher's first look.
         if self.is_set() {
             halt.set();

@@ -1,14 +1,16 @@
 //! Groups the lost and slower queries by change, in a triage.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use super::Progress;
 use crate::commands::job::compare::folder::TRIAGE;
 use crate::commands::job::compare::rounds::Rounds;
 use crate::commands::job::instances::instances_of;
-use crate::commands::job::triage::{Extent, TriageRequest, triaged};
+use crate::commands::job::triage::{Extent, Given, TriageRequest, triaged};
 use crate::defects::compare::{Change, Compared, Pair, Row, Run};
+use crate::defects::oracle::judge::thresholds::{clearly_within, still_slower_than};
 use crate::defects::reports::{DefectReport, Dropped, Fold, Reason};
 use crate::defects::store::views::{CLUSTERS, REPORT};
 use crate::solvers::solver::process::Interrupt;
@@ -16,7 +18,7 @@ use crate::support::number::counted;
 use crate::support::stderr::progress;
 
 /// Below this limit, a reduction drifts towards scripts that are only a little slow.
-const LEAST_LIMIT: Duration = Duration::from_millis(250);
+const LEAST_LIMIT: Duration = Duration::from_millis(500);
 
 pub(super) fn triage(
     compared: &mut Compared,
@@ -35,14 +37,21 @@ pub(super) fn triage(
 
     // A triage continues only if its inputs are in the same order.
     losses.sort_by(|one, other| one.file.cmp(&other.file));
-    let runs: Vec<&Pair<Run>> = losses.iter().flat_map(|row| &row.outcome.runs).collect();
+    let with_limit = |row: &&mut Row| {
+        Some((row.file.clone(), choose_limit(row.outcome.runs.as_ref()?).min(request.limit)))
+    };
+    let given = Given {
+        deadline: Some(deadline),
+        log: Arc::clone(&folder.log.runs),
+        limits: losses.iter().filter_map(with_limit).collect(),
+    };
     let triage = TriageRequest {
         inputs: losses.iter().map(|row| row.file.clone()).collect(),
         out: request.out.join(TRIAGE),
         target: request.solvers.target.clone(),
         reference: request.solvers.reference.clone(),
         also: Vec::new(),
-        limit: choose_limit(&runs, request.limit),
+        limit: given.limits.values().copied().fold(request.limit, Duration::min),
         confirm_limit: Some(request.limit),
         budget: None,
         known: folder.known.causes.clone(),
@@ -53,7 +62,8 @@ pub(super) fn triage(
     };
 
     progress!("looking for the causes of {}", counted(losses.len(), "regression"));
-    let list = triaged(&triage, None, interrupt, Some(deadline))?;
+    let list = triaged(&triage, None, interrupt, &given)?;
+    folder.log.save()?;
 
     for defect in &list.defects {
         let members =
@@ -67,21 +77,13 @@ pub(super) fn triage(
     Ok(if list.stopped.is_some() { Progress::Cut } else { Progress::Finished })
 }
 
-/// A triage has one limit, which must lie between the two times of a query. Of the halvings of the
-/// comparison's limit, this is the lowest that fits most queries, because it reduces fastest.
-fn choose_limit(runs: &[&Pair<Run>], whole: Duration) -> Duration {
-    let count_fitting = |limit: &Duration| {
-        let seconds = limit.as_secs_f64();
-        let fits = |Pair { target, reference }: &&&Pair<Run>| {
-            let fails = !target.solves_as_much_as(reference) || target.seconds() > 1.2 * seconds;
-            fails && 2.0 * reference.seconds() < seconds
-        };
-        runs.iter().filter(fits).count()
-    };
-
-    let halve = |limit: &Duration| Some(*limit / 2).filter(|it| *it >= LEAST_LIMIT);
-    let lowest_best = std::iter::successors(Some(whole), halve).max_by_key(count_fitting);
-    lowest_best.filter(|it| count_fitting(it) > 0).unwrap_or(whole)
+/// The limit at which a loss is triaged. A low one reduces fastest.
+fn choose_limit(Pair { target, reference }: &Pair<Run>) -> Duration {
+    let time = Duration::from_millis((1e3 * target.seconds()) as u64);
+    let gives_up = target.has_ended() && !target.solves_as_much_as(reference);
+    let of_target =
+        if gives_up { (2 * time).max(LEAST_LIMIT) } else { clearly_within(time).min(LEAST_LIMIT) };
+    of_target.max(still_slower_than(reference.seconds()))
 }
 
 /// `places` has the place of each loss by its name in the triage.

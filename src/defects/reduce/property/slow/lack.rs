@@ -6,7 +6,6 @@ use std::time::Duration;
 use super::{Slow, Symptom};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick};
-use crate::defects::oracle::prover::Question;
 use crate::defects::reduce::property::Rigour;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
@@ -61,8 +60,7 @@ impl Slow<'_> {
 
         let name = self.reference.name();
         let limit = self.settings.reference_limit;
-        let timed =
-            self.run_reference(rigour.prover(self.reference, interrupt), script, false, interrupt)?;
+        let timed = self.judge_for(rigour, interrupt).run(self.reference, script, limit)?.timed;
         Ok(match refusal(name, &timed.answer) {
             Some(refusal) => Err(refusal),
             None if is_quick(&timed, limit * REFERENCE_SHARE) => Ok(timed),
@@ -84,8 +82,7 @@ impl Slow<'_> {
             lack => return Ok(lack),
         };
 
-        let question = Question { script, seed: None, limit, check_model: false };
-        let timed = self.run_target(rigour.prover(self.target, interrupt), &question, interrupt)?;
+        let timed = self.judge_for(rigour, interrupt).run(self.target, script, limit)?.timed;
         if let Some(refusal) = refusal(target, &timed.answer) {
             return Ok(Err(refusal));
         }
@@ -103,7 +100,7 @@ impl Slow<'_> {
                 format!("{target} takes {ours} MB, where it must take 1000 MB")
             }));
         }
-        if timed.answer == Answer::Timeout && self.symptom == Symptom::Time {
+        if timed.answer == Answer::Timeout && self.symptom.is_of_time() {
             return Ok(Err(format!(
                 "{target} stopped after {:.2} s of CPU time: remove the solver's own time limit, \
                  such as the script's :timeout",

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::Duration;
 
-use super::super::{Analysis, Result, SolverAccess};
+use super::super::{Analysis, Fit, Result, SolverAccess};
 use crate::defects::explain::stacks::Stacks;
 use crate::defects::explain::{Change, Sampled};
+use crate::defects::oracle::judge::{RunLog, Source, Symptom, Thresholds};
 use crate::defects::oracle::prover::{Prover, Question, Reply};
-use crate::defects::reduce::property::Symptom;
 use crate::defects::store::signature::Pairing;
 use crate::defects::store::tests::empty;
 use crate::defects::store::{Setting, Work};
@@ -40,6 +40,7 @@ pub(super) type Rule = fn(&Call<'_>) -> Answer;
 
 #[derive(Clone, Debug)]
 struct Release {
+    name: String,
     number: u32,
     version: String,
     arguments: Vec<String>,
@@ -47,8 +48,8 @@ struct Release {
 }
 
 impl Prover for Release {
-    fn name(&self) -> &'static str {
-        "z3"
+    fn name(&self) -> &str {
+        &self.name
     }
 
     fn version(&self) -> &str {
@@ -96,6 +97,7 @@ impl Releases {
     /// Release 4 is the target. It has the changed default `old`, and the switches `0` to `39`.
     pub(super) fn new(rule: Rule) -> Self {
         let release = |number| Release {
+            name: "z3".to_owned(),
             number,
             version: format!("{number}.0"),
             arguments: Vec::new(),
@@ -124,11 +126,14 @@ impl Releases {
             solvers: self,
             setting: &Setting { has_versions: true, family: "z3".into(), ..setting },
             pairing: Pairing::Releases,
-            limit: Duration::from_secs(1),
-            reference_limit: Duration::from_millis(100),
-            symptom: Symptom::Time,
-            gives_up_after: Duration::ZERO,
-            has_users_scripts: false,
+            log: &RunLog::default(),
+            thresholds: Thresholds {
+                source: Source::Search,
+                limit: Duration::from_secs(1),
+                confirm_limit: Duration::from_secs(4),
+            },
+            fit: Fit::default(),
+            symptom: Symptom::NoAnswer,
             known: &[],
             fragment: &Fragment::standard(),
             work: &Work::new(&threads, &interrupt),
@@ -143,8 +148,9 @@ impl SolverAccess for Releases {
     }
 
     fn target_with(&self, arguments: &[&str]) -> Box<dyn Prover> {
+        let name = format!("z3 {}", arguments.join(" "));
         let arguments = arguments.iter().map(|&it| it.to_owned()).collect();
-        Box::new(Release { arguments, ..self.all[3].clone() })
+        Box::new(Release { name, arguments, ..self.all[3].clone() })
     }
 
     fn reference(&self) -> &dyn Prover {

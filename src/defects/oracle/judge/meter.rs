@@ -1,4 +1,4 @@
-//! What a reduction spends on solvers.
+//! What a step spends on solvers.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -46,7 +46,7 @@ impl Meter {
     }
 
     /// The unsat cores of these solvers together, with their runs counted.
-    pub(super) fn unsat_core<'a>(
+    pub(crate) fn unsat_core<'a>(
         &self,
         solvers: impl IntoIterator<Item = &'a dyn Prover>,
         script: &Script,

@@ -1,0 +1,105 @@
+//! CPU time that the solver runs of a command may take together.
+//!
+//! A run begins only if the budget can pay for all earlier runs, with the unfinished ones at their
+//! limits. So any number of jobs passes the budget by one run at most.
+
+use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+/// A solver is stopped a little after its limit, which must not count as an overdraft.
+const TOLERANCE: Duration = Duration::from_millis(100);
+
+#[derive(Debug)]
+pub(super) struct Budget {
+    total: Duration,
+    state: Mutex<State>,
+    run_ended: Condvar,
+}
+
+#[derive(Debug, Default)]
+struct State {
+    spent: Duration,
+    /// The limits of the unfinished runs.
+    reserved: Duration,
+    has_refused: bool,
+}
+
+/// An unfinished run. The budget pays its `cost` when this is dropped.
+#[derive(Debug)]
+pub(super) struct Reservation<'a> {
+    budget: &'a Budget,
+    limit: Duration,
+    cost: Duration,
+}
+
+impl Budget {
+    pub(super) fn new(total: Duration) -> Self {
+        Budget { total, state: Mutex::default(), run_ended: Condvar::new() }
+    }
+
+    pub(super) fn spent(&self) -> Duration {
+        self.lock().spent
+    }
+
+    pub(super) fn has_refused(&self) -> bool {
+        self.lock().has_refused
+    }
+
+    /// `None` if the run is refused. It first waits for the unfinished runs, which may end early.
+    pub(super) fn reserve(&self, limit: Duration) -> Option<Reservation<'_>> {
+        let most = self.total.saturating_add(TOLERANCE);
+        let can_pay = |state: &State| state.spent.saturating_add(state.reserved) < most;
+        let is_open = |state: &mut State| !can_pay(state) && !state.reserved.is_zero();
+
+        let waited = self.run_ended.wait_while(self.lock(), is_open);
+        let mut state = waited.unwrap_or_else(PoisonError::into_inner);
+        if !can_pay(&state) {
+            state.has_refused = true;
+            return None;
+        }
+
+        state.reserved = state.reserved.saturating_add(limit);
+        Some(Reservation { budget: self, limit, cost: Duration::ZERO })
+    }
+
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Reservation<'_> {
+    pub(super) fn pay(&mut self, cpu_seconds: f64) {
+        self.cost = Duration::try_from_secs_f64(cpu_seconds).unwrap_or_default();
+    }
+}
+
+impl Drop for Reservation<'_> {
+    fn drop(&mut self) {
+        let mut state = self.budget.lock();
+        state.reserved = state.reserved.saturating_sub(self.limit);
+        state.spent += self.cost;
+        self.budget.run_ended.notify_all();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn any_number_of_jobs_uses_the_whole_budget_and_passes_it_by_one_run_at_most() {
+        for (cost, expected) in [(4.0, 12), (1.0, 11)] {
+            let budget = Budget::new(Duration::from_secs(10));
+            let work = || {
+                while let Some(mut run) = budget.reserve(Duration::from_secs(4)) {
+                    std::thread::yield_now();
+                    run.pay(cost);
+                }
+            };
+            std::thread::scope(|scope| (0..8).for_each(|_| drop(scope.spawn(work))));
+
+            assert!(budget.has_refused());
+            assert_eq!(budget.spent(), Duration::from_secs(expected));
+        }
+    }
+}

@@ -1,0 +1,37 @@
+//! A budget of solver time on scripts that real solvers find hard.
+
+use crate::support::folder::{Folder, has};
+
+const SOLVERS: &str = "--target z3@5.5.0 --reference cvc5@1.4.2";
+
+/// Each script has an easy query, and then asks for the factors of a large prime.
+fn folder_of_hard_scripts() -> Folder {
+    let folder = Folder::new("", &["z3@5.5.0", "cvc5@1.4.2"]);
+    for width in 61..67 {
+        let script = format!(
+            "(set-logic QF_BV)(declare-const a (_ BitVec {width}))(check-sat)\
+             (define-fun prime () (_ BitVec {width}) (_ bv2305843009213693951 {width}))\
+             (assert (and (bvult (_ bv1 {width}) a) (bvult a prime)))\
+             (assert (= (bvurem prime a) (_ bv0 {width})))(check-sat)"
+        );
+        folder.write(&format!("q/{width}.smt2"), &script);
+    }
+    folder
+}
+
+#[test]
+fn a_script_that_is_hard_for_both_takes_one_run_of_each() {
+    let list = folder_of_hard_scripts().json(&format!("triage q/61.smt2 {SOLVERS} --limit 1s"));
+
+    has(&list["dropped"].to_string(), &["Both are slow", "to query 2"]);
+    assert_eq!(list["spent"][0]["solver_calls"], 2, "{list}");
+}
+
+#[test]
+fn many_jobs_pass_the_budget_by_one_run_at_most() {
+    let triage = format!("triage q {SOLVERS} --limit 1s --budget 1500ms --jobs 6");
+    let list = folder_of_hard_scripts().json(&triage);
+
+    assert_eq!(list["stopped"], "budget", "{list}");
+    assert_eq!(list["spent"][0]["solver_calls"], 2, "{list}");
+}
