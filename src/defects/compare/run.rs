@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::matrix::{Cell, Verdict};
 use crate::defects::oracle::judge::{self, thresholds::slower_than};
-use crate::defects::oracle::prover::Prover;
 use crate::solvers::solver::answer::Answer;
 
 /// The fields are the keys of the `runs` of each query in `compare.json`.

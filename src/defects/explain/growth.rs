@@ -17,7 +17,7 @@ use super::scaling::{Dimension, Scaled, scaled, without_assertions, without_stat
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::judge::Judge;
-use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::oracle::prover::Prover;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::process::Interrupt;

@@ -170,6 +170,13 @@ impl Entry {
         self.dismissed.is_some() || self.judged.as_ref().is_some_and(|judged| judged.refutes())
     }
 
+    /// The fact that makes it a witness as it is, so that it is confirmed before its reduction.
+    pub(super) fn postpone_reduction(&self) -> Fact {
+        let form =
+            Form { script: Stored(self.script().clone()), signature: self.signature().cloned() };
+        Fact::Reduced(Box::new(Reduced { form, unfinished: true, ..Reduced::default() }))
+    }
+
     pub(super) fn apply(&mut self, fact: Fact) {
         let is_form = matches!(fact, Fact::Diagnosed(_) | Fact::Narrowed(_) | Fact::Reduced(_));
         match fact {

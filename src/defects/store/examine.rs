@@ -221,7 +221,13 @@ impl<'a> Work<'a> {
         entry: &Entry,
         examiner: &dyn Examine,
     ) -> Result<(), Error> {
+        let is_first_reduction = step.shrinks() && entry.has_evidence() && entry.reduced.is_none();
+        let has_no_time = is_first_reduction && self.most_seconds <= 0.0;
+
         let fact = match step {
+            _ if has_no_time && examiner.may_report_whole(entry.script()) => {
+                Some(entry.postpone_reduction())
+            }
             Step::Attribute => return examiner.attribute(entry, self),
             Step::Narrow => return examiner.narrow(entry, self),
             Step::Reduce(_) => return examiner.reduce(entry, self),

@@ -55,7 +55,6 @@ impl Pending<'_> {
     /// and a reduction waits for that of a related script, which may attribute it.
     fn can_begin(&self, step: Step, id: usize) -> bool {
         let cause_of = |id| self.store.grouping.cause_of(id).map(|cause| cause.best);
-        let is_reduction = |step| matches!(step, Step::Reduce(_) | Step::Narrow);
         let is_related = |other: usize| {
             let signatures = self.entry(id).signature().zip(self.entry(other).signature());
             signatures.is_some_and(|(ours, theirs)| may_share_cause(ours, theirs))
@@ -64,7 +63,7 @@ impl Pending<'_> {
         !self.store.running.iter().any(|(&other, &running)| {
             other == id
                 || (cause_of(id).is_some() && cause_of(id) == cause_of(other))
-                || (is_reduction(step) && is_reduction(running) && is_related(other))
+                || (step.shrinks() && running.shrinks() && is_related(other))
         })
     }
 

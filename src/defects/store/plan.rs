@@ -158,12 +158,17 @@ impl Plan {
         };
 
         let left = self.left / store.running.len() as f64;
+        let share = longest.min(REDUCTION_SHARE * left);
         let conditions = &store.setting().conditions;
-        let can_confirm = matches!(step, Step::Reduce(_))
-            && conditions.has_reference()
-            && left > conditions.confirm_limit_seconds;
-        let reserve = if can_confirm { estimate_confirmation(store) } else { 0.0 };
-        longest.min(REDUCTION_SHARE * left).min(left - reserve)
+        let reserve = estimate_confirmation(store);
+
+        let least = if step == Step::Reduce(Occasion::Unfinished) {
+            reserve
+        } else {
+            conditions.confirm_limit_seconds
+        };
+        let can_confirm = step.shrinks() && conditions.has_reference() && left > least;
+        if can_confirm { share.min(left - reserve) } else { share }
     }
 }
 

@@ -44,6 +44,10 @@ pub(crate) enum Occasion {
 }
 
 impl Step {
+    pub(super) fn shrinks(self) -> bool {
+        matches!(self, Step::Reduce(_) | Step::Narrow)
+    }
+
     pub(super) fn purpose(self) -> Purpose {
         match self {
             Step::Attribute | Step::Narrow => Purpose::Attribution,

@@ -9,7 +9,7 @@ use super::CompareRequest;
 use crate::commands::job::solvers::provided;
 use crate::defects::compare::Pair;
 use crate::defects::oracle::machine::Machine;
-use crate::defects::oracle::prover::{InstalledProver, Prover};
+use crate::defects::oracle::prover::InstalledProver;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::Source;

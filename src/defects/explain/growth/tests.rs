@@ -5,7 +5,7 @@ use std::sync::Mutex;
 
 use super::*;
 use crate::defects::explain::fit::Form;
-use crate::defects::oracle::prover::Reply;
+use crate::defects::oracle::prover::{Question, Reply};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::term::TermId;
