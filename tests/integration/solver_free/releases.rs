@@ -1,8 +1,9 @@
-//! Promise 1 for the library: what the first release offered and a later one had moved or removed.
-//! `scripts/releases/api.sh` compares everything else with the last release.
+//! Promise 1 for the library and the scripts: what a release offered and a later one had moved or
+//! removed. `scripts/releases/api.sh` compares the rest of the library with the last release.
 
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::path::Path;
+use std::process::Command;
 
 use mulstringfuzz::campaign::Similarity;
 use mulstringfuzz::cmd::hunt::StormArgs;
@@ -230,4 +231,17 @@ fn aliases_and_auto_traits_of_the_first_release_hold() {
     assert_eq!(compare(&trace("a\nb\n"), &trace("a\nc\n")), 0.5);
     let curve: series::Trace = vec![(0.0, 1.0), (2.0, 3.0)];
     assert_eq!(series::band(&[curve], &[2.0])[0].median, 3.0);
+}
+
+#[test]
+fn the_scripts_that_a_manual_offered_to_users_answer_at_their_old_paths() {
+    let scripts = Path::new(env!("CARGO_MANIFEST_DIR")).join("scripts");
+
+    for (name, usage) in
+        [("overnight.sh", "expected restore"), ("wheel.sh", "[FOLDER]"), ("slurm.sh", "start")]
+    {
+        let output = Command::new(scripts.join(name)).arg("--help").output().expect(name);
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(said.contains(usage), "{name}: {said}");
+    }
 }
