@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use crate::experiments::statistics::{a12, mean, median};
-use crate::experiments::tables::Table;
+use crate::experiments::tables::{Table, rounded};
 
 /// The runs of one search on one arm.
 #[derive(Clone, Debug, Serialize)]
@@ -12,6 +12,22 @@ pub(super) struct Trials {
     pub(super) search: String,
     /// For each run, the solver seconds after which it had each cause.
     pub(super) runs: Vec<Vec<f64>>,
+}
+
+impl Trials {
+    /// How many runs have a cause.
+    fn found(&self) -> usize {
+        self.runs.iter().filter(|run| !run.is_empty()).count()
+    }
+
+    fn mean_causes(&self) -> Option<f64> {
+        mean(&self.runs.iter().map(|run| run.len() as f64).collect::<Vec<_>>())
+    }
+
+    /// The seconds to each run's first cause. A run without one counts as the whole `budget`.
+    fn firsts(&self, budget: f64) -> Vec<f64> {
+        self.runs.iter().map(|run| run.first().map_or(budget, |it| it.min(budget))).collect()
+    }
 }
 
 /// The runs of each search on all arms together; none if there is only one arm.
@@ -31,75 +47,39 @@ fn pooled(all: &[Trials]) -> Vec<Trials> {
 /// The second line of the table's summary.
 pub(super) const RULE: &str = "| --- | --- | ---: | ---: | ---: | ---: | ---: |";
 
-/// Each search beside the first one of its arm. A run without a cause counts as the whole `budget`.
-/// `name` says how the names of arms and searches are written.
+/// Each search beside the first one of its arm. `name` says how the names of arms and searches are
+/// written.
 pub(super) fn table(all: &[Trials], budget: f64, name: fn(&str) -> String) -> Table {
-    let firsts = |it: &Trials| {
-        it.runs
-            .iter()
-            .map(|run| run.first().map_or(budget, |it| it.min(budget)))
-            .collect::<Vec<_>>()
-    };
-    let rounded = |value: Option<f64>, digits: usize| {
-        value.map_or("–".to_owned(), |it| format!("{it:.digits$}"))
-    };
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    for arm in [all, &pooled(all)].concat().chunk_by(|one, other| one.arm == other.arm) {
-        let baseline = firsts(&arm[0]);
-        for trials @ Trials { arm, search, runs } in arm {
-            let (ours, counts) =
-                (firsts(trials), runs.iter().map(|run| run.len() as f64).collect::<Vec<_>>());
-            let (causes, seconds, sooner) = (mean(&counts), median(&ours), a12(&baseline, &ours));
-            let share = seconds.zip(median(&baseline)).map(|(ours, theirs)| ours / theirs);
-            let (found, all) = (runs.iter().filter(|run| !run.is_empty()).count(), runs.len());
-            let bound = if all > 0 && 2 * found <= all { "> " } else { "" };
-            let (found_of_all, seconds_text) =
-                (format!("{found} of {all}"), format!("{bound}{}", rounded(seconds, 1)));
-            rows.push(vec![
-                name(arm),
-                name(search),
-                found_of_all,
-                rounded(causes, 1),
-                seconds_text,
-                rounded(share, 2),
-                rounded(sooner, 2),
-            ]);
-            let numbers = [causes, seconds, share, sooner]
-                .map(|value| value.map(|it| it.to_string()).unwrap_or_default());
-            records.push(
-                [[name(arm), name(search), all.to_string(), found.to_string()], numbers].concat(),
-            );
-        }
-    }
-    let headings = [
-        "arm",
-        "search",
-        "runs with a cause",
-        "mean causes",
-        "median s to the first",
-        "of the baseline's",
-        "A12",
-    ];
-    Table {
-        name: "searches".into(),
-        title: "Solver time to the first cause".into(),
-        note: "A run without a cause counts as the whole budget. A12 is the chance that a search \
-               is sooner than the first search of its arm."
-            .into(),
-        headings: headings.map(str::to_owned).into(),
-        rows,
-        columns: vec![
-            "arm",
-            "search",
-            "runs",
-            "found",
-            "mean_causes",
-            "median_seconds",
-            "of_baseline",
-            "a12",
-        ],
-        records,
-    }
+    let all = [all, &pooled(all)].concat();
+    let arms = all.chunk_by(|one, other| one.arm == other.arm);
+    let with_baselines = arms.flat_map(|arm| arm.iter().map(move |it| (it, &arm[0])));
+
+    let seconds = |it: &Trials| median(&it.firsts(budget));
+    let share = |(it, baseline): (&Trials, &Trials)| Some(seconds(it)? / seconds(baseline)?);
+    let sooner = |(it, base): (&Trials, &Trials)| a12(&base.firsts(budget), &it.firsts(budget));
+
+    let note = "A run without a cause counts as the whole budget. A12 is the chance that a search \
+                is sooner than the first search of its arm.";
+    let mut table = Table::new("searches", "Solver time to the first cause", note);
+    table
+        .fill(with_baselines)
+        .add("arm", "arm", |(it, _)| name(&it.arm))
+        .add("search", "search", |(it, _)| name(&it.search))
+        .show("runs with a cause", |(it, _)| format!("{} of {}", it.found(), it.runs.len()))
+        .store("runs", |(it, _)| it.runs.len())
+        .store("found", |(it, _)| it.found())
+        .show("mean causes", |(it, _)| rounded(it.mean_causes(), 1))
+        .store_some("mean_causes", |(it, _)| it.mean_causes())
+        .show("median s to the first", |(it, _)| {
+            let is_bound = !it.runs.is_empty() && 2 * it.found() <= it.runs.len();
+            format!("{}{}", if is_bound { "> " } else { "" }, rounded(seconds(it), 1))
+        })
+        .store_some("median_seconds", |(it, _)| seconds(it))
+        .show("of the baseline's", |pair| rounded(share(pair), 2))
+        .store_some("of_baseline", share)
+        .show("A12", |pair| rounded(sooner(pair), 2))
+        .store_some("a12", sooner);
+    table
 }
 
 #[cfg(test)]

@@ -60,6 +60,22 @@ impl Score {
             causes,
         }
     }
+
+    /// Defects for each cause.
+    fn ratio(&self) -> Option<f64> {
+        (!self.causes.is_empty()).then(|| self.defects as f64 / self.causes.len() as f64)
+    }
+
+    fn list_times(&self, name: fn(&str) -> String) -> String {
+        let times = self.causes.iter().map(|(cause, seconds)| {
+            if *cause == self.arm {
+                format!("{seconds:.0}")
+            } else {
+                format!("{} {seconds:.0}", name(cause))
+            }
+        });
+        times.collect::<Vec<_>>().join(", ")
+    }
 }
 
 /// The second line of the table's summary.
@@ -67,86 +83,35 @@ pub(super) const RULE: &str = "| --- | ---: | ---: | ---: | ---: | --- | --- |";
 
 /// One row for each arm. `name` says how the names of arms and causes are written.
 pub(super) fn table(scores: &[Score], name: fn(&str) -> String) -> Table {
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    for Score { arm, defects, causes, single_plant_causes, lost } in scores {
-        let each = |(cause, seconds): (&String, &f64)| {
-            if cause == arm {
-                format!("{seconds:.0}")
-            } else {
-                format!("{} {seconds:.0}", name(cause))
-            }
-        };
-        let times = causes.iter().map(each).collect::<Vec<_>>().join(", ");
-        let lost = lost.iter().map(|cause| name(cause)).collect::<Vec<_>>().join(", ");
-        let ratio = (!causes.is_empty()).then(|| *defects as f64 / causes.len() as f64);
-        let counts = [
-            name(arm),
-            defects.to_string(),
-            causes.len().to_string(),
-            single_plant_causes.to_string(),
-        ];
-        rows.push(
-            [
-                &counts[..],
-                &[ratio.map(|it| format!("{it:.2}")).unwrap_or_default(), lost.clone(), times],
-            ]
-            .concat(),
-        );
-        records.push(
-            [&counts[..], &[ratio.map(|it| it.to_string()).unwrap_or_default(), lost]].concat(),
-        );
-    }
-    let headings = [
-        "arm",
-        "defects",
-        "causes",
-        "of one plant",
-        "defects per cause",
-        "lost by merging",
-        "seconds to each cause",
-    ];
-    Table {
-        name: "planted".into(),
-        title: "Defects for each planted cause".into(),
-        note: "A plant is lost by merging if it explains a witness, but no reported script.".into(),
-        headings: headings.map(str::to_owned).into(),
-        rows,
-        columns: vec![
-            "arm",
-            "defects",
-            "causes",
-            "single_plant_causes",
-            "defects_per_cause",
-            "lost",
-        ],
-        records,
-    }
+    let note = "A plant is lost by merging if it explains a witness, but no reported script.";
+    let mut table = Table::new("planted", "Defects for each planted cause", note);
+    table
+        .fill(scores)
+        .add("arm", "arm", |it| name(&it.arm))
+        .add("defects", "defects", |it| it.defects)
+        .add("causes", "causes", |it| it.causes.len())
+        .add("of one plant", "single_plant_causes", |it| it.single_plant_causes)
+        .show("defects per cause", |it| it.ratio().map_or(String::new(), |it| format!("{it:.2}")))
+        .store_some("defects_per_cause", Score::ratio)
+        .add("lost by merging", "lost", |it| {
+            it.lost.iter().map(|cause| name(cause)).collect::<Vec<_>>().join(", ")
+        })
+        .show("seconds to each cause", |it| it.list_times(name));
+    table
 }
 
 /// One row for each cause of each arm.
 pub(super) fn causes(scores: &[Score]) -> Table {
-    let all = |text: fn(f64) -> String| {
-        let of_arm = |score: &Score| {
-            score
-                .causes
-                .iter()
-                .map(|(cause, &seconds)| vec![score.arm.clone(), cause.clone(), text(seconds)])
-                .collect::<Vec<_>>()
-        };
-        scores.iter().flat_map(of_arm).collect()
-    };
-    let columns = ["arm", "cause", "seconds"];
-    Table {
-        name: "causes".into(),
-        title: "Seconds to each cause".into(),
-        note: "Wall time from the start of the run until its first defect with this cause was \
-               confirmed."
-            .into(),
-        headings: columns.map(str::to_owned).into(),
-        rows: all(|seconds| format!("{seconds:.0}")),
-        columns: columns.into(),
-        records: all(|seconds| seconds.to_string()),
-    }
+    let note = "Wall time from the start of the run until its first defect with this cause was \
+                confirmed.";
+    let mut table = Table::new("causes", "Seconds to each cause", note);
+    table
+        .fill(scores.iter().flat_map(|score| score.causes.iter().map(move |it| (score, it))))
+        .add("arm", "arm", |(score, _)| &score.arm)
+        .add("cause", "cause", |(_, (cause, _))| cause)
+        .show("seconds", |(_, (_, seconds))| format!("{seconds:.0}"))
+        .store("seconds", |(_, (_, seconds))| seconds);
+    table
 }
 
 #[cfg(test)]

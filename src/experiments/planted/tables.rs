@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::comparison::{self, Trials};
 use super::score::{self, Labelled, Score};
 use super::{Planted, names};
-use crate::experiments::tables::{Format, Summary, Table, Tables};
+use crate::experiments::tables::{Summary, Table, Tables};
 use crate::experiments::{ExperimentError, ExperimentFolder};
 use crate::support::markdown::code;
 use crate::support::storage::read_json;
@@ -54,7 +54,7 @@ fn scores<'a>(
     }
     let table = Table { title: folder.plan.title.clone(), ..score::table(&scores, str::to_owned) };
     // An arm has one run.
-    let runs = Format::Csv.of(&table);
+    let runs = table.clone();
     let mut tables = Tables::new(folder, vec![table, score::causes(&scores)], runs);
     let markdown = summary(&score::table(&scores, code), score::RULE);
     let file = Some((names::SCORES, format!("### {}\n\n{markdown}", folder.plan.title)));
@@ -66,40 +66,38 @@ fn searches<'a>(
     planted: &Planted,
     folder: &'a ExperimentFolder,
 ) -> Result<Tables<'a>, ExperimentError> {
-    let (plan, mut all, mut records) = (&folder.plan, Vec::new(), Vec::new());
+    let plan = &folder.plan;
+    let mut all = Vec::new();
+    let mut finished = Vec::new();
     for arm in &plan.arms {
         let (set, search) = planted.parts(arm);
-        let mut trials = Trials {
-            arm: set.to_owned(),
-            search: search.unwrap_or_default().to_owned(),
-            runs: Vec::new(),
-        };
+        let search = search.unwrap_or_default();
+
+        let mut runs = Vec::new();
         for task in plan.tasks().filter(|task| std::ptr::eq(task.arm, arm)) {
-            let Some(found) = read_json::<Vec<f64>>(&folder.run_of(&task).join(names::FOUND))?
-            else {
-                continue;
-            };
-            let numbers = [u64::from(task.repeat), plan.seed_of(task.repeat), found.len() as u64]
-                .map(|it| it.to_string());
-            let first = found.first().map(f64::to_string).unwrap_or_default();
-            records.push(
-                [&[trials.arm.clone(), trials.search.clone()][..], &numbers, &[first]].concat(),
-            );
-            trials.runs.push(found);
+            if let Some(found) = read_json::<Vec<f64>>(&folder.run_of(&task).join(names::FOUND))? {
+                finished.push((set, search, task.repeat, found.clone()));
+                runs.push(found);
+            }
         }
-        all.push(trials);
+        all.push(Trials { arm: set.to_owned(), search: search.to_owned(), runs });
     }
-    if records.is_empty() {
+    if finished.is_empty() {
         return Err(ExperimentError::NothingFinished { path: folder.root().to_owned() });
     }
+
+    let mut runs = Table::of_runs();
+    runs.fill(&finished)
+        .store("arm", |(set, ..)| set)
+        .store("search", |(_, search, ..)| search)
+        .store("repeat", |(.., repeat, _)| repeat)
+        .store("seed", |(.., repeat, _)| plan.seed_of(*repeat))
+        .store("causes", |(.., found)| found.len())
+        .store_some("first_seconds", |(.., found)| found.first());
+
     let budget = planted.budget.as_secs_f64();
-    let runs =
-        Table::of_runs(vec!["arm", "search", "repeat", "seed", "causes", "first_seconds"], records);
-    let mut tables = Tables::new(
-        folder,
-        vec![comparison::table(&all, budget, str::to_owned)],
-        Format::Csv.of(&runs),
-    );
+    let mut tables =
+        Tables::new(folder, vec![comparison::table(&all, budget, str::to_owned)], runs);
     let markdown = summary(&comparison::table(&all, budget, code), comparison::RULE);
     tables.summary = Some(Summary {
         json: json(&all),

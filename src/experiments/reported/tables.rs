@@ -2,67 +2,45 @@
 
 use super::names;
 use super::run::Outcome;
-use crate::experiments::tables::{Format, Table, Tables};
+use crate::experiments::tables::{Table, Tables};
 use crate::experiments::{ExperimentError, ExperimentFolder};
 use crate::support::storage::read_json;
 
-const COLUMNS: [&str; 9] = [
-    "report",
-    "arm",
-    "seed",
-    "defects",
-    "with_features",
-    "defect",
-    "seconds",
-    "stored_with_features",
-    "stored_script",
-];
-
 pub(super) fn of(folder: &ExperimentFolder) -> Result<Tables<'_>, ExperimentError> {
     let plan = &folder.plan;
-    let mut rows = Vec::new();
-    let mut records = Vec::new();
     let mut all = Vec::new();
     for task in plan.tasks() {
         let outcomes: Option<Vec<Outcome>> =
             read_json(&folder.run_of(&task).join(names::OUTCOMES))?;
-        for outcome in outcomes.unwrap_or_default() {
-            let facts = vec![
-                outcome.link.clone(),
-                task.arm.name.clone(),
-                plan.seed_of(task.repeat).to_string(),
-                outcome.defects.to_string(),
-                outcome.with_features.to_string(),
-            ];
-            rows.push([facts.clone(), vec![outcome.result()]].concat());
-            records.push([facts, outcome.further_columns()].concat());
-            all.push(outcome);
-        }
+        all.extend(outcomes.into_iter().flatten().map(|outcome| (task, outcome)));
     }
     if all.is_empty() {
         return Err(ExperimentError::NothingFinished { path: folder.root().to_owned() });
     }
 
-    let by_reduced = all.iter().filter(|it| it.found.is_some()).count();
-    let by_any = all.iter().filter(|it| it.found.is_some() || it.stored_match().is_some()).count();
-    let table = Table {
-        name: "regressions".into(),
-        title: plan.title.clone(),
-        note: format!(
-            "Found: {by_any} of {}, and {by_reduced} by the reduced scripts alone. A defect counts \
-             if one of its stored scripts has the report's features and is slow on the same \
-             releases.",
-            all.len()
-        ),
-        headings: ["report", "releases", "seed", "defects", "with its features", "result"]
-            .map(Into::into)
-            .into(),
-        rows,
-        columns: COLUMNS.into(),
-        records,
-    };
-    let runs = Format::Csv.of(&table);
-    Ok(Tables::new(folder, vec![table], runs))
+    let by_reduced = all.iter().filter(|(_, it)| it.found.is_some()).count();
+    let by_any = all.iter().filter(|(_, it)| it.found.is_some() || it.stored_match().is_some());
+    let by_any = by_any.count();
+    let note = format!(
+        "Found: {by_any} of {}, and {by_reduced} by the reduced scripts alone. A defect counts if \
+         one of its stored scripts has the report's features and is slow on the same releases.",
+        all.len()
+    );
+
+    let mut table = Table::new("regressions", &plan.title, &note);
+    table
+        .fill(&all)
+        .add("report", "report", |(_, it)| &it.link)
+        .add("releases", "arm", |(task, _)| &task.arm.name)
+        .add("seed", "seed", |(task, _)| plan.seed_of(task.repeat))
+        .add("defects", "defects", |(_, it)| it.defects)
+        .add("with its features", "with_features", |(_, it)| it.with_features)
+        .show("result", |(_, it)| it.result())
+        .store_some("defect", |(_, it)| it.found.as_ref().map(|(defect, _)| defect))
+        .store_some("seconds", |(_, it)| it.found.as_ref().map(|(_, seconds)| seconds))
+        .store_some("stored_with_features", |(_, it)| Some(it.stored.as_ref()?.with_features))
+        .store_some("stored_script", |(_, it)| it.stored_match());
+    Ok(Tables::new(folder, vec![table.clone()], table))
 }
 
 impl Outcome {
@@ -78,16 +56,5 @@ impl Outcome {
             (None, None) if with_features == 0 => "missed: no defect has its features".to_owned(),
             (None, None) => "missed: slow on other releases".to_owned(),
         }
-    }
-
-    /// The columns from `defect` on.
-    fn further_columns(&self) -> Vec<String> {
-        let columns = [
-            self.found.as_ref().map(|(defect, _)| defect.clone()),
-            self.found.as_ref().map(|(_, seconds)| seconds.to_string()),
-            self.stored.as_ref().map(|it| it.with_features.to_string()),
-            self.stored_match(),
-        ];
-        columns.map(Option::unwrap_or_default).into()
     }
 }

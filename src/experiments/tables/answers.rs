@@ -3,17 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use super::layout::{Format, Table, grouped};
-use crate::defects::hunt::outcome::{Defect, Outcome};
+use super::layout::{NONE, Table, grouped};
+use crate::defects::hunt::outcome::Outcome;
 use crate::defects::oracle::correctness::Kind;
 use crate::experiments::{
     Arm, ExperimentError, ExperimentFolder, HuntRun, Hunts, Phase, Plan, Published,
     PublishedSolver, Task,
 };
 use crate::solvers::solver::profile::SolverSpec;
-
-/// What stands where there is no number.
-const NONE: &str = "–";
 
 /// The finished hunts of an experiment that compares solvers.
 #[derive(Clone, Debug)]
@@ -114,33 +111,20 @@ impl<'a> Answered<'a> {
     }
 
     /// A table of all runs, one row each, for those who compute on.
-    pub(super) fn runs_csv(&self) -> String {
-        let columns = vec![
-            "arm",
-            "repeat",
-            "seed",
-            "formulas",
-            "judged",
-            "findings",
-            "solver_seconds",
-            "minimising_seconds",
-            "wall_seconds",
-        ];
-        let record = |(task, outcome): &(Task<'_>, Outcome)| {
-            let tally = &outcome.tally;
-            vec![
-                task.arm.name.clone(),
-                task.repeat.to_string(),
-                self.plan.seed_of(task.repeat).to_string(),
-                tally.instances.to_string(),
-                tally.judged.to_string(),
-                outcome.defects.len().to_string(),
-                tally.solver_seconds.to_string(),
-                tally.minimising_seconds.to_string(),
-                outcome.wall_seconds.to_string(),
-            ]
-        };
-        Format::Csv.of(&Table::of_runs(columns, self.runs.iter().map(record).collect()))
+    pub(super) fn runs_table(&self) -> Table {
+        let mut table = Table::of_runs();
+        table
+            .fill(&self.runs)
+            .store("arm", |(task, _)| &task.arm.name)
+            .store("repeat", |(task, _)| task.repeat)
+            .store("seed", |(task, _)| self.plan.seed_of(task.repeat))
+            .store("formulas", |(_, it)| it.tally.instances)
+            .store("judged", |(_, it)| it.tally.judged)
+            .store("findings", |(_, it)| it.defects.len())
+            .store("solver_seconds", |(_, it)| it.tally.solver_seconds)
+            .store("minimising_seconds", |(_, it)| it.tally.minimising_seconds)
+            .store("wall_seconds", |(_, it)| it.wall_seconds);
+        table
     }
 }
 
@@ -295,36 +279,19 @@ fn note(answered: &Answered<'_>) -> String {
 }
 
 fn findings(answered: &Answered<'_>) -> Table {
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    for (task, outcome) in &answered.runs {
-        for defect in &outcome.defects {
-            let Defect { number, kind, solvers, like, times, bytes_before, bytes, .. } = defect;
-            let texts = [
-                format!("{task}/{number}"),
-                kind.to_string(),
-                solvers.join(" "),
-                like.clone().unwrap_or_default(),
-            ];
-            let numbers = [*times as usize, *bytes_before, *bytes];
-            rows.push(
-                texts
-                    .iter()
-                    .cloned()
-                    .chain(numbers.map(|number| grouped(number as f64, 0)))
-                    .collect(),
-            );
-            records
-                .push(texts.into_iter().chain(numbers.map(|number| number.to_string())).collect());
-        }
-    }
-    let headings = ["Finding", "Kind", "Solver", "Like", "Times", "Bytes as found", "Bytes"];
-    Table {
-        name: "findings".into(),
-        title: "Reduced findings".into(),
-        note: "Like: an earlier finding of the same run that is probably the same defect.".into(),
-        headings: headings.map(str::to_owned).to_vec(),
-        rows,
-        columns: vec!["finding", "kind", "solver", "like", "times", "bytes_before", "bytes"],
-        records,
-    }
+    let note = "Like: an earlier finding of the same run that is probably the same defect.";
+    let runs = answered.runs.iter();
+    let all = runs.flat_map(|(task, outcome)| outcome.defects.iter().map(move |it| (task, it)));
+
+    let mut table = Table::new("findings", "Reduced findings", note);
+    table
+        .fill(all)
+        .add("Finding", "finding", |(task, it)| format!("{task}/{}", it.number))
+        .add("Kind", "kind", |(_, it)| it.kind)
+        .add("Solver", "solver", |(_, it)| it.solvers.join(" "))
+        .add("Like", "like", |(_, it)| it.like.as_deref().unwrap_or_default())
+        .add_count("Times", "times", |(_, it)| it.times)
+        .add_count("Bytes as found", "bytes_before", |(_, it)| it.bytes_before as u64)
+        .add_count("Bytes", "bytes", |(_, it)| it.bytes as u64);
+    table
 }

@@ -5,7 +5,8 @@ use std::path::PathBuf;
 
 use super::census;
 use super::column::Column;
-use super::layout::{Format, Table};
+use super::filling::Filling;
+use super::layout::Table;
 use super::measure::{MEASURES, Measure, TRIAGE_MEASURES};
 use crate::experiments::{
     Arm, Campaigns, Census, ExperimentError, ExperimentFolder, Phase, Plan, RunMeasures,
@@ -81,6 +82,14 @@ impl<'a> Collected<'a> {
             .unwrap_or(&self.arms[0])
     }
 
+    /// Gives a table one row for each arm, which begins with the arm's name and number of runs.
+    pub(super) fn fill<'t>(&self, table: &'t mut Table) -> Filling<'t, &ArmRuns<'a>> {
+        let mut columns = table.fill(&self.arms);
+        columns.show("Method", |it| it.arm.label()).store("arm", |it| &it.arm.name);
+        columns.add("Runs", "runs", |it| it.runs.len());
+        columns
+    }
+
     /// How many runs are finished, of how many.
     pub(crate) fn finished(&self) -> String {
         let finished: usize = self.arms.iter().map(|arm| arm.runs.len()).sum();
@@ -89,28 +98,30 @@ impl<'a> Collected<'a> {
 }
 
 /// A table of all runs, one row each, for those who compute on.
-pub(super) fn runs_csv(collected: &Collected<'_>) -> String {
-    let mut columns = vec!["arm", "repeat", "seed"];
-    columns.extend(MEASURES.iter().map(|measure| measure.key));
-    columns.extend(["convergence_generation", "core_seconds", "solved_in_a_second", "solved"]);
+pub(super) fn runs_table(collected: &Collected<'_>) -> Table {
     let triage: &[Measure] = if collected.campaigns.triages() { &TRIAGE_MEASURES } else { &[] };
-    let mut optional: Vec<Column> = triage.iter().map(Column::of_measure).collect();
-    optional.extend(census::columns(collected.campaigns));
-    columns.extend(optional.iter().map(|column| column.key));
-    let mut records = Vec::new();
-    for arm in &collected.arms {
-        for (repeat, _, run) in &arm.runs {
-            let seed = collected.plan.seed_of(*repeat);
-            let mut record = vec![arm.arm.name.clone(), repeat.to_string(), seed.to_string()];
-            let cell = |value: Option<f64>| value.map(|it| it.to_string()).unwrap_or_default();
-            record.extend(MEASURES.iter().map(|measure| cell((measure.of)(run))));
-            let others =
-                [run.convergence_generation, run.core_seconds, run.solved_in_a_second, run.solved];
-            record.extend(others.map(|value| value.to_string()));
-            let census = arm.censuses.get(repeat);
-            record.extend(optional.iter().map(|column| cell(column.value(run, census))));
-            records.push(record);
-        }
+    let optional =
+        triage.iter().map(Column::of_measure).chain(census::columns(collected.campaigns));
+    let arms = collected.arms.iter();
+    let runs =
+        arms.flat_map(|arm| arm.runs.iter().map(move |(repeat, _, run)| (arm, *repeat, run)));
+
+    let mut table = Table::of_runs();
+    let mut columns = table.fill(runs);
+    columns
+        .store("arm", |(arm, ..)| &arm.arm.name)
+        .store("repeat", |(_, repeat, _)| repeat)
+        .store("seed", |(_, repeat, _)| collected.plan.seed_of(repeat));
+    for measure in &MEASURES {
+        columns.store_some(measure.key, |(.., run)| (measure.of)(run));
     }
-    Format::Csv.of(&Table::of_runs(columns, records))
+    columns
+        .store("convergence_generation", |(.., run)| run.convergence_generation)
+        .store("core_seconds", |(.., run)| run.core_seconds)
+        .store("solved_in_a_second", |(.., run)| run.solved_in_a_second)
+        .store("solved", |(.., run)| run.solved);
+    for it in optional {
+        columns.store_some(it.key, |(arm, repeat, run)| it.value(run, arm.censuses.get(&repeat)));
+    }
+    table
 }

@@ -4,7 +4,7 @@
 use super::census;
 use super::collect::Collected;
 use super::column::Column;
-use super::layout::Table;
+use super::layout::{Table, or_none};
 use super::measure::Measure;
 use crate::experiments::statistics::{a12, holm, magnitude, median, median_interval, rank_sum};
 
@@ -66,8 +66,7 @@ fn table(collected: &Collected<'_>, column: &Column) -> Table {
     for (arm, values, test, effect) in tests {
         let (median, interval) = (median(&values), median_interval(&values));
         let holm = test.and_then(|_| corrected.next());
-        let text =
-            |value: Option<f64>| value.map_or_else(|| "–".to_owned(), |value| column.text(value));
+        let text = |value: Option<f64>| or_none(value, |value| column.text(value));
         let share =
             |value: Option<f64>| value.map_or_else(String::new, |value| format!("{value:.3}"));
         let chance = |p: Option<f64>| match p {

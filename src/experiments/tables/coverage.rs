@@ -2,19 +2,19 @@
 //! does not.
 
 use super::covering::{Covering, CoveringArm, Sum};
-use super::layout::{Table, grouped, halves};
+use super::layout::{NONE, Table, grouped, halves, or_none};
+use crate::experiments::ExperimentError;
 use crate::experiments::arm::PaperRow;
 use crate::experiments::statistics::median;
-use crate::experiments::{Arm, ExperimentError};
 use crate::solvers::coverage::{CoverageError, CoverageTotals, Share};
 use crate::support::number::counted;
-
-/// What stands where there is no number.
-const NONE: &str = "–";
 
 /// What is counted: its heading, and where it stands in totals and in the paper's row.
 struct Kind {
     heading: &'static str,
+    /// Its CSV columns in the table of shares, and in that of gains.
+    share_keys: [&'static str; 4],
+    gain_keys: [&'static str; 3],
     share: fn(&CoverageTotals) -> Share,
     paper: fn(&PaperRow) -> Option<f64>,
     /// The paper's number, where it prints no percentage.
@@ -24,23 +24,84 @@ struct Kind {
 const KINDS: [Kind; 3] = [
     Kind {
         heading: "Lines",
+        share_keys: ["lines", "all_lines", "lines_percent", "paper_lines_percent"],
+        gain_keys: ["lines_gain", "lines_more", "paper_lines_gain"],
         share: |totals| totals.lines,
         paper: |paper| paper.lines,
         counted: |paper| paper.line_count,
     },
     Kind {
         heading: "Functions",
+        share_keys: ["functions", "all_functions", "functions_percent", "paper_functions_percent"],
+        gain_keys: ["functions_gain", "functions_more", "paper_functions_gain"],
         share: |totals| totals.functions,
         paper: |paper| paper.functions,
         counted: |paper| paper.function_count,
     },
     Kind {
         heading: "Branches",
+        share_keys: ["branches", "all_branches", "branches_percent", "paper_branches_percent"],
+        gain_keys: ["branches_gain", "branches_more", "paper_branches_gain"],
         share: |totals| totals.branches,
         paper: |paper| paper.branches,
         counted: |_| None,
     },
 ];
+
+impl Kind {
+    fn share_of(&self, sum: &Sum) -> Share {
+        (self.share)(&sum.covered.totals())
+    }
+
+    fn percent(&self, arm: &CoveringArm<'_>) -> Option<f64> {
+        arm.median(|sum| self.share_of(sum).percent())
+    }
+
+    fn count(&self, arm: &CoveringArm<'_>) -> Option<f64> {
+        arm.median(|sum| self.share_of(sum).covered as f64)
+    }
+
+    fn published(&self, arm: &CoveringArm<'_>) -> Option<f64> {
+        arm.arm.paper.as_ref().and_then(self.paper)
+    }
+
+    /// An arm's share, with the paper's beside it.
+    fn describe_share(&self, arm: &CoveringArm<'_>) -> String {
+        let ours = or_none(self.percent(arm), |percent| format!("{percent:.1} %"));
+        let counted = arm.arm.paper.as_ref().and_then(self.counted);
+        match (self.published(arm), self.count(arm).zip(counted)) {
+            (Some(paper), _) => format!("{ours} ({paper:.1} %)"),
+            (None, Some((count, paper))) => {
+                format!("{ours}: {} ({})", grouped(count, 0), grouped(paper, 0))
+            }
+            (None, None) => ours,
+        }
+    }
+
+    /// Percentage points, for each repeat in which both arms are finished.
+    fn gains(&self, (later, earlier): Pair<'_>) -> Vec<f64> {
+        let sums = pairs(later, earlier);
+        sums.map(|(one, other)| self.share_of(one).percent() - self.share_of(other).percent())
+            .collect()
+    }
+
+    fn repeats_with_gain(&self, pair: Pair<'_>) -> usize {
+        self.gains(pair).iter().filter(|gain| **gain > 0.0).count()
+    }
+
+    fn published_gain(&self, (later, earlier): Pair<'_>) -> Option<f64> {
+        Some(self.published(later)? - self.published(earlier)?)
+    }
+
+    fn describe_gain(&self, pair: Pair<'_>) -> String {
+        let gains = self.gains(pair);
+        let more = self.repeats_with_gain(pair);
+        let paper = self.published_gain(pair).map_or(String::new(), |it| format!(" [{it:+.1}]"));
+        or_none(median(&gains), |gain| format!("{gain:+.2} ({more}/{}){paper}", gains.len()))
+    }
+}
+
+type Pair<'a> = (&'a CoveringArm<'a>, &'a CoveringArm<'a>);
 
 /// All three tables.
 pub(super) fn tables(covering: &Covering<'_>) -> Result<[Table; 3], ExperimentError> {
@@ -52,71 +113,35 @@ pub(super) fn tables(covering: &Covering<'_>) -> Result<[Table; 3], ExperimentEr
 
 /// How much each arm covers.
 fn shares(covering: &Covering<'_>) -> Table {
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    for CoveringArm { arm, repeats } in &covering.arms {
-        let typical =
-            |of: &dyn Fn(&Sum) -> f64| median(&repeats.values().map(of).collect::<Vec<_>>());
-        let scripts = typical(&|sum| sum.scripts as f64);
-        let seconds = typical(&|sum| sum.seconds);
-        let mut row = vec![arm.label().to_owned()];
-        let mut record = vec![arm.name.clone(), repeats.len().to_string(), number(scripts)];
-        for kind in &KINDS {
-            let share = |sum: &Sum| (kind.share)(&sum.covered.totals());
-            let percent = typical(&|sum| share(sum).percent());
-            let paper = paper(arm, kind);
-            let ours = percent.map_or_else(|| NONE.to_owned(), |percent| format!("{percent:.1} %"));
-            let count = typical(&|sum| share(sum).covered as f64);
-            let counted = arm.paper.as_ref().and_then(kind.counted);
-            row.push(match (paper, count.zip(counted)) {
-                (Some(paper), _) => format!("{ours} ({paper:.1} %)"),
-                (None, Some((count, paper))) => {
-                    format!("{ours}: {} ({})", grouped(count, 0), grouped(paper, 0))
-                }
-                (None, None) => ours,
-            });
-            let total = repeats.values().next().map(|sum| share(sum).total as f64);
-            record.extend([count, total, percent, paper].map(number));
-        }
-        row.push(scripts.map_or_else(|| NONE.to_owned(), halves));
-        row.push(seconds.map_or_else(|| NONE.to_owned(), |seconds| grouped(seconds, 0)));
-        record.push(number(seconds));
-        rows.push(row);
-        records.push(record);
+    let note = format!(
+        "Coverage of {} in per cent: medians over the repeats, with the paper's values in \
+         parentheses. A union is the combined coverage of its parts within a repeat. {} {}.",
+        covering.solver(),
+        refusals(covering),
+        covering.finished()
+    );
+
+    let mut table = Table::new("coverage", "Covered lines, functions and branches", &note);
+    let mut columns = table.fill(&covering.arms);
+    columns
+        .show("Arm", |it| it.arm.label())
+        .store("arm", |it| &it.arm.name)
+        .store("repeats", |it| it.repeats.len())
+        .store_some("scripts", |it| it.median(|sum| sum.scripts as f64));
+    for kind in &KINDS {
+        let [count, total, percent, paper] = kind.share_keys;
+        columns
+            .show(kind.heading, |it| kind.describe_share(it))
+            .store_some(count, |it| kind.count(it))
+            .store_some(total, |it| it.repeats.values().next().map(|sum| kind.share_of(sum).total))
+            .store_some(percent, |it| kind.percent(it))
+            .store_some(paper, |it| kind.published(it));
     }
-    let headings =
-        ["Arm"].into_iter().chain(KINDS.map(|kind| kind.heading)).chain(["Scripts", "CPU seconds"]);
-    Table {
-        name: "coverage".into(),
-        title: "Covered lines, functions and branches".into(),
-        note: format!(
-            "Coverage of {} in per cent: medians over the repeats, with the paper's values in \
-             parentheses. A union is the combined coverage of its parts within a repeat. {} {}.",
-            covering.solver(),
-            refusals(covering),
-            covering.finished()
-        ),
-        headings: headings.map(str::to_owned).collect(),
-        rows,
-        columns: vec![
-            "arm",
-            "repeats",
-            "scripts",
-            "lines",
-            "all_lines",
-            "lines_percent",
-            "paper_lines_percent",
-            "functions",
-            "all_functions",
-            "functions_percent",
-            "paper_functions_percent",
-            "branches",
-            "all_branches",
-            "branches_percent",
-            "paper_branches_percent",
-            "solver_seconds",
-        ],
-        records,
-    }
+    columns
+        .show("Scripts", |it| or_none(it.median(|sum| sum.scripts as f64), halves))
+        .show("CPU seconds", |it| or_none(it.median(|sum| sum.seconds), |it| grouped(it, 0)))
+        .store_some("solver_seconds", |it| it.median(|sum| sum.seconds));
+    table
 }
 
 /// How many of the scripts the solver did not take to their end.
@@ -162,11 +187,14 @@ fn only_here(covering: &Covering<'_>) -> Result<Table, CoverageError> {
                 beyond.iter().map(|totals| (kind.share)(totals).covered as f64).collect::<Vec<_>>()
             });
             let [lines, functions, branches] = counts.each_ref().map(|counts| median(counts));
-            row.push(lines.map_or_else(|| NONE.to_owned(), halves));
+            row.push(or_none(lines, halves));
             let least = counts[0].iter().copied().reduce(f64::min);
             let mut record =
                 vec![one.arm.name.clone(), other.arm.name.clone(), beyond.len().to_string()];
-            record.extend([lines, least, functions, branches].map(number));
+            record.extend(
+                [lines, least, functions, branches]
+                    .map(|value| value.map(|it| it.to_string()).unwrap_or_default()),
+            );
             records.push(record);
         }
         rows.push(row);
@@ -187,61 +215,31 @@ fn only_here(covering: &Covering<'_>) -> Result<Table, CoverageError> {
 
 /// By how much later arms cover more than earlier ones, and whether they do in each repeat.
 fn gains(covering: &Covering<'_>) -> Table {
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    for (index, later) in covering.arms.iter().enumerate() {
-        for earlier in &covering.arms[..index] {
-            let mut row = vec![format!("{} over {}", later.arm.label(), earlier.arm.label())];
-            let mut record = vec![later.arm.name.clone(), earlier.arm.name.clone()];
-            record.push(pairs(later, earlier).count().to_string());
-            for kind in &KINDS {
-                let percent = |sum: &Sum| (kind.share)(&sum.covered.totals()).percent();
-                let gains: Vec<f64> = pairs(later, earlier)
-                    .map(|(later, earlier)| percent(later) - percent(earlier))
-                    .collect();
-                let more = gains.iter().filter(|gain| **gain > 0.0).count();
-                let typical = median(&gains);
-                let in_paper = paper(later.arm, kind)
-                    .zip(paper(earlier.arm, kind))
-                    .map(|(later, earlier)| later - earlier);
-                let papers = in_paper.map_or_else(String::new, |gain| format!(" [{gain:+.1}]"));
-                row.push(typical.map_or_else(
-                    || NONE.to_owned(),
-                    |gain| format!("{gain:+.2} ({more}/{}){papers}", gains.len()),
-                ));
-                record.extend([number(typical), more.to_string(), number(in_paper)]);
-            }
-            rows.push(row);
-            records.push(record);
-        }
+    let title = "How much more one arm covers than another, in percentage points";
+    let note = "Medians of the differences within each repeat. In parentheses: the repeats in \
+                which the first arm covers more. In brackets: the paper's difference.";
+    let arms = &covering.arms;
+    let all = arms
+        .iter()
+        .enumerate()
+        .flat_map(|(index, later)| arms[..index].iter().map(move |earlier| (later, earlier)));
+
+    let mut table = Table::new("gains", title, note);
+    let mut columns = table.fill(all);
+    columns
+        .show("Arms", |(one, other)| format!("{} over {}", one.arm.label(), other.arm.label()))
+        .store("arm", |(later, _)| &later.arm.name)
+        .store("other", |(_, earlier)| &earlier.arm.name)
+        .store("repeats", |(later, earlier)| pairs(later, earlier).count());
+    for kind in &KINDS {
+        let [gain, more, paper] = kind.gain_keys;
+        columns
+            .show(kind.heading, |pair| kind.describe_gain(pair))
+            .store_some(gain, |pair| median(&kind.gains(pair)))
+            .store(more, |pair| kind.repeats_with_gain(pair))
+            .store_some(paper, |pair| kind.published_gain(pair));
     }
-    Table {
-        name: "gains".into(),
-        title: "How much more one arm covers than another, in percentage points".into(),
-        note: "Medians of the differences within each repeat. In parentheses: the repeats in \
-               which the first arm covers more. In brackets: the paper's difference."
-            .into(),
-        headings: ["Arms"]
-            .into_iter()
-            .chain(KINDS.map(|kind| kind.heading))
-            .map(str::to_owned)
-            .collect(),
-        rows,
-        columns: vec![
-            "arm",
-            "other",
-            "repeats",
-            "lines_gain",
-            "lines_more",
-            "paper_lines_gain",
-            "functions_gain",
-            "functions_more",
-            "paper_functions_gain",
-            "branches_gain",
-            "branches_more",
-            "paper_branches_gain",
-        ],
-        records,
-    }
+    table
 }
 
 /// What both came to, by the repeats in which both are finished.
@@ -250,14 +248,6 @@ fn pairs<'a>(
     other: &'a CoveringArm<'_>,
 ) -> impl Iterator<Item = (&'a Sum, &'a Sum)> {
     one.repeats.iter().filter_map(|(repeat, sum)| Some((sum, other.repeats.get(repeat)?)))
-}
-
-fn paper(arm: &Arm, kind: &Kind) -> Option<f64> {
-    arm.paper.as_ref().and_then(kind.paper)
-}
-
-fn number(value: Option<f64>) -> String {
-    value.map(|value| value.to_string()).unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -4,7 +4,8 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use super::layout::{Format, Table};
+use super::layout::Table;
+use crate::experiments::statistics::median;
 use crate::experiments::{
     Arm, CoverageRun, ExperimentError, ExperimentFolder, Measured, Phase, Plan, Task,
 };
@@ -40,6 +41,13 @@ pub(super) struct Sum {
     pub(super) scripts: u64,
     /// CPU seconds of the solver.
     pub(super) seconds: f64,
+}
+
+impl CoveringArm<'_> {
+    /// The median over the repeats.
+    pub(super) fn median(&self, of: impl Fn(&Sum) -> f64) -> Option<f64> {
+        median(&self.repeats.values().map(of).collect::<Vec<_>>())
+    }
 }
 
 impl<'a> Covering<'a> {
@@ -111,45 +119,28 @@ impl<'a> Covering<'a> {
     }
 
     /// A table of all runs, one row each, for those who compute on.
-    pub(super) fn runs_csv(&self) -> String {
-        let record =
-            |(task, measured): &(Task<'_>, Measured)| {
-                let Measured { totals, progress, .. } = measured;
-                let mut record = vec![
-                    task.arm.name.clone(),
-                    task.repeat.to_string(),
-                    self.plan.seed_of(task.repeat).to_string(),
-                ];
-                for share in [totals.lines, totals.functions, totals.branches] {
-                    record.extend([share.covered.to_string(), share.total.to_string()]);
-                }
-                record.extend([progress.of, progress.left_out].map(|count| count.to_string()));
-                record.extend(
-                    [progress.scripts, progress.without_counters].map(|count| count.to_string()),
-                );
-                record.extend(ANSWERS.map(|name| {
-                    progress.answers.get(name).copied().unwrap_or_default().to_string()
-                }));
-                record.push(progress.solver_seconds.to_string());
-                record
-            };
-        let start = [
-            "arm",
-            "repeat",
-            "seed",
-            "lines",
-            "all_lines",
-            "functions",
-            "all_functions",
-            "branches",
-            "all_branches",
-            "seeds",
-            "seeds_left_out",
-            "scripts",
-            "without_counters",
-        ];
-        let columns = start.into_iter().chain(ANSWERS).chain(["solver_seconds"]).collect();
-        Format::Csv.of(&Table::of_runs(columns, self.runs.iter().map(record).collect()))
+    pub(super) fn runs_table(&self) -> Table {
+        let mut table = Table::of_runs();
+        let mut columns = table.fill(&self.runs);
+        columns
+            .store("arm", |(task, _)| &task.arm.name)
+            .store("repeat", |(task, _)| task.repeat)
+            .store("seed", |(task, _)| self.plan.seed_of(task.repeat))
+            .store("lines", |(_, it)| it.totals.lines.covered)
+            .store("all_lines", |(_, it)| it.totals.lines.total)
+            .store("functions", |(_, it)| it.totals.functions.covered)
+            .store("all_functions", |(_, it)| it.totals.functions.total)
+            .store("branches", |(_, it)| it.totals.branches.covered)
+            .store("all_branches", |(_, it)| it.totals.branches.total)
+            .store("seeds", |(_, it)| it.progress.of)
+            .store("seeds_left_out", |(_, it)| it.progress.left_out)
+            .store("scripts", |(_, it)| it.progress.scripts)
+            .store("without_counters", |(_, it)| it.progress.without_counters);
+        for name in ANSWERS {
+            columns.store(name, |(_, it)| it.progress.answers.get(name).copied().unwrap_or(0));
+        }
+        columns.store("solver_seconds", |(_, it)| it.progress.solver_seconds);
+        table
     }
 }
 

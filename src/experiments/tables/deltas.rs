@@ -4,8 +4,9 @@
 use std::collections::HashMap;
 
 use super::hunted::{FinishedHunt, Hunted};
-use super::layout::Table;
+use super::layout::{NONE, Table, rounded};
 use crate::experiments::statistics::{mean, median};
+use crate::experiments::{Arm, Defect};
 
 /// The most formulas of one bug class that count, as in the paper.
 const MOST_OF_A_CLASS: usize = 50;
@@ -53,7 +54,9 @@ const fn row(
 }
 
 /// What one arm made of the formulas of one defect.
-struct Reduced {
+struct Reduced<'a> {
+    defect: &'a Defect,
+    arm: &'a Arm,
     formulas: usize,
     classes: usize,
     /// How many of them it made smaller.
@@ -68,8 +71,9 @@ struct Reduced {
     candidates: Vec<f64>,
 }
 
-impl Reduced {
-    fn of(runs: &[&FinishedHunt<'_>]) -> Reduced {
+impl<'a> Reduced<'a> {
+    fn of(hunted: &Hunted<'_>, defect: &'a Defect, arm: &'a Arm) -> Self {
+        let runs = hunted.of(&arm.name, Some(defect));
         let (mut of_class, mut found) = (HashMap::<&str, usize>::new(), Vec::new());
         for &run in runs.iter().filter(|run| run.before.is_some()) {
             let seen = of_class.entry(run.class.as_deref().unwrap_or_default()).or_default();
@@ -84,6 +88,8 @@ impl Reduced {
         };
         let (before, after): (Vec<f64>, Vec<f64>) = found.iter().map(|run| bytes(run)).unzip();
         Reduced {
+            defect,
+            arm,
             formulas: found.len(),
             classes: of_class.len(),
             smaller: found.iter().filter(|run| run.smaller().is_some()).count(),
@@ -101,104 +107,77 @@ impl Reduced {
                 .collect(),
         }
     }
+
+    fn describe_formulas(&self) -> String {
+        if self.smaller < self.formulas {
+            format!("{} ({} smaller)", self.formulas, self.smaller)
+        } else {
+            self.formulas.to_string()
+        }
+    }
 }
 
 /// The table.
 pub(super) fn table(hunted: &Hunted<'_>) -> Table {
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    let arms = || hunted.plan.arms.iter().filter(|arm| arm.hunt.minimises());
+    let mut all = Vec::new();
     for defect in &hunted.hunts.defects {
-        for arm in arms() {
-            let reduced = Reduced::of(&hunted.of(&arm.name, Some(defect)));
-            let mut row = vec![defect.name.clone(), arm.label().to_owned()];
-            row.push(if reduced.smaller < reduced.formulas {
-                format!("{} ({} smaller)", reduced.formulas, reduced.smaller)
-            } else {
-                reduced.formulas.to_string()
-            });
-            row.push(reduced.classes.to_string());
-            row.push(whole(mean(&reduced.before)));
-            row.push(pair(mean(&reduced.seconds), median(&reduced.seconds), tenths));
-            row.push(pair(mean(&reduced.after), median(&reduced.after), whole));
-            row.push(pair(mean(&reduced.reduction), median(&reduced.reduction), percent));
-            rows.push(row);
-            records.push(record(&defect.name, &arm.name, &reduced));
-        }
+        let arms = hunted.plan.arms.iter().filter(|arm| arm.hunt.minimises());
+        all.extend(arms.map(|arm| Reduced::of(hunted, defect, arm)));
     }
-    for PaperRow { solver, formulas, classes, seconds, bytes, reduction } in &PAPER {
-        let numbers = [formulas, classes].map(ToString::to_string);
-        let mut row = vec![format!("paper: {solver}"), "DeltaSMT".to_owned()];
-        row.extend(numbers.into_iter().chain([whole(None)]));
-        row.push(pair(Some(seconds.0), seconds.1, whole));
-        row.push(pair(Some(bytes.0), bytes.1, whole));
-        row.push(pair(Some(reduction.0), reduction.1, |value| whole(value) + " %"));
-        rows.push(row);
-    }
-    let headings = ["Defect", "Reducer", "f", "c", "bytes", "t in s", "s in bytes", "r"];
-    Table {
-        name: "deltas".into(),
-        title: "Reducers compared on formulas that show a defect".into(),
-        note: format!(
-            "f: formulas, at most {MOST_OF_A_CLASS} per class; all reducers get the same formulas \
-             for a defect. c: bug classes among the results, by crash message or, for wrong \
-             answers, by the set of remaining operators. bytes: mean size before reduction. t: \
-             CPU seconds of the reducer and its child processes. s: bytes after reduction; a \
-             formula that was not reduced counts at its original size. r: bytes removed. t, s and \
-             r are means, with medians in parentheses. The paper measured t on its own machine, \
-             and its formulas are in SMT-LIB 1.2. {}.",
-            hunted.finished()
-        ),
-        headings: headings.map(str::to_owned).to_vec(),
-        rows,
-        columns: vec![
-            "defect",
-            "arm",
-            "formulas",
-            "reduced",
-            "classes",
-            "bytes_before_mean",
-            "seconds_mean",
-            "seconds_median",
-            "bytes_mean",
-            "bytes_median",
-            "reduction_percent_mean",
-            "reduction_percent_median",
-            "candidates_mean",
-        ],
-        records,
-    }
-}
 
-fn record(defect: &str, arm: &str, reduced: &Reduced) -> Vec<String> {
-    let number = |value: Option<f64>| value.map(|value| value.to_string()).unwrap_or_default();
-    let mut record = vec![defect.to_owned(), arm.to_owned()];
-    record.extend(
-        [reduced.formulas, reduced.smaller, reduced.classes].map(|count| count.to_string()),
+    let note = format!(
+        "f: formulas, at most {MOST_OF_A_CLASS} per class; all reducers get the same formulas for \
+         a defect. c: bug classes among the results, by crash message or, for wrong answers, by \
+         the set of remaining operators. bytes: mean size before reduction. t: CPU seconds of the \
+         reducer and its child processes. s: bytes after reduction; a formula that was not reduced \
+         counts at its original size. r: bytes removed. t, s and r are means, with medians in \
+         parentheses. The paper measured t on its own machine, and its formulas are in SMT-LIB \
+         1.2. {}.",
+        hunted.finished()
     );
-    record.push(number(mean(&reduced.before)));
-    for values in [&reduced.seconds, &reduced.after, &reduced.reduction] {
-        record.extend([number(mean(values)), number(median(values))]);
+    let mut table = Table::new("deltas", "Reducers compared on formulas that show a defect", &note);
+    table
+        .fill(&all)
+        .add("Defect", "defect", |it| &it.defect.name)
+        .show("Reducer", |it| it.arm.label())
+        .store("arm", |it| &it.arm.name)
+        .show("f", Reduced::describe_formulas)
+        .store("formulas", |it| it.formulas)
+        .store("reduced", |it| it.smaller)
+        .add("c", "classes", |it| it.classes)
+        .show("bytes", |it| rounded(mean(&it.before), 0))
+        .store_some("bytes_before_mean", |it| mean(&it.before))
+        .show("t in s", |it| pair(mean(&it.seconds), median(&it.seconds), 1, ""))
+        .store_some("seconds_mean", |it| mean(&it.seconds))
+        .store_some("seconds_median", |it| median(&it.seconds))
+        .show("s in bytes", |it| pair(mean(&it.after), median(&it.after), 0, ""))
+        .store_some("bytes_mean", |it| mean(&it.after))
+        .store_some("bytes_median", |it| median(&it.after))
+        .show("r", |it| pair(mean(&it.reduction), median(&it.reduction), 1, " %"))
+        .store_some("reduction_percent_mean", |it| mean(&it.reduction))
+        .store_some("reduction_percent_median", |it| median(&it.reduction))
+        .store_some("candidates_mean", |it| mean(&it.candidates));
+
+    for PaperRow { solver, formulas, classes, seconds, bytes, reduction } in &PAPER {
+        table.rows.push(vec![
+            format!("paper: {solver}"),
+            "DeltaSMT".to_owned(),
+            formulas.to_string(),
+            classes.to_string(),
+            NONE.to_owned(),
+            pair(Some(seconds.0), seconds.1, 0, ""),
+            pair(Some(bytes.0), bytes.1, 0, ""),
+            pair(Some(reduction.0), reduction.1, 0, " %"),
+        ]);
     }
-    record.push(number(mean(&reduced.candidates)));
-    record
+    table
 }
 
 /// A mean with its median in parentheses, if there is one.
-fn pair(mean: Option<f64>, median: Option<f64>, text: impl Fn(Option<f64>) -> String) -> String {
+fn pair(mean: Option<f64>, median: Option<f64>, digits: usize, unit: &str) -> String {
+    let mean = rounded(mean, digits) + unit;
     match median {
-        Some(_) => format!("{} ({})", text(mean), text(median)),
-        None => text(mean),
+        Some(median) => format!("{mean} ({median:.digits$}{unit})"),
+        None => mean,
     }
-}
-
-fn whole(value: Option<f64>) -> String {
-    value.map_or_else(|| "–".to_owned(), |value| format!("{value:.0}"))
-}
-
-fn tenths(value: Option<f64>) -> String {
-    value.map_or_else(|| "–".to_owned(), |value| format!("{value:.1}"))
-}
-
-fn percent(value: Option<f64>) -> String {
-    tenths(value) + " %"
 }

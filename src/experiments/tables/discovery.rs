@@ -1,7 +1,7 @@
 //! When distinct defects were found: how many by when, and when the k-th.
 
 use super::collect::Collected;
-use super::layout::{Table, grouped};
+use super::layout::{Table, grouped, or_none};
 use crate::experiments::ExperimentError;
 use crate::experiments::discovery::{Discovery, mean_by, time_to};
 
@@ -52,66 +52,53 @@ struct Found<'a> {
 fn curves(arms: &[Found<'_>], finished: &str) -> Table {
     let end = arms.iter().flat_map(|arm| &arm.runs).map(|run| run.end).fold(0.0, f64::max);
     let moment = |step: u32| end * f64::from(step) / f64::from(STEPS);
-    let shown: Vec<u32> = (1..=STEPS).filter(|step| step.is_multiple_of(SHOWN)).collect();
-    let mut headings = vec!["Method".to_owned(), "Runs".to_owned()];
-    headings.extend(shown.iter().map(|&step| format!("{} s", grouped(moment(step), 0))));
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    for Found { name, label, runs } in arms {
-        let mut row = vec![(*label).to_owned(), runs.len().to_string()];
-        let at = |step: &u32| {
-            mean_by(runs, moment(*step)).map_or_else(|| "–".to_owned(), |mean| grouped(mean, 1))
-        };
-        row.extend(shown.iter().map(at));
-        rows.push(row);
-        for step in 0..=STEPS {
-            if let Some(mean) = mean_by(runs, moment(step)) {
-                let numbers = [runs.len().to_string(), moment(step).to_string(), mean.to_string()];
-                records.push([(*name).to_owned()].into_iter().chain(numbers).collect());
-            }
-        }
+    let title = "Distinct confirmed defects by the solver time of the search";
+    let note = format!(
+        "Means over the runs after the given CPU seconds of search, including pattern learning. A \
+         defect counts from the evaluation of the first instance that the triage assigns to it. \
+         {finished}."
+    );
+
+    let mut table = Table::new("discovery", title, &note);
+    let mut columns = table.fill(arms);
+    columns.show("Method", |it| it.label).show("Runs", |it| it.runs.len());
+    for seconds in (1..=STEPS).filter(|step| step.is_multiple_of(SHOWN)).map(moment) {
+        columns.show(&format!("{} s", grouped(seconds, 0)), |it| {
+            or_none(mean_by(&it.runs, seconds), |mean| grouped(mean, 1))
+        });
     }
-    Table {
-        name: "discovery".into(),
-        title: "Distinct confirmed defects by the solver time of the search".into(),
-        note: format!(
-            "Means over the runs after the given CPU seconds of search, including pattern \
-             learning. A defect counts from the evaluation of the first instance that the triage \
-             assigns to it. {finished}."
-        ),
-        headings,
-        rows,
-        columns: vec!["arm", "runs", "seconds", "distinct"],
-        records,
-    }
+
+    let points = arms.iter().flat_map(|arm| {
+        (0..=STEPS).map(moment).filter_map(move |at| Some((arm, at, mean_by(&arm.runs, at)?)))
+    });
+    table
+        .fill(points)
+        .store("arm", |(arm, ..)| arm.name)
+        .store("runs", |(arm, ..)| arm.runs.len())
+        .store("seconds", |(_, seconds, _)| seconds)
+        .store("distinct", |(.., mean)| mean);
+    table
 }
 
 /// When the k-th was found.
 fn times(arms: &[Found<'_>], finished: &str) -> Table {
-    let mut headings = vec!["Method".to_owned(), "Runs".to_owned()];
-    headings.extend(COUNTS.iter().map(|(count, _)| format!("{count} (s)")));
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    for Found { name, label, runs } in arms {
-        let times = COUNTS.map(|(count, _)| time_to(runs, count));
-        let head = |first: &str| vec![first.to_owned(), runs.len().to_string()];
-        let text = |time: Option<f64>| {
-            time.map_or_else(|| NOT_REACHED.to_owned(), |time| grouped(time, 0))
-        };
-        rows.push(head(label).into_iter().chain(times.map(text)).collect());
-        let number = |time: Option<f64>| time.map(|time| time.to_string()).unwrap_or_default();
-        records.push(head(name).into_iter().chain(times.map(number)).collect());
+    let title = "Solver time of the search until the k-th distinct confirmed defect";
+    let note = format!(
+        "Medians over the runs, in CPU seconds charged to the search: by then, half of the runs \
+         had found k defects. {finished}."
+    );
+
+    let mut table = Table::new("discovery-times", title, &note);
+    let mut columns = table.fill(arms);
+    columns.show("Method", |it| it.label).store("arm", |it| it.name);
+    columns.add("Runs", "runs", |it| it.runs.len());
+    for (count, key) in COUNTS {
+        columns.store_some(key, |it| time_to(&it.runs, count));
+        columns.show(&format!("{count} (s)"), |it| {
+            time_to(&it.runs, count).map_or(NOT_REACHED.to_owned(), |time| grouped(time, 0))
+        });
     }
-    Table {
-        name: "discovery-times".into(),
-        title: "Solver time of the search until the k-th distinct confirmed defect".into(),
-        note: format!(
-            "Medians over the runs, in CPU seconds charged to the search: by then, half of the \
-             runs had found k defects. {finished}."
-        ),
-        headings,
-        rows,
-        columns: ["arm", "runs"].into_iter().chain(COUNTS.map(|(_, key)| key)).collect(),
-        records,
-    }
+    table
 }
 
 #[cfg(test)]

@@ -1,7 +1,9 @@
 //! How the Pareto fronts lie in objective space: what the paper's Fig. 5 shows, in numbers.
 
-use super::collect::Collected;
-use super::layout::Table;
+use std::collections::BTreeMap;
+
+use super::collect::{ArmRuns, Collected};
+use super::layout::{Table, grouped, or_none};
 use super::measure::Measure;
 use crate::experiments::ExperimentError;
 use crate::experiments::statistics::median;
@@ -11,76 +13,56 @@ use crate::support::storage::{names, read_rows};
 /// A point in objective space: t-score, lines covered, negative complexity.
 type Point = [f64; 3];
 
+/// A number of a normalised front: its heading, its key, the digits shown, and its value.
+type Spread = (&'static str, &'static str, usize, fn(&[Point]) -> Option<f64>);
+
+const SPREADS: [Spread; 3] = [
+    ("Front size", "front_size", 1, |front| Some(front.len() as f64)),
+    ("Mean distance", "mean_distance", 3, distance_between),
+    ("Nearest neighbour", "nearest_distance", 3, distance_to_nearest),
+];
+
 /// The table.
 ///
 /// # Errors
 /// [`ExperimentError::Record`] if a front cannot be read.
 pub(super) fn table(collected: &Collected<'_>) -> Result<Table, ExperimentError> {
-    let mut fronts: Vec<Vec<Vec<Point>>> = Vec::new();
+    let mut fronts: BTreeMap<&str, Vec<Vec<Point>>> = BTreeMap::new();
     for arm in &collected.arms {
-        let read = |root: &std::path::Path| -> Result<Vec<Point>, ExperimentError> {
+        let of_arm = fronts.entry(&arm.arm.name).or_default();
+        for (_, root, _) in &arm.runs {
             let rows: Vec<FrontRow> = read_rows(&root.join(names::FRONT))?;
-            Ok(rows.iter().map(point).collect())
-        };
-        fronts.push(arm.runs.iter().map(|(_, root, _)| read(root)).collect::<Result<_, _>>()?);
+            of_arm.push(rows.iter().map(point).collect());
+        }
     }
-    let (low, high) = range(fronts.iter().flatten().flatten());
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    for (arm, fronts) in collected.arms.iter().zip(&fronts) {
-        let normalised: Vec<Vec<Point>> = fronts
-            .iter()
-            .map(|front| front.iter().map(|point| scale(point, &low, &high)).collect())
-            .collect();
-        let of = |number: fn(&[Point]) -> Option<f64>| {
-            median(&normalised.iter().filter_map(|front| number(front)).collect::<Vec<_>>())
-        };
-        let values =
-            [of(|front| Some(front.len() as f64)), of(distance_between), of(distance_to_nearest)];
-        let volume = median(&arm.values(&Measure::HYPERVOLUME));
-        let text = |value: Option<f64>, digits: usize| {
-            value.map_or_else(|| "–".to_owned(), |value| super::layout::grouped(value, digits))
-        };
-        rows.push(vec![
-            arm.arm.label().to_owned(),
-            arm.runs.len().to_string(),
-            text(values[0], 1),
-            text(values[1], 3),
-            text(values[2], 3),
-            text(volume, 2),
-        ]);
-        let mut record = vec![arm.arm.name.clone(), arm.runs.len().to_string()];
-        record.extend(
-            values
-                .into_iter()
-                .chain([volume])
-                .map(|value| value.map_or_else(String::new, |v| v.to_string())),
-        );
-        records.push(record);
+
+    let (low, high) = range(fronts.values().flatten().flatten());
+    for point in fronts.values_mut().flatten().flatten() {
+        *point = scale(point, &low, &high);
     }
-    let headings =
-        ["Method", "Runs", "Front size", "Mean distance", "Nearest neighbour", "Hypervolume"];
-    Ok(Table {
-        name: "fronts".into(),
-        title: "Spread of the Pareto fronts".into(),
-        note: format!(
-            "Medians over the runs. Objectives (t-score, lines covered, negative complexity) are \
-             normalised to [0, 1] over the fronts of all arms. The distances are the mean between \
-             all members and the mean to the nearest member; larger values mean a wider spread. \
-             The hypervolume is not normalised. {}.",
-            collected.finished()
-        ),
-        headings: headings.map(str::to_owned).into(),
-        rows,
-        columns: vec![
-            "arm",
-            "runs",
-            "front_size",
-            "mean_distance",
-            "nearest_distance",
-            "hypervolume",
-        ],
-        records,
-    })
+
+    let note = format!(
+        "Medians over the runs. Objectives (t-score, lines covered, negative complexity) are \
+         normalised to [0, 1] over the fronts of all arms. The distances are the mean between all \
+         members and the mean to the nearest member; larger values mean a wider spread. The \
+         hypervolume is not normalised. {}.",
+        collected.finished()
+    );
+    let mut table = Table::new("fronts", "Spread of the Pareto fronts", &note);
+    let mut columns = collected.fill(&mut table);
+    for (heading, key, digits, number) in SPREADS {
+        let value = |arm: &ArmRuns<'_>| {
+            let values = fronts[arm.arm.name.as_str()].iter().filter_map(|front| number(front));
+            median(&values.collect::<Vec<_>>())
+        };
+        columns.show(heading, |arm| or_none(value(arm), |it| grouped(it, digits)));
+        columns.store_some(key, value);
+    }
+
+    let volume = |arm: &ArmRuns<'_>| median(&arm.values(&Measure::HYPERVOLUME));
+    columns.show("Hypervolume", |arm| or_none(volume(arm), |it| grouped(it, 2)));
+    columns.store_some("hypervolume", volume);
+    Ok(table)
 }
 
 fn point(row: &FrontRow) -> Point {

@@ -1,6 +1,6 @@
 //! The finished hunts of an experiment.
 
-use super::layout::{Format, Table};
+use super::layout::Table;
 use crate::defects::hunt::choices::Minimise;
 use crate::defects::hunt::size::InstanceSize;
 use crate::experiments::{
@@ -114,48 +114,25 @@ impl<'a> Hunted<'a> {
     }
 
     /// A table of all runs, one row each, for those who compute on.
-    pub(super) fn runs_csv(&self) -> String {
-        let record = |run: &FinishedHunt<'_>| {
-            let mut record = vec![
-                run.task.arm.name.clone(),
-                run.defect.name.clone(),
-                run.task.repeat.to_string(),
-                self.plan.seed_of(run.task.repeat).to_string(),
-                run.found.to_string(),
-                run.instances.to_string(),
-                run.seconds.to_string(),
-            ];
-            for size in [run.before, run.after] {
-                let numbers = size.map(|size| [size.bytes, size.assertions, size.depth as usize]);
-                record.extend(numbers.map_or([const { String::new() }; 3], |numbers| {
-                    numbers.map(|it| it.to_string())
-                }));
-            }
-            record.push(
-                run.minimising_seconds.map(|seconds| seconds.to_string()).unwrap_or_default(),
-            );
-            record.push(
-                run.external.as_ref().map(|external| external.ended.clone()).unwrap_or_default(),
-            );
-            record
-        };
-        let columns = vec![
-            "arm",
-            "defect",
-            "repeat",
-            "seed",
-            "found",
-            "instances",
-            "solver_seconds",
-            "bytes_before",
-            "assertions_before",
-            "depth_before",
-            "bytes",
-            "assertions",
-            "depth",
-            "minimising_seconds",
-            "external_ended",
-        ];
-        Format::Csv.of(&Table::of_runs(columns, self.runs.iter().map(record).collect()))
+    pub(super) fn runs_table(&self) -> Table {
+        let mut table = Table::of_runs();
+        table
+            .fill(&self.runs)
+            .store("arm", |run| &run.task.arm.name)
+            .store("defect", |run| &run.defect.name)
+            .store("repeat", |run| run.task.repeat)
+            .store("seed", |run| self.plan.seed_of(run.task.repeat))
+            .store("found", |run| run.found)
+            .store("instances", |run| run.instances)
+            .store("solver_seconds", |run| run.seconds)
+            .store_some("bytes_before", |run| Some(run.before?.bytes))
+            .store_some("assertions_before", |run| Some(run.before?.assertions))
+            .store_some("depth_before", |run| Some(run.before?.depth))
+            .store_some("bytes", |run| Some(run.after?.bytes))
+            .store_some("assertions", |run| Some(run.after?.assertions))
+            .store_some("depth", |run| Some(run.after?.depth))
+            .store_some("minimising_seconds", |run| run.minimising_seconds)
+            .store_some("external_ended", |run| Some(&run.external.as_ref()?.ended));
+        table
     }
 }

@@ -2,7 +2,7 @@
 //! Figs. 4 and 5).
 
 use super::hunted::{FinishedHunt, Hunted};
-use super::layout::{Table, grouped, halves};
+use super::layout::{NONE, Table, grouped, halves};
 use crate::experiments::statistics::median;
 use crate::experiments::{Arm, Defect};
 use crate::support::duration::format_duration;
@@ -151,6 +151,6 @@ fn gain(depths: &[u32], assertions: &[u32], median: impl Fn(u32, u32) -> Option<
 }
 
 fn said(cell: &Cell, value: Option<String>) -> String {
-    let value = value.unwrap_or_else(|| "–".to_owned());
+    let value = value.unwrap_or_else(|| NONE.to_owned());
     if cell.found < cell.runs { format!("{value} ({}/{})", cell.found, cell.runs) } else { value }
 }

@@ -26,21 +26,22 @@ pub struct Table {
 }
 
 impl Table {
-    /// A table of all runs, one record each, for those who compute on: it is written as CSV alone.
-    pub(in crate::experiments) fn of_runs(
-        columns: Vec<&'static str>,
-        records: Vec<Vec<String>>,
-    ) -> Table {
-        let (title, note) = (String::new(), String::new());
+    /// A table without columns.
+    pub(in crate::experiments) fn new(name: &str, title: &str, note: &str) -> Table {
         Table {
-            name: "runs".into(),
-            title,
-            note,
+            name: name.to_owned(),
+            title: title.to_owned(),
+            note: note.to_owned(),
             headings: Vec::new(),
             rows: Vec::new(),
-            columns,
-            records,
+            columns: Vec::new(),
+            records: Vec::new(),
         }
+    }
+
+    /// A table for all runs, one record each, for those who compute on: it is written as CSV alone.
+    pub(in crate::experiments) fn of_runs() -> Table {
+        Table::new("runs", "", "")
     }
 
     /// The table as JSON: its title and note, and one object a row, with the columns of the CSV
@@ -101,6 +102,19 @@ impl Format {
     pub fn document(self, tables: &[Table]) -> String {
         tables.iter().map(|table| self.of(table)).collect::<Vec<_>>().join("\n")
     }
+}
+
+/// What stands where there is no number.
+pub(super) const NONE: &str = "–";
+
+/// The text of a value, or [`NONE`].
+pub(super) fn or_none<V>(value: Option<V>, text: impl FnOnce(V) -> String) -> String {
+    value.map_or_else(|| NONE.to_owned(), text)
+}
+
+/// A number with so many digits after the point, or [`NONE`].
+pub(in crate::experiments) fn rounded(value: Option<f64>, digits: usize) -> String {
+    or_none(value, |value| format!("{value:.digits$}"))
 }
 
 /// A number with its thousands grouped: `12,345.6`.

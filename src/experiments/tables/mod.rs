@@ -9,6 +9,7 @@ mod coverage;
 mod covering;
 mod deltas;
 mod discovery;
+mod filling;
 mod fronts;
 mod hunted;
 mod iterations;
@@ -23,6 +24,7 @@ mod solved;
 use std::path::{Path, PathBuf};
 
 pub(crate) use collect::{ArmRuns, Collected};
+pub(super) use layout::rounded;
 pub use layout::{Format, Table};
 pub use measure::{MEASURES, Measure, TRIAGE_MEASURES};
 
@@ -38,8 +40,8 @@ use hunted::Hunted;
 #[derive(Clone, Debug)]
 pub struct Tables<'a> {
     folder: &'a ExperimentFolder,
-    /// The numbers of each run, as CSV.
-    runs: String,
+    /// The numbers of each run. It is written as CSV alone.
+    runs: Table,
     /// The tables, in the order of the plan.
     pub all: Vec<Table>,
     pub(super) summary: Option<Summary>,
@@ -63,7 +65,7 @@ impl<'a> Tables<'a> {
         folder.plan.kind.tables(folder)
     }
 
-    pub(super) fn new(folder: &'a ExperimentFolder, all: Vec<Table>, runs: String) -> Self {
+    pub(super) fn new(folder: &'a ExperimentFolder, all: Vec<Table>, runs: Table) -> Self {
         Tables { folder, runs, all, summary: None }
     }
 
@@ -87,7 +89,7 @@ impl<'a> Tables<'a> {
                 _ => {}
             }
         }
-        Ok(Tables::new(folder, all, collect::runs_csv(&collected)))
+        Ok(Tables::new(folder, all, collect::runs_table(&collected)))
     }
 
     pub(super) fn of_coverage(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
@@ -97,7 +99,7 @@ impl<'a> Tables<'a> {
         } else {
             Vec::new()
         };
-        Ok(Tables::new(folder, all, covering.runs_csv()))
+        Ok(Tables::new(folder, all, covering.runs_table()))
     }
 
     pub(super) fn of_hunts(
@@ -110,7 +112,7 @@ impl<'a> Tables<'a> {
             if wanted.contains(&Compute::Answers) {
                 all.extend(answers::tables(&answered));
             }
-            return Ok(Tables::new(folder, all, answered.runs_csv()));
+            return Ok(Tables::new(folder, all, answered.runs_table()));
         }
         let hunted = Hunted::read(folder, hunts)?;
         for compute in wanted {
@@ -122,7 +124,7 @@ impl<'a> Tables<'a> {
                 _ => {}
             }
         }
-        Ok(Tables::new(folder, all, hunted.runs_csv()))
+        Ok(Tables::new(folder, all, hunted.runs_table()))
     }
 
     /// What `experiment run` prints: the summary, or else the first table.
@@ -153,7 +155,7 @@ impl<'a> Tables<'a> {
                 )?);
             }
         }
-        written.push(write("runs.csv", self.runs.clone())?);
+        written.push(write("runs.csv", Format::Csv.of(&self.runs))?);
         if let Some(Summary { file: Some((name, text)), .. }) = &self.summary {
             written.push(self.folder.write(Path::new(name), text.as_bytes())?);
         }

@@ -2,7 +2,7 @@
 //! instance (STORM's RQ2).
 
 use super::hunted::{FinishedHunt, Hunted};
-use super::layout::{Table, grouped};
+use super::layout::Table;
 use crate::experiments::Defect;
 use crate::support::number::counted;
 
@@ -10,62 +10,40 @@ use crate::support::number::counted;
 pub(super) fn table(hunted: &Hunted<'_>) -> Table {
     let known: Vec<&Defect> =
         hunted.hunts.defects.iter().filter(|defect| defect.fixed.is_some()).collect();
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    let mut found_again = 0;
-    for defect in &known {
-        let runs: Vec<&FinishedHunt<'_>> =
-            hunted.runs.iter().filter(|run| run.defect.name == defect.name).collect();
-        let counts = |run: &FinishedHunt<'_>| {
-            run.rediscovery.as_ref().map_or((0, 0), |it| (it.instances, it.sat))
-        };
-        let wrong = runs.iter().filter(|run| run.found).count();
-        let again = runs.iter().filter(|run| counts(run).1 > 0).count();
-        found_again += usize::from(again > 0);
-        let instances: u64 = runs.iter().map(|run| run.instances).sum();
-        let findings: u64 = runs.iter().map(|run| counts(run).0).sum();
-        let sat: u64 = runs.iter().map(|run| counts(run).1).sum();
-        let fixed = defect.fixed.as_ref().map(ToString::to_string).unwrap_or_default();
-        let names = [defect.name.clone(), defect.solver.to_string(), fixed];
-        let numbers = [runs.len() as u64, instances, wrong as u64, findings, sat, again as u64];
-        rows.push(
-            names.iter().cloned().chain(numbers.map(|number| grouped(number as f64, 0))).collect(),
-        );
-        records.push(names.into_iter().chain(numbers.map(|number| number.to_string())).collect());
-    }
-    let headings = [
-        "Defect",
-        "Solver",
-        "Fixed in",
-        "Runs",
-        "Instances",
-        "Runs with a wrong unsat",
-        "Findings",
-        "Fixed: sat",
-        "Runs that find it again",
-    ];
-    Table {
-        name: "rediscovered".into(),
-        title: "Known defects that were rediscovered (RQ2)".into(),
-        note: format!(
-            "A run rediscovers a known defect if the version with the fix answers sat on one of \
-             the run's unreduced findings. Found again: {found_again} of {}; in the paper 6 of 21 \
-             that were reported in three months. {}.",
-            counted(known.len(), "defect"),
-            hunted.finished()
-        ),
-        headings: headings.map(str::to_owned).to_vec(),
-        rows,
-        columns: vec![
-            "defect",
-            "solver",
-            "fixed",
-            "runs",
-            "instances",
-            "runs_wrong",
-            "findings",
-            "fixed_sat",
-            "runs_again",
-        ],
-        records,
-    }
+    let sum = |defect: &Defect, count: fn(&FinishedHunt<'_>) -> u64| -> u64 {
+        hunted.runs.iter().filter(|run| run.defect.name == defect.name).map(count).sum()
+    };
+
+    let found_again = known.iter().filter(|defect| sum(defect, sat_when_fixed) > 0).count();
+    let note = format!(
+        "A run rediscovers a known defect if the version with the fix answers sat on one of the \
+         run's unreduced findings. Found again: {found_again} of {}; in the paper 6 of 21 that \
+         were reported in three months. {}.",
+        counted(known.len(), "defect"),
+        hunted.finished()
+    );
+
+    let mut table = Table::new("rediscovered", "Known defects that were rediscovered (RQ2)", &note);
+    table
+        .fill(known)
+        .add("Defect", "defect", |it| &it.name)
+        .add("Solver", "solver", |it| &it.solver)
+        .add("Fixed in", "fixed", |it| it.fixed.as_ref().map_or(String::new(), ToString::to_string))
+        .add_count("Runs", "runs", |it| sum(it, |_| 1))
+        .add_count("Instances", "instances", |it| sum(it, |run| run.instances))
+        .add_count("Runs with a wrong unsat", "runs_wrong", |it| sum(it, |run| run.found.into()))
+        .add_count("Findings", "findings", |it| sum(it, findings))
+        .add_count("Fixed: sat", "fixed_sat", |it| sum(it, sat_when_fixed))
+        .add_count("Runs that find it again", "runs_again", |it| {
+            sum(it, |run| (sat_when_fixed(run) > 0).into())
+        });
+    table
+}
+
+fn findings(run: &FinishedHunt<'_>) -> u64 {
+    run.rediscovery.as_ref().map_or(0, |it| it.instances)
+}
+
+fn sat_when_fixed(run: &FinishedHunt<'_>) -> u64 {
+    run.rediscovery.as_ref().map_or(0, |it| it.sat)
 }

@@ -1,11 +1,10 @@
 //! The paper's Table I: means over the runs of each arm, the paper's own beside them.
 
 use super::census;
-use super::collect::Collected;
+use super::collect::{ArmRuns, Collected};
 use super::column::Column;
-use super::layout::Table;
+use super::layout::{Table, or_none};
 use super::measure::Measure;
-use crate::experiments::PaperRow;
 use crate::experiments::statistics::mean;
 use crate::support::duration::format_duration;
 
@@ -32,8 +31,6 @@ const PUBLISHED: [&str; 5] = [
 const TOLD: &str = " Distinct: defects that a triage has deduplicated and confirmed, within its \
                     own budget of solver time. It is a lower bound if that budget ends before the \
                     run's candidates do.";
-/// What stands where there is no number.
-const NONE: &str = "–";
 
 /// The table.
 pub(super) fn table(collected: &Collected<'_>) -> Table {
@@ -45,64 +42,49 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
     }
     optional.extend(census::columns(campaigns));
 
-    let mut headings = vec!["Method".to_owned(), "Runs".to_owned()];
-    headings.extend(usual.iter().chain(&optional).map(|column| column.heading.clone()));
-    let mut columns = vec!["arm", "runs"];
-    columns.extend(usual.iter().map(|column| column.key));
-    columns.extend(PUBLISHED);
-    columns.extend(optional.iter().map(|column| column.key));
-
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    for arm in &collected.arms {
-        let paper = arm.arm.paper.unwrap_or_default();
-        let mean_of = |column: &Column| mean(&column.values(arm));
-        let mut row = vec![arm.arm.label().to_owned(), arm.runs.len().to_string()];
-        row.extend(usual.iter().chain(&optional).map(|it| cell(it, mean_of(it), &paper)));
-        rows.push(row);
-
-        let published = usual[..PUBLISHED.len()].iter().map(|column| column.published(&paper));
-        let values = usual.iter().map(mean_of).chain(published).chain(optional.iter().map(mean_of));
-        let mut record = vec![arm.arm.name.clone(), arm.runs.len().to_string()];
-        record.extend(values.map(|value| value.map(|it| it.to_string()).unwrap_or_default()));
-        records.push(record);
-    }
-
     let limit = campaigns
         .config(collected.baseline().arm, plan.seed)
         .map(|config| config.limit)
         .unwrap_or_default();
-    Table {
-        name: "results".into(),
-        title: plan.title.clone(),
-        note: format!(
-            "Means over the runs; the paper's values are in parentheses. {}. CPU limit in the \
-             search {} (so that the t-score is at most {}; in the paper 5s and 10s); Num_timeout: \
-             members of the result set on which the target ran out of time (or memory) in {} of \
-             CPU time (in the paper 40m); Defects: those of them that the reference answered \
-             within a tenth of that. Avg_tScore is Eq. 1 in every row; where the search is by the \
-             target's time alone (StringFuzz's default, only time) the paper prints that time, at \
-             most 5s. Eq. 1 saturates: among scripts that time out it differs only by the \
-             reference's milliseconds, which are noisy. All arms get the same solver time, \
-             counting only the solver runs that their search uses. Core time is the total CPU \
-             time of a search, including other solver runs, repeated timings and the fuzzer's own \
-             work (RQ3).{}{}",
-            collected.finished(),
-            format_duration(limit),
-            format_duration(limit * 2),
-            format_duration(campaigns.measure_limit),
-            if campaigns.triages() { TOLD } else { "" },
-            if campaigns.census.is_some() { census::NOTE } else { "" },
-        ),
-        headings,
-        rows,
-        columns,
-        records,
+    let note = format!(
+        "Means over the runs; the paper's values are in parentheses. {}. CPU limit in the search \
+         {} (so that the t-score is at most {}; in the paper 5s and 10s); Num_timeout: members of \
+         the result set on which the target ran out of time (or memory) in {} of CPU time (in the \
+         paper 40m); Defects: those of them that the reference answered within a tenth of that. \
+         Avg_tScore is Eq. 1 in every row; where the search is by the target's time alone \
+         (StringFuzz's default, only time) the paper prints that time, at most 5s. Eq. 1 \
+         saturates: among scripts that time out it differs only by the reference's milliseconds, \
+         which are noisy. All arms get the same solver time, counting only the solver runs that \
+         their search uses. Core time is the total CPU time of a search, including other solver \
+         runs, repeated timings and the fuzzer's own work (RQ3).{}{}",
+        collected.finished(),
+        format_duration(limit),
+        format_duration(limit * 2),
+        format_duration(campaigns.measure_limit),
+        if campaigns.triages() { TOLD } else { "" },
+        if campaigns.census.is_some() { census::NOTE } else { "" },
+    );
+
+    let mut table = Table::new("results", &plan.title, &note);
+    let mut columns = collected.fill(&mut table);
+    for column in usual.iter().chain(&optional) {
+        columns.show(&column.heading, |arm| cell(column, arm));
     }
+    for column in &usual {
+        columns.store_some(column.key, |arm| mean(&column.values(arm)));
+    }
+    for (key, column) in PUBLISHED.into_iter().zip(&usual) {
+        columns.store_some(key, |arm| column.published(&arm.arm.paper.unwrap_or_default()));
+    }
+    for column in &optional {
+        columns.store_some(column.key, |arm| mean(&column.values(arm)));
+    }
+    table
 }
 
-fn cell(column: &Column, mean: Option<f64>, paper: &PaperRow) -> String {
-    let ours = mean.map_or_else(|| NONE.to_owned(), |mean| column.text(mean));
-    match column.published(paper) {
+fn cell(column: &Column, arm: &ArmRuns<'_>) -> String {
+    let ours = or_none(mean(&column.values(arm)), |mean| column.text(mean));
+    match column.published(&arm.arm.paper.unwrap_or_default()) {
         Some(theirs) => {
             // As printed in the paper: without zeros that say nothing.
             let text = column.text(theirs);
