@@ -1,6 +1,10 @@
 //! Texts of others in the Markdown that we write: scripts, names and messages of solvers, which may
 //! hold anything.
 
+mod table;
+
+pub(crate) use table::Table;
+
 /// A block of code in this language. Its fence is longer than any run of backticks inside, which a
 /// symbol or a string may hold. Ends with a line break.
 pub fn fenced(language: &str, text: &str) -> String {

@@ -9,10 +9,9 @@ use super::report::{Defect, Like};
 use crate::defects::reports::List;
 use crate::defects::reports::expenses::Expense;
 use crate::defects::reports::list::write_ending;
-use crate::defects::reports::severity::Severity;
 pub use crate::defects::reports::{Conditions, Stopped};
 use crate::smt::smtlib::printer::assertions_in_brief;
-use crate::support::markdown::{cell, code};
+use crate::support::markdown::{Table, cell, code};
 
 /// The result of a triage: `triage.json`.
 #[derive(Debug, Default, Serialize)]
@@ -101,15 +100,7 @@ impl Triage {
     fn write(&self, out: &mut String) -> fmt::Result {
         writeln!(out, "# {}\n", self.heading())?;
         if !self.defects.is_empty() {
-            writeln!(
-                out,
-                "| defect | class | times slower | complexity | bytes | instances | probably | \
-                 assertions |"
-            )?;
-            writeln!(out, "| ---: | --- | ---: | ---: | ---: | ---: | --- | --- |")?;
-        }
-        for defect in &self.defects {
-            write_row(out, defect)?;
+            write!(out, "{}", table(&self.defects))?;
         }
         if self.defects.iter().any(|defect| defect.severity.members > 1) {
             writeln!(
@@ -160,19 +151,21 @@ impl Triage {
     }
 }
 
-fn write_row(out: &mut String, defect: &Defect) -> fmt::Result {
-    let Severity { ratio, complexity, members, .. } = defect.severity;
-    let times = if ratio > 0.0 { format!("> {ratio:.0}") } else { "-".to_owned() };
-    let like =
-        defect.like.as_ref().map_or_else(|| "-".to_owned(), |like| format!("{:03}", like.number));
-    let line = code(&cell(&assertions_in_brief(&defect.instance)));
-    writeln!(
-        out,
-        "| {:03} | {} | {times} | {complexity} | {} | {members} | {like} | {line} |",
-        defect.number,
-        defect.label(),
-        defect.instance.len()
-    )
+fn table(defects: &[Defect]) -> Table<&Defect> {
+    Table::of(defects)
+        .right("defect", |it| format!("{:03}", it.number))
+        .left("class", Defect::label)
+        .right("times slower", |it| match it.severity.ratio {
+            ratio if ratio > 0.0 => format!("> {ratio:.0}"),
+            _ => "-".to_owned(),
+        })
+        .right("complexity", |it| it.severity.complexity)
+        .right("bytes", |it| it.instance.len())
+        .right("instances", |it| it.severity.members)
+        .left("probably", |it| {
+            it.like.as_ref().map_or("-".into(), |it| format!("{:03}", it.number))
+        })
+        .left("assertions", |it| code(&cell(&assertions_in_brief(&it.instance))))
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use super::summary::{Change, Compared, OptionEffect, Row};
 use super::verdict::Verdict;
 use crate::defects::reports::Stopped;
 use crate::smt::smtlib::printer::assertions_in_brief;
-use crate::support::markdown::{cell, code, plain, plain_cell};
+use crate::support::markdown::{Table, cell, code, plain, plain_cell};
 use crate::support::number::counted;
 use crate::support::text::shortened;
 
@@ -86,16 +86,11 @@ impl Compared {
         out += &row(&|it| format!("{:->1$}", ':', width(it)));
         out += &row(&|it| format!("{:>1$}", self.count(it), width(it)));
 
-        out += "\n| solver | solved | PAR-2 |\n| --- | ---: | ---: |\n";
-        for (role, score) in ["target", "reference"].into_iter().zip(self.scores.both()) {
-            let solver = plain_cell(&score.solver);
-            let _ = writeln!(
-                out,
-                "| {solver} ({role}) | {} | {:.1} s |",
-                score.solved, score.par2_seconds
-            );
-        }
-        format!("{out}\n{}\n", self.remarks().join("\n"))
+        let scores = Table::of(["target", "reference"].into_iter().zip(self.scores.both()))
+            .left("solver", |(role, score)| format!("{} ({role})", plain_cell(&score.solver)))
+            .right("solved", |(_, score)| score.solved)
+            .right("PAR-2", |(_, score)| format!("{:.1} s", score.par2_seconds));
+        format!("{out}\n{scores}\n{}\n", self.remarks().join("\n"))
     }
 
     /// The lower half of the screen: wrong results, changes, and regressions without a cause.
@@ -203,14 +198,12 @@ impl Change {
 }
 
 fn write_changes(out: &mut String, changes: &[Change], most: usize) -> fmt::Result {
-    writeln!(out, "\n## {}\n", counted(changes.len(), "change"))?;
-    writeln!(out, "| change | queries | cause | reduced example |\n| ---: | ---: | --- | --- |")?;
-
-    for change in changes.iter().take(most) {
-        let cause = cell(&change.describe());
-        let example = as_code_cell(&assertions_in_brief(&change.example));
-        writeln!(out, "| {:03} | {} | {cause} | {example} |", change.number, change.queries.len())?;
-    }
+    let table = Table::of(changes.iter().take(most))
+        .right("change", |it| format!("{:03}", it.number))
+        .right("queries", |it| it.queries.len())
+        .left("cause", |it| cell(&it.describe()))
+        .left("reduced example", |it| as_code_cell(&assertions_in_brief(&it.example)));
+    write!(out, "\n## {}\n\n{table}", counted(changes.len(), "change"))?;
     write_rest(out, changes.len(), most)
 }
 

@@ -15,7 +15,7 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::written::text_for;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
-use crate::support::markdown::{cell, code};
+use crate::support::markdown::{Table, cell, code};
 use crate::support::text::shortened;
 
 /// Commands of each script, and functions of each hot path, that are listed.
@@ -97,16 +97,11 @@ impl Contrast {
         if self.functions.is_empty() {
             return writeln!(out, "There are no stacks of both scripts to compare.");
         }
-        writeln!(out, "| function on a hot path | ms, slow | ms, fast |\n| --- | ---: | ---: |")?;
-        self.functions.iter().try_for_each(
-            |Function { name, slow_milliseconds, fast_milliseconds }| {
-                writeln!(
-                    out,
-                    "| {} | {slow_milliseconds} | {fast_milliseconds} |",
-                    code(&cell(name))
-                )
-            },
-        )
+        let table = Table::of(&self.functions)
+            .left("function on a hot path", |it| code(&cell(&it.name)))
+            .right("ms, slow", |it| it.slow_milliseconds)
+            .right("ms, fast", |it| it.fast_milliseconds);
+        write!(out, "{table}")
     }
 }
 

@@ -15,7 +15,7 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::written::text_for;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::Interrupt;
-use crate::support::markdown::{cell, code, plain, plain_cell};
+use crate::support::markdown::{Table, cell, code, plain, plain_cell};
 
 /// The flame graph, beside a report.
 pub(crate) const FLAME_GRAPH: &str = "flamegraph.svg";
@@ -186,29 +186,17 @@ impl Location {
             "The hot path of {samples} stacks, sampled every millisecond. Each function runs \
              inside the one below it.\n"
         )?;
-        match &self.reference {
-            Some((name, _)) => {
-                writeln!(
-                    out,
-                    "| function | share | ms | ms, {} |\n| --- | ---: | ---: | ---: |",
-                    plain_cell(name)
-                )?;
-            }
-            None => writeln!(out, "| function | share | ms |\n| --- | ---: | ---: |")?,
+
+        let mut table = Table::of(self.listed())
+            .left("function", |(name, _)| code(&cell(name)))
+            .right("share", |(_, share)| format!("{:.0} %", 100.0 * share))
+            .right("ms", |(_, share)| format!("{:.0}", share * samples as f64));
+        if let Some((reference, stacks)) = &self.reference {
+            let heading = format!("ms, {}", plain_cell(reference));
+            table = table.right(&heading, |(name, _)| format!("{:.0}", stacks.samples_in(name)));
         }
-        for (name, share) in self.listed() {
-            write!(
-                out,
-                "| {} | {:.0} % | {:.0} |",
-                code(&cell(name)),
-                100.0 * share,
-                share * samples as f64
-            )?;
-            if let Some((_, stacks)) = &self.reference {
-                write!(out, " {:.0} |", stacks.samples_in(name))?;
-            }
-            writeln!(out)?;
-        }
+        write!(out, "{table}")?;
+
         if has_graph {
             writeln!(out, "\nThe [flame graph]({FLAME_GRAPH}) has all stacks.")
         } else {
@@ -224,14 +212,11 @@ impl Location {
             return writeln!(out, "\nThe solver printed no counter that grows.");
         }
         let [early, late] = counters::LIMITS;
-        writeln!(
-            out,
-            "\n| counter that grows | after {early} ms | after {late} ms |\n| --- | ---: | ---: |"
-        )?;
-        let row = |Counter { name, values: [early, late] }: &Counter| {
-            writeln!(out, "| {} | {early} | {late} |", code(&cell(name)))
-        };
-        self.counters.iter().try_for_each(row)
+        let table = Table::of(&self.counters)
+            .left("counter that grows", |it| code(&cell(&it.name)))
+            .right(&format!("after {early} ms"), |it| &it.values[0])
+            .right(&format!("after {late} ms"), |it| &it.values[1]);
+        write!(out, "\n{table}")
     }
 }
 

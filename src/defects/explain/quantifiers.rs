@@ -1,7 +1,6 @@
 //! How often Z3 instantiates each quantifier of a slow script, and of a fast form of it.
 
 use std::collections::BTreeMap;
-use std::fmt::Write;
 use std::hash::BuildHasher;
 use std::time::Duration;
 
@@ -21,7 +20,7 @@ use crate::solvers::evaluate::written::text_for;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Interrupt, Limits};
-use crate::support::markdown::{cell, code};
+use crate::support::markdown::{Table, cell, code};
 use crate::support::text::shortened;
 
 const MOST_LISTED: usize = 10;
@@ -100,26 +99,22 @@ impl Instantiations {
     }
 
     pub(crate) fn markdown(&self) -> String {
-        let mut out = String::from("## Quantifiers\n\n");
-        out += match self.0.first().map(|it| (it.slow, it.fast)) {
-            None => "No quantifier stands out by its number of instances.\n",
-            Some((0, _)) => {
-                "Only the fast script instantiates these.\n\n| quantifier | slow | fast |\n\
-                 | --- | ---: | ---: |\n"
-            }
-            Some((_, None)) => {
-                "These are instantiated most often.\n\n| quantifier | instances |\n| --- | ---: |\n"
-            }
-            Some((_, Some(_))) => {
-                "The slow script instantiates these far more often.\n\n\
-                 | quantifier | slow | fast |\n| --- | ---: | ---: |\n"
-            }
+        let Some(first) = self.0.first() else {
+            return "## Quantifiers\n\nNo quantifier stands out by its number of instances.\n"
+                .into();
         };
-        for Quantifier { name, slow, fast } in &self.0 {
-            let fast = fast.map(|it| format!(" {it} |")).unwrap_or_default();
-            let _ = writeln!(out, "| {} | {slow} |{fast}", code(&cell(name)));
-        }
-        out
+        let sentence = match (first.slow, first.fast) {
+            (0, _) => "Only the fast script instantiates these.",
+            (_, None) => "These are instantiated most often.",
+            (_, Some(_)) => "The slow script instantiates these far more often.",
+        };
+
+        let table = Table::of(&self.0).left("quantifier", |it| code(&cell(&it.name)));
+        let table = match first.fast {
+            Some(_) => table.right("slow", |it| it.slow).right("fast", |it| it.fast.unwrap_or(0)),
+            None => table.right("instances", |it| it.slow),
+        };
+        format!("## Quantifiers\n\n{sentence}\n\n{table}")
     }
 }
 

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::likeness::Likeness;
 use super::{Ended, Position, Tally};
 use crate::defects::oracle::correctness::{Kind, program};
+use crate::support::markdown::Table;
 use crate::support::number::counted;
 
 /// The names in a hunt's folder.
@@ -282,18 +283,16 @@ impl Outcome {
                 None => text + "no defects\n",
             };
         }
-        text += "\n| defect | like | kind | solver | times | bytes | lines | seed |\n";
-        text += "| ---: | ---: | --- | --- | ---: | ---: | ---: | --- |\n";
-        for each in &self.defects {
-            let Defect { number, like, kind, solvers, times, bytes, lines, seed, .. } = each;
-            let like = like.as_deref().unwrap_or_default();
-            let _ = writeln!(
-                text,
-                "| {number} | {like} | {kind} | {} | {times} | {bytes} | {lines} | {seed} |",
-                solvers.join(" ")
-            );
-        }
-        text + &self.count() + "\n"
+        let table = Table::of(&self.defects)
+            .right("defect", |it| &it.number)
+            .right("like", |it| it.like.as_deref().unwrap_or_default())
+            .left("kind", |it| it.kind)
+            .left("solver", |it| it.solvers.join(" "))
+            .right("times", |it| it.times)
+            .right("bytes", |it| it.bytes)
+            .right("lines", |it| it.lines)
+            .left("seed", |it| &it.seed);
+        format!("{text}\n{table}{}\n", self.count())
     }
 
     /// How many seeds gave nothing because of what they are, and why the first did not.

@@ -8,7 +8,7 @@ use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use crate::defects::oracle::worth::ModelVerdict;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::solvers::solver::answer::Answer;
-use crate::support::markdown::{fenced, plain, plain_cell};
+use crate::support::markdown::{Table, fenced, plain, plain_cell};
 
 /// The texts that a finding's page shows.
 #[derive(Clone, Copy, Debug)]
@@ -100,36 +100,34 @@ pub fn markdown(found: &Found, texts: &Texts<'_>) -> String {
 
 /// A table of what the solvers say.
 fn push_answers(page: &mut String, testimonies: &[Testimony]) {
-    page.push_str(
-        "| solver | version | answers | model | CPU |\n| --- | --- | --- | --- | ---: |\n",
-    );
-    for testimony in testimonies {
-        let mut answers = if testimony.answers.len() > 1 {
-            let end = &testimony.timed.answer;
-            let is_cut = !end.is_solved() && !matches!(end, Answer::Unknown(_));
-            testimony.answers.join(" ")
-                + &if is_cut { format!(", then {}", end.name()) } else { String::new() }
-        } else if testimony.timed.answer.is_refusal() {
-            format!("{}: {}", testimony.timed.answer.name(), testimony.timed.answer.detail())
-        } else {
-            testimony.timed.answer.name().to_owned()
-        };
-        if testimony.form.plain {
-            answers += " (without the script's own options, which it refuses)";
-        }
-        if testimony.crashed_once.is_some() {
-            answers += " (once; not reproduced)";
-        }
-        let _ = writeln!(
-            page,
-            "| {} | {} | {} | {} | {:.2} s |",
-            plain_cell(&testimony.solver),
-            plain_cell(&testimony.version),
-            plain_cell(&answers),
-            plain_cell(&worth(testimony)),
-            testimony.timed.cpu_seconds
-        );
+    let table = Table::of(testimonies)
+        .left("solver", |it| plain_cell(&it.solver))
+        .left("version", |it| plain_cell(&it.version))
+        .left("answers", |it| plain_cell(&describe_answers(it)))
+        .left("model", |it| plain_cell(&worth(it)))
+        .right("CPU", |it| format!("{:.2} s", it.timed.cpu_seconds));
+    page.push_str(&table.to_string());
+}
+
+fn describe_answers(testimony: &Testimony) -> String {
+    let end = &testimony.timed.answer;
+    let mut answers = if testimony.answers.len() > 1 {
+        let all = testimony.answers.join(" ");
+        let is_cut = !end.is_solved() && !matches!(end, Answer::Unknown(_));
+        if is_cut { format!("{all}, then {}", end.name()) } else { all }
+    } else if end.is_refusal() {
+        format!("{}: {}", end.name(), end.detail())
+    } else {
+        end.name().to_owned()
+    };
+
+    if testimony.form.plain {
+        answers += " (without the script's own options, which it refuses)";
     }
+    if testimony.crashed_once.is_some() {
+        answers += " (once; not reproduced)";
+    }
+    answers
 }
 
 /// The commands that show what is wrong with a testimony, a line each.

@@ -8,6 +8,7 @@ use std::fmt::Write;
 use super::outcome::{Defect, Outcome};
 use super::tally::NO_LOGIC;
 use crate::defects::oracle::correctness::programs;
+use crate::support::markdown::Table;
 use crate::support::number::counted;
 
 /// The most options that have a row of their own.
@@ -53,9 +54,7 @@ impl Outcome {
             (defect.options.min(MOST_OPTIONS), options(defect))
         })
     }
-}
 
-impl Outcome {
     /// Of how many seeds of each logic each solver took the first instance; nothing where no seed
     /// was counted.
     fn seeds_by_logic(&self) -> String {
@@ -64,21 +63,12 @@ impl Outcome {
         if solvers.is_empty() {
             return String::new();
         }
-        let names: Vec<&str> = solvers.iter().map(|solver| solver.as_str()).collect();
-        let mut text = format!(
-            "\n| seeds of | {} |\n| --- |{}\n",
-            names.join(" | "),
-            " ---: |".repeat(names.len())
-        );
-        for (logic, by_solver) in &self.tally.logics {
-            let count = |solver: &&String| by_solver.get(*solver).copied().unwrap_or(0).to_string();
-            let _ = writeln!(
-                text,
-                "| {logic} | {} |",
-                solvers.iter().map(count).collect::<Vec<_>>().join(" | ")
-            );
+
+        let mut table = Table::of(&self.tally.logics).left("seeds of", |(logic, _)| logic);
+        for solver in solvers {
+            table = table.right(solver, |(_, seeds)| seeds.get(solver).copied().unwrap_or(0));
         }
-        text
+        format!("\n{table}")
     }
 }
 
@@ -96,14 +86,13 @@ fn by_mode(defects: &[&Defect]) -> String {
             *count += 1;
         }
     }
-    let mut text =
-        "\n| solver | incremental | logics | defects |\n| --- | --- | --- | ---: |\n".to_owned();
-    for ((solver, incremental), (logics, count)) in rows {
-        let mode = if incremental { "yes" } else { "" };
-        let logics: Vec<&str> = logics.into_iter().collect();
-        let _ = writeln!(text, "| {solver} | {mode} | {} | {count} |", logics.join(" "));
-    }
-    text
+
+    let table = Table::of(&rows)
+        .left("solver", |((solver, _), _)| solver)
+        .left("incremental", |((_, incremental), _)| if *incremental { "yes" } else { "" })
+        .left("logics", |(_, (logics, _))| Vec::from_iter(logics.iter().copied()).join(" "))
+        .right("defects", |(_, (_, count))| count);
+    format!("\n{table}")
 }
 
 /// How many defects each solver has in each row; rows in the order of their keys.
@@ -118,23 +107,16 @@ fn table<K: Ord>(
     for &defect in defects {
         rows.entry(key(defect)).or_default().push(defect);
     }
-    let counts = |defects: &[&Defect]| {
-        let of = |solver: &String| {
+
+    let total = (rows.len() > 1).then_some(("all", defects));
+    let rows = rows.iter().map(|((_, name), defects)| (name.as_str(), defects.as_slice()));
+    let mut table = Table::of(rows.chain(total)).left(heading, |(name, _)| name);
+    for solver in &solvers {
+        table = table.right(solver, |(_, defects)| {
             defects.iter().filter(|defect| programs(&defect.solvers).contains(solver)).count()
-        };
-        let cells: Vec<String> = solvers.iter().map(|solver| of(solver).to_string()).collect();
-        format!("{} | {}", cells.join(" | "), defects.len())
-    };
-    let names: Vec<&str> = solvers.iter().map(String::as_str).collect();
-    let mut text = format!("\n| {heading} | {} | all |\n", names.join(" | "));
-    let _ = writeln!(text, "| --- |{} ---: |", " ---: |".repeat(solvers.len()));
-    for ((_, name), defects) in &rows {
-        let _ = writeln!(text, "| {name} | {} |", counts(defects));
+        });
     }
-    if rows.len() > 1 {
-        let _ = writeln!(text, "| all | {} |", counts(defects));
-    }
-    text
+    format!("\n{}", table.right("all", |(_, defects)| defects.len()))
 }
 
 #[cfg(test)]

@@ -2,12 +2,22 @@
 
 use std::fmt::Write as _;
 
+use super::releases::Release;
 use super::row::QUERY;
 use super::{Cell, LeftOut, Matrix, Row, Verdict};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::seed;
-use crate::support::markdown::{plain, plain_cell};
+use crate::support::markdown::{Table, plain, plain_cell};
 use crate::support::number::counted;
+
+fn describe_first_bad(row: &Row) -> String {
+    let bad = row.first_bad.as_deref().map_or("-".into(), plain_cell);
+    match &row.regressed_on {
+        Some(on) if row.first_bad.as_ref() == Some(on) => format!("{bad} (regression)"),
+        Some(on) => format!("{bad} (regression: {})", plain_cell(on)),
+        None => bad,
+    }
+}
 
 impl Matrix {
     /// The table, in Markdown, and in words below it what changed where.
@@ -29,30 +39,21 @@ impl Matrix {
     }
 
     fn write(&self, out: &mut String) -> std::fmt::Result {
+        let mut table = Table::of(&self.rows).left("instance", |row| plain_cell(&row.instance));
+        for (index, solver) in self.solvers.iter().enumerate() {
+            table = table.right(&plain_cell(solver), |row| {
+                row.cells.get(index).map_or(String::new(), |cell| self.cell(cell, row))
+            });
+        }
+        let table = table.left("first bad", describe_first_bad).left("first good after", |row| {
+            row.first_good.as_deref().map_or("-".into(), plain_cell)
+        });
         writeln!(
             out,
-            "| instance | {} | first bad | first good after |",
-            self.solvers.iter().map(|name| plain_cell(name)).collect::<Vec<_>>().join(" | ")
+            "{table}\nCPU seconds; `>` means no answer within {} s.",
+            self.limit_seconds
         )?;
-        writeln!(out, "| --- |{} --- | --- |", " ---: |".repeat(self.solvers.len()))?;
-        for row in &self.rows {
-            let cells: Vec<String> = row.cells.iter().map(|cell| self.cell(cell, row)).collect();
-            let or_none =
-                |name: &Option<String>| name.as_deref().map_or_else(|| "-".to_owned(), plain_cell);
-            let (bad, good) = (or_none(&row.first_bad), or_none(&row.first_good));
-            let regressed = match &row.regressed_on {
-                Some(on) if row.first_bad.as_ref() == Some(on) => " (regression)".to_owned(),
-                Some(on) => format!(" (regression: {})", plain_cell(on)),
-                None => String::new(),
-            };
-            writeln!(
-                out,
-                "| {} | {} | {bad}{regressed} | {good} |",
-                plain_cell(&row.instance),
-                cells.join(" | ")
-            )?;
-        }
-        writeln!(out, "\nCPU seconds; `>` means no answer within {} s.", self.limit_seconds)?;
+
         for row in &self.rows {
             if let Some(solver) = self.unstable_on(row) {
                 let (instance, solver) = (plain(&row.instance), plain(&solver));
@@ -133,23 +134,19 @@ impl Matrix {
         if self.rows.len() < 2 || self.solvers.len() < 2 || kinds.is_empty() {
             return Ok(());
         }
-        let headings: Vec<&str> = kinds.iter().map(|kind| kind.heading()).collect();
-        writeln!(out, "\n| solver | {} | bad on | new | so far |", headings.join(" | "))?;
-        writeln!(out, "| --- |{} ---: | ---: | ---: |", " ---: |".repeat(kinds.len()))?;
-        for release in self.releases() {
-            let of = |kind| release.defects.get(kind).copied().unwrap_or(0).to_string();
-            let counts: Vec<String> = kinds.iter().map(of).collect();
-            let (total, new, so_far) = (release.total(), release.new, release.so_far);
-            writeln!(
-                out,
-                "| {} | {} | {total} | {new} | {so_far} |",
-                plain_cell(&release.solver),
-                counts.join(" | ")
-            )?;
+
+        let releases = self.releases();
+        let mut table = Table::of(&releases).left("solver", |it| plain_cell(&it.solver));
+        for kind in &kinds {
+            table = table.right(kind.heading(), |it| it.defects.get(kind).copied().unwrap_or(0));
         }
+        let table = table
+            .right("bad on", Release::total)
+            .right("new", |it| it.new)
+            .right("so far", |it| it.so_far);
         writeln!(
             out,
-            "\n\
+            "\n{table}\n\
              Bad on: instances on which the solver fails. New: those on which no earlier version \
              fails. So far: those on which this or an earlier version fails."
         )

@@ -8,7 +8,7 @@ use crate::defects::oracle::evidence::{Inputs, Instance};
 use crate::defects::oracle::model::Model;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::verification::Verification;
-use crate::support::markdown::{cell, code, fenced, plain};
+use crate::support::markdown::{Table, cell, code, fenced, plain};
 
 /// One line that says which solver fails how on `instance`, and which does not.
 pub(crate) fn title(confirmed: &Confirmed, instance: &str) -> String {
@@ -62,25 +62,17 @@ impl Sections<'_> {
     }
 
     fn write_commands(&self, out: &mut String) -> std::fmt::Result {
-        writeln!(out, "## Solvers and how to reproduce\n")?;
-        writeln!(out, "| solver | version | command |\n| --- | --- | --- |")?;
-
         // A solver's later commands may be for a changed script, such as one that asks for a model.
         let mut seen = BTreeSet::new();
-        for row in self.confirmed.runs.iter().filter(|row| row.seed.is_none()) {
-            if seen.insert(&row.solver) {
-                writeln!(
-                    out,
-                    "| {} | {} | `{}` |",
-                    cell(&row.solver),
-                    cell(&row.version),
-                    cell(&row.command)
-                )?;
-            }
-        }
+        let unseeded = self.confirmed.runs.iter().filter(|row| row.seed.is_none());
+        let table = Table::of(unseeded.filter(|row| seen.insert(&row.solver)))
+            .left("solver", |row| cell(&row.solver))
+            .left("version", |row| cell(&row.version))
+            .left("command", |row| format!("`{}`", cell(&row.command)));
+
         writeln!(
             out,
-            "\n\
+            "## Solvers and how to reproduce\n\n{table}\n\
              Save the instance in an empty folder, under the file name in the command. Times and \
              limits are CPU time;"
         )?;
@@ -92,22 +84,19 @@ impl Sections<'_> {
     }
 
     fn write_runs(&self, out: &mut String) -> std::fmt::Result {
-        writeln!(out, "## Runs\n")?;
-        writeln!(out, "| run | solver | seed | limit | answer | CPU | memory |")?;
-        writeln!(out, "| --- | --- | --- | ---: | --- | ---: | ---: |")?;
-        for row in &self.confirmed.runs {
-            let seed = row.seed.map_or_else(|| "default".to_owned(), |seed| seed.to_string());
-            let (answer, time) = (row.timed.answer.name(), seconds(row.timed.cpu_seconds));
-            let memory = match row.timed.peak_memory_bytes {
+        let table = Table::of(&self.confirmed.runs)
+            .left("run", |row| row.step)
+            .left("solver", |row| cell(&row.solver))
+            .left("seed", |row| row.seed.map_or("default".to_owned(), |seed| seed.to_string()))
+            .right("limit", |row| format!("{} s", row.limit_seconds))
+            .left("answer", |row| row.timed.answer.name())
+            .right("CPU", |row| seconds(row.timed.cpu_seconds))
+            .right("memory", |row| match row.timed.peak_memory_bytes {
                 0 => "-".to_owned(),
                 bytes => format!("{} MB", bytes.div_ceil(1_000_000)),
-            };
-            let (step, solver, limit) = (row.step, cell(&row.solver), row.limit_seconds);
-            writeln!(
-                out,
-                "| {step} | {solver} | {seed} | {limit} s | {answer} | {time} | {memory} |"
-            )?;
-        }
+            });
+        write!(out, "## Runs\n\n{table}")?;
+
         match self.confirmed.reason_unknown() {
             Some(reason) => {
                 writeln!(out, "\nThe target's reason for `unknown` is {}.\n", code(reason))

@@ -7,7 +7,7 @@ use crate::defects::explain::{
     Along, Explanation, Fit, Form, Growth, Hot, HotFunction, Law, Measured, Ranking, RunTotals,
     WhereTime,
 };
-use crate::support::markdown::cell;
+use crate::support::markdown::{Table, cell};
 
 impl Explanation {
     /// The two sections.
@@ -56,40 +56,30 @@ fn write_hot(out: &mut String, hot: &Hot) -> std::fmt::Result {
             "Nothing grew: no line ran more often on the slow script than on the fast one."
         );
     }
-    write_functions(out, "Function", functions)?;
-    writeln!(
-        out,
-        "\n| Line | in | slow | fast | ratio | of growth |\n\
-         | --- | --- | ---: | ---: | ---: | ---: |"
-    )?;
-    for line in lines {
-        let place = format!("{}:{}", line.file, line.line);
-        write!(out, "| {} | `{}` ", cell(&place), cell(&line.function))?;
-        write_counts(out, line.slow, line.fast, line.ratio, line.share)?;
-    }
-    writeln!(out)?;
-    write_functions(out, "Generic function", generic)
+
+    let lines = Table::of(lines)
+        .left("Line", |it| cell(&format!("{}:{}", it.file, it.line)))
+        .left("in", |it| format!("`{}`", cell(&it.function)));
+    let lines = add_counts(lines, |it| (it.slow, it.fast, it.ratio, it.share));
+    let functions = list_functions("Function", functions);
+    write!(out, "{functions}\n{lines}\n{}", list_functions("Generic function", generic))
 }
 
-fn write_functions(out: &mut String, title: &str, functions: &[HotFunction]) -> std::fmt::Result {
-    writeln!(out, "| {title} | defined at | slow | fast | ratio | of growth |")?;
-    writeln!(out, "| --- | --- | ---: | ---: | ---: | ---: |")?;
-    for each in functions {
-        write!(out, "| `{}` | {}:{} ", cell(&each.name), cell(&each.file), each.line)?;
-        write_counts(out, each.slow, each.fast, each.ratio, each.share)?;
-    }
-    Ok(())
+fn list_functions<'a>(title: &str, functions: &'a [HotFunction]) -> Table<&'a HotFunction> {
+    let table = Table::of(functions)
+        .left(title, |it| format!("`{}`", cell(&it.name)))
+        .left("defined at", |it| format!("{}:{}", cell(&it.file), it.line));
+    add_counts(table, |it| (it.slow, it.fast, it.ratio, it.share))
 }
 
-fn write_counts(
-    out: &mut String,
-    slow: u64,
-    fast: u64,
-    ratio: Option<f64>,
-    share: f64,
-) -> std::fmt::Result {
-    let ratio = ratio.map_or_else(|| "new".to_owned(), |ratio| format!("{ratio:.1}"));
-    writeln!(out, "| {} | {} | {ratio} | {:.1} % |", count(slow), count(fast), 100.0 * share)
+/// `counts` gives the executions on the slow and the fast script, their ratio, and the share of all
+/// growth.
+fn add_counts<T: Copy>(table: Table<T>, counts: fn(T) -> (u64, u64, Option<f64>, f64)) -> Table<T> {
+    table
+        .right("slow", |it| count(counts(it).0))
+        .right("fast", |it| count(counts(it).1))
+        .right("ratio", |it| counts(it).2.map_or("new".to_owned(), |ratio| format!("{ratio:.1}")))
+        .right("of growth", |it| format!("{:.1} %", 100.0 * counts(it).3))
 }
 
 /// The section "How it grows".
@@ -113,28 +103,20 @@ pub fn how_it_grows(growth: &Growth) -> String {
 
 fn write_along(out: &mut String, along: &Along, growth: &Growth) -> std::fmt::Result {
     let title = along.dimension.title();
-    writeln!(
-        out,
-        "\n### By {title}\n\n{}\n",
-        law_in_words(&along.law, title, growth.limit_seconds)
-    )?;
-    writeln!(out, "| {title} | factor | target | seconds | reference | seconds |")?;
-    writeln!(out, "| ---: | ---: | --- | ---: | --- | ---: |")?;
-    for point in &along.points {
-        let (target, reference) = (&point.target, &point.reference);
+    let law = law_in_words(&along.law, title, growth.limit_seconds);
+    let table = Table::of(&along.points)
         // A float has no more exact digits.
-        let size =
-            if point.size < 1e15 { point.size.to_string() } else { format!("{:.3e}", point.size) };
-        write!(out, "| {size} | {} ", point.factor)?;
-        writeln!(
-            out,
-            "| {} | {} | {} | {} |",
-            target.result,
-            seconds(target),
-            reference.result,
-            seconds(reference)
-        )?;
-    }
+        .right(
+            title,
+            |it| if it.size < 1e15 { it.size.to_string() } else { format!("{:.3e}", it.size) },
+        )
+        .right("factor", |it| it.factor)
+        .left("target", |it| &it.target.result)
+        .right("seconds", |it| seconds(&it.target))
+        .left("reference", |it| &it.reference.result)
+        .right("seconds", |it| seconds(&it.reference));
+
+    write!(out, "\n### By {title}\n\n{law}\n\n{table}")?;
     if along.budget_ended {
         writeln!(out, "\nThe budget ended before larger sizes could be measured.")?;
     }

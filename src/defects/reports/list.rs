@@ -12,7 +12,7 @@ use super::rank::{count_folded, split_folded};
 use super::severity::{Class, Severity};
 use crate::defects::oracle::machine::Machine;
 use crate::smt::smtlib::printer::assertions_in_brief;
-use crate::support::markdown::{cell, code, plain};
+use crate::support::markdown::{Table, cell, code, plain};
 use crate::support::number::counted;
 
 /// The fields are the keys of `triage.json`.
@@ -185,24 +185,15 @@ impl List {
 
 fn table(defects: &[&DefectReport]) -> String {
     let first = if defects.iter().all(|it| it.has_reference) { "defect" } else { "number" };
-    let mut out = format!(
-        "| {first} | class | times slower | instances | cause | stuck in | assertions |\n\
-         | ---: | --- | ---: | ---: | --- | --- | --- |\n",
-    );
-    out.extend(defects.iter().map(|defect| row(defect)));
-    out
-}
-
-fn row(defect: &DefectReport) -> String {
-    let cause = &defect.cause;
-    let members = defect.severity.members;
-    let times = times_slower(&defect.severity);
-    let number = defect.number;
-    let class = defect.label();
-    let summary = cell(&cause.headline());
-    let function = cause.function_cell();
-    let line = code(&cell(&assertions_in_brief(&defect.instance)));
-    format!("| {number:03} | {class} | {times} | {members} | {summary} | {function} | {line} |\n")
+    Table::of(defects)
+        .right(first, |it| format!("{:03}", it.number))
+        .left("class", |it| it.label())
+        .right("times slower", |it| times_slower(&it.severity))
+        .right("instances", |it| it.severity.members)
+        .left("cause", |it| cell(&it.cause.headline()))
+        .left("stuck in", |it| it.cause.function_cell())
+        .left("assertions", |it| code(&cell(&assertions_in_brief(&it.instance))))
+        .to_string()
 }
 
 /// A target that gives up may do so sooner than the reference answers, so its ratio says nothing.

@@ -10,7 +10,7 @@ use crate::defects::known;
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::{Comparison, Conclusion};
 use crate::defects::oracle::performance::NotConfirmed;
-use crate::support::markdown::{fenced, plain, plain_cell};
+use crate::support::markdown::{Table, fenced, plain, plain_cell};
 
 /// A script as it was found is shown up to this many bytes. It lies beside the report in any case.
 const MOST_SHOWN: usize = 4096;
@@ -99,17 +99,17 @@ impl DefectReport {
                  confirmed one by one.\n"
             )?;
         }
-        writeln!(out, "| instance | bytes | reduced | certainty | why it belongs here |")?;
-        writeln!(out, "| --- | ---: | ---: | --- | --- |")?;
-        for (Member { name, found, reduced, unfinished, .. }, joined) in
-            self.members.iter().zip(&self.cause.joined)
-        {
-            let reduced = reduced.map_or_else(|| "-".to_owned(), |size| size.bytes.to_string());
-            let (name, so_far) = (plain_cell(name), if *unfinished { " so far" } else { "" });
-            let (bytes, certainty, because) = (found.bytes, joined.certainty, &joined.because);
-            writeln!(out, "| {name} | {bytes} | {reduced}{so_far} | {certainty} | {because} |")?;
-        }
-        Ok(())
+
+        let table = Table::of(self.members.iter().zip(&self.cause.joined))
+            .left("instance", |(member, _)| plain_cell(&member.name))
+            .right("bytes", |(member, _)| member.found.bytes)
+            .right("reduced", |(Member { reduced, unfinished, .. }, _)| {
+                let bytes = reduced.map_or("-".to_owned(), |size| size.bytes.to_string());
+                if *unfinished { bytes + " so far" } else { bytes }
+            })
+            .left("certainty", |(_, joined)| joined.certainty)
+            .left("why it belongs here", |(_, joined)| &joined.because);
+        write!(out, "{table}")
     }
 }
 
@@ -157,18 +157,11 @@ pub(crate) fn variants<'a>(
     variants: impl Iterator<Item = &'a Variant>,
     limit_seconds: f64,
 ) -> String {
-    let mut out =
-        String::from("\n## Equivalent forms\n\n| form | answer | CPU |\n| --- | --- | ---: |\n");
-    for Variant { name, timed } in variants {
-        let _ = writeln!(
-            out,
-            "| {} | {} | {:.2} s |",
-            plain_cell(name),
-            timed.answer.name(),
-            timed.cpu_seconds
-        );
-    }
-    format!("{out}\nOne run each, {limit_seconds} s at most.\n")
+    let table = Table::of(variants)
+        .left("form", |it| plain_cell(&it.name))
+        .left("answer", |it| it.timed.answer.name())
+        .right("CPU", |it| format!("{:.2} s", it.timed.cpu_seconds));
+    format!("\n## Equivalent forms\n\n{table}\nOne run each, {limit_seconds} s at most.\n")
 }
 
 /// A section for each of these that was measured.

@@ -6,7 +6,7 @@ use super::{Run, Stabilities, Stability, Verdict};
 use crate::defects::matrix::LeftOut;
 use crate::defects::oracle::forms::Change;
 use crate::solvers::solver::answer::Answer;
-use crate::support::markdown::{plain, plain_cell};
+use crate::support::markdown::{Table, plain, plain_cell};
 
 impl Stabilities {
     pub(crate) fn markdown(&self) -> String {
@@ -17,31 +17,24 @@ impl Stabilities {
     }
 
     fn write(&self, out: &mut String) -> fmt::Result {
-        writeln!(
-            out,
-            "| instance | solver | as it is | seeds | renamings | orders | quickest | slowest | \
-             verdict |"
-        )?;
-        writeln!(out, "| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | --- |")?;
-        for row in &self.rows {
-            let count = |change| match row.count(change) {
+        let mut table = Table::of(&self.rows)
+            .left("instance", |row| plain_cell(&row.instance))
+            .left("solver", |row| plain_cell(&row.solver))
+            .right("as it is", |row| row.runs[0].cell());
+        for (heading, change) in ["seeds", "renamings", "orders"].into_iter().zip(Change::ALL) {
+            table = table.right(heading, |row| match row.count(change) {
                 (_, 0) => "-".to_owned(),
                 (answered, all) => format!("{answered} of {all}"),
-            };
-            let extremes = row
-                .extremes()
-                .map_or_else(|| "- | -".to_owned(), |runs| runs.map(Run::cell).join(" | "));
-            let (instance, solver, original) =
-                (plain_cell(&row.instance), plain_cell(&row.solver), row.runs[0].cell());
-            let (counts, verdict) = (Change::ALL.map(count).join(" | "), row.verdict.words());
-            writeln!(
-                out,
-                "| {instance} | {solver} | {original} | {counts} | {extremes} | {verdict} |"
-            )?;
+            });
         }
+        let table = table
+            .right("quickest", |row| row.extremes().map_or("-".to_owned(), |[run, _]| run.cell()))
+            .right("slowest", |row| row.extremes().map_or("-".to_owned(), |[_, run]| run.cell()))
+            .left("verdict", |row| row.verdict.words());
+
         writeln!(
             out,
-            "\nThe counts are of forms that are answered within {} s. Times are CPU seconds.",
+            "{table}\nThe counts are of forms that are answered within {} s. Times are CPU seconds.",
             self.limit_seconds
         )?;
         let remarks = self.rows.iter().flat_map(|row| {

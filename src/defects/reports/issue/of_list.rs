@@ -1,13 +1,11 @@
 //! The text of an issue for each confirmed defect, and one for all: maintainers want a fuzzer's
 //! findings gathered.
 
-use std::fmt::Write;
-
 use super::Issue;
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::reports::rank::split_folded;
 use crate::defects::reports::{DefectReport, Evidence, List, Member};
-use crate::support::markdown::{cell, plain};
+use crate::support::markdown::{Table, cell, plain};
 use crate::support::number::counted;
 
 /// GitHub refuses an issue or comment of more than 65,536 characters.
@@ -34,6 +32,9 @@ impl List {
         let all: Vec<_> =
             reportable.filter_map(|defect| Some((defect, self.text(defect)?))).collect();
         let (texts, _) = split_folded(&all, |(defect, _)| defect.cause.folded);
+        if texts.is_empty() {
+            return Vec::new();
+        }
 
         let is_slowness =
             texts.iter().all(|(defect, _)| !defect.kind.is_some_and(Symptom::ends_early));
@@ -42,30 +43,24 @@ impl List {
         let target = plain(&self.conditions.target);
         let origin =
             if texts.iter().all(|(defect, _)| defect.is_fuzzed) { " found by fuzzing" } else { "" };
-        let mut table = format!(
-            "{target}: {defects}{origin}\n\n| defect | regression | cause | stuck in |\n\
-             | --- | --- | --- | --- |\n"
-        );
-        let mut sections = Vec::new();
-        for (defect @ DefectReport { number, cause, .. }, Text { markdown, is_regression }) in
-            &texts
-        {
-            let otherwise =
-                if defect.is_unstable_in_both() { "unstable in both" } else { "not known" };
-            let regression = if *is_regression { "yes" } else { otherwise };
-            let _ = writeln!(
-                table,
-                "| {number:03} | {regression} | {} | {} |",
-                cell(&cause.headline()),
-                cause.function_cell()
-            );
-            sections.push(format!("\n## {number:03}: {}\n", markdown.trim_end()));
-        }
-        if texts.is_empty() {
-            return Vec::new();
-        }
-        table += &self.folded_items();
-        split(table.split_inclusive('\n').chain(sections.iter().map(String::as_str)))
+        let table = Table::of(&texts)
+            .left("defect", |(defect, _)| format!("{:03}", defect.number))
+            .left("regression", |(defect, text)| match text.is_regression {
+                true => "yes",
+                false if defect.is_unstable_in_both() => "unstable in both",
+                false => "not known",
+            })
+            .left("cause", |(defect, _)| cell(&defect.cause.headline()))
+            .left("stuck in", |(defect, _)| defect.cause.function_cell());
+        let head = format!("{target}: {defects}{origin}\n\n{table}{}", self.folded_items());
+
+        let sections: Vec<String> = texts
+            .iter()
+            .map(|(defect, text)| {
+                format!("\n## {:03}: {}\n", defect.number, text.markdown.trim_end())
+            })
+            .collect();
+        split(head.split_inclusive('\n').chain(sections.iter().map(String::as_str)))
     }
 
     fn text(&self, defect: &DefectReport) -> Option<Text> {
