@@ -10,13 +10,14 @@ use std::time::{Duration, Instant};
 
 use anyhow::{bail, ensure};
 
+use super::scored::{RUN, TIMES};
 use super::task::TaskRun;
-use super::{ExperimentError, Phase, TaskState};
 use crate::defects::oracle::OracleError;
 use crate::solvers::solver::process::{self, Command, Interrupt, Limits};
-use crate::support::storage::RunDirectory;
+use crate::support::duration::format_duration;
 use crate::support::storage::file::remove_folder;
 use crate::support::storage::names::DEFECTS;
+use crate::support::storage::write_atomically;
 
 const POLL: Duration = Duration::from_millis(250);
 
@@ -32,21 +33,31 @@ pub(super) struct FuzzProcess<'a> {
     pub(super) reference: &'a str,
     pub(super) generator: Option<&'a str>,
     pub(super) jobs: NonZeroUsize,
-    pub(super) out: &'a Path,
+    /// The folder of the run.
+    pub(super) root: &'a Path,
 }
 
 impl FuzzProcess<'_> {
+    /// Runs it anew for this wall time, and stores when each defect appeared.
+    pub(super) fn run_for(&self, budget: Duration) -> anyhow::Result<process::Run> {
+        let (ended, times) = self.run(&format!("--budget {}", format_duration(budget)), false)?;
+        write_atomically(&self.root.join(TIMES), &serde_json::to_vec_pretty(&times)?)?;
+        Ok(ended)
+    }
+
     /// Runs it anew with these options; only until its first defect if `wants_one`.
     pub(super) fn run(
         &self,
         options: &str,
         wants_one: bool,
     ) -> anyhow::Result<(process::Run, Times)> {
-        remove_folder(self.out)?;
-        let (command, interrupt) =
-            (self.command()?.args(options.split_whitespace()), self.run.interrupt);
+        let out = self.root.join(RUN);
+        remove_folder(&out)?;
+
+        let command = self.command()?.arg("--out").arg(&out).args(options.split_whitespace());
+        let interrupt = self.run.interrupt;
         let (ended, times) = interrupt.until(None, |halt| {
-            watched(&self.out.join(DEFECTS), wants_one.then_some(halt), || {
+            watched(&out.join(DEFECTS), wants_one.then_some(halt), || {
                 process::run(command, &Limits::wall(f64::INFINITY), halt)
             })
         });
@@ -77,28 +88,8 @@ impl FuzzProcess<'_> {
             .args(["--jobs", &self.jobs.to_string()])
             .args(["--seed", &self.run.seed().to_string()])
             .args(self.generator.into_iter().flat_map(|generator| ["--generator", generator]))
-            .args(profiles)
-            .arg("--out")
-            .arg(self.out))
+            .args(profiles))
     }
-}
-
-/// The state of a task whose `fuzz` writes to `out`, within `root`. `marks` are files in `root`,
-/// each with the phase that it begins, the latest first.
-pub(super) fn state(
-    root: &Path,
-    out: &str,
-    marks: &[(&str, Phase)],
-) -> Result<TaskState, ExperimentError> {
-    let running = RunDirectory::is_in_use(root);
-    let marked = marks.iter().find(|(name, _)| root.join(name).is_file()).map(|(_, phase)| *phase);
-    // A search that was stopped begins again.
-    let Some(phase) = marked.or(running.then_some(Phase::Searching)) else {
-        return Ok(TaskState::waiting());
-    };
-    let mut state = TaskState { phase, running, ..TaskState::waiting() };
-    state.count_generations(&root.join(out))?;
-    Ok(state)
 }
 
 /// Does the work, and notes when each entry of the folder appears. Dates of files would not do: a

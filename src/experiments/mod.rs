@@ -23,6 +23,7 @@ pub(crate) mod plan;
 pub(crate) mod plan_file;
 pub(crate) mod planted;
 mod reported;
+pub(crate) mod scored;
 pub(crate) mod slurm;
 mod spec;
 mod state;

@@ -35,12 +35,8 @@ pub(crate) mod names {
     /// check.
     pub(crate) const COPY: &str = "z3";
     pub(super) const CHECKED: &str = "plants.json";
-    /// In the folder of a run: what `fuzz` writes.
-    pub(crate) const RUN: &str = "run";
-    /// What `fuzz` printed. It marks the end of the search.
+    /// In the folder of a run: what `fuzz` printed. It marks the end of the search.
     pub(super) const ENDED: &str = "printed.txt";
-    /// The seconds after which each folder of `defects/` was first seen.
-    pub(super) const TIMES: &str = "times.json";
     /// The result of a run without searches: the true causes of its defects.
     pub(super) const LABELS: &str = "labels.json";
     /// The result of a search: the solver seconds to each cause.

@@ -22,16 +22,8 @@ use super::{Arm, ExperimentError};
 use crate::support::duration;
 use feature::Feature;
 
-/// The names in the folder of a run.
-mod names {
-    /// What `fuzz` writes.
-    pub(super) const RUN: &str = "run";
-    /// The seconds after which each folder of `defects/` was first seen. It marks the end of the
-    /// search.
-    pub(super) const TIMES: &str = "times.json";
-    /// What became of each report.
-    pub(super) const OUTCOMES: &str = "outcomes.json";
-}
+/// In the folder of a run: what became of each report.
+const OUTCOMES: &str = "outcomes.json";
 
 /// What such an experiment has besides its arms. An arm is a pair of releases.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::planted::{Begun, Planted, names, search_name};
-use crate::experiments::{self, ExperimentError, ExperimentFolder};
+use crate::experiments::{self, ExperimentError, ExperimentFolder, scored};
 use crate::support::storage::{read_json, version};
 
 pub(crate) fn is_old(root: &Path) -> bool {
@@ -34,7 +34,7 @@ pub(crate) fn read(root: &Path) -> Result<ExperimentFolder, ExperimentError> {
             below.iter().filter_map(|name| search_and_repeat(name)).collect();
         if !runs.is_empty()
             || root.join(&set).join(names::COPY).is_file()
-            || below.iter().any(|it| it == names::RUN)
+            || below.iter().any(|it| it == scored::RUN)
         {
             sets.push(set);
         }

@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use super::binary::Binary;
 use super::{Begun, Planted, names, refusal};
-use crate::experiments::fuzz_process;
 use crate::experiments::kind::{Estimate, Kind};
 use crate::experiments::plan_file::PlanFile;
+use crate::experiments::scored;
 use crate::experiments::tables::Tables;
 use crate::experiments::task::{Jobs, TaskRun};
 use crate::experiments::{
@@ -73,7 +73,7 @@ impl Kind for Planted {
             (names::LABELS, Phase::Finished),
             (names::ENDED, Phase::Measuring),
         ];
-        fuzz_process::state(root, names::RUN, &marks)
+        scored::state(root, &marks)
     }
 
     fn estimate(&self, _: &Plan, _: &Task<'_>, _: &TaskState) -> Result<Estimate, ExperimentError> {
@@ -93,7 +93,7 @@ impl Kind for Planted {
     }
 
     fn run(&self, run: &TaskRun<'_>) -> anyhow::Result<()> {
-        super::run::run(self, run)
+        scored::finish(run, |root, phase| super::run::run(self, run, root, phase))
     }
 
     fn tables<'a>(&'a self, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {

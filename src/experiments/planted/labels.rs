@@ -1,26 +1,21 @@
 //! The true causes of the defects that a run has reported, found by switching plants on and off.
 
 use std::fs;
-use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::path::Path;
 
 use anyhow::Context;
 
 use super::binary::Binary;
 use super::score::{Label, Labelled};
-use super::{Plant, PlantSet, names};
-use crate::defects::store::views::{INSTANCE, WITNESSES};
+use super::{Plant, PlantSet};
+use crate::defects::store::views::INSTANCE;
 use crate::experiments::fuzz_process::Times;
+use crate::experiments::scored::{self, RUN, TIMES};
 use crate::experiments::task::TaskRun;
 use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::evaluate::time;
 use crate::solvers::solver::installed::Solver;
 use crate::support::storage::names::{DEFECTS, REDUCED};
 use crate::support::storage::read_json;
-
-/// A script is slow for a set of plants without an answer in this CPU time.
-const SLOW: Duration = Duration::from_secs(1);
 
 /// The labels of the defects of the search that has ended in `root`.
 pub(super) fn of(
@@ -33,11 +28,11 @@ pub(super) fn of(
     solver.executable = root.join("labelling");
     let is_slow = |script: &Script, plants: &[Plant]| {
         binary.write(&solver.executable, plants)?;
-        Ok(ran_out(&time(script, &solver, SLOW, run.interrupt)?, SLOW))
+        scored::is_slow(script, &solver, run)
     };
-    let times: Times = read_json(&root.join(names::TIMES))?.unwrap_or_default();
+    let times: Times = read_json(&root.join(TIMES))?.unwrap_or_default();
     let mut labels = Vec::new();
-    for defect in entries(&root.join(names::RUN).join(DEFECTS)) {
+    for defect in scored::entries(&root.join(RUN).join(DEFECTS)) {
         let Some(best) =
             [REDUCED, INSTANCE].map(|it| defect.join(it)).into_iter().find(|it| it.is_file())
         else {
@@ -49,27 +44,19 @@ pub(super) fn of(
             label.extend(together(&script, &set.plants, &is_slow)?);
         }
         let mut witnesses = Vec::new();
-        for file in entries(&defect.join(WITNESSES)) {
-            if set.plants.len() > 1 && file.extension().is_some_and(|it| it == "smt2") {
+        if set.plants.len() > 1 {
+            for file in scored::witnesses(&defect) {
                 witnesses.push(alone(&run.jobs.script(&file)?, &set.plants, &is_slow)?);
             }
         }
         let seen = times.iter().find(|(name, _)| defect.ends_with(name));
-        let (_, &seconds) = seen
-            .with_context(|| format!("{} has no {}: choose a new --out", set.name, names::TIMES))?;
+        let (_, &seconds) =
+            seen.with_context(|| format!("{} has no {}: choose a new --out", set.name, TIMES))?;
         labels.push(Labelled { label, witnesses, seconds });
     }
     // It is not there if nothing was labelled.
     drop(fs::remove_file(&solver.executable));
     Ok(labels)
-}
-
-/// Sorted; none if there is no such folder.
-fn entries(folder: &Path) -> Vec<PathBuf> {
-    let mut paths: Vec<PathBuf> =
-        fs::read_dir(folder).into_iter().flatten().flatten().map(|it| it.path()).collect();
-    paths.sort();
-    paths
 }
 
 type IsSlow<'a> = &'a dyn Fn(&Script, &[Plant]) -> anyhow::Result<bool>;

@@ -7,11 +7,11 @@ use std::path::Path;
 use super::{Planted, copy, labels, names};
 use crate::experiments::fuzz_process::FuzzProcess;
 use crate::experiments::task::TaskRun;
-use crate::experiments::{Discovery, Phase};
+use crate::experiments::{Discovery, Phase, scored};
 use crate::fuzzing::config::absolute;
 use crate::support::duration::format_duration;
 use crate::support::shell::quote;
-use crate::support::storage::{RunDirectory, write_atomically};
+use crate::support::storage::write_atomically;
 
 /// Where searches are compared, a defect is what is slow at the search's limit, and nothing else
 /// takes solver time.
@@ -19,15 +19,14 @@ const SEARCH_OPTIONS: &str =
     "--limit 1s --confirm-limit 1s --instrumented none --no-triage --no-hunt";
 
 /// A search that was stopped begins again.
-pub(super) fn run(planted: &Planted, run: &TaskRun<'_>) -> anyhow::Result<()> {
-    let root = absolute(&run.root());
-    let _alone = RunDirectory::claim(&root)?;
-    let phase = run.phase()?;
-    if phase == Phase::Finished {
-        return Ok(());
-    }
-    let (set, original) =
-        (planted.set_of(run.task.arm)?, run.jobs.solver(&planted.solver.parse()?)?);
+pub(super) fn run(
+    planted: &Planted,
+    run: &TaskRun<'_>,
+    root: &Path,
+    phase: Phase,
+) -> anyhow::Result<()> {
+    let set = planted.set_of(run.task.arm)?;
+    let original = run.jobs.solver(&planted.solver.parse()?)?;
     // Only now, so that a mistyped solver can be corrected in the same folder.
     run.folder.write(
         Path::new(names::BEGUN),
@@ -44,35 +43,31 @@ pub(super) fn run(planted: &Planted, run: &TaskRun<'_>) -> anyhow::Result<()> {
         )?;
         (quote(&copy.executable.to_string_lossy()), &planted.solver)
     };
-    let (program, generator) =
-        (planted.program.as_deref(), set.plants.first().map(|plant| plant.generator.as_str()));
+
     let fuzz = FuzzProcess {
         run,
-        program,
+        program: planted.program.as_deref(),
         target: &target,
         reference,
-        generator,
+        generator: set.plants.first().map(|plant| plant.generator.as_str()),
         jobs: NonZeroUsize::MIN,
-        out: &root.join(names::RUN),
+        root,
     };
-    let budget = format_duration(planted.budget);
     if let (_, Some(search)) = planted.parts(run.task.arm) {
+        let budget = format_duration(planted.budget);
         // One plant is one cause, so the rest of the budget would tell nothing.
         fuzz.run(
             &format!("{SEARCH_OPTIONS} --solver-budget {budget} --variant {search}"),
             set.plants.len() == 1,
         )?;
-        let found = Discovery::of_store(fuzz.out)?.found;
+        let found = Discovery::of_store(&root.join(scored::RUN))?.found;
         return Ok(write_atomically(&root.join(names::FOUND), &serde_json::to_vec(&found)?)?);
     }
     if phase < Phase::Measuring {
-        let (ended, times) = fuzz.run(&format!("--budget {budget}"), false)?;
-        write_atomically(&root.join(names::TIMES), &serde_json::to_vec_pretty(&times)?)?;
-        write_atomically(
-            &root.join(names::ENDED),
-            (ended.stderr_text() + &ended.stdout_text()).as_bytes(),
-        )?;
+        let ended = fuzz.run_for(planted.budget)?;
+        let printed = ended.stderr_text() + &ended.stdout_text();
+        write_atomically(&root.join(names::ENDED), printed.as_bytes())?;
     }
-    let labels = labels::of(&root, &original, &set, run)?;
+    let labels = labels::of(root, &original, &set, run)?;
     Ok(write_atomically(&root.join(names::LABELS), &serde_json::to_vec_pretty(&labels)?)?)
 }

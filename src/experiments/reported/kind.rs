@@ -3,10 +3,10 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use super::{Reported, names};
-use crate::experiments::fuzz_process;
+use super::{OUTCOMES, Reported};
 use crate::experiments::kind::{Estimate, Kind};
 use crate::experiments::plan_file::PlanFile;
+use crate::experiments::scored;
 use crate::experiments::tables::Tables;
 use crate::experiments::task::{Jobs, TaskRun};
 use crate::experiments::{
@@ -44,8 +44,7 @@ impl Kind for Reported {
     }
 
     fn state(&self, root: &Path, _: &Task<'_>) -> Result<TaskState, ExperimentError> {
-        let marks = [(names::OUTCOMES, Phase::Finished), (names::TIMES, Phase::Measuring)];
-        fuzz_process::state(root, names::RUN, &marks)
+        scored::state(root, &[(OUTCOMES, Phase::Finished), (scored::TIMES, Phase::Measuring)])
     }
 
     fn estimate(&self, _: &Plan, _: &Task<'_>, _: &TaskState) -> Result<Estimate, ExperimentError> {
@@ -63,7 +62,7 @@ impl Kind for Reported {
     }
 
     fn run(&self, run: &TaskRun<'_>) -> anyhow::Result<()> {
-        super::run::run(self, run)
+        scored::finish(run, |root, phase| super::run::run(self, run, root, phase))
     }
 
     fn tables<'a>(&'a self, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {

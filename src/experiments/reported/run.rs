@@ -1,29 +1,21 @@
 //! One run on a pair of releases, and which of their reports its defects are.
 
-use std::fs;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use anyhow::Context;
 use serde::{Deserialize, Serialize};
 
-use super::{Report, Reported, names};
-use crate::defects::store::views::{INSTANCE, WITNESSES};
+use super::{OUTCOMES, Report, Reported};
+use crate::defects::store::views::INSTANCE;
 use crate::experiments::Phase;
 use crate::experiments::fuzz_process::{FuzzProcess, Times};
+use crate::experiments::scored::{self, RUN, TIMES};
 use crate::experiments::task::TaskRun;
-use crate::fuzzing::config::absolute;
 use crate::smt::generator::general::parts::ALL;
 use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::evaluate::time;
-use crate::support::duration::format_duration;
 use crate::support::storage::names::{DEFECTS, REDUCED};
-use crate::support::storage::{RunDirectory, read_json, write_atomically};
-
-/// A script is slow on a release without an answer in this CPU time.
-const SLOW: Duration = Duration::from_secs(1);
+use crate::support::storage::{read_json, write_atomically};
 
 /// What a run has found of a report.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -47,13 +39,12 @@ pub(super) struct Stored {
     pub(super) found: Option<PathBuf>,
 }
 
-pub(super) fn run(reported: &Reported, run: &TaskRun<'_>) -> anyhow::Result<()> {
-    let root = absolute(&run.root());
-    let _alone = RunDirectory::claim(&root)?;
-    let (phase, out) = (run.phase()?, root.join(names::RUN));
-    if phase == Phase::Finished {
-        return Ok(());
-    }
+pub(super) fn run(
+    reported: &Reported,
+    run: &TaskRun<'_>,
+    root: &Path,
+    phase: Phase,
+) -> anyhow::Result<()> {
     let reports: Vec<&Report> = reported.reports_of(run.task.arm).collect();
     let first = reports.first().context("the arm has no report")?;
     if phase < Phase::Measuring {
@@ -61,26 +52,24 @@ pub(super) fn run(reported: &Reported, run: &TaskRun<'_>) -> anyhow::Result<()> 
         for release in [&target, &reference] {
             run.jobs.solver(&release.parse()?)?;
         }
-        let program = reported.program.as_deref();
         let fuzz = FuzzProcess {
             run,
-            program,
+            program: reported.program.as_deref(),
             target: &target,
             reference: &reference,
             generator: Some(ALL),
             jobs: reported.jobs.unwrap_or(NonZeroUsize::MIN),
-            out: &out,
+            root,
         };
-        let (_, times) =
-            fuzz.run(&format!("--budget {}", format_duration(reported.budget)), false)?;
-        write_atomically(&root.join(names::TIMES), &serde_json::to_vec_pretty(&times)?)?;
+        fuzz.run_for(reported.budget)?;
     }
-    let defects = defects(&out, read_json(&root.join(names::TIMES))?.unwrap_or_default(), run)?;
+
+    let defects = defects(root, run)?;
     let outcomes = reports
         .iter()
         .map(|report| report.outcome(&defects, run))
         .collect::<anyhow::Result<Vec<_>>>()?;
-    Ok(write_atomically(&root.join(names::OUTCOMES), &serde_json::to_vec_pretty(&outcomes)?)?)
+    Ok(write_atomically(&root.join(OUTCOMES), &serde_json::to_vec_pretty(&outcomes)?)?)
 }
 
 struct Defect {
@@ -91,19 +80,22 @@ struct Defect {
     others: Vec<(PathBuf, Script)>,
 }
 
-/// The confirmed defects of the search in `out`, the earliest first. One that has merged with
+/// The confirmed defects of the search in `root`, the earliest first. One that has merged with
 /// another has no folder.
-fn defects(out: &Path, times: Times, run: &TaskRun<'_>) -> anyhow::Result<Vec<Defect>> {
-    let all = out.join(DEFECTS);
+fn defects(root: &Path, run: &TaskRun<'_>) -> anyhow::Result<Vec<Defect>> {
+    let times: Times = read_json(&root.join(TIMES))?.unwrap_or_default();
+    let all = root.join(RUN).join(DEFECTS);
     let mut defects = Vec::new();
     for (name, seconds) in times {
-        let reduced = all.join(&name).join(REDUCED);
+        let folder = all.join(&name);
+        let reduced = folder.join(REDUCED);
         if !reduced.is_file() {
             continue;
         }
 
         let mut others = Vec::new();
-        for file in other_scripts(&all.join(&name)) {
+        let files = [folder.join(INSTANCE)].into_iter().chain(scored::witnesses(&folder));
+        for file in files.filter(|file| file.is_file()) {
             others.push((file.strip_prefix(&all)?.to_owned(), run.jobs.script(&file)?));
         }
         defects.push(Defect { name, seconds, reduced: run.jobs.script(&reduced)?, others });
@@ -111,17 +103,6 @@ fn defects(out: &Path, times: Times, run: &TaskRun<'_>) -> anyhow::Result<Vec<De
 
     defects.sort_by(|one, other| one.seconds.total_cmp(&other.seconds));
     Ok(defects)
-}
-
-/// The scripts in a defect's folder, beside the reduced one.
-fn other_scripts(defect: &Path) -> Vec<PathBuf> {
-    let witnesses = fs::read_dir(defect.join(WITNESSES)).into_iter().flatten().flatten();
-    let mut files: Vec<PathBuf> = witnesses.map(|entry| entry.path()).collect();
-    files.push(defect.join(INSTANCE));
-
-    files.retain(|file| file.is_file() && file.extension().is_some_and(|it| it == "smt2"));
-    files.sort();
-    files
 }
 
 impl Report {
@@ -180,7 +161,7 @@ impl Report {
     fn has_releases_of(&self, script: &Script, run: &TaskRun<'_>) -> anyhow::Result<bool> {
         for (version, is_slow) in self.expected() {
             let solver = run.jobs.solver(&self.release(version).parse()?)?;
-            if ran_out(&time(script, &solver, SLOW, run.interrupt)?, SLOW) != is_slow {
+            if scored::is_slow(script, &solver, run)? != is_slow {
                 return Ok(false);
             }
         }

@@ -1,6 +1,6 @@
 //! The table of real regressions: a row for each report and run.
 
-use super::names;
+use super::OUTCOMES;
 use super::run::Outcome;
 use crate::experiments::tables::{Table, Tables};
 use crate::experiments::{ExperimentError, ExperimentFolder};
@@ -10,8 +10,7 @@ pub(super) fn of(folder: &ExperimentFolder) -> Result<Tables<'_>, ExperimentErro
     let plan = &folder.plan;
     let mut all = Vec::new();
     for task in plan.tasks() {
-        let outcomes: Option<Vec<Outcome>> =
-            read_json(&folder.run_of(&task).join(names::OUTCOMES))?;
+        let outcomes: Option<Vec<Outcome>> = read_json(&folder.run_of(&task).join(OUTCOMES))?;
         all.extend(outcomes.into_iter().flatten().map(|outcome| (task, outcome)));
     }
     if all.is_empty() {
