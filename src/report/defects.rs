@@ -1,7 +1,7 @@
 //! The suspicions of performance defects of a study, in the order in which a reader wants to see
 //! them.
 
-use super::figure::Data;
+use super::figure::{Columns, Data};
 use super::study::{Run, Study};
 use crate::fuzzing::record::format::{DefectState, EvaluationRow};
 use crate::fuzzing::record::{DefectRun, RecordedDefect};
@@ -113,47 +113,27 @@ fn timing<'a>(
 
 /// All suspicions of a study as a table.
 pub(super) fn data(study: &Study) -> Data {
-    let mut data = Data::new(&[
-        "arm",
-        "run",
-        "number",
-        "id",
-        "state",
-        "target_result",
-        "target_seconds",
-        "target_limit_seconds",
-        "reference_result",
-        "reference_seconds",
-        "complexity",
-        "bytes",
-        "generation",
-        "class",
-    ]);
+    let mut all = Vec::new();
     for arm in &study.arms {
-        for found in of_runs(&arm.runs).0 {
-            let record = &found.defect.record;
-            let measure = |of: fn(&EvaluationRow) -> u64| {
-                found.evaluation.map_or(String::new(), |row| of(row).to_string())
-            };
-            data.push([
-                arm.name.clone(),
-                found.run.label.clone(),
-                record.number.to_string(),
-                record.id.to_string(),
-                if found.is_confirmed() { "confirmed" } else { "candidate" }.to_owned(),
-                found.target.answer.to_owned(),
-                found.target.seconds.to_string(),
-                found.target.limit.to_string(),
-                found.reference.answer.to_owned(),
-                found.reference.seconds.to_string(),
-                measure(|row| row.complexity),
-                measure(|row| row.bytes),
-                record.generation.to_string(),
-                record.class.clone(),
-            ]);
-        }
+        all.extend(of_runs(&arm.runs).0.into_iter().map(|found| (arm, found)));
     }
-    data
+
+    Columns::of(&all)
+        .store("arm", |(arm, _)| &arm.name)
+        .store("run", |(_, it)| &it.run.label)
+        .store("number", |(_, it)| it.defect.record.number)
+        .store("id", |(_, it)| it.defect.record.id)
+        .store("state", |(_, it)| if it.is_confirmed() { "confirmed" } else { "candidate" })
+        .store("target_result", |(_, it)| it.target.answer)
+        .store("target_seconds", |(_, it)| it.target.seconds)
+        .store("target_limit_seconds", |(_, it)| it.target.limit)
+        .store("reference_result", |(_, it)| it.reference.answer)
+        .store("reference_seconds", |(_, it)| it.reference.seconds)
+        .store_some("complexity", |(_, it)| Some(it.evaluation?.complexity))
+        .store_some("bytes", |(_, it)| Some(it.evaluation?.bytes))
+        .store("generation", |(_, it)| it.defect.record.generation)
+        .store("class", |(_, it)| &it.defect.record.class)
+        .finish()
 }
 
 #[cfg(test)]

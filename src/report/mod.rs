@@ -57,8 +57,7 @@ pub fn write(folders: &[PathBuf], out: &Path) -> Result<Written, ReportError> {
     let study = Study::read(folders)?;
     let plots = Plots::of(&study);
     let folder = out.join("plots");
-    std::fs::create_dir_all(&folder)
-        .map_err(|source| RecordError::Write { path: folder.clone(), source })?;
+    std::fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
     let all: Vec<&Figure> = plots.all().collect();
     all.par_iter().try_for_each(|figure| write_figure(figure, &folder))?;
     write_atomically(&folder.join("defects.csv"), &defects::data(&study).csv())?;
@@ -88,8 +87,7 @@ pub fn write(folders: &[PathBuf], out: &Path) -> Result<Written, ReportError> {
 /// # Errors
 /// [`ReportError`] if it cannot be drawn or written.
 pub fn write_matrix(matrix: &Matrix, out: &Path) -> Result<(), ReportError> {
-    std::fs::create_dir_all(out)
-        .map_err(|source| RecordError::Write { path: out.to_owned(), source })?;
+    std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
     write_figure(&plots::heat_map::heat_map(matrix), out)?;
     write_figure(&plots::releases::figure(matrix), out)
 }
@@ -119,8 +117,7 @@ pub fn growth_figure(growth: &Growth) -> Figure {
 /// [`ReportError::Record`] if a file cannot be written.
 pub fn write_growth(growth: &Growth, out: &Path) -> Result<(), ReportError> {
     let figure = growth_figure(growth);
-    std::fs::create_dir_all(out)
-        .map_err(|source| RecordError::Write { path: out.to_owned(), source })?;
+    std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
     write_atomically(&out.join("growth.csv"), &figure.data.csv())?;
     if let Ok(drawing) = &figure.drawing {
         let svg = svg::write(drawing, figure.name, figure.title, &figure.caption, Styles::Own);

@@ -1,6 +1,17 @@
 //! Names and messages of others in the CSV that we write, which a spreadsheet must not take for
 //! formulas.
 
+/// A table as CSV, without formulas.
+pub(crate) fn csv(columns: &[&str], rows: &[Vec<String>]) -> Vec<u8> {
+    let mut writer = csv::Writer::from_writer(Vec::new());
+    // Writing into memory cannot fail, and all rows are as long as the header.
+    drop(writer.write_record(columns));
+    for row in rows {
+        drop(writer.write_record(row));
+    }
+    without_formulas(&writer.into_inner().unwrap_or_default())
+}
+
 /// The same table with an apostrophe before each cell that a spreadsheet would compute.
 pub(crate) fn without_formulas(csv: &[u8]) -> Vec<u8> {
     let (mut table, mut is_quoted) = (Vec::with_capacity(csv.len()), false);

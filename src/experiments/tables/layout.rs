@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use crate::support::markdown::{plain, plain_cell};
-use crate::support::number;
+use crate::support::{number, spreadsheet};
 
 /// A table.
 #[derive(Clone, Debug, PartialEq)]
@@ -170,16 +170,7 @@ fn markdown(table: &Table) -> String {
 }
 
 fn csv(table: &Table) -> String {
-    let mut writer = csv::Writer::from_writer(Vec::new());
-    // Writing into memory cannot fail, and all rows have the columns of the first.
-    drop(writer.write_record(&table.columns));
-    for record in &table.records {
-        drop(writer.write_record(record));
-    }
-    String::from_utf8(crate::support::spreadsheet::without_formulas(
-        &writer.into_inner().unwrap_or_default(),
-    ))
-    .unwrap_or_default()
+    String::from_utf8(spreadsheet::csv(&table.columns, &table.records)).unwrap_or_default()
 }
 
 fn latex(table: &Table) -> String {

@@ -2,6 +2,7 @@
 
 pub mod canvas;
 pub mod chart;
+mod columns;
 pub mod letters;
 pub mod palette;
 pub mod png;
@@ -9,7 +10,9 @@ pub mod scale;
 pub mod space;
 pub mod svg;
 
+use crate::support::spreadsheet;
 use canvas::Drawing;
+pub(crate) use columns::Columns;
 
 /// A plot.
 #[derive(Clone, Debug, PartialEq)]
@@ -48,12 +51,6 @@ impl Data {
 
     /// The table as CSV.
     pub fn csv(&self) -> Vec<u8> {
-        let mut writer = csv::Writer::from_writer(Vec::new());
-        // Writing into memory cannot fail, and all rows are as long as the header.
-        drop(writer.write_record(&self.columns));
-        for row in &self.rows {
-            drop(writer.write_record(row));
-        }
-        crate::support::spreadsheet::without_formulas(&writer.into_inner().unwrap_or_default())
+        spreadsheet::csv(&self.columns, &self.rows)
     }
 }

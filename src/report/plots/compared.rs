@@ -6,7 +6,7 @@ use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Shape, Stroke};
 use crate::report::figure::scale::{Layout, Scale, short};
-use crate::report::figure::{Data, Figure};
+use crate::report::figure::{Columns, Data, Figure};
 use crate::report::series::{cdf, cdf_line, thin};
 
 /// Dots of unchanged queries that a plot holds.
@@ -121,15 +121,10 @@ fn draw_cdf(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
 
 /// The time of an unsolved query is empty.
 fn tabulate(scored: &[Scored<'_>]) -> Data {
-    let mut data = Data::new(&["query", "verdict", "target_seconds", "reference_seconds"]);
-    for (row, times) in scored {
-        let cells = times.map(|it| it.map(|seconds| seconds.to_string()).unwrap_or_default());
-        data.push([
-            row.name.clone(),
-            row.outcome.verdict.to_string(),
-            cells.target,
-            cells.reference,
-        ]);
-    }
-    data
+    Columns::of(scored)
+        .store("query", |(row, _)| &row.name)
+        .store("verdict", |(row, _)| row.outcome.verdict)
+        .store_some("target_seconds", |(_, times)| times.target)
+        .store_some("reference_seconds", |(_, times)| times.reference)
+        .finish()
 }

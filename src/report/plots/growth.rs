@@ -1,15 +1,14 @@
 //! Growth of one defect: time against size, target and reference, one panel for each dimension.
 
+use super::{LEAST, marker_entry};
 use crate::defects::explain::growth::{Along, Growth, Measured, Point};
 use crate::defects::reports::names::with_short_names;
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
-use crate::report::figure::chart::{Axis, Chart, Entry, LETTER, Swatch};
+use crate::report::figure::chart::{Axis, Chart, LETTER};
 use crate::report::figure::palette::{Ink, Shape, Stroke, dash};
 use crate::report::figure::scale::{Scale, short};
-use crate::report::figure::{Data, Figure};
+use crate::report::figure::{Columns, Data, Figure};
 
-/// Times below this are drawn at it, CPU seconds.
-const LEAST: f64 = 0.001;
 /// Size of a panel, figure units, and the room for its title.
 const PANEL: (f64, f64) = (430.0, 320.0);
 const TITLE: f64 = 30.0;
@@ -83,10 +82,7 @@ fn draw_panel(canvas: Canvas, growth: &Growth, along: &Along) {
     // Room above the limit, for the label of the dashed line.
     let y =
         Axis::new("CPU time [s]", Scale::logarithmic(times.chain([2.0 * growth.limit_seconds])));
-    let legend = solvers.iter().enumerate().map(|(number, (name, _))| Entry {
-        swatch: Swatch::Marker(Shape::of_series(number), Ink::Series(number)),
-        label: (*name).to_owned(),
-    });
+    let legend = solvers.iter().enumerate().map(|(number, (name, _))| marker_entry(number, name));
     let (low, high) = (x.scale.low, x.scale.high);
     let chart = Chart::on(canvas, &x, &y, &legend.collect::<Vec<_>>());
     let limit = [(low, growth.limit_seconds), (high, growth.limit_seconds)];
@@ -127,30 +123,16 @@ fn draw_panel(canvas: Canvas, growth: &Growth, along: &Along) {
 }
 
 fn data(growth: &Growth) -> Data {
-    let columns = [
-        "dimension",
-        "factor",
-        "size",
-        "target_result",
-        "target_seconds",
-        "reference_result",
-        "reference_seconds",
-    ];
-    let mut data = Data::new(&columns);
-    for along in &growth.dimensions {
-        for Point { factor, size, target, reference } in &along.points {
-            data.push([
-                along.dimension.name().to_owned(),
-                factor.to_string(),
-                size.to_string(),
-                target.result.clone(),
-                target.seconds.to_string(),
-                reference.result.clone(),
-                reference.seconds.to_string(),
-            ]);
-        }
-    }
-    data
+    let dimensions = growth.dimensions.iter();
+    Columns::of(dimensions.flat_map(|along| along.points.iter().map(move |it| (along, it))))
+        .store("dimension", |(along, _)| along.dimension.name())
+        .store("factor", |(_, it)| it.factor)
+        .store("size", |(_, it)| it.size)
+        .store("target_result", |(_, it)| &it.target.result)
+        .store("target_seconds", |(_, it)| it.target.seconds)
+        .store("reference_result", |(_, it)| &it.reference.result)
+        .store("reference_seconds", |(_, it)| it.reference.seconds)
+        .finish()
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::chart::LETTER;
 use crate::report::figure::letters::text_width;
 use crate::report::figure::palette::{Ink, Stroke};
-use crate::report::figure::{Data, Figure};
+use crate::report::figure::{Columns, Data, Figure};
 
 /// A cell's width and height, figure units.
 const CELL: (f64, f64) = (92.0, 26.0);
@@ -112,21 +112,16 @@ fn opacity(seconds: f64, limit: f64) -> f64 {
 }
 
 fn data(matrix: &Matrix) -> Data {
-    let mut data = Data::new(&["instance", "solver", "result", "seconds", "verdict"]);
-    for row in &matrix.rows {
-        for (cell, solver) in row.cells.iter().zip(&matrix.solvers) {
-            let verdict = serde_json::to_value(cell.verdict)
-                .ok()
-                .and_then(|value| value.as_str().map(str::to_owned));
-            let (result, seconds) = (cell.result.to_owned(), format!("{:.6}", cell.seconds));
-            data.push([
-                row.instance.clone(),
-                solver.clone(),
-                result,
-                seconds,
-                verdict.unwrap_or_default(),
-            ]);
-        }
-    }
-    data
+    let cells = matrix.rows.iter().flat_map(|row| {
+        row.cells.iter().zip(&matrix.solvers).map(move |(cell, solver)| (row, solver, cell))
+    });
+    Columns::of(cells)
+        .store("instance", |(row, ..)| &row.instance)
+        .store("solver", |(_, solver, _)| solver)
+        .store("result", |(.., cell)| cell.result)
+        .store("seconds", |(.., cell)| format!("{:.6}", cell.seconds))
+        .store_some("verdict", |(.., cell)| {
+            serde_json::to_value(cell.verdict).ok()?.as_str().map(str::to_owned)
+        })
+        .finish()
 }

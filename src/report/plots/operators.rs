@@ -6,7 +6,7 @@ use crate::report::figure::chart::{Entry, LETTER, draw_legend};
 use crate::report::figure::letters::text_width;
 use crate::report::figure::palette::{Ink, Shape, Stroke};
 use crate::report::figure::scale::{Scale, grouped};
-use crate::report::figure::{Data, Figure};
+use crate::report::figure::{Columns, Data, Figure};
 use crate::report::series::{OperatorYield, operator_yields, wilson};
 use crate::report::study::Study;
 
@@ -183,42 +183,17 @@ fn draw_panel(
 }
 
 fn data(study: &Study, yields: &[Vec<OperatorYield>]) -> Data {
-    let columns = [
-        "arm",
-        "operator",
-        "offspring",
-        "valid",
-        "survived",
-        "with_parents",
-        "beat_parents",
-        "candidates",
-    ];
-    let mut data = Data::new(&columns);
-    for (arm, yields) in study.arms.iter().zip(yields) {
-        for row in yields {
-            let counts = [
-                row.offspring,
-                row.valid,
-                row.survived,
-                row.with_parents,
-                row.better,
-                row.candidates,
-            ];
-            let [offspring, valid, survived, parents, better, candidates] =
-                counts.map(|count| count.to_string());
-            data.push([
-                arm.name.clone(),
-                row.name.clone(),
-                offspring,
-                valid,
-                survived,
-                parents,
-                better,
-                candidates,
-            ]);
-        }
-    }
-    data
+    let arms = study.arms.iter().zip(yields);
+    Columns::of(arms.flat_map(|(arm, yields)| yields.iter().map(move |it| (arm, it))))
+        .store("arm", |(arm, _)| &arm.name)
+        .store("operator", |(_, it)| &it.name)
+        .store("offspring", |(_, it)| it.offspring)
+        .store("valid", |(_, it)| it.valid)
+        .store("survived", |(_, it)| it.survived)
+        .store("with_parents", |(_, it)| it.with_parents)
+        .store("beat_parents", |(_, it)| it.better)
+        .store("candidates", |(_, it)| it.candidates)
+        .finish()
 }
 
 /// A share in percent with its interval, and the counts: `12 (41; 36–47)`.

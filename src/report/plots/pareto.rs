@@ -7,7 +7,7 @@ use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Shape};
 use crate::report::figure::scale::{Scale, short};
 use crate::report::figure::space::{self, SpacePoint};
-use crate::report::figure::{Data, Figure};
+use crate::report::figure::{Columns, Data, Figure};
 use crate::report::study::{Run, Study};
 
 /// A member of a front, or of a population.
@@ -295,47 +295,26 @@ fn projection(study: &Study, points: &[Point], x: usize, y: usize) -> Drawing {
 }
 
 fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
-    const COLUMNS: [&str; 11] = [
-        "arm",
-        "run",
-        "id",
-        "on_front",
-        "t_score_seconds",
-        "lines_covered",
-        "complexity",
-        "target_result",
-        "work_ratio",
-        "counters",
-        "coverage_reward",
-    ];
-    let width = match measured {
-        Axes::TimeAndReward => 11,
-        Axes::Time if points.iter().any(|it| it.work.is_some()) => 10,
-        _ => 8,
-    };
-    let mut data = Data::new(&COLUMNS[..width]);
-    for point in points {
-        let [t_score, coverage, complexity] = point.objectives.map(|value| value.to_string());
-        let [work, counters] =
-            point.work.map(|it| it.map(|value| value.to_string())).unwrap_or_default();
-        let (arm, lines) = (
-            study.arms[point.arm].name.clone(),
-            point.lines.map(|it| it.to_string()).unwrap_or_default(),
-        );
-        let row = [
-            arm,
-            point.run.clone(),
-            point.id.to_string(),
-            point.on_front.to_string(),
-            t_score,
-            lines,
-            complexity,
-            point.result.clone(),
-            work,
-            counters,
-            if point.axes == Axes::Time { String::new() } else { coverage },
-        ];
-        data.rows.push(row[..width].to_vec());
+    let mut columns = Columns::of(points)
+        .store("arm", |it| &study.arms[it.arm].name)
+        .store("run", |it| &it.run)
+        .store("id", |it| it.id)
+        .store("on_front", |it| it.on_front)
+        .store("t_score_seconds", |it| it.objectives[0])
+        .store_some("lines_covered", |it| it.lines)
+        .store("complexity", |it| it.objectives[2])
+        .store("target_result", |it| &it.result);
+
+    let has_work = measured == Axes::Time && points.iter().any(|it| it.work.is_some());
+    if has_work || measured == Axes::TimeAndReward {
+        columns = columns
+            .store_some("work_ratio", |it| Some(it.work?[0]))
+            .store_some("counters", |it| Some(it.work?[1]));
     }
-    data
+    if measured == Axes::TimeAndReward {
+        columns = columns.store_some("coverage_reward", |it| {
+            (it.axes != Axes::Time).then_some(it.objectives[1])
+        });
+    }
+    columns.finish()
 }

@@ -8,7 +8,7 @@ use crate::report::figure::chart::{Entry, LETTER, Swatch, draw_legend};
 use crate::report::figure::letters::text_width;
 use crate::report::figure::palette::{Ink, Shape, Stroke};
 use crate::report::figure::scale::Scale;
-use crate::report::figure::{Data, Figure};
+use crate::report::figure::{Columns, Data, Figure};
 
 /// Width of a release's column and height of the plot without its legend and its names, figure
 /// units.
@@ -123,15 +123,15 @@ fn draw(matrix: &Matrix, releases: &[Release]) -> Drawing {
 }
 
 fn data(releases: &[Release]) -> Data {
-    let mut data =
-        Data::new(&["solver", "wrong", "crashes", "slow", "gives_up", "defects", "new", "so_far"]);
-    for release in releases {
-        let by_kind = [Verdict::Wrong, Verdict::Fails, Verdict::Slow, Verdict::GivesUp]
-            .map(|kind| release.defects.get(&kind).copied().unwrap_or(0).to_string());
-        let [wrong, crashes, slow, gives_up] = by_kind;
-        let [defects, new, so_far] =
-            [release.total(), release.new, release.so_far].map(|count| count.to_string());
-        data.push([release.solver.clone(), wrong, crashes, slow, gives_up, defects, new, so_far]);
-    }
-    data
+    let count = |release: &Release, kind| release.defects.get(&kind).copied().unwrap_or(0);
+    Columns::of(releases)
+        .store("solver", |it| &it.solver)
+        .store("wrong", |it| count(it, Verdict::Wrong))
+        .store("crashes", |it| count(it, Verdict::Fails))
+        .store("slow", |it| count(it, Verdict::Slow))
+        .store("gives_up", |it| count(it, Verdict::GivesUp))
+        .store("defects", Release::total)
+        .store("new", |it| it.new)
+        .store("so_far", |it| it.so_far)
+        .finish()
 }

@@ -6,7 +6,7 @@ use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Stroke, dash};
 use crate::report::figure::scale::{Layout, Scale, short};
-use crate::report::figure::{Data, Figure};
+use crate::report::figure::{Columns, Data, Figure};
 use crate::report::series::{cactus, cdf, cdf_line};
 use crate::report::study::{Arm, Member, Run, Study};
 use crate::solvers::evaluate::individual::SKIPPED;
@@ -190,28 +190,14 @@ fn draw_cactus(study: &Study, pools: &[Pool]) -> Drawing {
 }
 
 fn data(study: &Study, pools: &[Pool]) -> Data {
-    let columns = [
-        "arm",
-        "id",
-        "limit_seconds",
-        "target_result",
-        "target_seconds",
-        "reference_result",
-        "reference_seconds",
-    ];
-    let mut data = Data::new(&columns);
-    for (arm, pool) in study.arms.iter().zip(pools) {
-        for member in &pool.members {
-            data.push([
-                arm.name.clone(),
-                member.id.to_string(),
-                member.limit_seconds.to_string(),
-                member.target_result.clone(),
-                member.target_seconds.to_string(),
-                member.reference_result.clone(),
-                member.reference_seconds.to_string(),
-            ]);
-        }
-    }
-    data
+    let arms = study.arms.iter().zip(pools);
+    Columns::of(arms.flat_map(|(arm, pool)| pool.members.iter().map(move |it| (arm, it))))
+        .store("arm", |(arm, _)| &arm.name)
+        .store("id", |(_, it)| it.id)
+        .store("limit_seconds", |(_, it)| it.limit_seconds)
+        .store("target_result", |(_, it)| &it.target_result)
+        .store("target_seconds", |(_, it)| it.target_seconds)
+        .store("reference_result", |(_, it)| &it.reference_result)
+        .store("reference_seconds", |(_, it)| it.reference_seconds)
+        .finish()
 }
