@@ -3,9 +3,9 @@
 use std::fmt::Write;
 
 use super::smt::highlight;
-use super::table::{Cell, table};
+use super::table::{Cell, Table};
 use super::{close_page, open_page, write_figures};
-use crate::defects::compare::{Change, Compared, Row, Run, Score, Verdict};
+use crate::defects::compare::{Change, Compared, Row, Run, Verdict};
 use crate::report::escape::{escape, link, prose};
 use crate::report::figure::Figure;
 use crate::support::text::shortened;
@@ -45,13 +45,13 @@ fn write_verdicts(out: &mut String, compared: &Compared) {
     }
     out.push_str("</div>\n");
 
-    let row = |(role, score): (&str, &Score)| {
-        let par2 = Cell::number(&format!("{:.1}", score.par2_seconds), score.par2_seconds);
-        let solver = Cell::text(&format!("{} ({role})", score.solver));
-        (vec![solver, Cell::count(score.solved as u64), par2], None)
-    };
-    let scores = ["target", "reference"].into_iter().zip(compared.scores.both());
-    table(out, &["solver", "solved", "PAR-2 [s]"], scores.map(row));
+    Table::of(["target", "reference"].into_iter().zip(compared.scores.both()))
+        .column("solver", |(role, it)| Cell::text(&format!("{} ({role})", it.solver)))
+        .column("solved", |(_, it)| Cell::count(it.solved as u64))
+        .column("PAR-2 [s]", |(_, it)| {
+            Cell::number(&format!("{:.1}", it.par2_seconds), it.par2_seconds)
+        })
+        .write(out);
 
     for remark in compared.remarks() {
         let _ = writeln!(out, "<p class=\"quiet\">{}</p>", prose(&remark));
@@ -122,8 +122,25 @@ fn write_change(out: &mut String, change: &Change) {
 }
 
 fn write_queries(out: &mut String, compared: &Compared) {
-    let headings = ["verdict", "query", "target", "reference", "ratio", "change", "detail"];
-    table(out, &headings, compared.queries.iter().map(|row| (list_cells(row), None)));
+    Table::of(&compared.queries)
+        .column("verdict", |it| {
+            Cell::tight(&format!(
+                "{}{}",
+                it.outcome.verdict,
+                if it.known { " (known)" } else { "" }
+            ))
+        })
+        .column("query", |it| {
+            Cell::html(format!("<span class=\"name\">{}</span>", escape(&it.name)))
+        })
+        .column("target", |it| time(it.outcome.runs.as_ref().map(|runs| &runs.target)))
+        .column("reference", |it| time(it.outcome.runs.as_ref().map(|runs| &runs.reference)))
+        .column("ratio", ratio)
+        .column("change", |it| {
+            it.change.map_or(Cell::missing(), |it| Cell::number(&format!("{it:03}"), it as f64))
+        })
+        .column("detail", |it| Cell::text(&it.outcome.detail))
+        .write(out);
 
     if !compared.left_out.is_empty() {
         out.push_str("<h3>Skipped files</h3><ul>");
@@ -134,23 +151,12 @@ fn write_queries(out: &mut String, compared: &Compared) {
     }
 }
 
-fn list_cells(row: &Row) -> Vec<Cell> {
-    let Row { name, outcome, known, change, .. } = row;
-    let time = |run: &Run| Cell::number(&run.to_string(), run.seconds());
-    let times = outcome.runs.as_ref().map(|runs| runs.both().map(time));
-    let [target, reference] = times.unwrap_or_else(|| [Cell::missing(), Cell::missing()]);
+fn time(run: Option<&Run>) -> Cell {
+    run.map_or(Cell::missing(), |run| Cell::number(&run.to_string(), run.seconds()))
+}
 
+fn ratio(row: &Row) -> Cell {
     let ratio = row.solving_seconds().and_then(|it| Some(it.target? / it.reference?));
-    let ratio = ratio.filter(|it| it.is_finite()).map(|it| Cell::number(&format!("{it:.2}"), it));
-    let change = change.map(|it| Cell::number(&format!("{it:03}"), it as f64));
-
-    vec![
-        Cell::tight(&format!("{}{}", outcome.verdict, if *known { " (known)" } else { "" })),
-        Cell::html(format!("<span class=\"name\">{}</span>", escape(name))),
-        target,
-        reference,
-        ratio.unwrap_or_else(Cell::missing),
-        change.unwrap_or_else(Cell::missing),
-        Cell::text(&outcome.detail),
-    ]
+    let ratio = ratio.filter(|it| it.is_finite());
+    ratio.map_or(Cell::missing(), |it| Cell::number(&format!("{it:.2}"), it))
 }

@@ -2,9 +2,9 @@
 
 use std::fmt::Write;
 
-use super::table::{Cell, table};
+use super::table::{Cell, Table};
 use crate::experiments::ExperimentError;
-use crate::experiments::tables::{Table, Tables};
+use crate::experiments::tables::{self, Tables};
 use crate::report::error::ReportError;
 use crate::report::escape::escape;
 use crate::report::study::Study;
@@ -44,22 +44,22 @@ pub(super) fn write(out: &mut String, study: &Study) -> Result<(), ReportError> 
     Ok(())
 }
 
-fn write_table(out: &mut String, own: &Table) {
-    let headings: Vec<&str> = own.headings.iter().map(String::as_str).collect();
-    let cell = |(column, text): (usize, &String)| {
-        // What people read begins with the number; grouping and what stands behind it do not count
-        // for sorting.
-        let number: String =
-            text.chars().take_while(|c| !" (".contains(*c)).filter(|c| *c != ',').collect();
-        match number.parse() {
-            Ok(key) if column > 0 => Cell::number(text, key),
-            _ if column > 0 && !text.chars().any(char::is_alphabetic) => Cell::number(text, -1.0),
-            _ => Cell::text(text),
-        }
-    };
-    table(
-        out,
-        &headings,
-        own.rows.iter().map(|row| (row.iter().enumerate().map(cell).collect(), None)),
-    );
+fn write_table(out: &mut String, own: &tables::Table) {
+    let mut table = Table::of(&own.rows);
+    for (column, heading) in own.headings.iter().enumerate() {
+        table = table.column(heading, |row| cell(column, &row[column]));
+    }
+    table.write(out);
+}
+
+fn cell(column: usize, text: &str) -> Cell {
+    // What people read begins with the number; grouping and what stands behind it do not count for
+    // sorting.
+    let number: String =
+        text.chars().take_while(|c| !" (".contains(*c)).filter(|c| *c != ',').collect();
+    match number.parse() {
+        Ok(key) if column > 0 => Cell::number(text, key),
+        _ if column > 0 && !text.chars().any(char::is_alphabetic) => Cell::number(text, -1.0),
+        _ => Cell::text(text),
+    }
 }

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::smt;
-use super::table::{Cell, table};
+use super::table::{Cell, Table};
 use crate::defects::oracle::model_search;
 use crate::fuzzing::record::format::{EvaluationRow, SolverRecord};
 use crate::report::defects::{Suspicion, Timing, of_runs};
@@ -21,20 +21,6 @@ const SHOWN: (usize, usize) = (60, 15);
 const CONFIRMED_SHOWN: usize = 100;
 /// Ancestors that a lineage names.
 const ANCESTORS: usize = 8;
-
-const HEADINGS: [&str; 11] = [
-    "state",
-    "run",
-    "target [s]",
-    "reference [s]",
-    "ratio",
-    "answers",
-    "assertions",
-    "complexity",
-    "size [B]",
-    "generation",
-    "lineage",
-];
 
 /// Writes all candidates of the runs, folded by arm.
 pub(super) fn write(out: &mut String, study: &Study) {
@@ -85,33 +71,33 @@ fn write_arm(out: &mut String, arm: &Arm, found: &[Suspicion<'_>], most: usize) 
     if shown.len() < found.len() {
         let _ = writeln!(out, "<p>The first {} of {} are shown.</p>", shown.len(), found.len());
     }
-    table(out, &HEADINGS, shown.into_iter().map(|one| (cells(one), Some(below(one)))));
+    write_table(out, shown);
 }
 
-fn cells(one: &Suspicion<'_>) -> Vec<Cell> {
-    let record = &one.defect.record;
-    let measure = |of: fn(&EvaluationRow) -> u64| {
+fn write_table(out: &mut String, shown: Vec<&Suspicion<'_>>) {
+    let measure = |one: &Suspicion<'_>, of: fn(&EvaluationRow) -> u64| {
         one.evaluation.map_or(Cell::text(""), |row| Cell::count(of(row)))
     };
-    let state = if one.is_confirmed() {
-        "<span class=\"badge\">confirmed</span>".into()
-    } else {
-        "candidate".into()
-    };
-    let bound = if is_timeout(&one.target) { "\u{2265}\u{202f}" } else { "" };
-    vec![
-        Cell::html(state),
-        Cell::tight(&format!("{} #{}", one.run.name, record.id)),
-        Cell::number(&time(&one.target), one.target.seconds),
-        Cell::number(&time(&one.reference), one.reference.seconds),
-        Cell::number(&format!("{bound}{}", grouped(one.ratio(), 0)), one.ratio()),
-        Cell::tight(&format!("{} / {}", one.target.answer, one.reference.answer)),
-        Cell::count(smt::assertions(&one.defect.instance) as u64),
-        measure(|row| row.complexity),
-        measure(|row| row.bytes),
-        Cell::count(record.generation.into()),
-        Cell::text(&lineage(one.run, record.id)),
-    ]
+    Table::of(shown)
+        .column("state", |it| {
+            let badge = "<span class=\"badge\">confirmed</span>";
+            Cell::html(if it.is_confirmed() { badge } else { "candidate" }.into())
+        })
+        .column("run", |it| Cell::tight(&format!("{} #{}", it.run.name, it.defect.record.id)))
+        .column("target [s]", |it| Cell::number(&time(&it.target), it.target.seconds))
+        .column("reference [s]", |it| Cell::number(&time(&it.reference), it.reference.seconds))
+        .column("ratio", |it| {
+            let bound = if is_timeout(&it.target) { "\u{2265}\u{202f}" } else { "" };
+            Cell::number(&format!("{bound}{}", grouped(it.ratio(), 0)), it.ratio())
+        })
+        .column("answers", |it| Cell::tight(&[it.target.answer, it.reference.answer].join(" / ")))
+        .column("assertions", |it| Cell::count(smt::assertions(&it.defect.instance) as u64))
+        .column("complexity", |it| measure(it, |row| row.complexity))
+        .column("size [B]", |it| measure(it, |row| row.bytes))
+        .column("generation", |it| Cell::count(it.defect.record.generation.into()))
+        .column("lineage", |it| Cell::text(&lineage(it.run, it.defect.record.id)))
+        .below(below)
+        .write(out);
 }
 
 fn is_timeout(timing: &Timing<'_>) -> bool {

@@ -4,15 +4,13 @@ use std::fmt::Write;
 
 use super::defects::copyable;
 use super::smt;
-use super::table::{Cell, table};
+use super::table::{Cell, Table};
 use crate::report::escape::escape;
 use crate::report::plots::count;
 use crate::report::study::{Finding, Run, Study};
 
 /// Findings that a page shows.
 const SHOWN: usize = 100;
-
-const HEADINGS: [&str; 7] = ["kind", "run", "like", "solver at fault", "why", "times", "size [B]"];
 
 /// The wrong answers, wrong models and crashes, each once: several runs may have reduced one to the
 /// same script.
@@ -55,27 +53,17 @@ pub(super) fn write(out: &mut String, study: &Study) {
     if found.len() > SHOWN {
         let _ = writeln!(out, "<p>The first {SHOWN} are shown.</p>");
     }
-    table(
-        out,
-        &HEADINGS,
-        found
-            .into_iter()
-            .take(SHOWN)
-            .map(|(run, finding)| (cells(run, finding), Some(below(finding)))),
-    );
+    Table::of(found.into_iter().take(SHOWN))
+        .column("kind", |(_, it)| Cell::tight(it.defect.kind.name()))
+        .column("run", |(run, it)| Cell::tight(&format!("{} {}", run.name, it.defect.number)))
+        .column("like", |(_, it)| Cell::tight(it.defect.like.as_deref().unwrap_or_default()))
+        .column("solver at fault", |(_, it)| Cell::text(&it.defect.solvers.join(", ")))
+        .column("why", |(_, it)| Cell::text(&it.defect.because))
+        .column("times", |(_, it)| Cell::count(it.defect.times))
+        .column("size [B]", |(_, it)| Cell::count(it.defect.bytes as u64))
+        .below(|(_, it)| below(it))
+        .write(out);
     out.push_str("</details>\n");
-}
-
-fn cells(run: &Run, Finding { defect, .. }: &Finding) -> Vec<Cell> {
-    vec![
-        Cell::tight(defect.kind.name()),
-        Cell::tight(&format!("{} {}", run.name, defect.number)),
-        Cell::tight(defect.like.as_deref().unwrap_or_default()),
-        Cell::text(&defect.solvers.join(", ")),
-        Cell::text(&defect.because),
-        Cell::count(defect.times),
-        Cell::count(defect.bytes as u64),
-    ]
 }
 
 fn below(finding: &Finding) -> String {

@@ -26,7 +26,8 @@ use super::plots::scatter::contradictions;
 use super::plots::{self, Plots, count};
 use super::series::operator_yields;
 use super::study::{Run, Study};
-use table::{Cell, table};
+use crate::fuzzing::record::format::Summary;
+use table::{Cell, Table};
 
 const STYLE: &str = include_str!("report.css");
 const SCRIPT: &str = include_str!("report.js");
@@ -238,29 +239,20 @@ fn write_contradictions(out: &mut String, study: &Study) {
 }
 
 fn write_operators(out: &mut String, study: &Study) {
-    let headings = [
-        "arm",
-        "origin and operator",
-        "offspring",
-        "valid",
-        "survived",
-        "beat its parents",
-        "became candidate",
-    ];
-    let rows = study.arms.iter().flat_map(|arm| {
-        operator_yields(arm.runs.iter()).into_iter().map(|row| {
-            let mut cells = vec![
-                Cell::text(study.label(arm)),
-                Cell::text(&row.name),
-                Cell::count(row.offspring as u64),
-            ];
-            cells.extend(SHARES.iter().map(|share| match percent(share, &row) {
-                Some((key, text)) => Cell::number(&text, key),
-                None => Cell::missing(),
-            }));
-            (cells, None)
-        })
-    });
+    let mut yields = Vec::new();
+    for arm in &study.arms {
+        yields.extend(operator_yields(arm.runs.iter()).into_iter().map(|row| (arm, row)));
+    }
+    let mut table = Table::of(&yields)
+        .column("arm", |(arm, _)| Cell::text(study.label(arm)))
+        .column("origin and operator", |(_, row)| Cell::text(&row.name))
+        .column("offspring", |(_, row)| Cell::count(row.offspring as u64));
+    for share in &SHARES {
+        table = table.column(share.title, |(_, row)| {
+            percent(share, row).map_or(Cell::missing(), |(key, text)| Cell::number(&text, key))
+        });
+    }
+
     out.push_str(
         "<p>Each cell gives the count, and in parentheses the share of the offspring and its 95 % \
          interval (Wilson) in percent.</p>",
@@ -271,50 +263,33 @@ fn write_operators(out: &mut String, study: &Study) {
     } else {
         ""
     });
-    table(out, &headings, rows.collect::<Vec<_>>().into_iter());
+    table.write(out);
     out.push_str(if folded { "</details>\n" } else { "" });
 }
 
 fn write_runs(out: &mut String, study: &Study) {
-    let headings = [
-        "run",
-        "arm",
-        "variant",
-        "seed",
-        "state",
-        "evaluations",
-        "invalid",
-        "generations",
-        "per minute (clock)",
-        "per CPU minute",
-        "solver CPU [s]",
-        "solver share [%]",
-    ];
-    let rows = study
-        .arms
-        .iter()
-        .flat_map(|arm| arm.runs.iter().map(|run| (run_cells(study.label(arm), run), None)));
-    table(out, &headings, rows);
-}
-
-fn run_cells(arm: &str, run: &Run) -> Vec<Cell> {
     let number = |value: f64, places: usize| Cell::number(&grouped(value, places), value);
-    let of_summary = |value: Option<f64>| value.map_or(Cell::missing(), |value| number(value, 1));
-    let summary = run.summary.as_ref();
-    let seconds = run.solver_seconds();
-    let evaluations = run.sums.count;
-    vec![
-        Cell::text(&run.name),
-        Cell::text(arm),
-        Cell::text(run.variant()),
-        Cell::number(&run.description.seed.to_string(), run.description.seed as f64),
-        Cell::text(summary.map_or("not finished", |summary| summary.stop_reason.as_str())),
-        Cell::count(evaluations as u64),
-        Cell::count(run.sums.invalid as u64),
-        Cell::count(run.generations.len() as u64),
-        of_summary(summary.map(|summary| summary.evaluations_per_minute)),
-        number(60.0 * evaluations as f64 / seconds.max(f64::MIN_POSITIVE), 1),
-        number(seconds, 0),
-        of_summary(summary.map(|summary| 100.0 * summary.solver_share)),
-    ]
+    let of_summary = |run: &Run, value: fn(&Summary) -> f64| {
+        run.summary.as_ref().map_or(Cell::missing(), |summary| number(value(summary), 1))
+    };
+    Table::of(study.arms.iter().flat_map(|arm| arm.runs.iter().map(move |run| (arm, run))))
+        .column("run", |(_, run)| Cell::text(&run.name))
+        .column("arm", |(arm, _)| Cell::text(study.label(arm)))
+        .column("variant", |(_, run)| Cell::text(run.variant()))
+        .column("seed", |(_, run)| {
+            Cell::number(&run.description.seed.to_string(), run.description.seed as f64)
+        })
+        .column("state", |(_, run)| {
+            Cell::text(run.summary.as_ref().map_or("not finished", |it| it.stop_reason.as_str()))
+        })
+        .column("evaluations", |(_, run)| Cell::count(run.sums.count as u64))
+        .column("invalid", |(_, run)| Cell::count(run.sums.invalid as u64))
+        .column("generations", |(_, run)| Cell::count(run.generations.len() as u64))
+        .column("per minute (clock)", |(_, run)| of_summary(run, |it| it.evaluations_per_minute))
+        .column("per CPU minute", |(_, run)| {
+            number(60.0 * run.sums.count as f64 / run.solver_seconds().max(f64::MIN_POSITIVE), 1)
+        })
+        .column("solver CPU [s]", |(_, run)| number(run.solver_seconds(), 0))
+        .column("solver share [%]", |(_, run)| of_summary(run, |it| 100.0 * it.solver_share))
+        .write(out);
 }

@@ -54,60 +54,89 @@ impl Cell {
     }
 }
 
-type Row = (Vec<Cell>, Option<String>);
+/// A table with one row for each item.
+pub(super) struct Table<T> {
+    items: Vec<T>,
+    columns: Vec<Column>,
+    /// HTML below each row, if the table has any.
+    below: Vec<String>,
+}
 
-/// A table. Each row is a body of its own, so that what `below` says of it moves with it. A column
-/// that is the same in all rows becomes a note below the table.
-pub(super) fn table(out: &mut String, headings: &[&str], rows: impl Iterator<Item = Row>) {
-    let rows: Vec<Row> = rows.collect();
-    let first = |column: usize| rows.first().and_then(|(cells, _)| cells.get(column));
-    let (mut same, mut columns): (Vec<usize>, Vec<usize>) =
-        (0..headings.len()).partition(|&column| {
-            rows.len() > 1 && rows.iter().all(|(cells, _)| cells.get(column) == first(column))
-        });
-    if columns.is_empty() {
-        std::mem::swap(&mut same, &mut columns);
+struct Column {
+    /// As HTML.
+    heading: String,
+    cells: Vec<Cell>,
+}
+
+impl<T: Copy> Table<T> {
+    pub(super) fn of(items: impl IntoIterator<Item = T>) -> Self {
+        Table { items: items.into_iter().collect(), columns: Vec::new(), below: Vec::new() }
     }
-    out.push_str("<div class=\"wide\"><table class=\"sortable\"><thead><tr>");
-    for &column in &columns {
-        let class =
-            if first(column).is_some_and(|cell| cell.key.is_some()) { " class=\"n\"" } else { "" };
-        // A string cannot fail to be written to; so below.
-        let _ = write!(out, "<th scope=\"col\"{class}>{}</th>", escape(headings[column]));
+
+    pub(super) fn column(mut self, heading: &str, cell: impl Fn(T) -> Cell) -> Self {
+        let cells = self.items.iter().copied().map(cell).collect();
+        self.columns.push(Column { heading: escape(heading).into_owned(), cells });
+        self
     }
-    out.push_str("</tr></thead>");
-    for (cells, below) in &rows {
-        out.push_str("<tbody><tr>");
-        for cell in columns.iter().filter_map(|&column| cells.get(column)) {
-            let _ = match cell.key {
-                Some(key) => write!(out, "<td class=\"n\" data-key=\"{key}\">{}</td>", cell.html),
-                None if cell.tight => write!(out, "<td class=\"tight\">{}</td>", cell.html),
-                None => write!(out, "<td>{}</td>", cell.html),
-            };
+
+    /// Adds HTML below each row.
+    pub(super) fn below(self, html: impl Fn(T) -> String) -> Self {
+        Table { below: self.items.iter().copied().map(html).collect(), ..self }
+    }
+
+    /// Each row is a body of its own, so that what is below it moves with it. A column that is the
+    /// same in all rows becomes a note below the table.
+    pub(super) fn write(&self, out: &mut String) {
+        let (mut same, mut columns): (Vec<&Column>, Vec<&Column>) =
+            self.columns.iter().partition(|it| it.is_constant());
+        if columns.is_empty() {
+            std::mem::swap(&mut same, &mut columns);
         }
-        out.push_str("</tr>");
-        if let Some(below) = below {
-            let _ = write!(
-                out,
-                "<tr class=\"below\"><td colspan=\"{}\">{below}</td></tr>",
-                columns.len()
-            );
+
+        out.push_str("<div class=\"wide\"><table class=\"sortable\"><thead><tr>");
+        for Column { heading, cells } in &columns {
+            let is_number = cells.first().is_some_and(|cell| cell.key.is_some());
+            let class = if is_number { " class=\"n\"" } else { "" };
+            // A string cannot fail to be written to; so below.
+            let _ = write!(out, "<th scope=\"col\"{class}>{heading}</th>");
         }
-        out.push_str("</tbody>\n");
+        out.push_str("</tr></thead>");
+
+        for row in 0..self.items.len() {
+            out.push_str("<tbody><tr>");
+            for Cell { html, key, tight } in columns.iter().map(|it| &it.cells[row]) {
+                let _ = match key {
+                    Some(key) => write!(out, "<td class=\"n\" data-key=\"{key}\">{html}</td>"),
+                    None if *tight => write!(out, "<td class=\"tight\">{html}</td>"),
+                    None => write!(out, "<td>{html}</td>"),
+                };
+            }
+            out.push_str("</tr>");
+            if let Some(below) = self.below.get(row) {
+                let span = columns.len();
+                let _ = write!(out, "<tr class=\"below\"><td colspan=\"{span}\">{below}</td></tr>");
+            }
+            out.push_str("</tbody>\n");
+        }
+        out.push_str("</table></div>\n");
+
+        let notes = same.into_iter().filter_map(Column::note).collect::<Vec<_>>().join("; ");
+        if !notes.is_empty() {
+            let _ = writeln!(out, "<p class=\"quiet\">The same in all rows \u{2014} {notes}.</p>");
+        }
     }
-    out.push_str("</table></div>\n");
-    let note = |column: usize| {
+}
+
+impl Column {
+    fn is_constant(&self) -> bool {
+        self.cells.len() > 1 && self.cells.iter().all(|cell| *cell == self.cells[0])
+    }
+
+    /// What stands for a constant column, unless it is empty.
+    fn note(&self) -> Option<String> {
         let cell =
-            first(column).filter(|cell| !cell.html.is_empty() && **cell != Cell::missing())?;
-        Some(format!("{}: {}", escape(headings[column]), cell.html))
-    };
-    let notes: Vec<String> = same.into_iter().filter_map(note).collect();
-    if !notes.is_empty() {
-        let _ = writeln!(
-            out,
-            "<p class=\"quiet\">The same in all rows \u{2014} {}.</p>",
-            notes.join("; ")
-        );
+            self.cells.first().filter(|it| !it.html.is_empty() && **it != Cell::missing())?;
+        Some(format!("{}: {}", self.heading, cell.html))
     }
 }
 
@@ -117,11 +146,11 @@ mod tests {
 
     fn html(rows: &[[&str; 3]]) -> String {
         let mut out = String::new();
-        table(
-            &mut out,
-            &["a", "b", "c"],
-            rows.iter().map(|row| (row.map(Cell::text).into(), None)),
-        );
+        Table::of(rows)
+            .column("a", |row| Cell::text(row[0]))
+            .column("b", |row| Cell::text(row[1]))
+            .column("c", |row| Cell::text(row[2]))
+            .write(&mut out);
         out
     }
 

@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::time::Duration;
 
-use super::table::{Cell, table};
+use super::table::{Cell, Table};
 use crate::experiments::statistics::median;
+use crate::fuzzing::record::format::EvaluationRow;
 use crate::report::defects::of_runs;
 use crate::report::error::ReportError;
 use crate::report::escape::escape;
@@ -364,58 +365,50 @@ fn write_arms(out: &mut String, study: &Study) {
          with the minimum and maximum below it. Means are over a run's population; timeouts are \
          the target's in the result set.</p>",
     );
-    let counts_lines = study.runs().any(|run| run.total_lines().is_some());
-    let headings = ["arm", "runs", "evaluations"].into_iter();
-    let headings =
-        headings.chain(["lines covered", "mean lines"].into_iter().filter(|_| counts_lines));
-    let rest = ["mean t-score [s]", "timeouts", "mean complexity", "hypervolume", "candidates"];
-    let headings: Vec<&str> = headings.chain(rest).collect();
-    table(
-        out,
-        &headings,
-        study.arms.iter().map(|arm| (arm_cells(study.label(arm), arm, counts_lines), None)),
-    );
+
+    let mut table = Table::of(&study.arms)
+        .column("arm", |arm| Cell::text(study.label(arm)))
+        .column("runs", |arm| Cell::count(arm.runs.len() as u64))
+        .column("evaluations", spread(0, |run| Some(run.sums.count as f64)));
+    if study.runs().any(|run| run.total_lines().is_some()) {
+        table =
+            table.column("lines covered", spread(0, |run| Some(run.total_lines()? as f64))).column(
+                "mean lines",
+                spread(0, |run| mean(run, |row| Some(row.lines_covered? as f64))),
+            );
+    }
+    let hypervolume = |run: &Run| Some(run.total_lines().and(run.generations.last())?.hypervolume);
+    let candidates = |run: &Run| Some(of_runs(std::slice::from_ref(run)).0.len() as f64);
+    table
+        .column("mean t-score [s]", spread(3, |run| mean(run, |row| Some(row.t_score))))
+        .column("timeouts", spread(0, |run| Some(run.timeouts() as f64)))
+        .column("mean complexity", spread(1, |run| mean(run, |row| Some(row.complexity as f64))))
+        .column("hypervolume", spread(2, hypervolume))
+        .column("candidates", spread(0, candidates))
+        .write(out);
 }
 
-fn arm_cells(label: &str, arm: &Arm, counts_lines: bool) -> Vec<Cell> {
-    let spread = |of: &dyn Fn(&Run) -> Option<f64>, places: usize| {
+/// A column of medians over an arm's runs, each with its range.
+fn spread(places: usize, of: fn(&Run) -> Option<f64>) -> impl Fn(&Arm) -> Cell {
+    move |arm| {
         let mut values: Vec<f64> = arm.runs.iter().filter_map(of).collect();
         values.sort_by(f64::total_cmp);
-        let (Some(low), Some(high)) = (values.first(), values.last()) else {
-            return Cell::missing();
-        };
         let Some(median) = median(&values) else { return Cell::missing() };
-        let number = |value: f64| grouped(value, places);
-        let range = if low < high {
-            format!("{}\u{2013}{}", number(*low), number(*high))
-        } else {
-            String::new()
+
+        let range = match values[..] {
+            [low, .., high] if low < high => {
+                format!("{}\u{2013}{}", grouped(low, places), grouped(high, places))
+            }
+            _ => String::new(),
         };
-        Cell::noted(&number(median), &range, median)
-    };
-    let mean =
-        |run: &Run, of: &dyn Fn(&crate::fuzzing::record::format::EvaluationRow) -> Option<f64>| {
-            let values: Vec<f64> =
-                run.members.iter().filter_map(|id| of(run.evaluation(*id)?)).collect();
-            (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
-        };
-    let mut cells = vec![
-        Cell::text(label),
-        Cell::count(arm.runs.len() as u64),
-        spread(&|run| Some(run.sums.count as f64), 0),
-    ];
-    if counts_lines {
-        cells.push(spread(&|run| run.total_lines().map(|lines| lines as f64), 0));
-        cells.push(spread(&|run| mean(run, &|row| row.lines_covered.map(|lines| lines as f64)), 0));
+        Cell::noted(&grouped(median, places), &range, median)
     }
-    cells.extend([
-        spread(&|run| mean(run, &|row| Some(row.t_score)), 3),
-        spread(&|run| Some(run.timeouts() as f64), 0),
-        spread(&|run| mean(run, &|row| Some(row.complexity as f64)), 1),
-        spread(&|run| run.total_lines().and(run.generations.last()).map(|row| row.hypervolume), 2),
-        spread(&|run| Some(of_runs(std::slice::from_ref(run)).0.len() as f64), 0),
-    ]);
-    cells
+}
+
+/// Over a run's population.
+fn mean(run: &Run, of: fn(&EvaluationRow) -> Option<f64>) -> Option<f64> {
+    let values: Vec<f64> = run.members.iter().filter_map(|id| of(run.evaluation(*id)?)).collect();
+    (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
 }
 
 #[cfg(test)]
