@@ -10,7 +10,7 @@ mod verdict;
 pub(crate) use log::{RUNS, SavedLog};
 pub(crate) use rounds::{Comparer, Round};
 pub(crate) use run::Run;
-pub(crate) use summary::{Change, Compared, Finding, Row, Score};
+pub(crate) use summary::{Change, Compared, Finding, Row};
 pub(crate) use verdict::{Pair, Verdict};
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use std::sync::{Arc, OnceLock};
 
 use super::ExperimentError;
 use super::plan::{Plan, Task};
-use super::state::TaskState;
+use super::state::{Phase, TaskState};
 use crate::support::storage::{RecordError, RunDirectory, version, write_atomically};
 
 /// The names in an experiment's folder.
@@ -110,6 +110,20 @@ impl ExperimentFolder {
         let root = self.run_of(task);
         version::check(&root)?;
         self.plan.kind.state(&root, task)
+    }
+
+    /// The tasks that are finished. It is an error if there is none.
+    pub(super) fn finished_tasks(&self) -> Result<Vec<Task<'_>>, ExperimentError> {
+        let mut finished = Vec::new();
+        for task in self.plan.tasks() {
+            if self.state_of(&task)?.phase == Phase::Finished {
+                finished.push(task);
+            }
+        }
+        if finished.is_empty() {
+            return Err(ExperimentError::NothingFinished { path: self.root.clone() });
+        }
+        Ok(finished)
     }
 
     /// Writes a file below the folder, as a whole. Several processes may do so at once: jobs, and

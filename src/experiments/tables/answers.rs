@@ -7,8 +7,7 @@ use super::layout::{NONE, Table, grouped};
 use crate::defects::hunt::outcome::Outcome;
 use crate::defects::oracle::correctness::Kind;
 use crate::experiments::{
-    Arm, ExperimentError, ExperimentFolder, HuntRun, Hunts, Phase, Plan, Published,
-    PublishedSolver, Task,
+    Arm, ExperimentError, ExperimentFolder, HuntRun, Hunts, Plan, Published, PublishedSolver, Task,
 };
 use crate::solvers::solver::profile::SolverSpec;
 
@@ -48,8 +47,7 @@ impl<'a> Answered<'a> {
         hunts: &Hunts,
     ) -> Result<Self, ExperimentError> {
         let plan = &folder.plan;
-        let (mut solvers, mut runs): (Vec<SolverSpec>, Vec<(Task<'a>, Outcome)>) =
-            (Vec::new(), Vec::new());
+        let mut solvers: Vec<SolverSpec> = Vec::new();
         for arm in &plan.arms {
             let further = hunts
                 .config_of(arm)?
@@ -58,15 +56,11 @@ impl<'a> Answered<'a> {
                 .filter(|solver| !solvers.contains(solver));
             solvers.extend(further.collect::<Vec<_>>());
         }
-        for task in plan.tasks() {
-            if folder.state_of(&task)?.phase == Phase::Finished
-                && let Some(outcome) = HuntRun::new(&folder.run_of(&task)).outcome()?
-            {
-                runs.push((task, outcome));
-            }
-        }
-        if runs.is_empty() {
-            return Err(ExperimentError::NothingFinished { path: folder.root().to_owned() });
+
+        let mut runs = Vec::new();
+        for task in folder.finished_tasks()? {
+            // A finished hunt has an outcome.
+            runs.extend(HuntRun::new(&folder.run_of(&task)).outcome()?.map(|it| (task, it)));
         }
         Ok(Answered { plan, solvers, runs })
     }

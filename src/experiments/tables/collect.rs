@@ -9,7 +9,7 @@ use super::filling::Filling;
 use super::layout::Table;
 use super::measure::{MEASURES, Measure, TRIAGE_MEASURES};
 use crate::experiments::{
-    Arm, Campaigns, Census, ExperimentError, ExperimentFolder, Phase, Plan, RunMeasures,
+    Arm, Campaigns, Census, ExperimentError, ExperimentFolder, Plan, RunMeasures,
 };
 
 /// The finished runs of one arm.
@@ -56,18 +56,13 @@ impl<'a> Collected<'a> {
             .iter()
             .map(|arm| ArmRuns { arm, runs: Vec::new(), censuses: BTreeMap::new() })
             .collect();
-        for task in plan.tasks() {
-            if folder.state_of(&task)?.phase == Phase::Finished {
-                let root = folder.run_of(&task);
-                let measures = RunMeasures::read(&root)?;
-                if let Some(own) = arms.iter_mut().find(|each| each.arm.name == task.arm.name) {
-                    own.censuses.extend(Census::read(&root)?.map(|census| (task.repeat, census)));
-                    own.runs.push((task.repeat, root, measures));
-                }
+        for task in folder.finished_tasks()? {
+            let root = folder.run_of(&task);
+            let measures = RunMeasures::read(&root)?;
+            if let Some(own) = arms.iter_mut().find(|each| each.arm.name == task.arm.name) {
+                own.censuses.extend(Census::read(&root)?.map(|census| (task.repeat, census)));
+                own.runs.push((task.repeat, root, measures));
             }
-        }
-        if arms.iter().all(|arm| arm.runs.is_empty()) {
-            return Err(ExperimentError::NothingFinished { path: folder.root().to_owned() });
         }
         Ok(Collected { plan, campaigns, arms })
     }

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use super::layout::Table;
 use crate::experiments::statistics::median;
 use crate::experiments::{
-    Arm, CoverageRun, ExperimentError, ExperimentFolder, Measured, Phase, Plan, Task,
+    Arm, CoverageRun, ExperimentError, ExperimentFolder, Measured, Plan, Task,
 };
 use crate::solvers::coverage::Covered;
 use crate::support::storage::RecordError;
@@ -61,10 +61,7 @@ impl<'a> Covering<'a> {
         let mut runs: Vec<(Task<'_>, Measured)> = Vec::new();
         let mut own: BTreeMap<(&str, u32), Sum> = BTreeMap::new();
         let mut first: Option<(String, u64)> = None;
-        for task in plan.tasks() {
-            if folder.state_of(&task)?.phase != Phase::Finished {
-                continue;
-            }
+        for task in folder.finished_tasks()? {
             let root = folder.run_of(&task);
             let (measured, covered) = finished(&root)?;
             let basis = (measured.progress.seeds.clone(), covered.fingerprint());
@@ -74,9 +71,6 @@ impl<'a> Covering<'a> {
             let (scripts, seconds) = (measured.progress.scripts, measured.progress.solver_seconds);
             own.insert((&task.arm.name, task.repeat), Sum { covered, scripts, seconds });
             runs.push((task, measured));
-        }
-        if runs.is_empty() {
-            return Err(ExperimentError::NothingFinished { path: folder.root().to_owned() });
         }
         let arms = plan.arms.iter().map(|arm| {
             let sums =

@@ -4,8 +4,7 @@ use super::layout::Table;
 use crate::defects::hunt::choices::Minimise;
 use crate::defects::hunt::size::InstanceSize;
 use crate::experiments::{
-    Defect, ExperimentError, ExperimentFolder, External, HuntRun, Hunts, Phase, Plan, Rediscovery,
-    Task,
+    Defect, ExperimentError, ExperimentFolder, External, HuntRun, Hunts, Plan, Rediscovery, Task,
 };
 
 /// The finished runs of an experiment of hunts.
@@ -65,10 +64,7 @@ impl<'a> Hunted<'a> {
     ) -> Result<Self, ExperimentError> {
         let plan = &folder.plan;
         let mut runs = Vec::new();
-        for task in plan.tasks() {
-            if folder.state_of(&task)?.phase != Phase::Finished {
-                continue;
-            }
+        for task in folder.finished_tasks()? {
             let (run, config) = (HuntRun::new(&folder.run_of(&task)), hunts.config_of(task.arm)?);
             if let (Some(outcome), Some(defect)) = (run.outcome()?, task.defect) {
                 let reduced = run.external_outcome()?;

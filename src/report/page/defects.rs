@@ -9,8 +9,8 @@ use crate::fuzzing::record::format::{EvaluationRow, SolverRecord};
 use crate::report::defects::{Suspicion, Timing, of_runs};
 use crate::report::escape::escape;
 use crate::report::figure::scale::{grouped, short};
-use crate::report::plots::count;
 use crate::report::study::{Arm, Run, Study};
+use crate::support::number::counted;
 use crate::support::shell::quote;
 use crate::support::storage::names;
 
@@ -34,7 +34,8 @@ pub(super) fn write(out: &mut String, study: &Study) {
     for arm in &study.arms {
         let (found, refuted) = of_runs(&arm.runs);
         let confirmed = found.iter().filter(|one| one.is_confirmed()).count();
-        let others = format!("{}, {refuted} refuted", count(found.len() - confirmed, "candidate"));
+        let others =
+            format!("{}, {refuted} refuted", counted(found.len() - confirmed, "candidate"));
         // An experiment's triage confirms in its own folder, so "0 confirmed" would contradict the
         // list above.
         let summary = if triaged && confirmed == 0 {

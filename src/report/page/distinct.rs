@@ -15,9 +15,9 @@ use crate::defects::store::views::{ISSUE, REPORT};
 use crate::report::causes::{self, Reported};
 use crate::report::escape::{escape, prose};
 use crate::report::figure::scale::grouped;
-use crate::report::plots::count;
 use crate::report::releases::Releases;
 use crate::report::study::{Distinct, Study};
+use crate::support::number::counted;
 
 /// Defects that a page shows, and names of their scripts.
 const SHOWN: usize = 100;
@@ -59,19 +59,19 @@ pub(super) fn write(out: &mut String, study: &Study, found: &[Vec<Reported<'_>>]
     } else {
         articles(out, worst);
     }
-    folded(out, &format!("<b>{}</b>", count(rest.len(), "more defect")), rest);
+    folded(out, &format!("<b>{}</b>", counted(rest.len(), "more defect")), rest);
     for causes in last.chunk_by(|one, other| one[0].fold() == other[0].fold()) {
         let reason = escape(causes[0][0].fold().map_or("", Fold::reason));
         folded(
             out,
-            &format!("{} ranked last, because {reason}", count(causes.len(), "defect")),
+            &format!("{} ranked last, because {reason}", counted(causes.len(), "defect")),
             causes,
         );
     }
     let open: Vec<_> = causes::unconfirmed(study).map(|it| vec![it]).collect();
     folded(
         out,
-        &format!("Not confirmed, and not counted: {}", count(open.len(), "possible cause")),
+        &format!("Not confirmed, and not counted: {}", counted(open.len(), "possible cause")),
         &open,
     );
     let stopped = study
@@ -106,7 +106,7 @@ fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &
         let _ = write!(
             out,
             "<details><summary>{} with this cause</summary>",
-            count(others.len(), "more defect")
+            counted(others.len(), "more defect")
         );
         for other in others {
             let _ = write!(out, "<p>Defect {}:</p>", name(other));
@@ -134,7 +134,7 @@ fn facts(cause: &[Reported<'_>]) -> Vec<String> {
         stuck.map(|name| format!("The target is stuck in <code>{}</code>.", escape(name))),
         triaged.map(behaviour),
         cause[0].fold().map(|it| format!("It is ranked last, because {}.", escape(it.reason()))),
-        Some(format!("Seen in {}.", count(scripts, "script"))),
+        Some(format!("Seen in {}.", counted(scripts, "script"))),
         like.map(|like| {
             format!("Probably the same as {:03}: {}.", like.number, prose(&like.because))
         }),

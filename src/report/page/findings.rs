@@ -6,8 +6,8 @@ use super::defects::copyable;
 use super::smt;
 use super::table::{Cell, Table};
 use crate::report::escape::escape;
-use crate::report::plots::count;
 use crate::report::study::{Finding, Run, Study};
+use crate::support::number::counted;
 
 /// Findings that a page shows.
 const SHOWN: usize = 100;
@@ -40,7 +40,7 @@ pub(super) fn write(out: &mut String, study: &Study) {
          {}</summary>\n\
          <p>They were checked and reduced after the search. <code>hunt/findings</code> in a run's \
          directory has the evidence.</p>",
-        count(found.len(), "finding")
+        counted(found.len(), "finding")
     );
     let distinct = distinct_wrong(study).len();
     if distinct < found.len() {

@@ -23,10 +23,11 @@ use super::figure::scale::grouped;
 use super::figure::svg::{self, Styles};
 use super::plots::operators::{SHARES, percent};
 use super::plots::scatter::contradictions;
-use super::plots::{self, Plots, count};
+use super::plots::{self, Plots};
 use super::series::operator_yields;
 use super::study::{Run, Study};
 use crate::fuzzing::record::format::Summary;
+use crate::support::number::counted;
 use table::{Cell, Table};
 
 const STYLE: &str = include_str!("report.css");
@@ -227,7 +228,7 @@ fn write_contradictions(out: &mut String, study: &Study) {
         out,
         "<details class=\"fold\"{open}><summary><b class=\"alarm\">{} have contradicting \
          answers</b>: at least one solver is wrong about each</summary><ul>",
-        count(found.len(), "script")
+        counted(found.len(), "script")
     );
     for one in found.iter().take(CONTRADICTIONS) {
         let _ = write!(out, "<li>{}</li>", escape(&one.words()));

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use std::time::Duration;
 
 use super::table::{Cell, Table};
-use crate::experiments::statistics::median;
+use crate::experiments::statistics::{self, median};
 use crate::fuzzing::record::format::EvaluationRow;
 use crate::report::defects::of_runs;
 use crate::report::error::ReportError;
@@ -408,7 +408,7 @@ fn spread(places: usize, of: fn(&Run) -> Option<f64>) -> impl Fn(&Arm) -> Cell {
 /// Over a run's population.
 fn mean(run: &Run, of: fn(&EvaluationRow) -> Option<f64>) -> Option<f64> {
     let values: Vec<f64> = run.members.iter().filter_map(|id| of(run.evaluation(*id)?)).collect();
-    (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
+    statistics::mean(&values)
 }
 
 #[cfg(test)]

@@ -18,6 +18,7 @@ use super::figure::chart::{Entry, Swatch};
 use super::figure::palette::{Ink, Shape, Stroke, dash};
 use super::figure::scale::short;
 use super::study::Study;
+use crate::support::number::counted;
 
 /// Size of a plot over the page's whole width, figure units.
 const WIDE: (f64, f64) = (760.0, 430.0);
@@ -105,14 +106,9 @@ fn pooled(study: &Study) -> String {
     let arms: Vec<String> = study
         .arms
         .iter()
-        .map(|arm| format!("{} of {}", count(arm.runs.len(), "run"), study.label(arm)))
+        .map(|arm| format!("{} of {}", counted(arm.runs.len(), "run"), study.label(arm)))
         .collect();
     arms.join("; ")
-}
-
-/// `1 run`, `2 runs`.
-pub(super) fn count(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
 /// `1 s and 5 s`.

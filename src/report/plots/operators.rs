@@ -1,6 +1,6 @@
 //! What each operator's offspring came to.
 
-use super::{count, marker_entry};
+use super::marker_entry;
 use crate::report::figure::canvas::{Align, Canvas, Drawing, Point};
 use crate::report::figure::chart::{Entry, LETTER, draw_legend};
 use crate::report::figure::letters::text_width;
@@ -9,6 +9,7 @@ use crate::report::figure::scale::{Scale, grouped};
 use crate::report::figure::{Columns, Data, Figure};
 use crate::report::series::{OperatorYield, operator_yields, wilson};
 use crate::report::study::Study;
+use crate::support::number::counted;
 
 const WIDTH: f64 = 860.0;
 /// Between two panels, figure units.
@@ -57,7 +58,7 @@ pub(super) fn figure(study: &Study) -> Figure {
             "The shares of each operator's offspring that the target accepts, that enter the next \
              population, that have a higher t-score than their parents, and that become \
              candidates. The lines are Wilson's 95 % intervals, over {}.",
-            count(evaluations, "script")
+            counted(evaluations, "script")
         ),
         drawing: if rows.is_empty() {
             Err("Nothing was evaluated yet.".into())

@@ -1,7 +1,7 @@
 //! How long the solvers take on the result sets: the distribution of times (the paper's Fig. 3) and
 //! the cactus plot.
 
-use super::{LEAST, WIDE, arm_stroke, count, line_entry, pooled, seconds_list};
+use super::{LEAST, WIDE, arm_stroke, line_entry, pooled, seconds_list};
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Stroke, dash};
@@ -10,6 +10,7 @@ use crate::report::figure::{Columns, Data, Figure};
 use crate::report::series::{cactus, cdf, cdf_line};
 use crate::report::study::{Arm, Member, Run, Study};
 use crate::solvers::evaluate::individual::SKIPPED;
+use crate::support::number::counted;
 
 /// The result sets of an arm's runs, pooled, and the longest limit at which they were measured.
 struct Pool {
@@ -73,7 +74,7 @@ pub(in crate::report) fn source(study: &Study) -> String {
         format!(
             "both solvers ran again on the result sets of {}; arms without such a run use the \
              times of the search, and the other arms use only such runs",
-            count(measured, "run")
+            counted(measured, "run")
         )
     };
     let is_cut =

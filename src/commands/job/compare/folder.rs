@@ -11,11 +11,11 @@ use serde::de::IgnoredAny;
 use super::CompareRequest;
 use super::solvers::Build;
 use crate::commands::job::place::is_same;
-use crate::defects::compare::{Compared, Pair, RUNS, Row, Run, SavedLog, Verdict};
+use crate::defects::compare::{Compared, Pair, RUNS, Run, SavedLog, Verdict};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::Stopped;
 use crate::report;
-use crate::report::figure::Data;
+use crate::report::figure::{Columns, Data};
 use crate::support::note;
 use crate::support::storage::file::UNFINISHED;
 use crate::support::storage::{RunDirectory, names, read_json, version};
@@ -157,38 +157,18 @@ impl Folder {
 }
 
 fn tabulate(compared: &Compared) -> Data {
-    let mut table = Data::new(&[
-        "query",
-        "verdict",
-        "target_result",
-        "target_seconds",
-        "reference_result",
-        "reference_seconds",
-        "regression",
-        "known",
-        "change",
-        "detail",
-        "path",
-    ]);
-
-    for Row { name, path, outcome, regression, known, change, .. } in &compared.queries {
-        let cells = |run: &Run| [run.cell.result.to_owned(), format!("{:.3}", run.seconds())];
-        let runs = outcome.runs.as_ref().map(|runs| runs.both().map(cells));
-        let [[target, target_seconds], [reference, reference_seconds]] = runs.unwrap_or_default();
-
-        table.push([
-            name.clone(),
-            outcome.verdict.to_string(),
-            target,
-            target_seconds,
-            reference,
-            reference_seconds,
-            regression.to_string(),
-            known.to_string(),
-            change.map(|it| it.to_string()).unwrap_or_default(),
-            outcome.detail.clone(),
-            path.clone(),
-        ]);
-    }
-    table
+    let seconds = |run: &Run| format!("{:.3}", run.seconds());
+    Columns::of(&compared.queries)
+        .store("query", |it| &it.name)
+        .store("verdict", |it| it.outcome.verdict)
+        .store_some("target_result", |it| Some(it.outcome.runs.as_ref()?.target.cell.result))
+        .store_some("target_seconds", |it| Some(seconds(&it.outcome.runs.as_ref()?.target)))
+        .store_some("reference_result", |it| Some(it.outcome.runs.as_ref()?.reference.cell.result))
+        .store_some("reference_seconds", |it| Some(seconds(&it.outcome.runs.as_ref()?.reference)))
+        .store("regression", |it| it.regression)
+        .store("known", |it| it.known)
+        .store_some("change", |it| it.change)
+        .store("detail", |it| &it.outcome.detail)
+        .store("path", |it| &it.path)
+        .finish()
 }
