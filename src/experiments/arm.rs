@@ -63,7 +63,7 @@ pub struct PublishedSolver {
 }
 
 /// One of the ways to search, to hunt, or to cover, that are compared.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub(crate) struct Arm {
     /// Its name, also of its folder: letters, digits, `-`, `_` and `.`.
@@ -104,21 +104,7 @@ pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 impl Arm {
     /// An arm that is distinguished by nothing yet.
     pub(crate) fn named(name: String) -> Self {
-        let (settings, triage, hunt) =
-            (RunOptions::default(), TriageSettings::default(), HuntSettings::default());
-        let (published, strategy, part, union) = (None, None, None, Vec::new());
-        Arm {
-            name,
-            label: None,
-            paper: None,
-            settings,
-            triage,
-            hunt,
-            published,
-            strategy,
-            part,
-            union,
-        }
+        Arm { name, ..Arm::default() }
     }
 
     /// How tables call it.

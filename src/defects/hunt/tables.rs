@@ -90,7 +90,7 @@ fn by_mode(defects: &[&Defect]) -> String {
     let table = Table::of(&rows)
         .left("solver", |((solver, _), _)| solver)
         .left("incremental", |((_, incremental), _)| if *incremental { "yes" } else { "" })
-        .left("logics", |(_, (logics, _))| Vec::from_iter(logics.iter().copied()).join(" "))
+        .left("logics", |(_, (logics, _))| logics.iter().copied().collect::<Vec<_>>().join(" "))
         .right("defects", |(_, (_, count))| count);
     format!("\n{table}")
 }

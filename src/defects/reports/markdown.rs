@@ -158,7 +158,7 @@ pub(crate) fn variants<'a>(
     limit_seconds: f64,
 ) -> String {
     let table = Table::of(variants)
-        .left("form", |it| plain_cell(&it.name))
+        .left("form", |it| plain_cell(it.name))
         .left("answer", |it| it.timed.answer.name())
         .right("CPU", |it| format!("{:.2} s", it.timed.cpu_seconds));
     format!("\n## Equivalent forms\n\n{table}\nOne run each, {limit_seconds} s at most.\n")

@@ -34,7 +34,8 @@ impl Stabilities {
 
         writeln!(
             out,
-            "{table}\nThe counts are of forms that are answered within {} s. Times are CPU seconds.",
+            "{table}\nThe counts are of forms that are answered within {} s. Times are CPU \
+             seconds.",
             self.limit_seconds
         )?;
         let remarks = self.rows.iter().flat_map(|row| {

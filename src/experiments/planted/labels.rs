@@ -51,7 +51,7 @@ pub(super) fn of(
         }
         let seen = times.iter().find(|(name, _)| defect.ends_with(name));
         let (_, &seconds) =
-            seen.with_context(|| format!("{} has no {}: choose a new --out", set.name, TIMES))?;
+            seen.with_context(|| format!("{} has no {TIMES}: choose a new --out", set.name))?;
         labels.push(Labelled { label, witnesses, seconds });
     }
     // It is not there if nothing was labelled.
