@@ -11,5 +11,6 @@ pub(crate) mod shape; // which scripts are equal up to names and literals
 pub(crate) mod reports; // the texts of reports, lists and issues
 pub mod hunt; // the search for wrong answers and crashes
 pub(crate) mod store; // slow scripts → one defect per cause
+pub(crate) mod results; // what a path that a user names is, and what it holds
 pub(crate) mod compare; // what another version does to a user's queries
 pub(crate) mod guard; // defects as regression tests: pass or fail, bisection, export

@@ -15,7 +15,7 @@ use crate::support::storage::{RecordError, RunDirectory, version, write_atomical
 /// The names in an experiment's folder.
 pub mod names {
     /// The plan: everything that decides the runs.
-    pub const PLAN: &str = "experiment.toml";
+    pub const PLAN: &str = crate::support::storage::names::EXPERIMENT;
     /// `ARM/NNN`, of hunts `ARM/DEFECT/NNN`, a run directory each.
     pub const RUNS: &str = "runs";
     /// The tables as Markdown, CSV and LaTeX.

@@ -5,7 +5,7 @@ use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
 use crate::commands::job::input::{load_theories, read};
-use crate::commands::job::instances::scripts_at;
+use crate::defects::results::scripts_at;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseError, ParseOptions, parse_all};
 use crate::support::failure::AlreadyReported;

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{bail, ensure};
 
-use super::instances::scripts_at;
+use crate::defects::results::scripts_at;
 use crate::support::failure::{AlreadyReported, NotWritten};
 use crate::support::stderr::say;
 

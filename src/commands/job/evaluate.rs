@@ -12,9 +12,9 @@ use std::time::Duration;
 use serde::Serialize;
 
 use crate::commands::job::input::{read_script, with_query};
-use crate::commands::job::instances::scripts_at;
 use crate::commands::job::instrumented::{soft_limit, twin_or_reason};
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
+use crate::defects::results::scripts_at;
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::coverage::{Archive, CoverageMap, CoverageTotals, Mode, reward};

@@ -9,6 +9,7 @@ use anyhow::Context as _;
 
 use crate::defects::oracle::model::remove_printing;
 use crate::defects::oracle::queries::NO_QUERY;
+pub(crate) use crate::defects::results::is_standard_input;
 use crate::fuzzing::config::{RunOptions, absolute};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, detect, parse, parse_lenient};
@@ -32,11 +33,6 @@ static STANDARD_INPUT: OnceLock<Result<Vec<u8>, io::ErrorKind>> = OnceLock::new(
 /// that it began with.
 pub(crate) fn restore_standard_input(text: &str) {
     STANDARD_INPUT.get_or_init(|| Ok(text.into()));
-}
-
-/// Whether a path means standard input.
-pub(crate) fn is_standard_input(file: &Path) -> bool {
-    file.as_os_str() == "-"
 }
 
 /// Opens a file, or standard input. That is read once and kept, so it can be opened again as a file

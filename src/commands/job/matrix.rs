@@ -10,13 +10,13 @@ use anyhow::{bail, ensure};
 use serde::Serialize;
 
 use crate::commands::job::input::{read, warn_of_escapes, with_query};
-use crate::commands::job::instances::{Instance, instances_in, instances_of};
 use crate::commands::job::place::new_folder;
 use crate::commands::job::solvers::provers;
 use crate::commands::job::users_script::Reader;
 use crate::defects::matrix::{Cell, LeftOut, Matrix, Measure, Subject, Verdict};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::NO_QUERY;
+use crate::defects::results::{Instance, instances_of};
 use crate::report;
 use crate::smt::semantics::model;
 use crate::smt::smtlib::dialect::Dialect;
@@ -185,10 +185,10 @@ fn read_all(
 ) -> anyhow::Result<(Vec<Subject>, Vec<LeftOut>)> {
     for path in &args.defects {
         let words = "holds no scripts: it contains no .smt2 files";
-        ensure!(!instances_in(path, false)?.is_empty(), "{} {words}", path.display());
+        ensure!(!instances_of(&[path])?.is_empty(), "{} {words}", path.display());
     }
     let (mut subjects, mut left_out) = (Vec::new(), Vec::new());
-    for instance in instances_of(&args.defects, false)? {
+    for instance in instances_of(&args.defects)? {
         match read_subject(&instance, args.answers, reader) {
             Ok(subject) => subjects.push(subject),
             Err(error) => {

@@ -7,19 +7,47 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, ensure};
 
-use super::folders::{Results, is_run_or_triage};
-use super::input::{read, read_script};
-use super::instances::scripts_at;
-use super::known::whole_record;
+use super::input::{parsed, read, read_script};
 use crate::defects::known::{self, Pattern};
+use crate::defects::results::{PathKind, home_of, list, scripts_at, whole_record};
 use crate::defects::store::import::Scope;
-use crate::defects::store::views::INSTANCE;
-use crate::defects::store::views::{CLUSTERS, ISSUE};
+use crate::defects::store::views::{CLUSTERS, INSTANCE, ISSUE, REPORT_JSON};
 use crate::fuzzing::record::Lesson;
 use crate::smt::smtlib::script::Script;
 use crate::support::stderr::say;
 use crate::support::storage::names::{DEFECTS, PATTERN, REDUCED};
 use crate::support::storage::read_json;
+
+/// What a file that is named as known holds.
+pub(super) enum KnownFile {
+    /// The lines of a `known.jsonl` that lies apart from its run.
+    Lessons(Vec<Lesson>),
+    /// It asserts something. A file of patterns has only definitions.
+    Script(Script),
+    Patterns,
+}
+
+impl KnownFile {
+    pub(super) fn read(file: &Path) -> anyhow::Result<Self> {
+        // A pipe, such as the shell's `<(…)`, can be read only once.
+        if file.metadata().is_ok_and(|metadata| metadata.file_type().is_fifo()) {
+            return Ok(KnownFile::Patterns);
+        }
+
+        let text = read(file)?;
+        let json = text.trim_start_matches('\u{feff}');
+        if json.starts_with('{') || file.extension().is_some_and(|it| it == "jsonl") {
+            let lessons: Result<_, _> =
+                serde_json::Deserializer::from_str(json).into_iter().collect();
+            return lessons
+                .map(KnownFile::Lessons)
+                .with_context(|| format!("{} is not the known.jsonl of a run", file.display()));
+        }
+
+        let script = parsed(file, &text).ok().filter(|it| it.assertions().next().is_some());
+        Ok(script.map_or(KnownFile::Patterns, KnownFile::Script))
+    }
+}
 
 /// What is known at a path.
 #[derive(Default)]
@@ -28,6 +56,25 @@ pub(super) struct KnownAt {
     /// Scripts that the user names, and the reduced scripts of a run or triage that has no pattern
     /// at all.
     unlearned: Vec<PathBuf>,
+}
+
+impl KnownAt {
+    fn add_file(&mut self, file: &Path) -> anyhow::Result<()> {
+        match KnownFile::read(file)? {
+            KnownFile::Script(_) => self.unlearned.push(file.to_owned()),
+            KnownFile::Patterns => self.patterns.extend(parse_patterns(&read(file)?, file)?),
+            KnownFile::Lessons(lessons) => {
+                for text in lessons.iter().filter_map(|lesson| lesson.pattern.as_ref()) {
+                    self.patterns.extend(parse_patterns(text, file)?);
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+fn parse_patterns(text: &str, file: &Path) -> anyhow::Result<Vec<Pattern>> {
+    known::read(text, &file.display().to_string()).context("a pattern cannot be read")
 }
 
 /// The patterns at these paths, in their order. Where a run or triage has none, each confirmed
@@ -58,15 +105,14 @@ pub(super) fn patterns_within(paths: &[PathBuf], scope: Scope) -> anyhow::Result
 /// nor results.
 pub(super) fn known_at(path: &Path, scope: Scope) -> anyhow::Result<KnownAt> {
     let path = whole_record(path);
+    let mut known = KnownAt::default();
     if !path.is_dir() {
-        if script_in(path).is_some() {
-            return Ok(KnownAt { unlearned: vec![path.to_owned()], ..KnownAt::default() });
-        }
-        return Ok(KnownAt { patterns: patterns_in(path)?, ..KnownAt::default() });
+        return known.add_file(path).map(|()| known);
     }
+
     let mut files = scripts_at(path)?;
-    let is_result = |folder: &Path| is_run_or_triage(folder) || Results::Experiment.are_in(folder);
-    let (has_results, below) = (is_result(path), super::instances::sorted(path)?);
+    let below = list(path)?;
+    let has_results = is_result(path);
     // A nightly job's folder is empty at first, and its runs may have no defects.
     let is_for_runs = below.is_empty() || below.iter().any(|it| is_result(it));
     ensure!(
@@ -76,43 +122,41 @@ pub(super) fn known_at(path: &Path, scope: Scope) -> anyhow::Result<KnownAt> {
     );
     files
         .retain(|file| scope == Scope::Unrefuted || !lies_in(file, CLUSTERS) || is_confirmed(file));
-    // The run or triage of HOME/defects/NNN/FILE.
-    let home = |file: &Path| file.ancestors().nth(3).map(Path::to_owned);
+
     let learned: BTreeSet<_> =
-        files.iter().filter(|file| file.ends_with(PATTERN)).map(|file| home(file)).collect();
-    let (mut known, mut unreduced) = (KnownAt::default(), Vec::new());
-    for file in files {
-        let has_beside = |name: &str| file.with_file_name(name).is_file();
-        let has_learned = learned.contains(&home(&file));
-        if file.ends_with(PATTERN) {
-            known.patterns.extend(patterns_in(&file)?);
-        } else if file.ends_with(REDUCED) && !has_beside(PATTERN) && is_confirmed(&file) {
-            known.unlearned.extend((!has_learned).then(|| file.clone()));
-        } else if file.ends_with(INSTANCE)
-            && !has_beside(REDUCED)
-            && !has_learned
-            && is_confirmed(&file)
-        {
-            unreduced.push(file);
-        } else if !has_results
+        files.iter().filter(|file| file.ends_with(PATTERN)).map(|file| home_of(file)).collect();
+    let mut unreduced = Vec::new();
+    for file in &files {
+        let is_reduced = file.ends_with(REDUCED);
+        let is_smallest =
+            is_reduced || (file.ends_with(INSTANCE) && !file.with_file_name(REDUCED).is_file());
+        let is_loose = !has_results
             && file.parent() == Some(path)
             && !file.ends_with(INSTANCE)
-            && !has_beside(PATTERN)
-        {
-            let KnownAt { patterns, unlearned } = known_at(&file, scope)?;
-            known.patterns.extend(patterns);
-            known.unlearned.extend(unlearned);
+            && !file.with_file_name(PATTERN).is_file();
+
+        if file.ends_with(PATTERN) {
+            known.patterns.extend(parse_patterns(&read(file)?, file)?);
+        } else if is_smallest && is_confirmed(file) {
+            let scripts = if is_reduced { &mut known.unlearned } else { &mut unreduced };
+            scripts.extend((!learned.contains(&home_of(file))).then(|| file.clone()));
+        } else if is_loose {
+            known.add_file(file)?;
         }
     }
     known.patterns.extend(whole_scripts(&unreduced)?);
     Ok(known)
 }
 
+fn is_result(folder: &Path) -> bool {
+    matches!(PathKind::of(folder), PathKind::Run | PathKind::Triage | PathKind::Experiment)
+}
+
 /// Whether a script lies in the folder of a confirmed defect, of a run or of a triage.
 fn is_confirmed(file: &Path) -> bool {
     // Format 1 has no text of an issue.
     let says_so = || {
-        let report = read_json::<serde_json::Value>(&file.with_file_name("report.json"));
+        let report = read_json::<serde_json::Value>(&file.with_file_name(REPORT_JSON));
         report.ok().flatten().is_some_and(|report| !report["confirmed"].is_null())
     };
     lies_in(file, DEFECTS)
@@ -137,44 +181,6 @@ fn whole_scripts(files: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
         }
     }
     Ok(patterns)
-}
-
-fn patterns_in(file: &Path) -> anyhow::Result<Vec<Pattern>> {
-    let texts = match lessons_in(file)? {
-        Some(lessons) => lessons.into_iter().filter_map(|lesson| lesson.pattern).collect(),
-        None => vec![read(file)?],
-    };
-    let read = texts.iter().map(|text| known::read(text, &file.display().to_string()));
-    Ok(read.collect::<Result<Vec<_>, _>>().context("a pattern cannot be read")?.concat())
-}
-
-/// The lines of a `known.jsonl` that lies apart from its run; `None` for any other file.
-pub(super) fn lessons_in(file: &Path) -> anyhow::Result<Option<Vec<Lesson>>> {
-    if is_pipe(file) {
-        return Ok(None);
-    }
-    let text = read(file)?;
-    let text = text.trim_start_matches('\u{feff}');
-    let is_json =
-        text.starts_with('{') || file.extension().is_some_and(|extension| extension == "jsonl");
-    let lessons = is_json
-        .then(|| serde_json::Deserializer::from_str(text).into_iter().collect::<Result<_, _>>());
-    lessons
-        .transpose()
-        .with_context(|| format!("{} is not the known.jsonl of a run", file.display()))
-}
-
-/// A pipe, such as the shell's `<(…)`, can be read only once, so it is taken to hold patterns.
-fn is_pipe(file: &Path) -> bool {
-    file.metadata().is_ok_and(|metadata| metadata.file_type().is_fifo())
-}
-
-/// The script in a file, if it asserts something. A file of patterns has only definitions.
-pub(super) fn script_in(file: &Path) -> Option<Script> {
-    if is_pipe(file) {
-        return None;
-    }
-    Some(read_script(file).ok()?.0).filter(|script| script.assertions().next().is_some())
 }
 
 #[cfg(test)]

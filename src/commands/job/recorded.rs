@@ -6,6 +6,7 @@ use std::path::Path;
 
 use anyhow::Context;
 
+use crate::defects::store::{Store, import};
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{Environment, SolverRecord};
 use crate::fuzzing::record::{config_of_run, read_environment};
@@ -29,6 +30,11 @@ pub(crate) fn recorded(root: &Path) -> anyhow::Result<(RunConfig, Environment)> 
         );
     }
     Ok((config_of_run(options, root)?, read_environment(root)?))
+}
+
+/// The store of an earlier run, of any format.
+pub(crate) fn read_store(root: &Path) -> anyhow::Result<Store> {
+    Ok(import::of_run(root, &recorded(root)?.0.store_setting())?)
 }
 
 /// Adds the operators of the run's theories to the signature table.

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::folders::{read_confirmation, records_in};
+use super::folders::read_confirmation;
 use super::report::{Defect, Member};
 use crate::defects::oracle::performance::{Confirmed, Verdict};
 use crate::defects::reduce::property::Spent;
@@ -24,6 +24,7 @@ use crate::defects::store::{
     Setting, Signature, Store, Stored,
 };
 use crate::fuzzing::record::read_lessons;
+use crate::fuzzing::record::read_records;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
 use crate::support::storage::{RecordError, names, read_json};
@@ -39,14 +40,7 @@ pub(crate) fn from_folders(
     stored: Option<Store>,
     setting: &Setting,
 ) -> Result<Store, RecordError> {
-    let mut folders = Vec::new();
-    for home in [names::CANDIDATES, names::DEFECTS]
-        .map(|name| root.join(name))
-        .iter()
-        .filter(|home| home.is_dir())
-    {
-        folders.extend(records_in(home)?);
-    }
+    let mut folders = read_records(root)?;
     // A user's copy of a folder, such as `001-copy`, gives way to the folder itself.
     folders.sort_by_key(|(path, record)| {
         (

@@ -5,11 +5,8 @@ use std::path::{Path, PathBuf};
 
 use super::history::Verdict;
 use crate::defects::reports::Culprit;
+use crate::defects::results::store_above;
 use crate::defects::store::{Entry, Fact, Store};
-use crate::support::storage::names;
-
-/// A witness lies so deep below a store at most: `RUN/triage/clusters/NNN/witnesses/FILE`.
-const DEEPEST: usize = 5;
 
 /// Culprits by the text of their scripts.
 pub(crate) type Culprits = BTreeMap<String, Culprit>;
@@ -23,9 +20,7 @@ pub(crate) fn by_store(
     for Verdict { test, culprit, .. } in verdicts {
         let Ok(culprit) = culprit else { continue };
         let file = std::path::absolute(&test.file)?;
-        if let Some(home) =
-            file.ancestors().take(DEEPEST + 1).find(|it| it.join(names::STORE).is_file())
-        {
+        if let Some(home) = store_above(&file) {
             all.entry(home.to_owned()).or_default().insert(read(&test.file)?, culprit.clone());
         }
     }

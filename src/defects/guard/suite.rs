@@ -13,6 +13,7 @@ use crate::defects::hunt::outcome::Defect as Finding;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
 use crate::defects::oracle::correctness::Kind;
 use crate::defects::oracle::performance::Confirmed;
+use crate::defects::results::{home_of, scripts_at};
 use crate::defects::store::Store;
 use crate::defects::store::views::{INSTANCE, REPORT_JSON, WITNESSES};
 use crate::smt::operator::declarations::is_status;
@@ -33,8 +34,6 @@ pub(crate) trait Files {
 
     /// The script that `text` is. It has a query, or another command that may take long.
     fn script(&self, file: &Path, text: &str) -> anyhow::Result<Script>;
-
-    fn scripts_in(&self, folder: &Path) -> anyhow::Result<Vec<PathBuf>>;
 }
 
 /// How scripts become tests.
@@ -57,10 +56,10 @@ impl Suite<'_> {
             let folder = file.with_file_name(WITNESSES);
             let has_others =
                 file.ends_with(names::REDUCED) && !self.named.contains(file) && folder.is_dir();
-            let mut others = if has_others { self.files.scripts_in(&folder)? } else { Vec::new() };
+            let mut others = if has_others { scripts_at(&folder)? } else { Vec::new() };
             others.sort_by_cached_key(|it| it.metadata().map_or(0, |it| it.len()));
             tests.push(best.clone());
-            let Some(home) = file.ancestors().nth(3).filter(|_| !others.is_empty()) else {
+            let Some(home) = home_of(file).filter(|_| !others.is_empty()) else {
                 continue;
             };
             let confirmed = stores.entry(home.to_owned()).or_insert_with(|| confirmed_in(home));
@@ -156,12 +155,6 @@ fn finding_in(folder: &Path) -> Option<Finding> {
         defect: Finding,
     }
     Some(read_json::<Record>(&folder.join(FINDING_JSON)).ok()??.defect)
-}
-
-/// Whether the folder is that of one defect or finding.
-pub(crate) fn is_defect(folder: &Path) -> bool {
-    folder.join(INSTANCE).is_file()
-        && [REPORT_JSON, "defect.json", FINDING_JSON].iter().any(|it| folder.join(it).is_file())
 }
 
 /// The script that tests the defect in a folder. An unconfirmed defect has none, and neither has a

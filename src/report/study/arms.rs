@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use super::run::Run;
 use crate::defects::reports::names::short_name;
+use crate::defects::results::{PathKind, entries, name_of};
 use crate::experiments::{ExperimentFolder, names as layout, shown_name};
 use crate::report::error::ReportError;
 use crate::report::figure::png::Letters;
@@ -61,7 +62,9 @@ impl Study {
                 let run = Run::read(folder, name)?;
                 let arm = run.description.variant.name().to_owned();
                 study.add(arm, run);
-            } else if folder.join(layout::PLAN).is_file() || folder.join(layout::RUNS).is_dir() {
+            } else if PathKind::of(folder) == PathKind::Experiment
+                || folder.join(layout::RUNS).is_dir()
+            {
                 study.read_experiment(folder)?;
             } else {
                 return Err(ReportError::NotResults { path: folder.clone() });
@@ -107,7 +110,7 @@ impl Study {
                 });
             }
             let place =
-                |arm: &PathBuf| planned.plan.arms.iter().position(|own| own.name == name(arm));
+                |arm: &PathBuf| planned.plan.arms.iter().position(|own| own.name == name_of(arm));
             arms.sort_by_key(|arm| place(arm).unwrap_or(usize::MAX));
             self.experiments.push(Experiment { folder: planned, path, text });
         }
@@ -115,11 +118,11 @@ impl Study {
         for arm in arms {
             for root in folders(&arm)? {
                 if RunDirectory::has_run(&root) {
-                    let name = name(&arm);
-                    let label = format!("{name}/{}", self::name(&root));
+                    let name = name_of(&arm);
+                    let label = format!("{name}/{}", name_of(&root));
                     self.add(name, Run::read(&root, label)?);
                     found = true;
-                } else if root.join(names::CONFIG).is_file() || root.join(names::LOCK).is_file() {
+                } else if PathKind::of(&root) == PathKind::Run || root.join(names::LOCK).is_file() {
                     self.not_begun.push(root);
                 }
             }
@@ -214,20 +217,9 @@ fn names_by_generator(arm: &str, generators: &[&str]) -> Option<Vec<String>> {
 
 /// The folders in a folder, by name.
 fn folders(folder: &Path) -> Result<Vec<PathBuf>, ReportError> {
-    let failed = |source| ReportError::Read { path: folder.to_owned(), source };
-    let mut found = Vec::new();
-    for entry in std::fs::read_dir(folder).map_err(failed)? {
-        let path = entry.map_err(failed)?.path();
-        if path.is_dir() {
-            found.push(path);
-        }
-    }
-    found.sort();
-    Ok(found)
-}
-
-fn name(folder: &Path) -> String {
-    folder.file_name().unwrap_or_default().to_string_lossy().into_owned()
+    let paths =
+        entries(folder).map_err(|source| ReportError::Read { path: folder.into(), source })?;
+    Ok(paths.into_iter().filter(|path| path.is_dir()).collect())
 }
 
 #[cfg(test)]

@@ -9,6 +9,7 @@ use super::triaged::Triaged;
 use crate::compat::run::config::Config;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::reports::CauseReport;
+use crate::defects::results::has_store;
 use crate::defects::store::views::{CLUSTERS, causes_in};
 use crate::experiments::{Census, Discovery, shown_name};
 use crate::fuzzing::config::{RunConfig, RunOptions};
@@ -143,8 +144,7 @@ impl Run {
         });
         let triaged = Triaged::read(&triage)?;
         let has_defects = defects.iter().any(|it| it.record.state == DefectState::Confirmed);
-        let counts_by_triage =
-            triaged.is_some() && !(has_defects && root.join(names::STORE).is_file());
+        let counts_by_triage = triaged.is_some() && !(has_defects && has_store(root));
         let work = if description.compares_work() {
             work_in(root, |id| wanted.contains(&id))?
         } else {

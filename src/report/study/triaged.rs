@@ -6,6 +6,7 @@ use super::instance_in;
 use serde::Deserialize;
 
 use crate::defects::reports::severity::Class;
+use crate::defects::store::views::{CLUSTERS, INSTANCE, JSON};
 use crate::report::error::ReportError;
 use crate::support::storage::{RecordError, read_json};
 
@@ -89,8 +90,8 @@ impl Triaged {
     pub fn read(folder: &Path) -> Result<Option<Triaged>, ReportError> {
         let Some(mut triaged) = Triaged::list(folder)? else { return Ok(None) };
         for defect in &mut triaged.defects {
-            let cluster = folder.join("clusters").join(format!("{:03}", defect.number));
-            defect.found = instance_in(&cluster, "instance.smt2");
+            let cluster = folder.join(CLUSTERS).join(format!("{:03}", defect.number));
+            defect.found = instance_in(&cluster, INSTANCE);
         }
         Ok(Some(triaged))
     }
@@ -100,7 +101,7 @@ impl Triaged {
     /// # Errors
     /// [`RecordError`] if the list is damaged or unreadable.
     pub fn list(folder: &Path) -> Result<Option<Triaged>, RecordError> {
-        Ok(read_json::<List>(&folder.join("triage.json"))?.map(|list| match list {
+        Ok(read_json::<List>(&folder.join(JSON))?.map(|list| match list {
             List::Whole(triaged) => triaged,
             List::Defects(defects) => Triaged { defects, ..Triaged::default() },
         }))

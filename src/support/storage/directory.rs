@@ -81,6 +81,8 @@ pub mod names {
     pub const CHECKPOINT: &str = "checkpoint";
     /// The structured log.
     pub const LOG: &str = "log.jsonl";
+    /// The plan of an experiment, in the folder above its runs.
+    pub(crate) const EXPERIMENT: &str = "experiment.toml";
     /// Held while a process works in the directory.
     pub const LOCK: &str = "lock";
 }

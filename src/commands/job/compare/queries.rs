@@ -8,11 +8,11 @@ use sha2::{Digest, Sha256};
 
 use super::CompareRequest;
 use crate::commands::job::input::read;
-use crate::commands::job::instances::{Instance, instances_of};
 use crate::commands::job::place::is_within;
 use crate::commands::job::users_script::Reader;
 use crate::defects::compare::Compared;
 use crate::defects::oracle::judge::digest_script;
+use crate::defects::results::{Instance, instances_of};
 use crate::smt::smtlib::script::Script;
 use crate::support::digest::half_of;
 
@@ -24,7 +24,7 @@ pub(super) struct Query {
 
 /// The scripts at the inputs, without those that a comparison has written among them.
 pub(super) fn list(request: &CompareRequest) -> anyhow::Result<Vec<Instance>> {
-    let mut files = instances_of(&request.inputs, false)?;
+    let mut files = instances_of(&request.inputs)?;
     files.retain(|file| !is_within(&file.path, &request.out));
 
     for input in request.inputs.iter().filter(|it| it.is_dir()) {

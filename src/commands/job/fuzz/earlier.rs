@@ -7,12 +7,11 @@ use serde::{Deserialize, Serialize};
 
 use super::mark::{Across, Mark};
 use super::news::is_unreduced;
-use crate::commands::job::folders::{Results, entries};
-use crate::commands::job::known::whole_record;
 use crate::commands::job::patterns::patterns_within;
-use crate::commands::job::recorded::recorded;
+use crate::commands::job::recorded::{read_store, recorded};
 use crate::defects::guard::recheck::{KnownDefect, recheck};
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
+use crate::defects::results::{Part, PathKind, parts_at, whole_record};
 use crate::defects::store::import::{self, Scope};
 use crate::defects::store::{Entry, Session, Store};
 use crate::fuzzing::record::blocks::read_corpus;
@@ -63,16 +62,12 @@ struct Run {
     has_taken_over: bool,
 }
 
-impl Run {
-    fn store(&self) -> anyhow::Result<Store> {
-        Ok(import::of_run(&self.root, &recorded(&self.root)?.0.store_setting())?)
-    }
-}
-
 impl Earlier {
     pub(super) fn at(paths: &[PathBuf], scope: Scope) -> anyhow::Result<Self> {
         let mut earlier = Earlier { scope, ..Earlier::default() };
-        paths.iter().try_for_each(|path| earlier.add(whole_record(path)))?;
+        for path in paths {
+            parts_at(whole_record(path))?.iter().try_for_each(|part| earlier.add(part))?;
+        }
         earlier.runs.sort_by_key(|run| run.started_at);
         earlier.takes_over = scope == Scope::Confirmed && !earlier.runs.is_empty();
         Ok(earlier)
@@ -93,23 +88,35 @@ impl Earlier {
         Ok(())
     }
 
-    fn add(&mut self, path: &Path) -> anyhow::Result<()> {
-        if !path.is_dir() {
-            return Ok(());
+    fn add(&mut self, part: &Part) -> anyhow::Result<()> {
+        match part.kind {
+            PathKind::Hunt => self.add_hunt(&part.path),
+            PathKind::Run => {
+                self.add_run(&part.path)?;
+                part.hunt()?.iter().try_for_each(|hunt| self.add(hunt))
+            }
+            _ => Ok(()),
         }
-        let own = read_json::<Outcome>(&path.join(hunt_names::HUNT))?.unwrap_or_default().defects;
+    }
+
+    fn add_hunt(&mut self, path: &Path) -> anyhow::Result<()> {
+        let found = read_json::<Outcome>(&path.join(hunt_names::HUNT))?.unwrap_or_default().defects;
+        let settled = found.iter().filter(|it| !it.once && !is_unreduced(it));
+        add_new(&mut self.findings, found.iter().map(Mark::of));
+        add_new(&mut self.settled, settled.map(Mark::of));
+        Ok(())
+    }
+
+    fn add_run(&mut self, path: &Path) -> anyhow::Result<()> {
         let taken = Earlier::read(path)?;
         for (name, defect) in taken.defects {
             if self.defects.get(&name).is_none_or(|it| it.checks < defect.checks) {
                 self.defects.insert(name, defect);
             }
         }
-        let settled = own.iter().filter(|it| !it.once && !is_unreduced(it));
-        add_new(&mut self.findings, own.iter().map(Mark::of).chain(taken.findings));
-        add_new(&mut self.settled, settled.map(Mark::of).chain(taken.settled));
-        if !Results::Run.are_in(path) {
-            return entries(path, None)?.iter().try_for_each(|below| self.add(below));
-        }
+        add_new(&mut self.findings, taken.findings);
+        add_new(&mut self.settled, taken.settled);
+
         let (config, Environment { started_at, .. }) = recorded(path)?;
         let summary = read_summary(path)?;
         self.runs.push(Run {
@@ -127,7 +134,7 @@ impl Earlier {
             it.small_skipped.wrapping_add(generations.wrapping_mul(it.small_slots) as u16)
         });
         self.small_scripts = self.small_scripts.max(reached.unwrap_or(0));
-        self.add(&path.join(names::HUNT))
+        Ok(())
     }
 
     /// The names and texts of the scripts that a run with this generator begins with. The latest
@@ -151,7 +158,8 @@ impl Earlier {
         let first = self.runs.iter().rposition(|run| run.has_taken_over).unwrap_or(0);
         let mut scripts = Vec::new();
         for run in self.runs[first..].iter().rev() {
-            scripts.extend(import::unconfirmed(&run.store()?).iter().map(Script::compacted));
+            scripts
+                .extend(import::unconfirmed(&read_store(&run.root)?).iter().map(Script::compacted));
         }
         Ok(scripts)
     }
@@ -173,7 +181,8 @@ impl Earlier {
         let witnesses: Vec<&Script> = fixed.map(Entry::script).collect();
         if !witnesses.is_empty() {
             for run in &self.runs {
-                self.beside_fixed.extend(import::unreduced_beside(&run.store()?, &witnesses));
+                self.beside_fixed
+                    .extend(import::unreduced_beside(&read_store(&run.root)?, &witnesses));
             }
         }
         Ok(())
@@ -223,7 +232,7 @@ impl Earlier {
     }
 }
 
-fn add_new(all: &mut Vec<Mark>, marks: impl Iterator<Item = Mark>) {
+fn add_new(all: &mut Vec<Mark>, marks: impl IntoIterator<Item = Mark>) {
     for mark in marks {
         if !all.contains(&mark) {
             all.push(mark);

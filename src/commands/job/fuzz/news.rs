@@ -7,7 +7,6 @@ use serde::Deserialize;
 
 use super::earlier::Earlier;
 use super::mark::{Across, Mark};
-use crate::commands::job::instances::instances_in;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
 use crate::defects::oracle::comparison::Comparison;
@@ -16,6 +15,7 @@ use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::reports::{CauseReport, Fold};
+use crate::defects::results::instances_of;
 use crate::defects::store::views::REPORT_JSON;
 use crate::smt::smtlib::parser::{ParseOptions, parse_lenient};
 use crate::support::markdown::{code, plain};
@@ -66,7 +66,7 @@ impl Report {
 /// The confirmed defects, in the order of their list.
 pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<New>> {
     let mut all = Vec::new();
-    for defect in instances_in(run.root(), false)? {
+    for defect in instances_of(&[run.root()])? {
         let file = run.path(names::DEFECTS).join(&defect.name).join(REPORT_JSON);
         let report: Report = read_json(&file).ok().flatten().unwrap_or_default();
         let no_regression = report.why_no_regression(pair);

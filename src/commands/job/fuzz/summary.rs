@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use super::Fuzzed;
 use super::earlier::Earlier;
-use crate::commands::job::instances::instances_in;
 use crate::defects::hunt::outcome::names::HELPERS;
 use crate::defects::reports::names::short_name;
 use crate::defects::reports::rank::{count_folded, split_folded};
+use crate::defects::results::instances_of;
 use crate::defects::store::Store;
 use crate::defects::store::views::{REPORT, causes_in, count_with_cause, withdrawn_in};
 use crate::fuzzing::campaign::StopReason;
@@ -197,7 +197,7 @@ impl Fuzzed {
         let folder = self.root.join(names::DEFECTS);
         let causes = causes_in(&folder);
         let cause_of = |name: &str| causes.get(&name.parse().ok()?);
-        let mut all = instances_in(&self.root, false).unwrap_or_default();
+        let mut all = instances_of(&[&self.root]).unwrap_or_default();
         all.sort_by_key(|defect| cause_of(&defect.name).map(|cause| cause.rank));
         let (defects, _) = split_folded(&all, |defect| cause_of(&defect.name)?.folded);
 

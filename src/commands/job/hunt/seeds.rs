@@ -8,8 +8,8 @@ use std::sync::{Mutex, PoisonError};
 use sha2::{Digest, Sha256};
 
 use crate::commands::job::input::{bytes, depends_on_dialect, is_standard_input};
-use crate::commands::job::instances::scripts_at;
 use crate::defects::hunt::seeds::{Seeds, Unusable};
+use crate::defects::results::scripts_at;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, detect, parse};
 use crate::smt::smtlib::script::Script;

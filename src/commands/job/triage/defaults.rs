@@ -8,17 +8,17 @@ use anyhow::Context;
 use super::solvers::limits_of;
 use super::{TriageRequest, gather};
 use crate::commands::job::input::read;
-use crate::commands::job::instances::instances_of;
 use crate::commands::job::place::is_within;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::reference::ReferenceSearch;
 use crate::commands::job::users_script::Reader;
 use crate::defects::oracle::judge::{Judge, Source};
+use crate::defects::results::{PathKind, instances_with_candidates};
 use crate::defects::store::Store;
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
-use crate::support::storage::{names, version};
+use crate::support::storage::version;
 
 /// Scripts of a folder that the search for a reference looks at, evenly spaced.
 const MOST_SCRIPTS: usize = 32;
@@ -95,7 +95,7 @@ impl Defaults {
 pub(crate) fn read_first_run(inputs: &[PathBuf]) -> anyhow::Result<Option<RunConfig>> {
     inputs.iter().try_for_each(|input| version::check(input))?;
 
-    let run = inputs.iter().find(|input| input.join(names::CONFIG).is_file());
+    let run = inputs.iter().find(|input| PathKind::of(input) == PathKind::Run);
     let advice = "name --target, --reference and --limit to replace the run's settings";
     run.map(|run| Ok(recorded(run).context(advice)?.0)).transpose()
 }
@@ -112,7 +112,7 @@ pub(crate) fn choose_reference(
         .with_judge(Judge::new(&reading));
 
     // The triage itself reports the files that cannot be read.
-    let instances = instances_of(&request.inputs, true)?;
+    let instances = instances_with_candidates(&request.inputs)?;
     let sample = instances.iter().step_by(instances.len().div_ceil(MOST_SCRIPTS).max(1));
     let mut scripts = sample
         .filter_map(|it| reader.slow_part(&it.path, &read(&it.path).ok()?, request.limit).ok())

@@ -7,17 +7,18 @@ use anyhow::{Context, bail, ensure};
 
 use super::{Given, TriageRequest};
 use crate::commands::job::input::read as read_text;
-use crate::commands::job::instances::{holds_defects, instances_of};
 use crate::commands::job::known::add_known;
 use crate::commands::job::patterns::known_at;
 use crate::commands::job::place::{is_same, is_within};
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
 use crate::defects::known::{self, Pattern};
+use crate::defects::results::{holds_defects, instances_with_candidates};
 use crate::defects::store::import::Scope;
 use crate::defects::store::reuse::{Begun, Inputs};
 use crate::defects::store::views::{CLUSTERS, JSON, LIST, OF_ALL_DEFECTS};
 use crate::defects::store::{Examine, Found, Session, Store, Stored, import};
+use crate::fuzzing::config::RunConfig;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::format_duration;
@@ -67,31 +68,27 @@ pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
 
 /// The runs among the inputs that had the same target and reference, and a limit that is no
 /// shorter.
-pub(super) fn runs_of_these_solvers(args: &TriageRequest) -> Vec<PathBuf> {
+pub(super) fn runs_of_these_solvers(args: &TriageRequest) -> Vec<(&Path, RunConfig)> {
     let same =
         |named: &str, spec: &SolverSpec| SolverSpec::parse(named).is_ok_and(|named| named == *spec);
-    let is_of_these_solvers = |root: &&PathBuf| {
-        recorded(root).is_ok_and(|(config, _)| {
-            same(&config.target, &args.target)
-                && same(&config.reference, &args.reference)
-                && config.limit >= args.limit
-        })
-    };
-    args.inputs.iter().filter(is_of_these_solvers).cloned().collect()
+    let runs = args.inputs.iter().filter_map(|root| Some((root.as_path(), recorded(root).ok()?.0)));
+    runs.filter(|(_, config)| {
+        same(&config.target, &args.target)
+            && same(&config.reference, &args.reference)
+            && config.limit >= args.limit
+    })
+    .collect()
 }
 
 /// The run whose own store this triage advances: its only input, if the result goes into that run
 /// and nothing else differs.
 pub(super) fn own_run(args: &TriageRequest) -> Option<PathBuf> {
-    let run = runs_of_these_solvers(args)
+    let (run, config) = runs_of_these_solvers(args)
         .pop()
         .filter(|_| args.inputs.len() == 1 && args.known.is_empty())?;
-    let (config, _) = recorded(&run).ok()?;
     let has_limits = config.limit == args.limit && args.confirm_limit == Some(config.confirm.limit);
-    (has_limits
-        && args.out.ends_with(names::TRIAGE)
-        && is_same(&args.out.with_file_name("."), &run))
-    .then_some(run)
+    (has_limits && args.out.ends_with(names::TRIAGE) && is_same(&args.out.with_file_name("."), run))
+        .then(|| run.to_owned())
 }
 
 /// The patterns of `--known`, and those that every input got from `fuzz --known`. What only one run
@@ -101,8 +98,7 @@ pub(super) fn known_patterns(args: &TriageRequest) -> anyhow::Result<Vec<Pattern
     for path in &args.known {
         patterns.extend(known_at(path, Scope::Unrefuted)?.patterns);
     }
-    let told = runs_of_these_solvers(args).into_iter().map(|run| Ok(recorded(&run)?.0.known));
-    let told: Vec<Vec<String>> = told.collect::<anyhow::Result<_>>()?;
+    let told: Vec<_> = runs_of_these_solvers(args).into_iter().map(|(_, it)| it.known).collect();
     let is_shared = |text: &&String| {
         told.len() == args.inputs.len() && told.iter().all(|each| each.contains(text))
     };
@@ -121,11 +117,13 @@ pub(super) fn inputs(
     given: &Given,
     reader: &Reader<'_>,
 ) -> anyhow::Result<Inputs> {
-    let (instances, mut inputs) = (instances_of(&args.inputs, true)?, Inputs::default());
-    for root in runs_of_these_solvers(args) {
-        inputs.add_run(import::of_run(&root, &recorded(&root)?.0.store_setting())?);
-        inputs.add_triage_of(&root)?;
+    let instances = instances_with_candidates(&args.inputs)?;
+    let mut inputs = Inputs::default();
+    for (root, config) in runs_of_these_solvers(args) {
+        inputs.add_run(import::of_run(root, &config.store_setting())?);
+        inputs.add_triage_of(root)?;
     }
+
     for instance in instances {
         let (path, name) = (&instance.path, instance.name);
         let limit = given.limits.get(path).copied();

@@ -2,10 +2,10 @@
 
 use super::TriageRequest;
 use super::gather::runs_of_these_solvers;
-use crate::commands::job::instances::holds_defects;
 use crate::commands::job::solvers::{further_references, open_explainer, provers, verifiers};
 use crate::defects::known::Pattern;
 use crate::defects::oracle::performance::ConfirmSettings;
+use crate::defects::results::holds_defects;
 use crate::defects::store::{Session, Solvers};
 use crate::fuzzing::record::read_config;
 use crate::solvers::solver::fragments::{LOGIC, shared_fragment};
@@ -39,8 +39,8 @@ pub(super) fn session(
     let (target, reference) = (working(&args.target)?, working(&args.reference)?);
     // The candidates of a run may be quick for one of its further references alone.
     let mut names = Vec::new();
-    for run in runs_of_these_solvers(args) {
-        let mut of_run = read_config(&run)?.further_references;
+    for (run, _) in runs_of_these_solvers(args) {
+        let mut of_run = read_config(run)?.further_references;
         of_run.retain(|name| !names.contains(name));
         names.extend(of_run);
     }

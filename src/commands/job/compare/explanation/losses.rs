@@ -7,11 +7,11 @@ use std::time::{Duration, Instant};
 use super::Progress;
 use crate::commands::job::compare::folder::TRIAGE;
 use crate::commands::job::compare::rounds::Rounds;
-use crate::commands::job::instances::instances_of;
 use crate::commands::job::triage::{Extent, Given, TriageRequest, triaged};
 use crate::defects::compare::{Change, Compared, Pair, Row, Run};
 use crate::defects::oracle::judge::thresholds::{clearly_within, still_slower_than};
 use crate::defects::reports::{DefectReport, Dropped, Fold, Reason};
+use crate::defects::results::instances_of;
 use crate::defects::store::views::{CLUSTERS, REPORT};
 use crate::solvers::solver::process::Interrupt;
 use crate::support::number::counted;
@@ -70,7 +70,7 @@ pub(super) fn triage(
             losses.iter_mut().filter(|row| defect.members.iter().any(|it| it.path == row.path));
         members.for_each(|row| row.change = row.change.or(Some(defect.number)));
     }
-    let names = instances_of(&triage.inputs, false)?.into_iter().map(|it| it.name);
+    let names = instances_of(&triage.inputs)?.into_iter().map(|it| it.name);
     note_dropped(&mut losses, &names.zip(0..).collect(), &list.dropped);
 
     compared.changes = list.defects.iter().map(|it| describe(it, &losses)).collect();

@@ -10,6 +10,7 @@ use crate::commands::job::input::read;
 use crate::defects::guard::culprits::{self, Culprits};
 use crate::defects::guard::history::Verdict;
 use crate::defects::reports::Stopped;
+use crate::defects::results::has_store;
 use crate::defects::store::views::{self, JSON, List, RunFolders};
 use crate::defects::store::{Store, import};
 use crate::fuzzing::record::read_summary;
@@ -48,7 +49,7 @@ fn update(home: &Path, culprits: &Culprits) -> anyhow::Result<()> {
     let earlier = read_json::<Listed>(&out.join(JSON))?;
     let list = List::of(&store, earlier.as_ref().and_then(|it| it.stopped));
     // A run's `triage/` with a store of its own is another triage.
-    if run.is_none() || (earlier.is_some() && !out.join(names::STORE).exists()) {
+    if run.is_none() || (earlier.is_some() && !has_store(&out)) {
         views::write_triage(&store, &list, &out)?;
     }
     if let Some((run, mut summary)) = run.zip(read_summary(home)?) {

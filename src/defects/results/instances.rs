@@ -1,0 +1,139 @@
+//! The instances that a user means by a path: a script, a folder of scripts, or the candidates and
+//! defects of a run.
+
+use std::collections::HashMap;
+use std::path::{Path, PathBuf};
+
+use super::{list, name_of, scripts_at};
+use crate::defects::hunt::outcome::names::FINDINGS;
+use crate::defects::store::views::{CLUSTERS, INSTANCE, WITNESSES};
+use crate::smt::text::uncompressed_name;
+use crate::support::storage::names::{CANDIDATES, DEFECTS, PATTERN, REDUCED};
+use crate::support::storage::version;
+
+/// The file that holds an assignment that satisfies a script.
+const ASSIGNMENT: &str = "assignment.smt2";
+/// The folders of a run, of a triage and of a hunt that hold defects.
+const OF_DEFECTS: &[&str] = &[DEFECTS, CLUSTERS, FINDINGS];
+const WITH_CANDIDATES: &[&str] = &[DEFECTS, CLUSTERS, FINDINGS, CANDIDATES];
+
+/// A script's file, and what else is known of it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Instance {
+    /// Its name: the file's, or the number of the defect.
+    pub(crate) name: String,
+    /// The script.
+    pub(crate) path: PathBuf,
+    /// Its reduced form, if it has been reduced.
+    pub(crate) reduced: Option<PathBuf>,
+    /// An assignment that is said to satisfy the smallest form, if a hunt has left one beside it.
+    pub(crate) assignment: Option<PathBuf>,
+}
+
+impl Instance {
+    /// The instance in a folder of its own, which gives it its name.
+    fn in_folder(folder: &Path) -> Instance {
+        Instance {
+            name: name_of(folder),
+            path: folder.join(INSTANCE),
+            reduced: Some(folder.join(REDUCED)).filter(|it| it.is_file()),
+            assignment: Some(folder.join(ASSIGNMENT)).filter(|it| it.is_file()),
+        }
+    }
+
+    /// The instance that is a file among others; that of a hunt's finding may have its assignment
+    /// beside it.
+    fn alone(path: &Path) -> Instance {
+        let is_of_finding = path.ends_with(INSTANCE) || path.ends_with(REDUCED);
+        let assignment = Some(path.with_file_name(ASSIGNMENT))
+            .filter(|beside| is_of_finding && beside.is_file());
+        Instance { name: stem_of(path), path: path.to_owned(), reduced: None, assignment }
+    }
+
+    /// The smallest form that there is.
+    pub(crate) fn best(&self) -> PathBuf {
+        self.reduced.clone().unwrap_or_else(|| self.path.clone())
+    }
+}
+
+fn stem_of(file: &Path) -> String {
+    uncompressed_name(file).file_stem().unwrap_or_default().to_string_lossy().into_owned()
+}
+
+/// Whether this folder is a run directory, a triage or a hunt: of such a one only the defects and
+/// candidates are read.
+pub(crate) fn holds_defects(path: &Path) -> bool {
+    WITH_CANDIDATES.iter().any(|name| path.join(name).is_dir())
+}
+
+/// The instances at these paths: a script itself (`-` is standard input), the scripts below a
+/// folder, or the defects of a run, triage or hunt. Those that would have one name are called by
+/// their paths.
+///
+/// # Errors
+/// A path that does not exist or cannot be read.
+pub(crate) fn instances_of(paths: &[impl AsRef<Path>]) -> anyhow::Result<Vec<Instance>> {
+    gather(paths, OF_DEFECTS)
+}
+
+/// The same, with the candidates of runs.
+pub(crate) fn instances_with_candidates(paths: &[PathBuf]) -> anyhow::Result<Vec<Instance>> {
+    gather(paths, WITH_CANDIDATES)
+}
+
+fn gather(paths: &[impl AsRef<Path>], homes: &[&str]) -> anyhow::Result<Vec<Instance>> {
+    let mut found = Vec::new();
+    for path in paths {
+        found.extend(instances_in(path.as_ref(), homes)?);
+    }
+
+    let mut times: HashMap<String, usize> = HashMap::new();
+    for instance in &found {
+        *times.entry(instance.name.clone()).or_default() += 1;
+    }
+    for instance in found.iter_mut().filter(|instance| times[&instance.name] > 1) {
+        instance.name = instance.path.display().to_string();
+    }
+    Ok(found)
+}
+
+fn instances_in(path: &Path, homes: &[&str]) -> anyhow::Result<Vec<Instance>> {
+    version::check(path)?;
+    let mut homes: Vec<PathBuf> = homes.iter().map(|name| path.join(name)).collect();
+    homes.retain(|home| home.is_dir());
+    if homes.is_empty() {
+        return Ok(scripts_at(path)?.iter().filter_map(|file| instance_of(file, path)).collect());
+    }
+
+    let mut folders = Vec::new();
+    for home in homes {
+        folders.extend(list(&home)?.into_iter().filter(|it| it.join(INSTANCE).is_file()));
+    }
+    Ok(folders.iter().map(|folder| Instance::in_folder(folder)).collect())
+}
+
+/// What a script at the path `named` stands for; `None` if it belongs to another one.
+fn instance_of(file: &Path, named: &Path) -> Option<Instance> {
+    let Some(folder) = file.parent().filter(|_| file != named) else {
+        return Some(Instance::alone(file));
+    };
+    if file.ends_with(INSTANCE) {
+        let name = if folder == named { stem_of(file) } else { name_of(folder) };
+        return Some(Instance { name, ..Instance::in_folder(folder) });
+    }
+
+    // A defect's other witnesses count only if their folder is named.
+    let is_witness =
+        folder != named && folder.ends_with(WITNESSES) && folder.with_file_name(INSTANCE).is_file();
+    (!is_witness && !is_companion(file)).then(|| Instance::alone(file))
+}
+
+/// Whether the script belongs to another one beside it: its reduced form, its pattern, an
+/// assignment, or its nearest relative that is quick.
+fn is_companion(path: &Path) -> bool {
+    let other = match name_of(path).as_str() {
+        REDUCED | PATTERN | ASSIGNMENT => Some(INSTANCE.to_owned()),
+        name => name.strip_suffix(".nearest.smt2").map(|stem| format!("{stem}.smt2")),
+    };
+    other.is_some_and(|other| path.with_file_name(other).is_file())
+}

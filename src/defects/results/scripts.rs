@@ -1,0 +1,70 @@
+//! The files of scripts at a path.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::Context;
+
+use super::{PathKind, holds_defects, list};
+use crate::defects::store::views::INSTANCE;
+use crate::smt::text::uncompressed_name;
+use crate::support::note;
+use crate::support::number::counted;
+use crate::support::storage::version;
+
+/// Whether a path means standard input.
+pub(crate) fn is_standard_input(file: &Path) -> bool {
+    file.as_os_str() == "-"
+}
+
+/// The files that a user means by a path, in the order of their names: the file itself, whatever
+/// its name is (`-` is standard input), or all scripts below a folder. Other files there are
+/// counted aloud.
+///
+/// # Errors
+/// A path that does not exist or cannot be read.
+pub(crate) fn scripts_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
+    let unreadable = || format!("cannot read {}", path.display());
+    if is_standard_input(path) || !fs::metadata(path).with_context(unreadable)?.is_dir() {
+        return Ok(vec![path.to_owned()]);
+    }
+
+    let (scripts, skipped): (Vec<_>, Vec<_>) = files_below(path)?
+        .into_iter()
+        .filter(|file| !file.to_string_lossy().ends_with(".expected.out"))
+        .partition(|file| is_script(file));
+    if let Some(first) = skipped.first() {
+        note::once(&format!(
+            "{}: {} skipped, such as {}: scripts end in .smt2 or .smt, optionally followed by .gz \
+             or .zst",
+            path.display(),
+            counted(skipped.len(), "file"),
+            first.strip_prefix(path).unwrap_or(first).display()
+        ));
+    }
+    Ok(scripts)
+}
+
+/// Of our own results, only the scripts.
+fn files_below(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
+    version::check(folder)?;
+    let mut files = Vec::new();
+    for entry in list(folder)? {
+        files.extend(if entry.is_dir() { files_below(&entry)? } else { vec![entry] });
+    }
+
+    let is_result = PathKind::of(folder) != PathKind::Folder
+        || holds_defects(folder)
+        || folder.join(INSTANCE).is_file();
+    files.retain(|file| !is_result || is_script(file));
+    Ok(files)
+}
+
+/// Whether a file in a folder has the name of a script. macOS keeps a file's attributes in
+/// `._NAME`.
+pub(super) fn is_script(file: &Path) -> bool {
+    uncompressed_name(file)
+        .extension()
+        .is_some_and(|it| ["smt2", "smt"].iter().any(|end| it.eq_ignore_ascii_case(end)))
+        && !file.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"._"))
+}
