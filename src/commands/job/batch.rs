@@ -50,52 +50,36 @@ impl Batch {
         make: impl Fn(&mut W, usize, &mut String) -> anyhow::Result<()> + Sync,
     ) -> anyhow::Result<()> {
         let destination = Destination::open(self.out.as_deref(), count)?;
-        write_scripts(count, self.jobs.get(), &destination, workspace, make)
-    }
-}
-
-/// Makes scripts 1 to `count` with `make`, which appends the text of the script with that number,
-/// on `jobs` threads, and writes them to `destination`. `workspace` gives each chunk its working
-/// memory.
-///
-/// # Errors
-/// Those of `make`, and of writing.
-fn write_scripts<W>(
-    count: usize,
-    jobs: usize,
-    destination: &Destination,
-    workspace: impl Fn() -> W + Sync,
-    make: impl Fn(&mut W, usize, &mut String) -> anyhow::Result<()> + Sync,
-) -> anyhow::Result<()> {
-    let pool = crate::support::threads::thread_pool(jobs)?;
-    let jobs = pool.current_num_threads();
-    // A round holds one chunk per thread in memory, and is written in order.
-    for round in (1..=count).step_by(CHUNK * jobs) {
-        let starts: Vec<usize> =
-            (0..jobs).map(|job| round + job * CHUNK).filter(|&start| start <= count).collect();
-        let chunk = |&start: &usize| -> anyhow::Result<String> {
-            let mut space = workspace();
-            let mut text = String::new();
-            for number in start..(start + CHUNK).min(count + 1) {
-                if !destination.is_stream() {
-                    text.clear();
-                } else if number > 1 {
-                    text.push_str(Destination::SEPARATOR);
+        let pool = crate::support::threads::thread_pool(self.jobs.get())?;
+        let jobs = pool.current_num_threads();
+        // A round holds one chunk per thread in memory, and is written in order.
+        for round in (1..=count).step_by(CHUNK * jobs) {
+            let starts: Vec<usize> =
+                (0..jobs).map(|job| round + job * CHUNK).filter(|&start| start <= count).collect();
+            let chunk = |&start: &usize| -> anyhow::Result<String> {
+                let mut space = workspace();
+                let mut text = String::new();
+                for number in start..(start + CHUNK).min(count + 1) {
+                    if !destination.is_stream() {
+                        text.clear();
+                    } else if number > 1 {
+                        text.push_str(Destination::SEPARATOR);
+                    }
+                    make(&mut space, number, &mut text)?;
+                    if !destination.is_stream() {
+                        destination.write_file(number, &text)?;
+                    }
                 }
-                make(&mut space, number, &mut text)?;
-                if !destination.is_stream() {
-                    destination.write_file(number, &text)?;
+                Ok(text)
+            };
+            let texts: Vec<String> =
+                pool.install(|| starts.par_iter().map(chunk).collect::<anyhow::Result<_>>())?;
+            if destination.is_stream() {
+                for text in &texts {
+                    destination.write_stream(text)?;
                 }
-            }
-            Ok(text)
-        };
-        let texts: Vec<String> =
-            pool.install(|| starts.par_iter().map(chunk).collect::<anyhow::Result<_>>())?;
-        if destination.is_stream() {
-            for text in &texts {
-                destination.write_stream(text)?;
             }
         }
+        Ok(())
     }
-    Ok(())
 }

@@ -37,6 +37,13 @@ pub(crate) fn read_store(root: &Path) -> anyhow::Result<Store> {
     Ok(import::of_run(root, &recorded(root)?.0.store_setting())?)
 }
 
+/// The labels of an earlier run's target and reference, with their recorded versions.
+pub(crate) fn read_labels(root: &Path) -> anyhow::Result<[String; 2]> {
+    let (config, environment) = recorded(root)?;
+    let target = environment.label(&config.target, "target")?;
+    Ok([target, environment.label(&config.reference, "reference")?])
+}
+
 /// Adds the operators of the run's theories to the signature table.
 pub(crate) fn load_theories(config: &RunConfig) -> anyhow::Result<()> {
     super::input::load_theories(&config.theories)

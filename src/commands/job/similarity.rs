@@ -113,7 +113,8 @@ impl Compared {
         let Compared { row, traces: Traces { first, second, texts } } = self;
         match texts {
             Some(texts) => print_diff(row, first, second, texts, columns(), output),
-            None => print(row, json, output),
+            None if json => crate::commands::job::write_json(output, row),
+            None => Ok(writeln!(output, "{:.6}", row.similarity)?),
         }
     }
 }
@@ -315,15 +316,6 @@ fn print_diff(
         )?;
     }
     output.write_all(marked.text.as_bytes())?;
-    Ok(())
-}
-
-fn print(row: &Row, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
-    if json {
-        crate::commands::job::write_json(output, row)?;
-    } else {
-        writeln!(output, "{:.6}", row.similarity)?;
-    }
     Ok(())
 }
 

@@ -11,29 +11,24 @@ impl EvaluatedFiles {
     /// # Errors
     /// When `output` cannot be written.
     pub fn print(&self, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
-        print(&self.entries, json, output)
-    }
-}
-
-fn print(entries: &[Option<Entry>], json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
-    let entries: Vec<&Entry> = entries.iter().flatten().collect();
-    if json {
-        crate::commands::job::write_json(output, &entries)?;
-        return Ok(());
-    }
-    // That a file is no sound script was said on standard error already.
-    let shown = entries.into_iter().filter(|entry| !matches!(entry, Entry::Failed { .. }));
-    for (index, entry) in shown.enumerate() {
-        if index > 0 {
-            writeln!(output)?;
+        let entries: Vec<&Entry> = self.entries.iter().flatten().collect();
+        if json {
+            return crate::commands::job::write_json(output, &entries);
         }
-        match entry {
-            Entry::Evaluated(row) => print_row(row, output)?,
-            Entry::Together { together } => print_totals(together, output)?,
-            Entry::Failed { .. } => {}
+        // That a file is no sound script was said on standard error already.
+        let shown = entries.into_iter().filter(|entry| !matches!(entry, Entry::Failed { .. }));
+        for (index, entry) in shown.enumerate() {
+            if index > 0 {
+                writeln!(output)?;
+            }
+            match entry {
+                Entry::Evaluated(row) => print_row(row, output)?,
+                Entry::Together { together } => print_totals(together, output)?,
+                Entry::Failed { .. } => {}
+            }
         }
+        Ok(())
     }
-    Ok(())
 }
 
 fn print_row(row: &Row, output: &mut dyn Write) -> std::io::Result<()> {

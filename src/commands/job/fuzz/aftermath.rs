@@ -8,7 +8,7 @@ use super::earlier::Earlier;
 use super::job_summary;
 use super::news::{self, Pair};
 use super::unchecked::Unchecked;
-use crate::commands::job::recorded::recorded;
+use crate::commands::job::recorded::read_labels;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::store::views::{LIST, Tally};
 use crate::fuzzing::record::format::{Aftermath, Summary};
@@ -44,11 +44,8 @@ pub(in crate::commands::job) fn recount(
             (Some(summary.defects), Some(0));
         aftermath.triage = Some(format!("{}/{LIST}", names::TRIAGE));
     }
-    let (earlier, (config, environment)) = (Earlier::read(root)?, recorded(root)?);
-    let solvers = [
-        environment.label(&config.target, "target")?,
-        environment.label(&config.reference, "reference")?,
-    ];
+    let earlier = Earlier::read(root)?;
+    let solvers = read_labels(root)?;
     let (pair, mut new) = (Pair { target: &solvers[0], reference: &solvers[1] }, Vec::new());
     let (mut wrong, mut unreduced) = (0, 0);
     if let Some(outcome) = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))? {
@@ -82,8 +79,7 @@ pub(in crate::commands::job) fn recount(
 /// Whom the wrong results of a run's hunt are about, in words.
 pub(super) fn whose(root: &Path) -> Option<String> {
     let outcome = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT)).ok()??;
-    let (config, environment) = recorded(root).ok()?;
-    let target = environment.label(&config.target, "target").ok()?;
+    let [target, _] = read_labels(root).ok()?;
     let mut counts = BTreeMap::<&String, usize>::new();
     for solver in outcome
         .defects

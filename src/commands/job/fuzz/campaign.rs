@@ -82,39 +82,29 @@ impl Ground<'_> {
         source: Source<'_>,
         work: impl FnOnce(Setup<'_>) -> anyhow::Result<T>,
     ) -> anyhow::Result<T> {
-        let Ground {
-            config,
-            extensions,
-            general,
-            lines,
-            code,
-            breakpoints,
-            seeds,
-            jobs,
-            interrupt,
-            console,
-        } = self;
+        let config = self.config;
         let fragment = fragment_of(config)?;
-        let generators = Generators::of(config, &fragment, general);
+        let generators = Generators::of(config, &fragment, self.general);
         let RunConfig { target, reference, variant, seed, .. } = config;
-        console.title(&format!("{target} against {reference}, {}, seed {seed}", variant.label()));
+        let title = format!("{target} against {reference}, {}, seed {seed}", variant.label());
+        self.console.title(&title);
         work(Setup {
             config,
-            extensions,
+            extensions: self.extensions,
             fragment: &fragment,
             fresh: generators.fresh(),
             general: &generators.general,
             grammar: generators.grammar.as_ref(),
             dialect: config.dialect(),
-            seeds,
-            lines,
-            code,
-            breakpoints,
+            seeds: self.seeds,
+            lines: self.lines,
+            code: self.code,
+            breakpoints: self.breakpoints,
             source,
             similarity: &trace::similarity,
-            pool: &thread_pool(jobs)?,
-            interrupt,
-            monitor: console,
+            pool: &thread_pool(self.jobs)?,
+            interrupt: self.interrupt,
+            monitor: self.console,
         })
     }
 }

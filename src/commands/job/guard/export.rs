@@ -129,37 +129,25 @@ impl Export {
         new_folder(&self.out)?;
         let mut names = BTreeSet::new();
         for test in &tests {
-            if test.expected.is_empty() {
-                say!(
-                    "warning: {} is left out, because it has no query whose answer a test could \
-                     expect",
-                    test.name
-                );
-                continue;
-            }
-            if !test.fits(self.format) {
-                say!(
-                    "warning: {} is left out, because its answers may depend on its COMMAND-LINE",
-                    test.name
-                );
-                continue;
-            }
-            if own.map_or(Ok(false), |own| test.is_foreign_to(own, interrupt))? {
-                say!("warning: {} is left out, because {suite} cannot read it", test.name);
-                continue;
-            }
-            let Some(answers) = test.verified_answers(AnswerCheck {
-                provers: &provers,
-                limit: test.limit,
-                interrupt,
-            })?
-            else {
-                say!(
-                    "warning: {} is left out, because its answer cannot be verified; {advice}",
-                    test.name
-                );
-                continue;
+            let check = AnswerCheck { provers: &provers, limit: test.limit, interrupt };
+            let answers = if test.expected.is_empty() {
+                Err("it has no query whose answer a test could expect".to_owned())
+            } else if !test.fits(self.format) {
+                Err("its answers may depend on its COMMAND-LINE".to_owned())
+            } else if own.map_or(Ok(false), |own| test.is_foreign_to(own, interrupt))? {
+                Err(format!("{suite} cannot read it"))
+            } else {
+                let answers = test.verified_answers(check)?;
+                answers.ok_or_else(|| format!("its answer cannot be verified; {advice}"))
             };
+            let answers = match answers {
+                Ok(answers) => answers,
+                Err(why) => {
+                    say!("warning: {} is left out, because {why}", test.name);
+                    continue;
+                }
+            };
+
             let fitting = Fitting {
                 test,
                 format: self.format,

@@ -7,7 +7,7 @@ use std::time::Duration;
 use anyhow::ensure;
 
 use crate::commands::job::input::{read, with_query};
-use crate::commands::job::recorded::recorded;
+use crate::commands::job::recorded::read_labels;
 use crate::commands::job::users_script::Reader;
 use crate::defects::guard::suite::{self, Files};
 use crate::defects::guard::test::Test;
@@ -86,8 +86,7 @@ fn scripts_of(parts: &[Part]) -> anyhow::Result<Vec<PathBuf>> {
 
         let hunt = part.hunt()?;
         if part.kind == PathKind::Run && !hunt.is_empty() {
-            let (config, environment) = recorded(&part.path)?;
-            let target = environment.label(&config.target, "target")?;
+            let [target, _] = read_labels(&part.path)?;
             files.extend(scripts_of(&hunt)?.into_iter().filter(|it| suite::is_about(it, &target)));
         }
     }
