@@ -53,7 +53,7 @@ fn add_file(store: &mut Store, file: &Path) -> anyhow::Result<()> {
             }
         }
         KnownFile::Script(script) => {
-            import::known_script(store, file, script, file.ends_with(REDUCED));
+            import::known_script(store, file, *script, file.ends_with(REDUCED));
         }
         KnownFile::Patterns => {}
     }

@@ -23,7 +23,7 @@ pub(super) enum KnownFile {
     /// The lines of a `known.jsonl` that lies apart from its run.
     Lessons(Vec<Lesson>),
     /// It asserts something. A file of patterns has only definitions.
-    Script(Script),
+    Script(Box<Script>),
     Patterns,
 }
 
@@ -45,7 +45,7 @@ impl KnownFile {
         }
 
         let script = parsed(file, &text).ok().filter(|it| it.assertions().next().is_some());
-        Ok(script.map_or(KnownFile::Patterns, KnownFile::Script))
+        Ok(script.map(Box::new).map_or(KnownFile::Patterns, KnownFile::Script))
     }
 }
 
