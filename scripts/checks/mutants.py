@@ -27,6 +27,7 @@ TARGET = Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")).resolve()
 WORK = TARGET / "mutants"
 COPY = WORK / "crate"
 MODULES = ["fuzzing/search", "solvers/evaluate", "solvers/coverage", "smt/semantics", "defects/known"]
+MODULES += ["defects/oracle/judge", "defects/store"]
 # Integration tests that need only the library. They become modules of its unit tests.
 INTEGRATION_TESTS = ["ground_terms", "coverage_equals_gcov", "evaluate_real", "written_real"]
 # A test is not used if one of its processes takes more CPU seconds than this without a mutant.
@@ -105,7 +106,7 @@ def copy_project():
 
 
 def list_mutants(modules):
-    files = [f"--file=src/{module}/**/*.rs" for module in modules]
+    files = [f"--file=src/{module}{rest}" for module in modules for rest in ("/**/*.rs", ".rs")]
     tool = subprocess.check_output([ROOT / "scripts/tool.sh", "cargo-mutants"], text=True).strip()
     listed = json.loads(subprocess.check_output([tool, "mutants", "--list", "--json", *files], cwd=COPY))
     seen = collections.Counter()
@@ -260,13 +261,13 @@ def try_all(mutants, state, options):
         list(pool.map(lambda own: try_function(program, own, state, options.seconds), functions.values()))
 
 
-def report(mutants, verdicts):
+def report(mutants, verdicts, modules):
     """Prints the counts, and writes the mutants of each verdict into a file."""
     kinds = ["caught", "timeout", "missed", "unviable", "untried"]
     of_kind = {kind: [it.name for it in mutants if verdicts.get(it.key, "untried") == kind] for kind in kinds}
     print("| module |", " | ".join(kinds), "|\n| --- |" + " ---: |" * len(kinds))
-    for module in sorted({"/".join(it.file.split("/")[1:-1][:2]) for it in mutants}):
-        counts = [sum(name.startswith(f"src/{module}/") for name in names) for names in of_kind.values()]
+    for module in sorted(modules):
+        counts = [sum(name.startswith((f"src/{module}/", f"src/{module}.rs")) for name in names) for names in of_kind.values()]
         print(f"| `{module}` |", " | ".join(map(str, counts)), "|")
     for kind, names in of_kind.items():
         (WORK / f"{kind}.txt").write_text("".join(name + "\n" for name in names))
@@ -291,7 +292,7 @@ def main():
         try_all(mutants, state, options)
     finally:
         saved.write_text(json.dumps(state))
-    report(mutants, state["verdicts"])
+    report(mutants, state["verdicts"], options.modules)
 
 
 if __name__ == "__main__":
