@@ -10,7 +10,6 @@ mod regexes;
 mod sequences;
 mod strings;
 
-use std::cell::{RefCell, RefMut};
 use std::sync::{Arc, LazyLock};
 
 use num_bigint::BigInt;
@@ -18,12 +17,11 @@ use num_rational::BigRational;
 
 use super::evaluate::{Open, Outcome};
 use super::interpretation::Partial;
-use super::regex::{Language, Languages};
+use super::regex::Language;
 use super::value::{Array, BitVector, Sequence, Value};
+use super::work::Work;
 use crate::smt::smtlib::signature::{Op, table};
 use crate::smt::smtlib::symbol::Symbol;
-
-pub(super) use reals::steps_for_reals;
 
 /// An operator applied to values.
 #[derive(Clone, Copy, Debug)]
@@ -32,8 +30,7 @@ pub(super) struct Call<'a> {
     /// The operator's numeral indices.
     pub(super) indices: &'a [u32],
     pub(super) arguments: &'a [Value],
-    /// Whom to ask about regular languages.
-    pub(super) languages: &'a RefCell<Languages>,
+    pub(super) work: &'a Work,
 }
 
 /// What computes an operator's value from its arguments' values.
@@ -59,7 +56,7 @@ pub(super) enum Rule {
     Distinct,
     /// All arguments first.
     Strict(Apply),
-    /// Two arguments at a time from the left, where the result may be free.
+    /// Two arguments, where the result may be free.
     Partial(Partial, Apply),
     /// It has no semantics here yet.
     Unsupported,
@@ -110,25 +107,20 @@ fn core(name: &str) -> Option<Rule> {
 
 /// Whether two values are equal. Arrays over an uninterpreted sort that differ in their defaults
 /// alone are equal if all its elements are entries, which values do not tell.
-pub(super) fn equal(
-    left: &Value,
-    right: &Value,
-    languages: &RefCell<Languages>,
-) -> Result<bool, Open> {
+pub(super) fn equal(left: &Value, right: &Value, work: &Work) -> Result<bool, Open> {
+    work.pay_for_reading([left, right])?;
     if left == right {
         return Ok(true);
     }
     match (left, right) {
-        (Value::Regex(left), Value::Regex(right)) => {
-            regexes::equal(left, right, &mut languages.borrow_mut())
-        }
-        (Value::Array(left), Value::Array(right)) => arrays::equal(left, right, languages),
+        (Value::Regex(left), Value::Regex(right)) => regexes::equal(left, right, work),
+        (Value::Array(left), Value::Array(right)) => arrays::equal(left, right, work),
         (Value::Sequence(left), Value::Sequence(right))
             if left.items.len() == right.items.len() =>
         {
             let mut open = None;
             for (left, right) in left.items.iter().zip(&right.items) {
-                match equal(left, right, languages) {
+                match equal(left, right, work) {
                     Ok(true) => {}
                     Ok(false) => return Ok(false),
                     Err(why) => open = Some(why),
@@ -228,10 +220,6 @@ impl<'a> Call<'a> {
         related: fn(&T, &T) -> bool,
     ) -> Outcome {
         Ok(Value::Bool(self.all(argument)?.windows(2).all(|pair| related(&pair[0], &pair[1]))))
-    }
-
-    fn asked(&self) -> RefMut<'a, Languages> {
-        self.languages.borrow_mut()
     }
 
     /// An index of the operator.

@@ -13,12 +13,11 @@ mod symbols;
 mod tabulate;
 pub(super) mod verbatim;
 
-use std::cell::RefCell;
 use std::fmt;
 
 use super::interpretation::Interpretation;
-use super::regex::Languages;
 use super::value::Value;
+use super::work::Work;
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{TermId, Terms};
@@ -62,6 +61,7 @@ pub type Outcome = Result<Value, Open>;
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
     /// How many terms may be visited, those in bodies of functions and quantifiers each time.
+    /// Work on large values counts as several visits.
     pub steps: u64,
     /// How deep calls of defined functions may nest.
     pub calls: usize,
@@ -104,8 +104,7 @@ pub struct Evaluator<'a> {
     interpretation: &'a Interpretation,
     symbols: Symbols<'a>,
     limits: Limits,
-    /// What was found out about regular languages.
-    languages: RefCell<Languages>,
+    work: Work,
     /// The outcomes of closed terms, by arena and number.
     closed: [Vec<Option<Outcome>>; 2],
     /// Open calls, the innermost last.
@@ -115,7 +114,6 @@ pub struct Evaluator<'a> {
     tasks: Vec<Task>,
     /// Outcomes that await the task that needs them.
     outcomes: Vec<Outcome>,
-    steps: u64,
     /// Bytes that computed values may still take, of all questions together: what was found is
     /// kept.
     room: usize,
@@ -148,12 +146,11 @@ impl<'a> Evaluator<'a> {
             interpretation,
             symbols: Symbols::of(script),
             limits,
-            languages: RefCell::new(Languages::new()),
+            work: Work::default(),
             closed: [vec![None; script.terms.len()], vec![None; interpretation.terms().len()]],
             contexts: vec![Context { arena: Arena::Script, scopes: Scopes::default() }],
             tasks: Vec::new(),
             outcomes: Vec::new(),
-            steps: 0,
             room: MOST_BYTES,
             nesting: 0,
         }
@@ -165,43 +162,36 @@ impl<'a> Evaluator<'a> {
     /// # Errors
     /// Why it has none.
     pub fn value(&mut self, term: TermId) -> Outcome {
-        self.steps = self.limits.steps;
+        self.work.allow(self.limits.steps);
         self.run(term)
     }
 
     /// The values of all closed terms of the script's arena, by number; none of terms that are
     /// open.
     pub fn values(&mut self) -> Vec<Option<Outcome>> {
-        let closed = |number: usize| self.script.is_closed(TermId(number as u32));
-        let closed: Vec<bool> = (0..self.script.len()).map(closed).collect();
-        let value =
-            |(number, closed): (usize, bool)| closed.then(|| self.value(TermId(number as u32)));
-        closed.into_iter().enumerate().map(value).collect()
+        let terms = (0..self.script.len() as u32).map(TermId);
+        terms.map(|term| self.script.is_closed(term).then(|| self.value(term))).collect()
     }
 
     /// The value of a term of the interpretation's arena.
     pub(super) fn model_value(&mut self, term: TermId) -> Outcome {
-        self.steps = self.limits.steps;
-        self.contexts.push(Context { arena: Arena::Model, scopes: Scopes::default() });
-        let outcome = self.run(term);
-        self.contexts.pop();
-        outcome
+        self.in_model(|it| it.value(term))
     }
 
-    /// The value of a term of the script in the scopes that are open.
-    pub(super) fn value_here(&mut self, term: TermId) -> Outcome {
-        self.steps = self.limits.steps;
-        self.run(term)
+    /// Does something in the interpretation's arena, where no variable is bound.
+    fn in_model<T>(&mut self, action: impl FnOnce(&mut Self) -> T) -> T {
+        self.contexts.push(Context { arena: Arena::Model, scopes: Scopes::default() });
+        let result = action(self);
+        self.contexts.pop();
+        result
     }
 
     /// Opens the scope of a `let`, whose body may then be asked about.
     pub(super) fn open_let(&mut self, term: TermId) {
         let terms = self.terms();
         let parts = terms.parts(term);
-        let values: Vec<Outcome> = parts.arguments[..parts.binders.len()]
-            .iter()
-            .map(|&value| self.value_here(value))
-            .collect();
+        let values: Vec<Outcome> =
+            parts.arguments[..parts.binders.len()].iter().map(|&value| self.value(value)).collect();
         self.scopes().open(parts.binders.iter().map(|&(name, _)| name).zip(values));
     }
 

@@ -88,7 +88,7 @@ pub fn evidence(evaluator: &mut Evaluator<'_>, term: TermId, most: usize) -> Vec
             }
             _ => {}
         }
-        let outcome = evaluator.value_here(term);
+        let outcome = evaluator.value(term);
         if let Some(parts) = deciding(evaluator, term, &outcome) {
             stack.extend(parts.into_iter().rev().map(Task::Look));
             continue;
@@ -98,7 +98,7 @@ pub fn evidence(evaluator: &mut Evaluator<'_>, term: TermId, most: usize) -> Vec
             _ => &[],
         };
         let arguments =
-            shown.iter().map(|&argument| (argument, evaluator.value_here(argument))).collect();
+            shown.iter().map(|&argument| (argument, evaluator.value(argument))).collect();
         found.push(Evidence { term, outcome, arguments });
     }
     found
@@ -115,7 +115,7 @@ fn deciding(evaluator: &mut Evaluator<'_>, term: TermId, outcome: &Outcome) -> O
     };
     let value = outcome.as_ref().ok().map(|value| value.is_bool(true));
     let mut with = |wanted: Option<bool>, among: &[TermId]| -> Vec<TermId> {
-        let is_wanted = |&part: &TermId| match (evaluator.value_here(part), wanted) {
+        let is_wanted = |&part: &TermId| match (evaluator.value(part), wanted) {
             (Ok(Value::Bool(value)), Some(wanted)) => value == wanted,
             (Err(_), None) => true,
             _ => false,
@@ -134,7 +134,7 @@ fn deciding(evaluator: &mut Evaluator<'_>, term: TermId, outcome: &Outcome) -> O
         ("and" | "or" | "=>", None) => with(None, arguments),
         ("ite", _) if terms.sort(term) == Sort::BOOL => {
             let condition = *arguments.first()?;
-            match evaluator.value_here(condition) {
+            match evaluator.value(condition) {
                 Ok(condition_value) => {
                     let branch =
                         arguments.get(if condition_value.is_bool(true) { 1 } else { 2 })?;

@@ -6,6 +6,7 @@ pub mod string; // what they do with strings
 pub mod regex; // regular languages
 pub mod value; // what ground terms stand for
 pub mod interpretation; // what symbols stand for
+mod work; // what evaluation costs
 mod apply; // operators on values, a theory a file
 pub mod evaluate; // terms → values
 pub mod model; // what a solver prints → an interpretation

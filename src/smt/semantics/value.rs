@@ -126,6 +126,11 @@ impl Value {
         matches!(self, Value::Bool(value) if *value == expected)
     }
 
+    /// Whether it is an integer, a real or a bit-vector.
+    pub(super) fn is_number(&self) -> bool {
+        matches!(self, Value::Int(_) | Value::Real(_) | Value::BitVector(_))
+    }
+
     /// About how many bytes it takes beside its parts, which values share.
     pub(super) fn bytes(&self) -> usize {
         let of_bits = |bits: u64| usize::try_from(bits / 8).unwrap_or(usize::MAX);

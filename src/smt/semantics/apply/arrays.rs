@@ -1,12 +1,11 @@
 //! The theory of arrays with extensionality.
 
-use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::super::evaluate::Open;
-use super::super::regex::Languages;
 use super::super::value::{Array, Count, Value, count, mentions_languages};
+use super::super::work::Work;
 use super::{Call, Rule};
 
 pub(super) fn rule(name: &str) -> Option<Rule> {
@@ -28,15 +27,11 @@ fn indexed<'a>(call: &Call<'a>) -> Result<&'a Array, Open> {
 }
 
 /// Whether two arrays that are different values are equal functions nevertheless.
-pub(super) fn equal(
-    left: &Array,
-    right: &Array,
-    languages: &RefCell<Languages>,
-) -> Result<bool, Open> {
+pub(super) fn equal(left: &Array, right: &Array, work: &Work) -> Result<bool, Open> {
     let indices: BTreeSet<&Value> = left.entries().keys().chain(right.entries().keys()).collect();
     let mut open = None;
     for index in indices {
-        match super::equal(left.select(index), right.select(index), languages) {
+        match super::equal(left.select(index), right.select(index), work) {
             Ok(true) => {}
             Ok(false) => return Ok(false),
             Err(why) => open = Some(why),
@@ -47,7 +42,7 @@ pub(super) fn equal(
     }
     // They agree at all entries, so that they differ where neither has one: if there is such an
     // index.
-    match (count(left.index_sort()), super::equal(left.default(), right.default(), languages)) {
+    match (count(left.index_sort()), super::equal(left.default(), right.default(), work)) {
         (_, Ok(true)) => Ok(true),
         (Count::Unknown, _) => Err(Open::GaveUp("arrays over a sort of unknown size")),
         (Count::Finite(_) | Count::Large, decided) => decided,

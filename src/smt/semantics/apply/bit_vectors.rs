@@ -36,7 +36,7 @@ fn structure(name: &str) -> Option<Apply> {
         "repeat" => |call| {
             let (times, bits) = (call.index(0)?, call.bits(0)?);
             width(u64::from(times) * u64::from(bits.width()))?;
-            (1..times).try_fold(bits.clone(), |all, _| joined(&all, bits)).map(Value::BitVector)
+            repeated(bits, times).map(Value::BitVector)
         },
         "zero_extend" => |call| {
             let bits = call.bits(0)?;
@@ -61,6 +61,16 @@ fn structure(name: &str) -> Option<Apply> {
 fn joined(left: &BitVector, right: &BitVector) -> Result<BitVector, Open> {
     let width = width(u64::from(left.width()) + u64::from(right.width()))?;
     Ok(BitVector::new(width, (left.unsigned() << right.width()) | right.unsigned()))
+}
+
+/// By doubling: one copy at a time would take the square of the width.
+fn repeated(bits: &BitVector, times: u32) -> Result<BitVector, Open> {
+    if times <= 1 {
+        return Ok(bits.clone());
+    }
+    let half = repeated(bits, times / 2)?;
+    let even = joined(&half, &half)?;
+    if times.is_multiple_of(2) { Ok(even) } else { joined(&even, bits) }
 }
 
 fn rotated(bits: &BitVector, left: u32) -> Value {

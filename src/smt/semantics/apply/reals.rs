@@ -7,7 +7,7 @@ use super::super::evaluate::Open;
 use super::super::interpretation::Partial;
 use super::super::value::Value;
 use super::Rule;
-use super::numbers::{self, Number, bounded};
+use super::numbers::{self, bounded};
 
 pub(super) fn rule(name: &str) -> Option<Rule> {
     Some(match name {
@@ -23,11 +23,4 @@ pub(super) fn rule(name: &str) -> Option<Rule> {
         "is_int" => Rule::Strict(|call| Ok(Value::Bool(call.real(0)?.is_integer()))),
         _ => return numbers::rule::<BigRational>(name),
     })
-}
-
-/// The steps that an operator takes for the reals among its arguments. Cancelling a fraction takes
-/// time that grows with the square of its length.
-pub(in crate::smt::semantics) fn steps_for_reals(arguments: &[Value]) -> u64 {
-    let bits: u64 = arguments.iter().filter_map(BigRational::of).map(Number::size).sum();
-    (bits / u64::from(u64::BITS)).saturating_pow(2)
 }

@@ -1,9 +1,10 @@
 //! The theory of strings: regular languages, and what asks about them.
 
 use super::super::evaluate::{Open, Outcome};
-use super::super::regex::{Budget, Form, GaveUp, Language, Languages, ReplaceError};
+use super::super::regex::{Form, GaveUp, Language, ReplaceError};
 use super::super::sequence::TooLong;
 use super::super::value::Value;
+use super::super::work::Work;
 use super::strings::{too_long, value};
 use super::{Call, Rule};
 
@@ -11,19 +12,20 @@ pub(super) fn rule(name: &str) -> Option<Rule> {
     Some(Rule::Strict(match name {
         "str.in_re" => |call| {
             let (text, language) = (call.text(0)?, call.language(1)?);
-            decided(call.asked().matches(text, language, &mut Budget::default())).map(Value::Bool)
+            decided(call.work.ask(|it, budget| it.matches(text, language, budget))?)
+                .map(Value::Bool)
         },
         "str.replace_re" => |call| {
             let (text, language, by) = (call.text(0)?, call.language(1)?, call.text(2)?);
-            replaced(call.asked().replace(text, language, by, &mut Budget::default()))
+            replaced(call.work.ask(|it, budget| it.replace(text, language, by, budget))?)
         },
         "str.replace_re_all" => |call| {
             let (text, language, by) = (call.text(0)?, call.language(1)?, call.text(2)?);
-            replaced(call.asked().replace_all(text, language, by, &mut Budget::default()))
+            replaced(call.work.ask(|it, budget| it.replace_all(text, language, by, budget))?)
         },
         "str.indexof_re" => |call| {
             let (text, language, start) = (call.text(0)?, call.language(1)?, call.integer(2)?);
-            decided(call.asked().index_of(text, language, start, &mut Budget::default()))
+            decided(call.work.ask(|it, budget| it.index_of(text, language, start, budget))?)
                 .map(Value::Int)
         },
         "str.to_re" => |call| Ok(constant(Form::Word(call.text(0)?.into()))),
@@ -70,12 +72,8 @@ fn of_all(call: &Call<'_>, form: Form) -> Outcome {
 }
 
 /// Whether two regular languages are the same.
-pub(super) fn equal(
-    left: &Language,
-    right: &Language,
-    languages: &mut Languages,
-) -> Result<bool, Open> {
-    decided(languages.equivalent(left, right, &mut Budget::default()))
+pub(super) fn equal(left: &Language, right: &Language, work: &Work) -> Result<bool, Open> {
+    decided(work.ask(|it, budget| it.equivalent(left, right, budget))?)
 }
 
 fn decided<T>(result: Result<T, GaveUp>) -> Result<T, Open> {

@@ -7,9 +7,7 @@ fn apply(name: &str, indices: &[u32], arguments: &[Value]) -> Value {
     let sorts: Vec<_> = arguments.iter().map(Value::sort).collect();
     let (op, sort) = table().resolve(name, indices, &sorts).unwrap();
     let Rule::Strict(function) = rule(op) else { panic!("{name} has semantics") };
-    let value =
-        function(&Call { op, indices, arguments, languages: &RefCell::new(Languages::new()) })
-            .unwrap();
+    let value = function(&Call { op, indices, arguments, work: &Work::default() }).unwrap();
     assert_eq!(value.sort(), sort, "{name}");
     value
 }
@@ -151,12 +149,7 @@ fn sizes_are_bounded() {
     let op = table().resolve("repeat", &[1 << 20], &[wide[0].sort()]).unwrap().0;
     let Rule::Strict(repeat) = rule(op) else { panic!("repeat has semantics") };
     assert!(matches!(
-        repeat(&Call {
-            op,
-            indices: &[1 << 20],
-            arguments: &wide,
-            languages: &RefCell::new(Languages::new())
-        }),
+        repeat(&Call { op, indices: &[1 << 20], arguments: &wide, work: &Work::default() }),
         Err(Open::GaveUp(_))
     ));
 }
@@ -167,12 +160,7 @@ fn bits_are_extracted_and_repeated_within_bounds_only() {
     let op = table().resolve("extract", &[7, 0], &[byte[0].sort()]).unwrap().0;
     let Rule::Strict(extract) = rule(op) else { panic!("extract has semantics") };
     for indices in [[8, 0], [2, 3]] {
-        let call = Call {
-            op,
-            indices: &indices,
-            arguments: &byte,
-            languages: &RefCell::new(Languages::new()),
-        };
+        let call = Call { op, indices: &indices, arguments: &byte, work: &Work::default() };
         assert_eq!(extract(&call), Err(call.unsupported()), "{indices:?}");
     }
     let widest = [Value::bits(BitVector::WIDEST, 1)];

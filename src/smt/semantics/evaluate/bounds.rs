@@ -1,5 +1,7 @@
 //! What must hold of a quantifier's variables for its body to have the value that decides it.
 
+use rustc_hash::FxHashSet;
+
 use crate::smt::smtlib::term::{Head, TermId, Terms};
 
 /// How the left term stands to the right one.
@@ -22,8 +24,12 @@ pub(super) struct Comparison {
 /// `(=> (and (<= 0 x) (< x 9)) p)`, if it is to be false.
 pub(super) fn necessary(terms: &Terms, body: TermId, wanted: bool) -> Vec<Comparison> {
     let mut found = Vec::new();
+    let mut seen = FxHashSet::default();
     let mut stack = vec![(body, wanted)];
     while let Some((term, wanted)) = stack.pop() {
+        if !seen.insert((term, wanted)) {
+            continue;
+        }
         let arguments = terms.arguments(term);
         let op = match terms.head(term) {
             Head::Operator(op) => op.name(),

@@ -27,7 +27,7 @@ impl Evaluator<'_> {
         let ("Array", &[index_sort, _]) = (sort.name.as_str(), sort.arguments.as_slice()) else {
             return false;
         };
-        if mentions_languages(index_sort) || self.steps == 0 {
+        if mentions_languages(index_sort) || self.work.is_used_up() {
             return false;
         }
 
@@ -36,7 +36,7 @@ impl Evaluator<'_> {
         indices.iter().any(|index| {
             let elements = self.element(left, index).zip(self.element(right, index));
             elements.is_some_and(|(one, other)| {
-                one.sort() == other.sort() && equal(&one, &other, &self.languages) == Ok(false)
+                one.sort() == other.sort() && equal(&one, &other, &self.work) == Ok(false)
             })
         })
     }
@@ -45,7 +45,7 @@ impl Evaluator<'_> {
     fn element(&mut self, mut array: TermId, index: &Value) -> Option<Value> {
         let terms = self.terms();
         loop {
-            self.steps = self.steps.checked_sub(1)?;
+            self.work.take_steps(1).ok()?;
             let outcome = self.run(array);
             if let Ok(Value::Array(value)) = &outcome {
                 return Some(value.select(index).clone());
@@ -55,7 +55,7 @@ impl Evaluator<'_> {
             match (parts.head, parts.arguments, parts.binders) {
                 (Head::Operator(op), &[inner, at, stored], _) if op.name() == "store" => {
                     let at = self.run(at).ok().filter(|at| at.sort() == index.sort())?;
-                    if equal(&at, index, &self.languages).ok()? {
+                    if equal(&at, index, &self.work).ok()? {
                         return self.run(stored).ok();
                     }
                     array = inner;

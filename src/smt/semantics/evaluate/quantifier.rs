@@ -70,12 +70,12 @@ impl Evaluator<'_> {
     fn decide(&mut self, question: &mut Question<'_>, position: usize) -> Outcome {
         let outcome = self.run(question.body);
         let Some(&(name, sort)) = question.binders.get(position) else { return outcome };
-        if outcome.is_ok() || self.nesting >= DEEPEST_NESTING || self.steps == 0 {
+        if outcome.is_ok() || self.nesting >= DEEPEST_NESTING || self.work.is_used_up() {
             return outcome;
         }
         let (values, complete) = self.domain(question, name, sort);
         // Or the domains of several variables would be listed without end.
-        self.steps = self.steps.saturating_sub(values.len() as u64);
+        self.work.take_steps(values.len() as u64)?;
         let mut open = (!complete).then_some(Open::Quantifier);
         for value in values {
             if position + 1 == question.binders.len() {
@@ -168,6 +168,7 @@ impl Evaluator<'_> {
         let mut stack = roots.to_vec();
         while let Some(term) = stack.pop()
             && found.len() < MOST_CANDIDATES
+            && self.work.take_steps(1).is_ok()
         {
             if !seen.insert(term) {
                 continue;

@@ -1,7 +1,7 @@
 //! The steps of evaluation: visiting a term, and finishing it when its arguments' outcomes are
 //! there.
 
-use super::super::apply::{Call, Connective, Rule, equal, rule, steps_for_reals};
+use super::super::apply::{Call, Connective, Rule, equal, rule};
 use super::super::interpretation::{Function, Partial};
 use super::super::value::{Value, mentions_languages};
 use super::connective::Progress;
@@ -9,10 +9,13 @@ use super::equality::{all_distinct, all_equal, has_twins};
 use super::literal::literal;
 use super::symbols::Defined;
 use super::{Arena, Context, Evaluator, Open, Outcome, Scopes};
-use crate::smt::smtlib::signature::Op;
+use crate::smt::smtlib::signature::{Associativity, Op};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, TermId};
+use crate::smt::smtlib::term::{Head, LiteralKind, TermId};
+
+/// Arguments whose outcomes are known take no step of their own, but so many take one.
+const LOOKUPS_PER_STEP: u64 = 8;
 
 /// What is to be done. Terms are of the current context; `place` is where their outcome is kept.
 #[derive(Clone, Copy, Debug)]
@@ -45,7 +48,7 @@ impl Evaluator<'_> {
                 let (second, first) = (self.popped(), self.popped());
                 let agree = matches!(
                     (&first, &second),
-                    (Ok(a), Ok(b)) if equal(a, b, &self.languages) == Ok(true)
+                    (Ok(a), Ok(b)) if equal(a, b, &self.work) == Ok(true)
                 );
                 self.found(term, place, if agree { first } else { Err(why) });
             }
@@ -60,9 +63,8 @@ impl Evaluator<'_> {
             Task::CloseScope => self.scopes().close(),
             Task::Return => drop(self.contexts.pop()),
             Task::Keep { term, place } => {
-                if let Some(outcome) = self.outcomes.last().cloned() {
-                    self.keep(term, place, &outcome);
-                }
+                let outcome = self.popped();
+                self.found(term, place, outcome);
             }
         }
     }
@@ -70,7 +72,12 @@ impl Evaluator<'_> {
     /// Hands an outcome to the task that waits for it, and keeps it.
     pub(super) fn found(&mut self, term: TermId, place: Option<u32>, outcome: Outcome) {
         self.keep(term, place, &outcome);
-        self.outcomes.push(outcome);
+        self.hand_over(outcome);
+    }
+
+    fn hand_over(&mut self, outcome: Outcome) {
+        let paid = outcome.as_ref().map_or(Ok(()), |value| self.work.pay_for_copy(value));
+        self.outcomes.push(paid.and(outcome));
     }
 
     fn visit(&mut self, term: TermId) {
@@ -79,19 +86,23 @@ impl Evaluator<'_> {
         if let Head::Bound(name) = head {
             let outcome =
                 self.context().scopes.get(name).cloned().unwrap_or(Err(Open::Silent(name)));
-            return self.outcomes.push(outcome);
+            return self.hand_over(outcome);
         }
         let place = self.place(term);
         if let Some(outcome) = self.kept(term, place) {
-            return self.outcomes.push(outcome);
-        }
-        if let Err(why) = self.take_steps(1) {
-            return self.outcomes.push(Err(why));
+            return self.hand_over(outcome);
         }
         let arguments = terms.arguments(term);
+        if let Err(why) = self.work.take_steps(1 + arguments.len() as u64 / LOOKUPS_PER_STEP) {
+            return self.outcomes.push(Err(why));
+        }
         match head {
             Head::Literal(kind) => {
-                let outcome = literal(kind, terms.text(term), terms.sort(term));
+                let text = terms.text(term);
+                let is_decimal = matches!(kind, LiteralKind::Numeral | LiteralKind::Decimal);
+                let paid =
+                    self.work.pay_for_decimal(if is_decimal { text.len() as u64 } else { 0 });
+                let outcome = paid.and_then(|()| literal(kind, text, terms.sort(term)));
                 self.found(term, place, outcome);
             }
             Head::Constant(name) => self.symbol(name, term, place),
@@ -134,12 +145,6 @@ impl Evaluator<'_> {
         }
     }
 
-    fn take_steps(&mut self, count: u64) -> Result<(), Open> {
-        let left = self.steps.checked_sub(count);
-        self.steps = left.ok_or(Open::GaveUp("more steps than allowed"))?;
-        Ok(())
-    }
-
     fn arguments_first(&mut self, term: TermId, task: Task) {
         self.tasks.push(task);
         self.tasks.extend(
@@ -166,13 +171,13 @@ impl Evaluator<'_> {
         match terms.head(term) {
             Head::Operator(op) => {
                 let outcome = match rule(op) {
-                    Rule::Equal => match all_equal(arguments, &outcomes, &self.languages) {
+                    Rule::Equal => match all_equal(arguments, &outcomes, &self.work) {
                         Err(Open::Unsupported(_)) if self.any_arrays_differ(arguments) => {
                             Ok(Value::Bool(false))
                         }
                         outcome => outcome,
                     },
-                    Rule::Distinct => match all_distinct(&outcomes, &self.languages) {
+                    Rule::Distinct => match all_distinct(&outcomes, &self.work) {
                         Err(Open::Unsupported(_)) if self.all_arrays_differ(arguments) => {
                             Ok(Value::Bool(true))
                         }
@@ -205,27 +210,33 @@ impl Evaluator<'_> {
     }
 
     fn strict(&mut self, rule: Rule, op: Op, indices: &[u32], arguments: &[Value]) -> Outcome {
-        self.take_steps(steps_for_reals(arguments))?;
+        let is_left_associative = op.signature().associativity == Some(Associativity::LeftAssoc);
+        match arguments {
+            // Two numbers at a time, because the cost depends on the result so far.
+            [first, rest @ ..] if first.is_number() && is_left_associative && rest.len() > 1 => {
+                rest.iter().try_fold(first.clone(), |left, right| {
+                    self.apply(rule, op, indices, &[left, right.clone()])
+                })
+            }
+            _ => self.apply(rule, op, indices, arguments),
+        }
+    }
 
-        let call = Call { op, indices, arguments, languages: &self.languages };
-        let (partial, apply) = match rule {
-            Rule::Strict(apply) => return apply(&call),
-            Rule::Partial(partial, apply) => (partial, apply),
+    fn apply(&mut self, rule: Rule, op: Op, indices: &[u32], arguments: &[Value]) -> Outcome {
+        self.work.pay_for_operator(op.name(), arguments)?;
+
+        let call = Call { op, indices, arguments, work: &self.work };
+        let value = match (rule, arguments) {
+            (Rule::Strict(apply), _) => apply(&call)?,
+            (Rule::Partial(partial, apply), [_, _]) => match apply(&call) {
+                Err(Open::Free) => self.at_free_point(partial, arguments)?,
+                outcome => outcome?,
+            },
             _ => return Err(call.unsupported()),
         };
-        let (Some(first), true) = (arguments.first(), arguments.len() > 1) else {
-            return Err(call.unsupported());
-        };
-        let mut left = first.clone();
-        for right in &arguments[1..] {
-            let pair = [left, right.clone()];
-            left = match apply(&Call { op, indices, arguments: &pair, languages: &self.languages })
-            {
-                Err(Open::Free) => self.at_free_point(partial, &pair)?,
-                outcome => outcome?,
-            };
-        }
-        Ok(left)
+
+        self.work.pay_for_reading([&value])?;
+        Ok(value)
     }
 
     /// What the interpretation makes of a partial operation where the standard leaves it free.
@@ -259,12 +270,10 @@ impl Evaluator<'_> {
         body: TermId,
         bindings: impl Iterator<Item = (Symbol, Outcome)>,
     ) -> Outcome {
-        let mut scopes = Scopes::default();
-        scopes.open(bindings);
-        self.contexts.push(Context { arena: Arena::Model, scopes });
-        let outcome = self.run(body);
-        self.contexts.pop();
-        outcome
+        self.in_model(|it| {
+            it.scopes().open(bindings);
+            it.run(body)
+        })
     }
 
     /// A symbol without arguments.
@@ -325,6 +334,7 @@ impl Evaluator<'_> {
             Some(Function::Table { entries, default }) => {
                 let outcome = outcomes.into_iter().collect::<Result<Vec<Value>, Open>>().and_then(
                     |arguments| {
+                        self.work.pay_for_reading(&arguments)?;
                         let told_apart =
                             !arguments.iter().any(|argument| mentions_languages(argument.sort()));
                         let value =

@@ -12,7 +12,7 @@ use super::super::interpretation::Function;
 use super::super::value::{Array, BitVector, Value, all_values, mentions_languages};
 use super::quantifier::lambda_parameters;
 use super::verbatim::array_function;
-use super::{Arena, Context, DEEPEST_NESTING, Evaluator, Open, Outcome, Scopes};
+use super::{DEEPEST_NESTING, Evaluator, Open, Outcome};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, TermId};
@@ -80,6 +80,7 @@ impl Evaluator<'_> {
 
     /// The term's value where the variable has this one.
     pub(super) fn with(&mut self, name: Symbol, value: Value, term: TermId) -> Outcome {
+        self.work.take_steps(1)?;
         self.scopes().open(std::iter::once((name, Ok(value))));
         let outcome = self.run(term);
         self.scopes().close();
@@ -100,6 +101,7 @@ impl Evaluator<'_> {
             if !occurs(term) || !seen.insert(term) {
                 continue;
             }
+            self.work.take_steps(1)?;
             let arguments = terms.arguments(term);
             if !arguments.iter().any(|&argument| is_variable(argument)) {
                 stack.extend_from_slice(arguments);
@@ -139,9 +141,7 @@ impl Evaluator<'_> {
                 if place < parameters.len() && self.nesting < DEEPEST_NESTING =>
             {
                 self.nesting += 1;
-                self.contexts.push(Context { arena: Arena::Model, scopes: Scopes::default() });
-                let compared = self.compared_with(parameters[place].0, *body);
-                self.contexts.pop();
+                let compared = self.in_model(|it| it.compared_with(parameters[place].0, *body));
                 self.nesting -= 1;
                 compared
             }

@@ -358,6 +358,45 @@ fn long_fractions_use_up_the_steps() {
 }
 
 #[test]
+fn work_on_large_values_uses_up_the_steps() {
+    let power = "(bv2nat (bvnot (_ bv0 N)))";
+    let ones = "(bvnot (_ bv0 N))";
+    let digits = "(str.from_int (bv2nat (bvnot (_ bv0 N))))";
+    // Each formula is cheap for a small N, and visits the same terms for the large one.
+    for (value, formula, large) in [
+        (power, "(> (* v (+ v i)) 0)", 20_000),
+        (power, "(> (+ v i v v v) i)", 1_000_000),
+        (power, "(> (ite (< i 0) 1 v) 0)", 1_000_000),
+        (power, "(> (str.len (str.from_int (+ v i))) 0)", 100_000),
+        (power, "(> (/ (to_real (+ v i)) 3.0) 0.0)", 10_000),
+        (ones, "(= (bvurem v ((_ int2bv N) (+ i 1))) (bvurem v ((_ int2bv N) (+ 1 i))))", 100_000),
+        (digits, "(not (str.contains v (str.from_code (+ i 200))))", 100_000),
+        (digits, "(>= (str.to_int (str.++ v (str.from_int i))) 0)", 20_000),
+        (digits, "(distinct (str.replace_all v (str.from_int i) v) \"x\")", 1_000),
+        (digits, "(str.in_re (str.++ v (str.from_int i)) (re.* (re.range \"0\" \"9\")))", 20_000),
+    ] {
+        let term = format!("(let ((v {value})) (forall ((i Int)) (=> (<= 0 i 199) {formula})))");
+        let with = |size: u32| limited(&term.replace('N', &size.to_string()), Limits::SMALL);
+
+        assert_eq!(with(64), Ok(Value::Bool(true)), "{formula}");
+        assert_eq!(with(large), Err(Open::GaveUp("more steps than allowed")), "{formula}");
+    }
+}
+
+#[test]
+fn a_shared_part_of_a_value_is_paid_for_each_time() {
+    let is_positive_at = |depth: usize| {
+        let level = "(let ((s (seq.++ (seq.unit s) (seq.unit s)))) ";
+        let term =
+            format!("(let ((s 1)) {}(> (seq.len s) 0){})", level.repeat(depth), ")".repeat(depth));
+        limited(&term, Limits::SMALL)
+    };
+
+    assert_eq!(is_positive_at(5), Ok(Value::Bool(true)));
+    assert_eq!(is_positive_at(60), Err(Open::GaveUp("more steps than allowed")));
+}
+
+#[test]
 fn a_name_is_bound_until_its_let_ends() {
     assert_all(true, &["(let ((q 1)) (and (let ((q 2)) (= q 2)) (= q 1)))"]);
 }

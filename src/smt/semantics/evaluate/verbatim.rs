@@ -8,7 +8,7 @@ use num_bigint::BigUint;
 use super::super::interpretation::Function;
 use super::super::value::{Array, BitVector, Value};
 use super::literal::{MOST_DIGITS, TOO_WIDE};
-use super::{Arena, Context, Evaluator, Open, Outcome, Scopes};
+use super::{Evaluator, Open, Outcome};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
 
@@ -70,7 +70,7 @@ impl Evaluator<'_> {
     /// The array of the values of a function of the interpretation, as Boolector's models give
     /// arrays.
     pub(in crate::smt::semantics) fn model_array(&mut self, name: Symbol) -> Outcome {
-        self.steps = self.limits.steps;
+        self.work.allow(self.limits.steps);
         self.function_as_array(name)
     }
 
@@ -78,10 +78,7 @@ impl Evaluator<'_> {
     fn function_as_array(&mut self, name: Symbol) -> Outcome {
         match self.interpretation.function(name) {
             Some(Function::Body { parameters, body }) if parameters.len() == 1 => {
-                self.contexts.push(Context { arena: Arena::Model, scopes: Scopes::default() });
-                let outcome = self.tabulate(parameters[0], *body);
-                self.contexts.pop();
-                outcome
+                self.in_model(|it| it.tabulate(parameters[0], *body))
             }
             None => Err(Open::Silent(name)),
             Some(_) => Err(Open::Unsupported(Symbol::new("as-array"))),

@@ -28,6 +28,11 @@ impl Budget {
         Self { reads: u64::from(steps) * READS_PER_STEP }
     }
 
+    /// Rounded up, so that a few reads cost their caller no step.
+    pub(in crate::smt::semantics) fn steps_left(&self) -> u64 {
+        self.reads.div_ceil(READS_PER_STEP)
+    }
+
     /// Pays for a derivative that was remembered.
     pub(super) fn read(&mut self) -> Result<(), GaveUp> {
         self.spend(1)
@@ -39,8 +44,9 @@ impl Budget {
     }
 
     fn spend(&mut self, reads: u64) -> Result<(), GaveUp> {
-        self.reads = self.reads.checked_sub(reads).ok_or(GaveUp)?;
-        Ok(())
+        let left = self.reads.checked_sub(reads);
+        self.reads = left.unwrap_or(0);
+        left.map(drop).ok_or(GaveUp)
     }
 }
 
