@@ -212,7 +212,8 @@ fn applications(script: &Script) -> Vec<TermId> {
         terms.is_closed(term) && !is_value(terms, term) && !CONNECTIVES.contains(&op.name())
     };
     let mut found: Vec<TermId> = terms.subterms(script.assertions()).filter(is_one).collect();
-    found.sort_by_key(|&term| (nodes(terms, term), term));
+    let tokens = terms.written_sums(|_| 1);
+    found.sort_by_key(|&term| (tokens[term.0 as usize], term));
     found
 }
 
@@ -220,16 +221,6 @@ fn applications(script: &Script) -> Vec<TermId> {
 fn has_operator_of(script: &Script, core: &Script, application: TermId) -> bool {
     let head = core.terms.head(application);
     (0..script.terms.len() as u32).any(|term| script.terms.head(TermId(term)) == head)
-}
-
-/// How many nodes a term has, written out.
-fn nodes(terms: &Terms, root: TermId) -> usize {
-    let (mut count, mut stack) = (0, vec![root]);
-    while let Some(term) = stack.pop() {
-        count += 1;
-        stack.extend_from_slice(terms.arguments(term));
-    }
-    count
 }
 
 /// Whether no variable occurs in a term, so that a solver can evaluate it.

@@ -27,6 +27,9 @@ const ATTEMPTS: usize = 64;
 /// some new causes need the operators of a known one.
 const REDRAWS: usize = 8;
 const UNFILTERED_ONE_IN: u32 = 8;
+/// The largest written size of offspring, or else twice that of the largest seed. Crossover and
+/// mutation can double it in each generation, and the time for printing grows with it.
+const LARGEST_OFFSPRING: u64 = 1 << 20;
 
 pub(super) trait ScriptSource: Sync {
     /// Adds scripts in these slots. Some may stay empty.
@@ -72,11 +75,12 @@ pub(super) struct Generation<'a> {
 }
 
 impl Generation<'_> {
-    /// Adds a script if the run has not seen it, and says whether it did.
+    /// Adds a script if the run has not seen it and it has not grown too large, and says whether it
+    /// did.
     pub(super) fn add(&mut self, bred: Bred) -> bool {
-        let is_new = self.is_new(&bred);
-        self.bred.extend(is_new.then_some(bred));
-        is_new
+        let is_added = self.is_new(&bred) && !is_overgrown(&bred, self.setup.seeds);
+        self.bred.extend(is_added.then_some(bred));
+        is_added
     }
 
     fn is_new(&self, bred: &Bred) -> bool {
@@ -109,9 +113,11 @@ impl Generation<'_> {
 
         for bred in drawn {
             let slot = bred.slot;
-            // An earlier slot has drawn the same script.
-            if !self.add(bred) {
-                self.bred.extend(self.draw_new(slot, &make));
+            // An earlier slot has drawn the same script, or it is too large.
+            if !self.add(bred)
+                && let Some(another) = self.draw_new(slot, &make)
+            {
+                self.add(another);
             }
         }
     }
@@ -122,7 +128,40 @@ impl Generation<'_> {
     }
 }
 
+fn is_overgrown(bred: &Bred, seeds: &[(String, Script)]) -> bool {
+    let size = bred.script.written_size();
+    size > LARGEST_OFFSPRING
+        && !bred.parents.is_empty()
+        && seeds.iter().all(|(_, seed)| size / 2 > seed.written_size())
+}
+
 /// Makes a script for a slot, or gives up.
 trait Make: Fn(u32, &mut FuzzRng) -> Option<Bred> + Sync {}
 
 impl<F: Fn(u32, &mut FuzzRng) -> Option<Bred> + Sync> Make for F {}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::smt::smtlib::script::Command;
+
+    fn doubled(times: u32) -> Script {
+        let mut script = parse("(assert true)", "test", &ParseOptions::default()).unwrap();
+        let Command::Assert(root) = &mut script.commands[0] else { panic!("an assertion") };
+        for _ in 0..times {
+            *root = script.terms.applied("and", &[*root, *root]).unwrap();
+        }
+        script
+    }
+
+    #[test]
+    fn offspring_grow_to_a_limit_or_to_twice_a_seed() {
+        let child =
+            |times| Bred { parents: vec![IndividualId(0)], ..Bred::new(0, doubled(times), "") };
+        let seeds = [("seed".to_owned(), doubled(20))];
+
+        assert_eq!([19, 20, 90].map(|times| is_overgrown(&child(times), &[])), [false, true, true]);
+        assert_eq!([21, 22].map(|times| is_overgrown(&child(times), &seeds)), [false, true]);
+    }
+}

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::sort::Sort;
 use super::symbol::Symbol;
-use super::term::{Head, TermId, Terms};
+use super::term::{Head, Parts, TermId, Terms};
 
 /// Operators that occur whatever a script is about.
 const CONNECTIVES: [&str; 8] = ["and", "or", "not", "=>", "xor", "=", "distinct", "ite"];
@@ -253,15 +253,18 @@ impl Script {
     /// Symbols and literals of all terms, a shared subterm counted each time that it occurs;
     /// saturates.
     pub fn tokens(&self) -> u64 {
-        let mut counts: Vec<u64> = Vec::with_capacity(self.terms.len());
-        for index in 0..self.terms.len() as u32 {
-            let arguments = self.terms.arguments(TermId(index)).iter();
-            counts.push(
-                arguments.fold(1, |sum, argument| sum.saturating_add(counts[argument.0 as usize])),
-            );
-        }
+        self.written_sum(|_| 1)
+    }
+
+    /// The tokens, and the characters of literals.
+    pub(crate) fn written_size(&self) -> u64 {
+        self.written_sum(|parts| 1 + parts.words.len())
+    }
+
+    fn written_sum(&self, weight: fn(Parts<'_>) -> usize) -> u64 {
+        let sums = self.terms.written_sums(weight);
         let roots = self.commands.iter().flat_map(Command::terms);
-        roots.fold(0, |sum: u64, root| sum.saturating_add(counts[root.0 as usize]))
+        roots.map(|root| sums[root.0 as usize]).fold(0, u64::saturating_add)
     }
 
     /// Copies the script into a fresh arena that holds only the terms in use.

@@ -53,6 +53,18 @@ impl Terms {
         (0..).zip(used).filter_map(|(index, used)| used.then_some(TermId(index)))
     }
 
+    /// For each term of the arena, the sum of `weight` over its subterms as it is written out: a
+    /// shared one counts each time. Saturates.
+    pub(crate) fn written_sums(&self, weight: impl Fn(Parts<'_>) -> usize) -> Vec<u64> {
+        let mut sums: Vec<u64> = Vec::with_capacity(self.len());
+        for index in 0..self.len() as u32 {
+            let parts = self.parts(TermId(index));
+            let inside = parts.arguments.iter().map(|argument| sums[argument.0 as usize]);
+            sums.push(inside.fold(weight(parts) as u64, u64::saturating_add));
+        }
+        sums
+    }
+
     /// `root` with every distinct subterm that `replace` gives another term for replaced by it; a
     /// replaced term's own subterms are replaced only where they occur elsewhere. Replacements must
     /// have the sorts of what they replace.

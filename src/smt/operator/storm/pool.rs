@@ -190,17 +190,10 @@ fn depths(terms: &Terms) -> Vec<u32> {
 /// The characters of the literals and variables in each term of the arena, and one for each other
 /// symbol; saturates.
 fn lengths(terms: &Terms) -> Vec<u64> {
-    let mut lengths: Vec<u64> = Vec::with_capacity(terms.len());
-    for index in 0..terms.len() as u32 {
-        let parts = terms.parts(TermId(index));
-        let own = match parts.head {
-            Head::Constant(name) | Head::Bound(name) | Head::Function(name) => name.as_str().len(),
-            _ => 1 + parts.words.len(),
-        };
-        let inside = parts.arguments.iter().map(|argument| lengths[argument.0 as usize]);
-        lengths.push(inside.fold(own as u64, u64::saturating_add));
-    }
-    lengths
+    terms.written_sums(|parts| match parts.head {
+        Head::Constant(name) | Head::Bound(name) | Head::Function(name) => name.as_str().len(),
+        _ => 1 + parts.words.len(),
+    })
 }
 
 /// Which terms hold nothing that could not be typed, such as the name of a named term, which their
