@@ -9,6 +9,7 @@ use serde::Serialize;
 use super::{Fuzzing, Hunting, Kind, Newest, Phase, Standing, find};
 use crate::defects::store::views::causes_in;
 use crate::defects::store::{OfRun, across_runs};
+use crate::fuzzing::record::read_environment;
 use crate::fuzzing::search::Variant;
 use crate::support::duration::format_duration;
 use crate::support::number::{counted, tallied};
@@ -104,11 +105,28 @@ fn block(standing: &Standing) -> String {
         )));
         lines.push(format!("  {}", file.display()));
     }
-    let verb = if matches!(standing.kind, Kind::Fuzz(_)) { "fuzz" } else { "hunt" };
     if *phase == Phase::Stopped {
-        lines.push(format!("  resume with: {}", Offer::of(verb).with_paths("--resume", [folder])));
+        lines.push(format!("  resume with: {}", offer_to_resume(standing)));
     }
     lines.join("\n") + "\n"
+}
+
+/// A hunt remembers its profiles. A run has them only in its recorded command line.
+fn offer_to_resume(Standing { folder, kind, .. }: &Standing) -> Offer {
+    let offer = match kind {
+        Kind::Hunt(_) => Offer::of("hunt"),
+        Kind::Fuzz(_) => {
+            let command = read_environment(folder).map(|it| it.command).unwrap_or_default();
+            Offer::of("fuzz").with_paths("--profiles", profiles_in(&command))
+        }
+    };
+    offer.with_paths("--resume", [folder])
+}
+
+fn profiles_in(command: &[String]) -> Option<&str> {
+    let mut words = command.iter().map(String::as_str);
+    let option = words.find(|word| word.starts_with("--profiles"))?;
+    option.strip_prefix("--profiles=").or_else(|| words.next())
 }
 
 fn fuzzing(run: &Fuzzing, elapsed: f64, lines: &mut Vec<String>) {
@@ -189,6 +207,18 @@ fn shortened(line: String) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_profiles_of_a_run_are_those_of_its_command_line() {
+        for (line, profiles) in [
+            ("fuzz --profiles my.toml --seed 1", Some("my.toml")),
+            ("fuzz --profiles=my.toml --seed 1", Some("my.toml")),
+            ("fuzz --seed 1", None),
+        ] {
+            let command: Vec<String> = line.split(' ').map(str::to_owned).collect();
+            assert_eq!(profiles_in(&command), profiles, "{line}");
+        }
+    }
 
     fn fuzz() -> Standing {
         Standing {
