@@ -1,5 +1,7 @@
 //! How NSGA-II chooses parents among the population and its archive, the corpus.
 
+use rustc_hash::FxHashMap;
+
 use super::Nsga2;
 use crate::fuzzing::campaign::feedback::Point;
 use crate::fuzzing::campaign::population::Known;
@@ -33,8 +35,11 @@ impl<'s, 'a> MatingPool<'s, 'a> {
         let Some(code) = self.setup.code else { return };
         let exploration = &self.state.exploration;
 
+        // A script may be drawn many times, and its reward takes a pass over its blocks.
+        let mut rewards = FxHashMap::default();
         for archived in exploration.sample(count, rng) {
-            self.add(&archived.known, archived.coverage_reward(&exploration.reach, code));
+            let reward = || archived.coverage_reward(&exploration.reach, code);
+            self.add(&archived.known, *rewards.entry(archived.known.id()).or_insert_with(reward));
         }
     }
 
