@@ -3,7 +3,7 @@
 use rustc_hash::FxHashMap;
 
 use crate::smt::smtlib::annotation::name_in;
-use crate::smt::smtlib::script::{Command, Definition, Script};
+use crate::smt::smtlib::script::{Command, Declaration, Definition, Script};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
 use crate::smt::smtlib::term::{Head, TermId};
@@ -14,8 +14,8 @@ use crate::smt::smtlib::term::{Head, TermId};
 pub(super) struct Symbols<'a> {
     definitions: FxHashMap<Symbol, Vec<&'a Definition>>,
     named: FxHashMap<Symbol, Option<TermId>>,
-    /// The declared names, and whether they have one declaration only.
-    declared: FxHashMap<Symbol, bool>,
+    /// The declared names, each with its declaration if it has only one.
+    declared: FxHashMap<Symbol, Option<&'a Declaration>>,
 }
 
 /// What a script defines a symbol as.
@@ -33,15 +33,9 @@ impl<'a> Symbols<'a> {
         for command in &script.commands {
             match command {
                 Command::Declare(declaration) => {
-                    let same = |one: &&Command| {
-                        matches!(
-                            one,
-                            Command::Declare(it) if it.name == declaration.name && it != declaration
-                        )
-                    };
-                    let once = !symbols.declared.contains_key(&declaration.name)
-                        || !script.commands.iter().any(|one| same(&one));
-                    symbols.declared.insert(declaration.name, once);
+                    let only =
+                        symbols.declared.entry(declaration.name).or_insert(Some(declaration));
+                    only.take_if(|earlier| *earlier != declaration);
                 }
                 Command::Define(definition) => symbols.define(definition),
                 Command::DefineRecursive(list) => {
@@ -102,7 +96,7 @@ impl<'a> Symbols<'a> {
     /// Whether the script declares this name with several signatures: an interpretation, which
     /// knows names alone, cannot speak of one of them.
     pub(super) fn is_overloaded(&self, name: Symbol) -> bool {
-        self.declared.get(&name) == Some(&false)
+        self.declared.get(&name) == Some(&None)
     }
 
     /// The closed term that `:named` gives this name.

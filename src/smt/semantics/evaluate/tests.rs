@@ -365,7 +365,7 @@ fn work_on_large_values_uses_up_the_steps() {
     // Each formula is cheap for a small N, and visits the same terms for the large one.
     for (value, formula, large) in [
         (power, "(> (* v (+ v i)) 0)", 20_000),
-        (power, "(> (+ v i v v v) i)", 1_000_000),
+        (power, "(> (+ v i v v v) i)", 400_000),
         (power, "(> (ite (< i 0) 1 v) 0)", 1_000_000),
         (power, "(> (str.len (str.from_int (+ v i))) 0)", 100_000),
         (power, "(> (/ (to_real (+ v i)) 3.0) 0.0)", 10_000),
