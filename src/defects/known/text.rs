@@ -120,7 +120,7 @@ impl fmt::Display for Pattern {
 /// `(! term attribute)`
 fn annotated(terms: &mut Terms, term: TermId, attribute: &str) -> TermId {
     let (head, sort) = (Head::Annotation(Symbol::new(attribute)), terms.sort(term));
-    terms.intern(Parts { head, sort, arguments: &[term], words: &[], binders: &[] })
+    terms.intern(Parts::plain(head, sort, &[term]))
 }
 
 /// The patterns of a text, in its order.

@@ -30,11 +30,9 @@ pub fn used_symbols(script: &Script) -> FxHashSet<Symbol> {
 
 /// The symbols at the heads of the subterms of `roots`.
 pub fn symbols_under(script: &Script, roots: impl Iterator<Item = TermId>) -> FxHashSet<Symbol> {
-    let mut used = vec![false; script.terms.len()];
-    script.terms.mark_used(roots, &mut used);
     let mut symbols = FxHashSet::default();
-    for index in (0..used.len()).filter(|&index| used[index]) {
-        match script.terms.head(TermId(index as u32)) {
+    for term in script.terms.subterms(roots) {
+        match script.terms.head(term) {
             Head::Constant(name) | Head::Function(name) => {
                 symbols.insert(name);
             }
@@ -225,14 +223,10 @@ fn symbols_with_definitions(script: &Script, mut roots: Vec<TermId>) -> FxHashSe
 
 /// Whether a term inside `body` has a name (`:named`) that is one of `symbols`.
 fn names_one_of(terms: &Terms, body: TermId, symbols: &FxHashSet<Symbol>) -> bool {
-    let mut used = vec![false; body.0 as usize + 1];
-    terms.mark_used(std::iter::once(body), &mut used);
     let annotations =
-        (0..).zip(used).filter(|(_, used)| *used).filter_map(|(index, _)| {
-            match terms.head(TermId(index)) {
-                Head::Annotation(text) => Some(text),
-                _ => None,
-            }
+        terms.subterms(std::iter::once(body)).filter_map(|term| match terms.head(term) {
+            Head::Annotation(text) => Some(text),
+            _ => None,
         });
     annotations.filter_map(|text| name_in(text.as_str())).any(|name| symbols.contains(&name))
 }

@@ -191,13 +191,7 @@ mod tests {
     use crate::support::random::rng_for;
 
     fn pair(terms: &mut Terms, left: TermId, right: TermId) -> TermId {
-        terms.intern(Parts {
-            head: Head::Function(Symbol::new("pair")),
-            sort: Sort::INT,
-            arguments: &[left, right],
-            words: &[],
-            binders: &[],
-        })
+        terms.intern(Parts::plain(Head::Function(Symbol::new("pair")), Sort::INT, &[left, right]))
     }
 
     /// A full binary tree of the given depth over one leaf: 2^depth occurrences in depth + 1 nodes.

@@ -132,6 +132,18 @@ pub(super) fn equal(left: &Value, right: &Value, work: &Work) -> Result<bool, Op
     }
 }
 
+/// Defines the method of [`Call`] that gives an argument as this variant of [`Value`].
+macro_rules! argument_of_sort {
+    ($method:ident, $variant:ident, $content:ty) => {
+        fn $method(&self, position: usize) -> Result<&'a $content, Open> {
+            match self.argument(position)? {
+                Value::$variant(value) => Ok(value),
+                _ => Err(self.unsupported()),
+            }
+        }
+    };
+}
+
 /// Arguments by position. One that is missing or of another sort is what only lenient parsing lets
 /// through.
 impl<'a> Call<'a> {
@@ -152,61 +164,13 @@ impl<'a> Call<'a> {
         }
     }
 
-    fn integer(&self, position: usize) -> Result<&'a BigInt, Open> {
-        if let Value::Int(value) = self.argument(position)? {
-            Ok(value)
-        } else {
-            Err(self.unsupported())
-        }
-    }
-
-    fn real(&self, position: usize) -> Result<&'a BigRational, Open> {
-        if let Value::Real(value) = self.argument(position)? {
-            Ok(value)
-        } else {
-            Err(self.unsupported())
-        }
-    }
-
-    fn bits(&self, position: usize) -> Result<&'a BitVector, Open> {
-        if let Value::BitVector(value) = self.argument(position)? {
-            Ok(value)
-        } else {
-            Err(self.unsupported())
-        }
-    }
-
-    fn array(&self, position: usize) -> Result<&'a Array, Open> {
-        if let Value::Array(value) = self.argument(position)? {
-            Ok(value)
-        } else {
-            Err(self.unsupported())
-        }
-    }
-
-    fn text(&self, position: usize) -> Result<&'a [u32], Open> {
-        if let Value::String(value) = self.argument(position)? {
-            Ok(value)
-        } else {
-            Err(self.unsupported())
-        }
-    }
-
-    fn language(&self, position: usize) -> Result<&'a Language, Open> {
-        if let Value::Regex(value) = self.argument(position)? {
-            Ok(value)
-        } else {
-            Err(self.unsupported())
-        }
-    }
-
-    fn sequence(&self, position: usize) -> Result<&'a Arc<Sequence>, Open> {
-        if let Value::Sequence(value) = self.argument(position)? {
-            Ok(value)
-        } else {
-            Err(self.unsupported())
-        }
-    }
+    argument_of_sort!(integer, Int, BigInt);
+    argument_of_sort!(real, Real, BigRational);
+    argument_of_sort!(bits, BitVector, BitVector);
+    argument_of_sort!(array, Array, Array);
+    argument_of_sort!(text, String, [u32]);
+    argument_of_sort!(language, Regex, Language);
+    argument_of_sort!(sequence, Sequence, Arc<Sequence>);
 
     /// All arguments, of one sort.
     fn all<T>(&self, argument: fn(&Self, usize) -> Result<T, Open>) -> Result<Vec<T>, Open> {

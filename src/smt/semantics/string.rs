@@ -74,27 +74,17 @@ pub fn from_int(number: &BigInt) -> Result<Vec<u32>, TooLong> {
 /// `str.to_lower`: the string with `A` to `Z` in lower case. As in cvc5, no other letter has a
 /// case.
 pub fn to_lower(string: &[u32]) -> Vec<u32> {
-    string
-        .iter()
-        .map(
-            |&character| {
-                if (0x41..=0x5A).contains(&character) { character + 0x20 } else { character }
-            },
-        )
-        .collect()
+    change_ascii(string, u8::to_ascii_lowercase)
 }
 
 /// `str.to_upper`: the string with `a` to `z` in upper case. As in cvc5, no other letter has a
 /// case.
 pub fn to_upper(string: &[u32]) -> Vec<u32> {
-    string
-        .iter()
-        .map(
-            |&character| {
-                if (0x61..=0x7A).contains(&character) { character - 0x20 } else { character }
-            },
-        )
-        .collect()
+    change_ascii(string, u8::to_ascii_uppercase)
+}
+
+fn change_ascii(string: &[u32], change: fn(&u8) -> u8) -> Vec<u32> {
+    string.iter().map(|&it| u8::try_from(it).map_or(it, |byte| change(&byte).into())).collect()
 }
 
 #[cfg(test)]

@@ -213,7 +213,7 @@ impl<'a> Parser<'a> {
             TokenKind::QuotedSymbol => {
                 Ok(&self.text[token.start as usize + 1..token.end as usize - 1])
             }
-            _ => Err(Fault::new(token.start, self.found(token), expected)),
+            _ => Err(self.unexpected(token, expected)),
         }
     }
 
@@ -226,11 +226,21 @@ impl<'a> Parser<'a> {
     /// Reads a token of this kind.
     fn expect(&mut self, kind: TokenKind, expected: &str) -> Parsed<Token> {
         let token = self.token()?;
-        if token.kind == kind {
-            Ok(token)
-        } else {
-            Err(Fault::new(token.start, self.found(token), expected))
+        if token.kind == kind { Ok(token) } else { Err(self.unexpected(token, expected)) }
+    }
+
+    /// Reads the '(' of a list's next item, or the ')' of the list. Says whether an item follows.
+    fn open_next_item(&mut self, expected: &str) -> Parsed<bool> {
+        let token = self.token()?;
+        match token.kind {
+            TokenKind::LeftParenthesis => Ok(true),
+            TokenKind::RightParenthesis => Ok(false),
+            _ => Err(self.unexpected(token, expected)),
         }
+    }
+
+    fn unexpected(&self, token: Token, expected: impl Into<String>) -> Fault {
+        Fault::new(token.start, self.found(token), expected)
     }
 
     /// What a message calls a token.
@@ -267,7 +277,7 @@ impl<'a> Parser<'a> {
                 TokenKind::LeftParenthesis => depth += 1,
                 TokenKind::RightParenthesis if depth == 1 => return Ok(token),
                 TokenKind::RightParenthesis => depth -= 1,
-                TokenKind::End => return Err(Fault::new(token.start, self.found(token), "')'")),
+                TokenKind::End => return Err(self.unexpected(token, "')'")),
                 _ => {}
             }
         }

@@ -205,16 +205,10 @@ impl Script {
     /// The names of the operators of all assertions, each with how many different terms it heads.
     pub fn operator_counts(&self) -> BTreeMap<&'static str, u32> {
         let mut counts = BTreeMap::new();
-        let mut visited = BTreeSet::new();
-        let mut stack: Vec<TermId> = self.assertions().collect();
-        while let Some(term) = stack.pop() {
-            if !visited.insert(term) {
-                continue;
-            }
+        for term in self.terms.subterms(self.assertions()) {
             if let Head::Operator(op) = self.terms.head(term) {
                 *counts.entry(op.name()).or_default() += 1;
             }
-            stack.extend(self.terms.arguments(term));
         }
         counts
     }
@@ -271,28 +265,10 @@ impl Script {
     #[must_use]
     pub fn compacted(&self) -> Script {
         let mut terms = Terms::new();
-        let mut keep = |term: &TermId| terms.import(&self.terms, *term);
-        let commands = self
-            .commands
-            .iter()
-            .map(|command| match command {
-                Command::Assert(term) => Command::Assert(keep(term)),
-                Command::CheckSatAssuming(list) => {
-                    Command::CheckSatAssuming(list.iter().map(&mut keep).collect())
-                }
-                Command::GetValue(list) => Command::GetValue(list.iter().map(&mut keep).collect()),
-                Command::Define(definition) => Command::Define(Definition {
-                    body: keep(&definition.body),
-                    ..definition.clone()
-                }),
-                Command::DefineRecursive(list) => Command::DefineRecursive(
-                    list.iter()
-                        .map(|each| Definition { body: keep(&each.body), ..each.clone() })
-                        .collect(),
-                ),
-                other => other.clone(),
-            })
-            .collect();
+        let mut commands = self.commands.clone();
+        for root in commands.iter_mut().flat_map(Command::terms_mut) {
+            *root = terms.import(&self.terms, *root);
+        }
         Script { commands, terms }
     }
 }

@@ -123,7 +123,12 @@ pub struct Parts<'a> {
     pub binders: &'a [(Symbol, Sort)],
 }
 
-impl Parts<'_> {
+impl<'a> Parts<'a> {
+    /// Those of a term without words and binders.
+    pub(crate) fn plain(head: Head, sort: Sort, arguments: &'a [TermId]) -> Self {
+        Parts { head, sort, arguments, words: &[], binders: &[] }
+    }
+
     fn hash(&self) -> u64 {
         let mut hasher = FxHasher::default();
         self.head.hash(&mut hasher);
@@ -259,24 +264,12 @@ impl Terms {
 
     /// A declared symbol without arguments.
     pub fn constant(&mut self, name: Symbol, sort: Sort) -> TermId {
-        self.intern(Parts {
-            head: Head::Constant(name),
-            sort,
-            arguments: &[],
-            words: &[],
-            binders: &[],
-        })
+        self.intern(Parts::plain(Head::Constant(name), sort, &[]))
     }
 
     /// An occurrence of a variable that an enclosing binder introduces.
     pub fn bound(&mut self, name: Symbol, sort: Sort) -> TermId {
-        self.intern(Parts {
-            head: Head::Bound(name),
-            sort,
-            arguments: &[],
-            words: &[],
-            binders: &[],
-        })
+        self.intern(Parts::plain(Head::Bound(name), sort, &[]))
     }
 
     /// An operator applied to arguments (none for `true` or `re.allchar`), without indices.

@@ -106,13 +106,7 @@ mod tests {
 
     fn pair(terms: &mut Terms, left: TermId, right: TermId) -> TermId {
         let head = Head::Function(Symbol::new("pair"));
-        terms.intern(Parts {
-            head,
-            sort: Sort::INT,
-            arguments: &[left, right],
-            words: &[],
-            binders: &[],
-        })
+        terms.intern(Parts::plain(head, Sort::INT, &[left, right]))
     }
 
     #[test]

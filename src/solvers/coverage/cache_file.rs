@@ -15,6 +15,27 @@ const COMPRESSION_LEVEL: i32 = 1;
 /// What is wrong with a file that cannot be taken apart.
 pub(crate) const DAMAGED: CoverageError = CoverageError::Damaged("coverage map");
 
+/// What was loaded from `path`, or else what is built and saved there. A cache only saves time, so
+/// its faults are warnings.
+pub(super) fn or_build<T>(
+    loaded: Result<Option<T>, CoverageError>,
+    build: impl FnOnce() -> Result<T, CoverageError>,
+    save: fn(&T, &Path) -> Result<(), CoverageError>,
+    path: &Path,
+) -> Result<T, CoverageError> {
+    match loaded {
+        Ok(Some(table)) => return Ok(table),
+        Ok(None) => {}
+        Err(error) => tracing::warn!(cache = %path.display(), %error, "the cached map is rebuilt"),
+    }
+
+    let table = build()?;
+    if let Err(error) = save(&table, path) {
+        tracing::warn!(cache = %path.display(), %error, "the map cannot be cached");
+    }
+    Ok(table)
+}
+
 /// Writes `plain`, replacing an older file in one step.
 pub(crate) fn save(plain: &[u8], path: &Path) -> Result<(), CoverageError> {
     let folder = path.parent().unwrap_or(Path::new("."));

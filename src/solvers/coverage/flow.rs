@@ -21,6 +21,7 @@ mod cache;
 
 use std::path::Path;
 
+use super::cache_file;
 use super::compiled::Compiled;
 use super::counters::Counters;
 use super::counts::LineSlot;
@@ -60,22 +61,8 @@ impl FlowMap {
         map: &CoverageMap,
     ) -> Result<Self, CoverageError> {
         let cache = cache_folder.join(format!("flow-{:016x}.map", map.fingerprint()));
-        match cache::load(&cache, map) {
-            Ok(Some(flow)) => return Ok(flow),
-            Ok(None) => {}
-            Err(error) => {
-                tracing::warn!(
-                    cache = %cache.display(),
-                    %error,
-                    "the cached map of branches is rebuilt"
-                );
-            }
-        }
-        let flow = build::build(gcno_folder, map)?;
-        if let Err(error) = cache::save(&flow, &cache) {
-            tracing::warn!(%error, "the map of branches cannot be cached");
-        }
-        Ok(flow)
+        let build = || build::build(gcno_folder, map);
+        cache_file::or_build(cache::load(&cache, map), build, cache::save, &cache)
     }
 
     /// Number of functions, copies in several units being one.

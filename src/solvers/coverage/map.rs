@@ -9,6 +9,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 pub(crate) use build::files_with_extension;
 
+use super::cache_file;
 use super::compiled::Compiled;
 use super::counters::Counters;
 use super::counts::{LineCounts, LineSlot};
@@ -86,22 +87,8 @@ impl CoverageMap {
         let notes = build::list(gcno_folder)?;
         let fingerprint = build::fingerprint(&notes, filter);
         let cache = cache_folder.join(format!("coverage-{fingerprint:016x}.map"));
-        match cache::load(&cache, fingerprint) {
-            Ok(Some(map)) => return Ok(map),
-            Ok(None) => {}
-            Err(error) => {
-                tracing::warn!(
-                    cache = %cache.display(),
-                    %error,
-                    "the cached coverage map is rebuilt"
-                );
-            }
-        }
-        let map = build::build(&notes, fingerprint, filter)?;
-        if let Err(error) = cache::save(&map, &cache) {
-            tracing::warn!(%error, "the coverage map cannot be cached");
-        }
-        Ok(map)
+        let build = || build::build(&notes, fingerprint, filter);
+        cache_file::or_build(cache::load(&cache, fingerprint), build, cache::save, &cache)
     }
 
     /// How often each line ran.

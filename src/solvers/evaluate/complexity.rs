@@ -237,7 +237,7 @@ mod tests {
 
     fn apply(terms: &mut Terms, name: &str, arguments: &[TermId]) -> TermId {
         let head = Head::Function(Symbol::new(name));
-        terms.intern(Parts { head, sort: Sort::INT, arguments, words: &[], binders: &[] })
+        terms.intern(Parts::plain(head, Sort::INT, arguments))
     }
 
     fn bind(terms: &mut Terms, head: Head, name: &str, arguments: &[TermId]) -> TermId {

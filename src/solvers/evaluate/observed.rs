@@ -218,10 +218,8 @@ impl Observe {
         script: &Script,
         interrupt: &Interrupt,
     ) -> Result<Option<Counted>, EvaluateError> {
-        let Some(instrumented) = &self.instrumented else { return Ok(None) };
-        let watched =
-            self.watch(script, &instrumented.solver, Some(instrumented), None, None, interrupt)?;
-        Ok(watched.counters.map(|counters| Counted { counters, cpu_seconds: watched.cpu_seconds }))
+        let Some(run) = self.answered(script, interrupt)? else { return Ok(None) };
+        Ok(run.counters.map(|counters| Counted { counters, cpu_seconds: run.cpu_seconds }))
     }
 
     /// One run of the instrumented target on `script`, without a trace, with its answer; `None` if

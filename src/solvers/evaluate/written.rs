@@ -43,27 +43,12 @@ pub fn undecided_operator(script: &Script, solver: &Solver) -> Option<&'static s
         .flatten()
         .map(String::as_str)
         .collect();
-    let mut used = vec![false; script.terms.len()];
-    script.terms.mark_used(script.commands.iter().flat_map(roots), &mut used);
-    let operators = (0..).zip(used).filter(|(_, used)| *used).filter_map(|(index, _)| match script
-        .terms
-        .head(TermId(index))
-    {
-        Head::Operator(op) => Some(op.name()),
+    let decided = script.commands.iter().filter(|it| !matches!(it, Command::GetValue(_)));
+    let mut terms = script.terms.subterms(decided.flat_map(Command::terms));
+    terms.find_map(|term| match script.terms.head(term) {
+        Head::Operator(op) if rejected.contains(&op.name()) => Some(op.name()),
         _ => None,
-    });
-    operators.into_iter().find(|name| rejected.contains(name))
-}
-
-/// The terms of a command.
-fn roots(command: &Command) -> Vec<TermId> {
-    match command {
-        Command::Assert(term) => vec![*term],
-        Command::CheckSatAssuming(terms) => terms.clone(),
-        Command::Define(definition) => vec![definition.body],
-        Command::DefineRecursive(definitions) => definitions.iter().map(|each| each.body).collect(),
-        _ => Vec::new(),
-    }
+    })
 }
 
 /// The script as `solver` is given it; `None` if that is the script itself.

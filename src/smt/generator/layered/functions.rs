@@ -48,13 +48,7 @@ impl Functions {
         let arguments: Option<Vec<TermId>> =
             parameters.into_iter().map(|sort| build.argument(sort)).collect();
         let (head, arguments) = (Head::Function(name), arguments?);
-        Some(build.terms.intern(Parts {
-            head,
-            sort,
-            arguments: &arguments,
-            words: &[],
-            binders: &[],
-        }))
+        Some(build.terms.intern(Parts::plain(head, sort, &arguments)))
     }
 }
 

@@ -246,12 +246,6 @@ impl Build {
         if self.declared.iter().all(|each| each.name != name) {
             self.declared.push(Declaration { name, parameters: vec![sort], sort });
         }
-        self.script.terms.intern(Parts {
-            head: Head::Function(name),
-            sort,
-            arguments,
-            words: &[],
-            binders: &[],
-        })
+        self.script.terms.intern(Parts::plain(Head::Function(name), sort, arguments))
     }
 }

@@ -25,7 +25,7 @@ fn width(wanted: u64) -> Result<u32, Open> {
 
 fn structure(name: &str) -> Option<Apply> {
     Some(match name {
-        "concat" => |call| fold(call, |left, right| joined(&left, right)),
+        "concat" => |call| fold(call, joined),
         "extract" => |call| {
             let (high, low, bits) = (call.index(0)?, call.index(1)?, call.bits(0)?);
             if low > high || high >= bits.width() {
@@ -229,24 +229,24 @@ fn conversion(name: &str) -> Option<Apply> {
 }
 
 /// Left-associative over the arguments.
-fn fold(call: &Call<'_>, join: fn(BitVector, &BitVector) -> Result<BitVector, Open>) -> Outcome {
+fn fold(
+    call: &Call<'_>,
+    join: impl Fn(&BitVector, &BitVector) -> Result<BitVector, Open>,
+) -> Outcome {
     let first = call.bits(0)?.clone();
     (1..call.arguments.len())
-        .try_fold(first, |left, at| join(left, call.bits(at)?))
+        .try_fold(first, |left, at| join(&left, call.bits(at)?))
         .map(Value::BitVector)
 }
 
-/// Left-associative over arguments of one width, which the result has too.
+/// The same over arguments of one width, which the result has too.
 fn same_width(call: &Call<'_>, operation: fn(&BitVector, &BitVector) -> BigUint) -> Outcome {
-    let first = call.bits(0)?.clone();
-    let result = (1..call.arguments.len()).try_fold(first, |left, at| {
-        let right = call.bits(at)?;
+    fold(call, |left, right| {
         if right.width() != left.width() {
             return Err(call.unsupported());
         }
-        Ok(BitVector::new(left.width(), operation(&left, right)))
-    });
-    result.map(Value::BitVector)
+        Ok(BitVector::new(left.width(), operation(left, right)))
+    })
 }
 
 /// The least and the greatest integer of two's complement.

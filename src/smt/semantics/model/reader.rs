@@ -183,6 +183,12 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Reads a token of this kind.
+    fn expect(&mut self, kind: TokenKind, expected: &'static str) -> Result<Token, Fault> {
+        let token = self.token()?;
+        if token.kind == kind { Ok(token) } else { Err(self.fault(token, expected)) }
+    }
+
     /// Whether the list that was opened is one of commands, not of terms and values.
     fn is_model(&mut self) -> Result<bool, Fault> {
         let position = self.lexer.position();
@@ -208,10 +214,8 @@ impl<'a> Reader<'a> {
                 TokenKind::Symbol
                     if previous == TokenKind::LeftParenthesis && self.text(token) == "lambda" =>
                 {
-                    let open = self.token()?;
-                    if open.kind != TokenKind::LeftParenthesis {
-                        return Err(self.fault(open, "the variables of the lambda"));
-                    }
+                    let open =
+                        self.expect(TokenKind::LeftParenthesis, "the variables of the lambda")?;
                     let first = self.peek()?;
                     if first.kind != TokenKind::LeftParenthesis {
                         return Err(self.fault(first, "a variable such as (x Int)"));
@@ -255,10 +259,7 @@ impl<'a> Reader<'a> {
         }
         let mut sorts = Vec::new();
         if !constant {
-            let open = self.token()?;
-            if open.kind != TokenKind::LeftParenthesis {
-                return Err(self.fault(open, "'(' and the parameters"));
-            }
+            self.expect(TokenKind::LeftParenthesis, "'(' and the parameters")?;
             loop {
                 let token = self.token()?;
                 match token.kind {
@@ -268,10 +269,7 @@ impl<'a> Reader<'a> {
                 }
                 self.token()?;
                 sorts.push(self.expression()?);
-                let close = self.token()?;
-                if close.kind != TokenKind::RightParenthesis {
-                    return Err(self.fault(close, "')' after the parameter"));
-                }
+                self.expect(TokenKind::RightParenthesis, "')' after the parameter")?;
             }
         }
         let sort = self.expression()?;

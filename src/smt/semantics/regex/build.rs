@@ -98,14 +98,8 @@ impl Regexes {
 
     /// `re.union`: the words of any of these languages.
     pub fn union(&mut self, operands: &[Regex]) -> Regex {
-        let mut list = std::mem::take(&mut self.scratch);
-        self.flatten(operands, &mut list, |node| {
-            if let Node::Union(list) = node { Some(list) } else { None }
-        });
-        let result = self.union_of(&mut list);
-        list.clear();
-        self.scratch = list;
-        result
+        let nested = |node| if let Node::Union(list) = node { Some(list) } else { None };
+        self.combine_flat(operands, nested, Self::union_of)
     }
 
     fn union_of(&mut self, list: &mut Vec<Regex>) -> Regex {
@@ -131,14 +125,8 @@ impl Regexes {
 
     /// `re.inter`: the words of all these languages.
     pub fn intersection(&mut self, operands: &[Regex]) -> Regex {
-        let mut list = std::mem::take(&mut self.scratch);
-        self.flatten(operands, &mut list, |node| {
-            if let Node::Intersection(list) = node { Some(list) } else { None }
-        });
-        let result = self.intersection_of(&mut list);
-        list.clear();
-        self.scratch = list;
-        result
+        let nested = |node| if let Node::Intersection(list) = node { Some(list) } else { None };
+        self.combine_flat(operands, nested, Self::intersection_of)
     }
 
     fn intersection_of(&mut self, list: &mut Vec<Regex>) -> Regex {
@@ -169,19 +157,25 @@ impl Regexes {
         }
     }
 
-    /// Appends the operands, and in place of those that `nested` knows, theirs.
-    fn flatten(
-        &self,
+    /// Combines the operands, and in place of those that `nested` knows, theirs.
+    fn combine_flat(
+        &mut self,
         operands: &[Regex],
-        list: &mut Vec<Regex>,
         nested: fn(Node) -> Option<super::List>,
-    ) {
+        combine: fn(&mut Self, &mut Vec<Regex>) -> Regex,
+    ) -> Regex {
+        let mut list = std::mem::take(&mut self.scratch);
         for &operand in operands {
             match nested(self.node(operand)).map(|inner| self.list(inner)) {
                 Some(inner) if inner.len() <= MOST_OPERANDS => list.extend_from_slice(inner),
                 _ => list.push(operand),
             }
         }
+
+        let result = combine(self, &mut list);
+        list.clear();
+        self.scratch = list;
+        result
     }
 
     /// Puts one class in the place of all.

@@ -91,13 +91,7 @@ fn real(terms: &mut Terms, value: &BigRational) -> TermId {
 }
 
 fn verbatim(terms: &mut Terms, text: &str, sort: Sort, arguments: &[TermId]) -> TermId {
-    terms.intern(Parts {
-        head: Head::Verbatim(Symbol::new(text)),
-        sort,
-        arguments,
-        words: &[],
-        binders: &[],
-    })
+    terms.intern(Parts::plain(Head::Verbatim(Symbol::new(text)), sort, arguments))
 }
 
 /// How many operators and words a language has when it is written out.

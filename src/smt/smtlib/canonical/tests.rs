@@ -15,13 +15,7 @@ fn relation(names: &[&str], pairs: &[(usize, usize)]) -> Script {
     for &(from, to) in pairs {
         let arguments =
             [from, to].map(|end| script.terms.constant(Symbol::new(names[end]), Sort::INT));
-        let parts = super::super::term::Parts {
-            head: Head::Function(edge),
-            sort: Sort::BOOL,
-            arguments: &arguments,
-            words: &[],
-            binders: &[],
-        };
+        let parts = super::super::term::Parts::plain(Head::Function(edge), Sort::BOOL, &arguments);
         let term = script.terms.intern(parts);
         script.commands.push(Command::Assert(term));
     }

@@ -121,13 +121,7 @@ impl Parser<'_> {
 
     pub(super) fn function(&mut self, name: Symbol, sort: Sort, base: usize) -> TermId {
         let arguments = &self.values[base..];
-        self.terms.intern(Parts {
-            head: Head::Function(name),
-            sort,
-            arguments,
-            words: &[],
-            binders: &[],
-        })
+        self.terms.intern(Parts::plain(Head::Function(name), sort, arguments))
     }
 
     /// The application of one reading of an operator's name, if it fits the collected sorts.
@@ -315,7 +309,7 @@ impl Parser<'_> {
             let sort = function.result.ground().unwrap_or(Sort::UNKNOWN);
             let head =
                 if arguments.is_empty() { Head::Constant(symbol) } else { Head::Function(symbol) };
-            return self.terms.intern(Parts { head, sort, arguments, words: &[], binders: &[] });
+            return self.terms.intern(Parts::plain(head, sort, arguments));
         }
         for reading in self.scope.readings(name) {
             let signature = reading.op.signature();

@@ -22,11 +22,11 @@ impl Parser<'_> {
         match open.kind {
             TokenKind::End => return Ok(false),
             TokenKind::LeftParenthesis => {}
-            _ => return Err(Fault::new(open.start, self.found(open), "'(' and a command")),
+            _ => return Err(self.unexpected(open, "'(' and a command")),
         }
         let head = self.token()?;
         if head.kind != TokenKind::Symbol {
-            return Err(Fault::new(head.start, self.found(head), "the name of a command"));
+            return Err(self.unexpected(head, "the name of a command"));
         }
         let mark = self.scope.mark();
         match self.command(open, self.text(head)) {
@@ -173,11 +173,7 @@ impl Parser<'_> {
         };
         if push {
             if count > MOST_LEVELS {
-                return Err(Fault::new(
-                    token.start,
-                    self.found(token),
-                    format!("at most {MOST_LEVELS} levels"),
-                ));
+                return Err(self.unexpected(token, format!("at most {MOST_LEVELS} levels")));
             }
             let mark = self.scope.mark();
             self.levels.extend(std::iter::repeat_n(mark, count as usize));
@@ -311,19 +307,7 @@ impl Parser<'_> {
     fn recursive_definitions(&mut self) -> Parsed<Command> {
         self.expect(TokenKind::LeftParenthesis, "'(' and the prototypes")?;
         let mut prototypes = Vec::new();
-        loop {
-            let open = self.token()?;
-            match open.kind {
-                TokenKind::RightParenthesis => break,
-                TokenKind::LeftParenthesis => {}
-                _ => {
-                    return Err(Fault::new(
-                        open.start,
-                        self.found(open),
-                        "a prototype such as (f ((x Int)) Int)",
-                    ));
-                }
-            }
+        while self.open_next_item("a prototype such as (f ((x Int)) Int)")? {
             let token = self.token()?;
             let name = self.scope.name(self.symbol_text(token, "the name to define")?);
             let (first, outside) = (self.binders.len(), self.scope.mark());

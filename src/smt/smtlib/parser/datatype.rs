@@ -57,9 +57,7 @@ impl<'a> Parser<'a> {
                     variables.extend(self.symbols_of_list()?);
                     return self.old_datatypes(&variables);
                 }
-                _ => {
-                    return Err(Fault::new(token.start, self.found(token), "a sort such as (D 0)"));
-                }
+                _ => return Err(self.unexpected(token, "a sort such as (D 0)")),
             }
             let name = Symbol::new(self.symbol("the name of the datatype")?);
             let arity = self.token()?;
@@ -163,19 +161,7 @@ impl<'a> Parser<'a> {
     /// `(selector S)…)`: declares the selectors, and returns their sorts.
     fn selectors(&mut self, datatype: &Datatype) -> Parsed<Vec<SortPattern>> {
         let mut sorts = Vec::new();
-        loop {
-            let token = self.token()?;
-            match token.kind {
-                TokenKind::RightParenthesis => return Ok(sorts),
-                TokenKind::LeftParenthesis => {}
-                _ => {
-                    return Err(Fault::new(
-                        token.start,
-                        self.found(token),
-                        "a selector such as (head Int)",
-                    ));
-                }
-            }
+        while self.open_next_item("a selector such as (head Int)")? {
             let token = self.token()?;
             let name = self.scope.name(self.symbol_text(token, "a selector")?);
             let sort = self.token()?;
@@ -184,6 +170,7 @@ impl<'a> Parser<'a> {
             self.member(datatype, name, token, vec![datatype.sort()], sort.clone(), false)?;
             sorts.push(sort);
         }
+        Ok(sorts)
     }
 
     fn constructor(

@@ -177,13 +177,7 @@ impl Parser<'_> {
                 arguments.reverse();
             }
             let head = Head::Operator(reading.op);
-            return Some(self.terms.intern(Parts {
-                head,
-                sort,
-                arguments: &arguments,
-                words: &[],
-                binders: &[],
-            }));
+            return Some(self.terms.intern(Parts::plain(head, sort, &arguments)));
         }
         // Another form, or an omitted argument: nothing that is known contradicts it.
         let has_forms = |reading: &Reading| {

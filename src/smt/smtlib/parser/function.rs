@@ -136,13 +136,7 @@ impl Parser<'_> {
 
     fn application(&mut self, base: usize, sort: Sort) -> TermId {
         let arguments = &self.values[base..];
-        self.terms.intern(Parts {
-            head: Head::Application,
-            sort,
-            arguments,
-            words: &[],
-            binders: &[],
-        })
+        self.terms.intern(Parts::plain(Head::Application, sort, arguments))
     }
 
     /// A name applied to functions or arrays, or itself one that is applied: what is left where no

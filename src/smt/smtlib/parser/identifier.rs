@@ -37,13 +37,7 @@ impl Parser<'_> {
                             self.indices.truncate(indices as usize);
                             return self.verbatim_head(offset, token, Sort::UNKNOWN);
                         }
-                        _ => {
-                            return Err(Fault::new(
-                                token.start,
-                                self.found(token),
-                                "a numeral index or ')'",
-                            ));
-                        }
+                        _ => return Err(self.unexpected(token, "a numeral index or ')'")),
                     }
                 }
             }
@@ -63,11 +57,7 @@ impl Parser<'_> {
                 }
                 Ok(FrameKind::Verbatim { text: self.qualified_text(name, sort), sort })
             }
-            _ => Err(Fault::new(
-                token.start,
-                self.found(token),
-                "_ or as: an operator stands alone, as in (f x)",
-            )),
+            _ => Err(self.unexpected(token, "_ or as: an operator stands alone, as in (f x)")),
         }
     }
 
@@ -123,13 +113,7 @@ impl Parser<'_> {
                     };
                     return Ok(self.verbatim(text, sort, &[]));
                 }
-                _ => {
-                    return Err(Fault::new(
-                        token.start,
-                        self.found(token),
-                        "a numeral index or ')'",
-                    ));
-                }
+                _ => return Err(self.unexpected(token, "a numeral index or ')'")),
             }
         }
         let digits = text
@@ -155,7 +139,7 @@ impl Parser<'_> {
             _ => None,
         };
         let Some(value) = value.filter(|&value| value <= LARGEST_CODE_POINT) else {
-            return Err(Fault::new(token.start, self.found(token), "a hexadecimal up to #x2FFFF"));
+            return Err(self.unexpected(token, "a hexadecimal up to #x2FFFF"));
         };
         self.expect(TokenKind::RightParenthesis, "')' after the character")?;
         Ok(self.terms.string(&[value]))
@@ -222,12 +206,6 @@ impl Parser<'_> {
     }
 
     pub(super) fn verbatim(&mut self, text: Symbol, sort: Sort, arguments: &[TermId]) -> TermId {
-        self.terms.intern(Parts {
-            head: Head::Verbatim(text),
-            sort,
-            arguments,
-            words: &[],
-            binders: &[],
-        })
+        self.terms.intern(Parts::plain(Head::Verbatim(text), sort, arguments))
     }
 }

@@ -30,7 +30,7 @@ impl<'a> Parser<'a> {
                 self.expect(TokenKind::RightParenthesis, "')' after the cases of the match")?;
                 return Ok(Some(self.close_binder(Head::Match, first, base, binders)));
             }
-            _ => return Err(Fault::new(token.start, self.found(token), "another case or ')'")),
+            _ => return Err(self.unexpected(token, "another case or ')'")),
         }
         Ok(None)
     }

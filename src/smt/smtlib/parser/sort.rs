@@ -92,7 +92,7 @@ impl Parser<'_> {
         let text = self.text(token);
         match (token.kind, text.parse()) {
             (TokenKind::Numeral, Ok(value)) => Ok(value),
-            _ => Err(Fault::new(token.start, self.found(token), "a numeral below 2^32")),
+            _ => Err(self.unexpected(token, "a numeral below 2^32")),
         }
     }
 
@@ -176,7 +176,7 @@ impl Parser<'_> {
 
     fn sort_fault(&self, token: Token, error: &SortError) -> Fault {
         let (SortError::UnknownSort { name }, true) = (error, self.suggests_names) else {
-            return Fault::new(token.start, self.found(token), error.to_string());
+            return self.unexpected(token, error.to_string());
         };
         let known = table().sort_names().into_iter().chain(self.scope.declared_sorts());
         let suggestion =

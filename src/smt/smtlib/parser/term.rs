@@ -169,13 +169,7 @@ impl Parser<'_> {
                     self.push_frame(FrameKind::Applied, offset);
                 }
             }
-            _ => {
-                return Err(Fault::new(
-                    token.start,
-                    self.found(token),
-                    "an operator, a function or a binder",
-                ));
-            }
+            _ => return Err(self.unexpected(token, "an operator, a function or a binder")),
         }
         Ok(None)
     }
@@ -227,7 +221,7 @@ impl Parser<'_> {
             TokenKind::Rational => Ok(self.rational(self.text(token))),
             TokenKind::Hexadecimal => Ok(self.bits(token, LiteralKind::Hexadecimal, 4)),
             TokenKind::Binary => Ok(self.bits(token, LiteralKind::Binary, 1)),
-            _ => Err(Fault::new(token.start, self.found(token), "a term")),
+            _ => Err(self.unexpected(token, "a term")),
         }
     }
 
@@ -278,7 +272,7 @@ impl Parser<'_> {
         match token.kind {
             TokenKind::LeftParenthesis => return self.let_name(),
             TokenKind::RightParenthesis => {}
-            _ => return Err(Fault::new(token.start, self.found(token), "another binding or ')'")),
+            _ => return Err(self.unexpected(token, "another binding or ')'")),
         }
         let (mark, binders) = (self.scope.mark(), self.binders.len() as u32);
         for position in 0..self.let_names.len() - names as usize {
@@ -317,19 +311,7 @@ impl Parser<'_> {
     pub(super) fn sorted_variables(&mut self) -> Parsed<()> {
         let first = self.binders.len();
         let mut names = Vec::new();
-        loop {
-            let token = self.token()?;
-            match token.kind {
-                TokenKind::RightParenthesis => break,
-                TokenKind::LeftParenthesis => {}
-                _ => {
-                    return Err(Fault::new(
-                        token.start,
-                        self.found(token),
-                        "a sorted variable such as (x Int)",
-                    ));
-                }
-            }
+        while self.open_next_item("a sorted variable such as (x Int)")? {
             let text = self.symbol("the name of a variable")?;
             let name = self.scope.name(text);
             let sort = self.sort()?;
@@ -389,13 +371,7 @@ impl Parser<'_> {
                 TokenKind::RightParenthesis if depth == 0 => break,
                 TokenKind::RightParenthesis => depth -= 1,
                 TokenKind::LeftParenthesis => depth += 1,
-                TokenKind::End => {
-                    return Err(Fault::new(
-                        token.start,
-                        self.found(token),
-                        "')' after the attributes",
-                    ));
-                }
+                TokenKind::End => return Err(self.unexpected(token, "')' after the attributes")),
                 TokenKind::Symbol | TokenKind::QuotedSymbol if named && depth == 0 => {
                     let name = self.scope.name(self.symbol_text(token, "a name")?);
                     // From here on the name stands for the term, even in the same command.
@@ -416,7 +392,7 @@ impl Parser<'_> {
             ));
         };
         let head = Head::Annotation(self.verbatim_text(start, end));
-        Ok(self.terms.intern(Parts { head, sort, arguments: &[value], words: &[], binders: &[] }))
+        Ok(self.terms.intern(Parts::plain(head, sort, &[value])))
     }
 
     /// That a term has a sort.

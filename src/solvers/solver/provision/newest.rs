@@ -83,16 +83,8 @@ struct Metadata {
 /// The newest release that has a wheel for this machine.
 fn newest_release(package: &str, setup: &Setup<'_>) -> Result<Version, ProvisionError> {
     let purpose = format!("ask for the newest release of {package}");
-    let command = tool::python(&purpose)?
-        .args([
-            "-m",
-            "pip",
-            "--disable-pip-version-check",
-            "--quiet",
-            "install",
-            "--dry-run",
-            "--ignore-installed",
-        ])
+    let command = tool::pip(&purpose)?
+        .args(["--quiet", "install", "--dry-run", "--ignore-installed"])
         .args(["--no-deps", "--only-binary=:all:", "--report", "-"])
         .arg(package);
     let run = tool::succeed(command, &purpose, setup.interrupt)?;
@@ -141,15 +133,8 @@ fn listed(
     interrupt: &Interrupt,
 ) -> Result<Vec<Version>, ProvisionError> {
     let purpose = format!("list the releases of {package}");
-    let command = tool::python(&purpose)?
-        .args([
-            "-m",
-            "pip",
-            "--disable-pip-version-check",
-            "index",
-            "versions",
-            "--only-binary=:all:",
-        ])
+    let command = tool::pip(&purpose)?
+        .args(["index", "versions", "--only-binary=:all:"])
         .args(python_version)
         .arg(package);
     let output = tool::succeed(command, &purpose, interrupt)?.stdout_text();

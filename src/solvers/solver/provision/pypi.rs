@@ -80,16 +80,8 @@ pub(super) fn download(
     let fetch = |requirement: &str, python_version: Option<&str>| {
         fs::write(&requirements, requirement)
             .map_err(|source| ProvisionError::files(&requirements, source))?;
-        let command = tool::python(&purpose)?
-            .args([
-                "-m",
-                "pip",
-                "--disable-pip-version-check",
-                "--quiet",
-                "download",
-                "--no-deps",
-                "--progress-bar=off",
-            ])
+        let command = tool::pip(&purpose)?
+            .args(["--quiet", "download", "--no-deps", "--progress-bar=off"])
             .arg("--dest")
             .arg(&files)
             .arg("--requirement")

@@ -41,6 +41,11 @@ pub(super) fn python(purpose: &str) -> Result<Command, ProvisionError> {
     Ok(Command::new(find("python3", purpose)?).in_folder("/"))
 }
 
+/// Python's installer, which is needed to `purpose`.
+pub(super) fn pip(purpose: &str) -> Result<Command, ProvisionError> {
+    Ok(python(purpose)?.args(["-m", "pip", "--disable-pip-version-check"]))
+}
+
 /// Runs `command`, which is to `purpose`, and returns its run if it succeeded.
 pub(super) fn succeed(
     command: Command,
