@@ -318,7 +318,6 @@ pub(crate) fn family(solver: &str) -> &str {
 mod tests {
     use super::*;
     use crate::defects::oracle::scripted::Scripted;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn cell(result: &'static str, seconds: f64, verdict: Verdict) -> Cell {
         Cell { result, detail: String::new(), seconds, verdict }
@@ -373,7 +372,7 @@ mod tests {
 
     #[test]
     fn a_fault_of_ours_is_not_told_as_the_solvers() {
-        let script = parse("(check-sat)", "a.smt2", &ParseOptions::default()).unwrap();
+        let script = Script::read("(check-sat)");
         let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().unwrap();
         let subjects = [Subject { name: "a".to_owned(), script, assignment: None }];
         let limit = Duration::from_secs(1);

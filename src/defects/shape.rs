@@ -71,14 +71,13 @@ fn turned(terms: &mut Terms, term: TermId) -> TermId {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn widths_do_not_tell_defects_apart() {
         let at = |width: u32, assertion: &str| {
             let text =
                 format!("(declare-const v (_ BitVec {width}))(assert {assertion})(check-sat)");
-            shape(&parse(&text, "test", &ParseOptions::default()).expect("a sound script"))
+            shape(&Script::read(&text))
         };
         let narrow = at(8, "(= (bvmul ((_ sign_extend 4) v) ((_ sign_extend 4) v)) #x004)");
         assert_eq!(

@@ -259,8 +259,7 @@ impl Ladder<'_> {
         interrupt: &Interrupt,
     ) -> Result<Referred, EvaluateError> {
         let limit = self.reference_limit(individual);
-        let question =
-            Question { script: &individual.script, seed: None, limit, check_model: false };
+        let question = Question::new(&individual.script, limit);
         let (index, reply, seconds) =
             self.references.first_answer(&question, interrupt).map_err(failure)?;
         Ok((index, reply.timed, seconds))

@@ -245,7 +245,7 @@ fn refuse_twice(names: impl Iterator<Item = String>) -> anyhow::Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::smt::smtlib::script::Script;
 
     #[test]
     fn a_script_on_which_the_program_failed_is_kept_beside_the_table() {
@@ -259,7 +259,7 @@ mod tests {
             out: Some(folder.path().to_owned()),
             profiles: None,
         };
-        let script = parse("(check-sat)\n", "a.smt2", &ParseOptions::default()).expect("a script");
+        let script = Script::read("(check-sat)\n");
         keep_apart(
             &args,
             &[Subject { name: "in/a".to_owned(), script, assignment: None }],

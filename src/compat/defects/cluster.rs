@@ -121,13 +121,11 @@ fn operators(script: &Script) -> BTreeSet<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
     use crate::solvers::trace::{TraceLines, read_trace};
 
     fn script(text: &str) -> Script {
         let declared = "(declare-fun a () String)(declare-fun b () Int)(declare-fun c () Int)";
-        parse(&format!("{declared}{text}(check-sat)"), "test", &ParseOptions::default())
-            .expect("a sound script")
+        Script::read(&format!("{declared}{text}(check-sat)"))
     }
 
     fn trace() -> Trace {
@@ -168,14 +166,14 @@ mod tests {
             let text = format!(
                 "(declare-fun {name} () String)(assert (= {name} (str.at {name} 0)))(check-sat)"
             );
-            shape(&parse(&text, "test", &ParseOptions::default()).expect("a sound script"))
+            shape(&Script::read(&text))
         };
         assert_eq!(renamed("a"), renamed("name"));
         let turned = |assertion: &str| {
             let text = format!(
                 "(declare-fun a () String)(declare-fun b () String)(assert {assertion})(check-sat)"
             );
-            shape(&parse(&text, "test", &ParseOptions::default()).expect("a sound script"))
+            shape(&Script::read(&text))
         };
         assert_eq!(
             turned("(distinct \"\" (str.replace \"\" a b))"),

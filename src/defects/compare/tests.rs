@@ -5,7 +5,7 @@ use super::*;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::scripted::Scripted;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
 
@@ -21,7 +21,7 @@ const REFUSES: Scripted = Scripted::new("refuses", |_| Answer::Rejected("no".to_
 const KILLED: Scripted = Scripted::new("killed", |_| Answer::Killed);
 
 fn judge_in(log: Option<&RunLog>, text: &str, solvers: Pair<&dyn Prover>) -> Outcome {
-    let script = parse(text, "", &ParseOptions::default()).expect("a script");
+    let script = Script::read(text);
     let interrupt = Interrupt::new();
     let comparer = Comparer { solvers, limit: LIMIT, judge: Judge::new(&interrupt).with_log(log) };
 

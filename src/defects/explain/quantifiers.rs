@@ -237,7 +237,6 @@ fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<String, Term
 mod tests {
     use super::*;
     use crate::smt::operator::perturbation::{renamed, shuffled};
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn a_quantifier_has_one_name_in_all_forms() {
@@ -246,7 +245,7 @@ mod tests {
                     (assert (forall ((x Int)) (> (f x) 0)))\
                     (assert (forall ((x Int)) (! (> (g x) 0) :pattern ((g x)))))\
                     (assert (forall ((x Int)) (! (< x x) :qid own)))";
-        let script = parse(text, "", &ParseOptions::default()).expect("a script");
+        let script = Script::read(text);
         let other = shuffled(&renamed(&script, 1), 1);
         let names = |one, other| with_names(one, other).1.into_keys().collect::<Vec<_>>();
         assert_eq!(

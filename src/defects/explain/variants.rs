@@ -89,21 +89,13 @@ pub(crate) fn run_with(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
-    use crate::smt::smtlib::printer::{PrintOptions, print};
 
     #[test]
     fn the_forms_differ_in_logic_and_names_alone() {
         let text =
             "(declare-fun x () String)\n(declare-fun y () String)\n(assert (= x y))\n(check-sat)\n";
-        let script = parse(text, "test", &ParseOptions::default()).expect("a sound script");
-        let texts: Vec<String> = forms(&script)
-            .iter()
-            .map(|(_, form)| {
-                print(form, Dialect::SmtLib26, &PrintOptions::default()).expect("it can be spelled")
-            })
-            .collect();
+        let script = Script::read(text);
+        let texts: Vec<String> = forms(&script).iter().map(|(_, form)| form.print()).collect();
         assert_eq!(texts[0], format!("(set-logic QF_S)\n{text}"));
         assert_eq!(texts[1], text);
         assert_eq!(texts[2], text.replace('x', "name_002").replace('y', "name_001"));

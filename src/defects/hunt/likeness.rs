@@ -71,14 +71,13 @@ mod tests {
     use super::*;
     use crate::defects::hunt::source::Case;
     use crate::defects::oracle::correctness::Finding;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn likeness(kind: Kind, solver: &str, evidence: &str, assertion: &str) -> Option<Likeness> {
         let text = format!(
             "(declare-fun a () String)\n(declare-fun n () Int)\n(assert \
              {assertion})\n(check-sat)\n"
         );
-        let small = parse(&text, "small", &ParseOptions::default()).expect("a script");
+        let small = Script::read(&text);
         let finding = Finding {
             kind,
             solvers: vec![solver.to_owned()],

@@ -82,7 +82,7 @@ mod tests {
     use crate::defects::hunt::source::Case;
     use crate::defects::oracle::correctness::Kind;
     use crate::defects::oracle::scripted::Scripted;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::smt::smtlib::script::Script;
     use crate::solvers::solver::answer::Answer;
 
     fn crashing(name: &'static str) -> Scripted {
@@ -91,8 +91,7 @@ mod tests {
 
     #[test]
     fn a_crash_is_reported_of_the_configuration_with_the_fewest_options() {
-        let script = parse("(assert false)(check-sat)", "a.smt2", &ParseOptions::default())
-            .expect("a script");
+        let script = Script::read("(assert false)(check-sat)");
         let case = Case::open("seed".into(), 1, script);
         let three = crashing("z3@1 a=1 b=2 c=3");
         let (limit, interrupt) = (Duration::from_secs(1), Interrupt::new());

@@ -10,7 +10,6 @@ use super::*;
 use crate::defects::hunt::kept::KeptFinding;
 use crate::defects::oracle::scripted::Scripted;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::solvers::solver::answer::Answer;
@@ -21,10 +20,7 @@ fn refuted(text: &str, word: &str) -> Answer {
 }
 
 fn parsed(text: &str) -> Vec<(String, Script)> {
-    vec![(
-        "seed".to_owned(),
-        parse(text, "seed", &ParseOptions { dialect: None }).expect("a script"),
-    )]
+    vec![("seed".to_owned(), Script::read(text))]
 }
 
 fn seeds() -> Vec<(String, Script)> {
@@ -32,10 +28,7 @@ fn seeds() -> Vec<(String, Script)> {
                 (assert (or (= x 4) (str.contains a \"needle\")))\n\
                 (assert (not (= (str.len a) (+ x 1))))\n\
                 (assert (= (str.replace a \"b\" \"c\") a))\n(check-sat)\n";
-    vec![(
-        "seed".to_owned(),
-        parse(text, "seed", &ParseOptions { dialect: None }).expect("a script"),
-    )]
+    vec![("seed".to_owned(), Script::read(text))]
 }
 
 fn run(
@@ -287,8 +280,7 @@ fn a_defect_that_persists_without_own_options_is_reported_without_them() {
     let (tally, found) = run(&Themselves::new(&seeds), &[&stubborn], 10, 1);
     assert_eq!((found.len(), tally.excused), (1, 0));
     assert_eq!(found[0].finding.kind, Kind::Incompleteness);
-    let text = print(&found[0].case.script, Dialect::SmtLib26, &PrintOptions::default())
-        .expect("it prints");
+    let text = found[0].case.script.print();
     assert!(
         text.contains("(check-sat)") && !text.contains("using") && !text.contains("relevancy"),
         "{text}"
@@ -303,8 +295,7 @@ fn a_crash_keeps_the_options_under_which_it_was_seen() {
     let seeds = bit_vectors("(set-option :smt.relevancy 0)\n", "(check-sat)");
     let (_, found) = run(&Themselves::new(&seeds), &[&fragile], 10, 1);
     assert_eq!(found.len(), 1);
-    let text = print(&found[0].case.script, Dialect::SmtLib26, &PrintOptions::default())
-        .expect("it prints");
+    let text = found[0].case.script.print();
     assert!(text.contains("relevancy"), "{text}");
 }
 
@@ -339,9 +330,7 @@ fn an_answer_against_the_status_of_a_seed_is_mentioned_and_accuses_nobody() {
 fn a_hunt_that_is_stopped_at_any_finding_goes_on_as_if_it_had_not_been() {
     let allergic = Scripted::new("allergic", |text| refuted(text, "str.contains")).taking(0.5);
     let (whole, found) = run(&storm(3), &[&allergic], 60, 3);
-    let text = |found: &Found| {
-        print(&found.case.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints")
-    };
+    let text = |found: &Found| found.case.script.print();
     let texts = |found: &[Found]| found.iter().map(text).collect::<Vec<_>>();
     let pool = rayon::ThreadPoolBuilder::new().num_threads(3).build().expect("threads");
     let plan = Plan { instances: 60, ..Plan::new(Duration::from_secs(1), &pool) };
@@ -427,11 +416,7 @@ fn the_least_bounds_that_show_a_defect_are_those_of_what_shows_it() {
     let least = least_by_bounds(&found, &allergic);
     assert_eq!(least.assertions().count(), 1);
     assert!(crate::smt::operator::storm::depth(&least) <= 1, "an atom, or its negation");
-    assert!(
-        print(&least, Dialect::SmtLib26, &PrintOptions::default())
-            .expect("it prints")
-            .contains("str.contains")
-    );
+    assert!(least.print().contains("str.contains"));
 }
 
 #[test]

@@ -126,9 +126,6 @@ mod tests {
     use super::*;
     use crate::defects::known::read;
     use crate::defects::known::text::read_one as pattern;
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
-    use crate::smt::smtlib::printer::{PrintOptions, print};
 
     const BOTH: &str = "(define-fun both ((s String) (n Int)) Bool (! (and (> (str.to_int s) n) \
                         (str.contains s \"a\")) :assertions))";
@@ -136,8 +133,7 @@ mod tests {
     fn script(assertions: &str) -> Script {
         let text =
             format!("(declare-const a String)(declare-const b String){assertions}(check-sat)");
-        parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-            .expect("a sound script")
+        Script::read(&text)
     }
 
     #[test]
@@ -204,8 +200,7 @@ mod tests {
         );
         let without = pattern(BOTH).neutralised(&with, Numbers::Same).expect("it occurs");
         assert!(!pattern(BOTH).occurs(&without.script));
-        let text =
-            print(&without.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+        let text = without.script.print();
         insta::assert_snapshot!(text, @r#"
         (declare-fun a () String)
         (declare-fun b () String)

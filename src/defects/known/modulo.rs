@@ -126,8 +126,7 @@ mod tests {
         let text = "(declare-const a String)(declare-const i Int)\
                     (assert (= (str.at a i) (str.at a (ite (< 9 (str.len \"x\")) 1 2))))\
                     (check-sat)";
-        let script = parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-            .expect("a sound script");
+        let script = Script::read(text);
         let known = read(KNOWN, "known").expect("patterns");
         let (_, replaced) = neutralised(&script, &known, Numbers::Same).expect("both occur");
         let counts: Vec<_> =
@@ -174,8 +173,7 @@ mod tests {
 
     #[test]
     fn it_has_the_unsat_core_of_its_property() {
-        let script = parse("(assert true)(assert false)", "test", &ParseOptions::default())
-            .expect("a sound script");
+        let script = Script::read("(assert true)(assert false)");
         let modulo = Modulo { property: &Hasty::default(), known: &[] };
         assert_eq!(modulo.unsat_core(&script, &Interrupt::new()).expect("no solver"), [0, 1]);
     }

@@ -276,9 +276,6 @@ fn asks(command: &Command) -> bool {
 mod tests {
     use crate::defects::known::read;
     use crate::defects::known::text::read_one as pattern;
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
-    use crate::smt::smtlib::printer::{PrintOptions, print};
 
     use super::*;
 
@@ -287,8 +284,7 @@ mod tests {
 
     fn script(assertions: &str) -> Script {
         let text = format!("(declare-const a String)(declare-const b Int){assertions}(check-sat)");
-        parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-            .expect("a sound script")
+        Script::read(&text)
     }
 
     #[test]
@@ -368,8 +364,7 @@ mod tests {
                  (assert (= (bvmul ((_ sign_extend 1) v) ((_ sign_extend 1) v)) {literal}))\
                  (check-sat)"
             );
-            parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-                .expect("a sound script")
+            Script::read(&text)
         };
         let wider = at(10, "#b00000000100");
         assert!(!square.occurs(&wider) && is_resembled(&square, &wider));
@@ -398,8 +393,7 @@ mod tests {
         );
         let without = pattern(SUBSTR).neutralised(&with, Numbers::Same).expect("it occurs");
         assert!(!pattern(SUBSTR).occurs(&without.script));
-        let text =
-            print(&without.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+        let text = without.script.print();
         insta::assert_snapshot!(text, @r#"
         (declare-fun a () String)
         (declare-fun b () Int)

@@ -30,13 +30,12 @@ pub(crate) fn of_whole(script: &Script, name: &str) -> Option<Pattern> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn script(assertions: &str) -> Script {
         let text = format!(
             "(declare-fun s () String)(declare-fun t () String)(declare-fun p () Bool){assertions}"
         );
-        parse(&text, "test", &ParseOptions::default()).expect("a script")
+        Script::read(&text)
     }
 
     #[test]

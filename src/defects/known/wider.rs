@@ -53,8 +53,6 @@ pub(super) fn widened(pattern: &Pattern, bits: u32) -> Option<Pattern> {
 mod tests {
     use super::*;
     use crate::defects::known::text::read_one as pattern;
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
     use crate::smt::smtlib::script::Script;
 
     fn script(width: u32, assertion: &str) -> Script {
@@ -62,8 +60,7 @@ mod tests {
             "(declare-const v (_ BitVec {width}))(declare-const w (_ BitVec 4))(assert {assertion})\
              (check-sat)"
         );
-        parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-            .expect("a sound script")
+        Script::read(&text)
     }
 
     const REMAINDER: &str = "(define-fun remainder ((x (_ BitVec 8)) (y (_ BitVec 4))) (_ BitVec \

@@ -100,13 +100,13 @@ mod tests {
     use crate::defects::oracle::scripted::Scripted;
     use crate::smt::semantics::model;
     use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::smt::smtlib::script::Script;
     use crate::solvers::solver::process::Interrupt;
 
     const SCRIPT: &str = "(set-logic QF_LIA)(declare-const x Int)(assert (> x 3))(check-sat)";
 
     fn matrix(assignment: Option<&str>, provers: &[&dyn Prover]) -> Matrix {
-        let script = parse(SCRIPT, "a.smt2", &ParseOptions::default()).expect("a script");
+        let script = Script::read(SCRIPT);
         let read = |text| model::read(text, "m", &script, Dialect::SmtLib26).expect("a model");
         let assignment = assignment.map(read);
         let subjects = [Subject { name: "a".into(), script, assignment }];

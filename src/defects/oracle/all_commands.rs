@@ -194,7 +194,6 @@ fn last_command(script: &Script) -> String {
 mod tests {
     use super::*;
     use crate::defects::oracle::scripted::Scripted;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
     use crate::solvers::solver::process::Interrupt;
 
     #[test]
@@ -206,7 +205,7 @@ mod tests {
         });
         let of = |commands: &str| {
             let text = format!("(declare-const q Bool)(check-sat){commands}");
-            let script = parse(&text, "", &ParseOptions::default()).expect("a script");
+            let script = Script::read(&text);
             AllCommands::of(&script, &solver, Duration::from_secs(5), Judge::new(&Interrupt::new()))
                 .expect("nothing is run")
         };
@@ -218,10 +217,7 @@ mod tests {
 
     #[test]
     fn a_definition_after_the_query_keeps_those_that_it_may_use() {
-        let script = |commands: &str| {
-            parse(&format!("(check-sat){commands}"), "", &ParseOptions::default())
-                .expect("a script")
-        };
+        let script = |commands: &str| Script::read(&format!("(check-sat){commands}"));
         let definitions = "(define-fun a () Int 1)(define-fun b () Int a)";
         let whole = script(&format!("(get-model){definitions}(assert (= b 2))"));
 

@@ -63,12 +63,7 @@ mod tests {
         reference: Answer,
         reference_seconds: f64,
     ) -> Option<Failing> {
-        let run = |answer, cpu_seconds| Timed {
-            answer,
-            cpu_seconds,
-            wall_seconds: 0.0,
-            peak_memory_bytes: 0,
-        };
+        let run = |answer, cpu_seconds| Timed::new(answer, cpu_seconds);
         candidate(&run(target, target_seconds), &run(reference, reference_seconds), LIMIT)
     }
 

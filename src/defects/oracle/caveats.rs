@@ -150,11 +150,9 @@ fn ends(terms: &Terms, function: &Definition, group: &[Definition]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn script(commands: &str) -> Script {
-        parse(&format!("(declare-const a Int){commands}"), "", &ParseOptions::default())
-            .expect("a script")
+        Script::read(&format!("(declare-const a Int){commands}"))
     }
 
     #[test]

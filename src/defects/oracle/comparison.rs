@@ -98,7 +98,7 @@ mod tests {
     use super::*;
     use crate::defects::oracle::judge::{Difference, Judge, Strength};
     use crate::defects::oracle::scripted::Scripted;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::smt::smtlib::script::Script;
     use crate::solvers::solver::answer::Answer;
     use crate::solvers::solver::process::Interrupt;
 
@@ -108,7 +108,7 @@ mod tests {
         let other = Scripted::new("cvc5@1", |_| Answer::Sat)
             .printing("sat\n((\"resource::resourceUnitsUsed\" 9))");
         let target = Scripted::new("cvc5@2", target).ignoring_seeds();
-        let script = parse(text, "", &ParseOptions::default()).expect("a script");
+        let script = Script::read(text);
 
         let difference = Difference::new(&script, &target, &other, Duration::from_secs(1));
         let strength = Strength::Statistical { least_forms: 0 };

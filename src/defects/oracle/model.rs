@@ -365,16 +365,12 @@ mod tests {
         parser::parse(text, "test", &options).expect("a sound script")
     }
 
-    fn printed(script: &Script) -> String {
-        printer::print(script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints")
-    }
-
     #[test]
     fn a_model_is_asked_for_as_the_solver_has_it_and_own_options_stay() {
         let own = "(set-option :produce-models false)(set-option :rewriter.flat false)\
                    (declare-const p Bool)(assert p)(check-sat-using smt)\
                    (get-model)(echo \"sat\")(exit)";
-        insta::assert_snapshot!(printed(&asking_for_model(&script(own)).expect("one question")), @r"
+        insta::assert_snapshot!(asking_for_model(&script(own)).expect("one question").print(), @r"
         (set-option :produce-models true)
         (set-option :rewriter.flat false)
         (declare-fun p () Bool)
@@ -383,7 +379,7 @@ mod tests {
         (get-model)
         ");
         let none = ModelQuestion { command: String::new(), ..ModelQuestion::default() };
-        assert_eq!(asking_as(&script(own), &none).map(|asking| printed(&asking)), None);
+        assert_eq!(asking_as(&script(own), &none).map(|asking| asking.print()), None);
         let twice = "(declare-const p Bool)(assert p)(check-sat-using smt)(check-sat)";
         assert!(asking_for_model(&script(twice)).is_none(), "two questions have two models");
     }
@@ -393,7 +389,7 @@ mod tests {
         let own = "(set-option :rewriter.flat false)(set-option :global-declarations true)\
                    (declare-const p Bool)(assert p)(check-sat-using smt)";
         let shared = without_own_options(&script(own)).expect("it has its own");
-        insta::assert_snapshot!(printed(&shared), @r"
+        insta::assert_snapshot!(shared.print(), @r"
         (set-option :global-declarations true)
         (declare-fun p () Bool)
         (assert p)

@@ -103,8 +103,7 @@ impl Prover for ModelSearch {
             return Err(OracleError::Interrupted);
         }
         let seconds = used().as_secs_f64();
-        let timed =
-            Timed { answer, cpu_seconds: seconds, wall_seconds: seconds, peak_memory_bytes: 0 };
+        let timed = Timed::new(answer, seconds);
         Ok(Reply { timed, command: COMMAND.to_owned(), output })
     }
 
@@ -117,11 +116,10 @@ impl Prover for ModelSearch {
 mod tests {
     use super::*;
     use crate::defects::oracle::worth::{ModelVerdict, model_in, verdict};
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn searched(commands: &str) -> (Script, Answer, String) {
         let text = format!("(declare-const |a b| String)(declare-const n Int){commands}");
-        let script = parse(&text, "test", &ParseOptions::default()).expect("a script");
+        let script = Script::read(&text);
         let (answer, output) = answer(&script, &|| false);
         (script, answer, output)
     }

@@ -103,11 +103,9 @@ impl fmt::Display for Need {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn script(commands: &str) -> Script {
-        parse(&commands.replace("P;", "(declare-const p Bool)"), "", &ParseOptions::default())
-            .expect("a script")
+        Script::read(&commands.replace("P;", "(declare-const p Bool)"))
     }
 
     #[test]

@@ -167,8 +167,7 @@ pub trait Prover: fmt::Debug + Sync {
         let asking = self.asking_for_model(script);
         let form = Form { plain: false, model: asking.is_some() };
         let script = asking.as_ref().unwrap_or(script);
-        let reply =
-            self.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        let reply = self.ask(&Question::new(script, limit), interrupt)?;
         Ok(ModelReply { reply, form })
     }
 
@@ -217,8 +216,7 @@ fn one_by_one<P: Prover + ?Sized>(
 ) -> Result<Together, OracleError> {
     let mut together = Together { answers: Vec::with_capacity(scripts.len()), seconds: 0.0 };
     for script in scripts {
-        let Reply { timed, .. } =
-            prover.ask(&Question { script, seed: None, limit, check_model: false }, interrupt)?;
+        let Reply { timed, .. } = prover.ask(&Question::new(script, limit), interrupt)?;
         together.seconds += timed.cpu_seconds;
         let is_one = matches!(timed.answer, Answer::Sat | Answer::Unsat | Answer::Unknown(_));
         together.answers.push(is_one.then_some(timed.answer));

@@ -188,11 +188,9 @@ pub(crate) fn stuck_query(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn script(commands: &str) -> Script {
-        parse(&format!("(declare-const p Bool){commands}"), "", &ParseOptions::default())
-            .expect("a script")
+        Script::read(&format!("(declare-const p Bool){commands}"))
     }
 
     #[test]

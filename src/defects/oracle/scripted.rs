@@ -1,9 +1,12 @@
-//! A prover for tests, which answers by a rule.
+//! Provers for tests, which answer by a rule.
+
+use std::fmt;
+use std::sync::Mutex;
+use std::time::Duration;
 
 use super::OracleError;
 use super::prover::{Prover, Question, Reply};
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
@@ -75,14 +78,73 @@ impl Prover for Scripted {
     }
 
     fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
-        let text =
-            print(question.script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+        let text = question.script.print();
         let is_late = self.keeps_limits && self.seconds > question.limit.as_secs_f64();
         let answer = if is_late { Answer::Timeout } else { (self.rule)(&text) };
         let output = self.prints.map_or_else(|| format!("{}\n", answer.name()), str::to_owned);
         let cpu_seconds =
             if answer == Answer::Timeout { question.limit.as_secs_f64() } else { self.seconds };
-        let timed = Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 0 };
+        let timed = Timed::new(answer, cpu_seconds);
         Ok(Reply { timed, command: self.name.to_owned(), output })
+    }
+}
+
+/// The limit, the seed, and whether a model was to be checked.
+pub(crate) type Asked = (Duration, Option<u32>, bool);
+/// The answer to a question, and the CPU seconds that it needs.
+type Rule = dyn Fn(&Question<'_>) -> (Answer, f64) + Sync;
+
+/// Takes the time that its rule says, unless the limit is lower, and remembers the questions.
+pub(crate) struct Simulated {
+    name: &'static str,
+    rule: Box<Rule>,
+    asked: Mutex<Vec<Asked>>,
+}
+
+impl Simulated {
+    pub(crate) fn new(rule: impl Fn(&Question<'_>) -> (Answer, f64) + Sync + 'static) -> Self {
+        Simulated { name: "simulated", rule: Box::new(rule), asked: Mutex::default() }
+    }
+
+    pub(crate) fn with_name(self, name: &'static str) -> Self {
+        Simulated { name, ..self }
+    }
+
+    /// The questions since the last call.
+    pub(crate) fn take_asked(&self) -> Vec<Asked> {
+        std::mem::take(&mut self.asked.lock().expect("no panic"))
+    }
+}
+
+impl fmt::Debug for Simulated {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name)
+    }
+}
+
+impl Prover for Simulated {
+    fn name(&self) -> &str {
+        self.name
+    }
+
+    fn version(&self) -> &'static str {
+        "1"
+    }
+
+    fn dialect(&self) -> Dialect {
+        Dialect::SmtLib26
+    }
+
+    fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
+        let &Question { limit, seed, check_model, .. } = question;
+        self.asked.lock().expect("no panic").push((limit, seed, check_model));
+
+        let (answer, seconds) = (self.rule)(question);
+        let timed = if seconds > limit.as_secs_f64() {
+            Timed::new(Answer::Timeout, limit.as_secs_f64())
+        } else {
+            Timed::new(answer, seconds)
+        };
+        Ok(Reply { timed, command: String::new(), output: String::new() })
     }
 }

@@ -77,11 +77,6 @@ pub(crate) fn unusual_features(script: &Script) -> BTreeSet<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
-
-    fn script(text: &str) -> Script {
-        parse(text, "", &ParseOptions::default()).expect("a script")
-    }
 
     #[test]
     fn settings_and_extensions_rank_below_standard_features() {
@@ -93,13 +88,13 @@ mod tests {
             ("(check-sat-using qe)", Support::Extended),
             ("(check-sat-using (or-else smtfd smt))", Support::Experimental),
         ] {
-            assert_eq!(Support::of(&script(text)), expected, "{text}");
+            assert_eq!(Support::of(&Script::read(text)), expected, "{text}");
         }
     }
 
     #[test]
     fn a_rare_sort_is_found_inside_a_container() {
         let text = "(declare-const a (Array Int (Seq RoundingMode)))(assert (= a a))";
-        assert_eq!(unusual_features(&script(text)), ["RoundingMode"].into());
+        assert_eq!(unusual_features(&Script::read(text)), ["RoundingMode"].into());
     }
 }

@@ -225,12 +225,6 @@ mod tests {
     use crate::defects::oracle::model::without_own_options;
     use crate::defects::oracle::prover::Reply;
     use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
-
-    fn script(text: &str) -> Script {
-        parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-            .expect("a sound script")
-    }
 
     /// Refuses scripts with options, and finds its own models wrong.
     #[derive(Debug)]
@@ -238,7 +232,7 @@ mod tests {
 
     impl Picky {
         fn reply(answer: Answer, output: &str) -> Reply {
-            let timed = Timed { answer, cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 };
+            let timed = Timed::new(answer, 0.0);
             Reply { timed, command: "picky".to_owned(), output: output.to_owned() }
         }
     }
@@ -279,7 +273,8 @@ mod tests {
 
     #[test]
     fn a_solver_checks_its_model_of_what_it_was_asked() {
-        let own = script("(set-option :mine true)(declare-const x Int)(assert (> x 0))(check-sat)");
+        let own =
+            Script::read("(set-option :mine true)(declare-const x Int)(assert (> x 0))(check-sat)");
         let testimony = Testimony::of(&Picky, &own, Duration::from_secs(1), &Interrupt::new())
             .expect("nothing is run");
         assert_eq!(testimony.own_check, Some(Answer::InvalidModel("wrong".to_owned())));

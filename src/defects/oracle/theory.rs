@@ -126,20 +126,10 @@ fn nonlinear_terms(terms: &Terms) -> Vec<bool> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn a_constant_factor_is_linear_and_a_quantifier_comes_first() {
-        let of = |term| {
-            Theory::of(
-                &parse(
-                    &format!("(declare-const n Int)(assert {term})"),
-                    "",
-                    &ParseOptions::default(),
-                )
-                .expect("a script"),
-            )
-        };
+        let of = |term| Theory::of(&Script::read(&format!("(declare-const n Int)(assert {term})")));
         let terms = [
             "(= (* (- 2) n) (mod n 3))",
             "(= 1 (mod 3 n))",
@@ -155,7 +145,7 @@ mod tests {
     fn a_tester_alone_is_about_datatypes() {
         let text =
             "(declare-datatypes ((D 0)) (((a) (b))))(declare-const d D)(assert ((_ is a) d))";
-        let script = parse(text, "", &ParseOptions::default()).expect("a script");
+        let script = Script::read(text);
 
         assert_eq!(Theory::of(&script), Theory::Datatypes);
     }

@@ -138,7 +138,6 @@ fn shown(terms: &Terms, term: TermId) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn what_stands_after_a_model_is_none_of_it() {
@@ -154,8 +153,7 @@ mod tests {
                           (assert (or (= s \"ab\") (> (div n 0) 3)))(check-sat)";
 
     fn script() -> Script {
-        parse(SCRIPT, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-            .expect("a sound script")
+        Script::read(SCRIPT)
     }
 
     #[test]

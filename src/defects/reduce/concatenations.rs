@@ -69,7 +69,6 @@ fn flatter(terms: &mut Terms, term: TermId) -> Option<TermId> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn brackets_go_and_neighbouring_literals_join() {
@@ -78,7 +77,7 @@ mod tests {
             (r#"(str.++ "b" "c")"#, r#""bc""#),
         ] {
             let text = format!("(declare-const a String)(assert (= {nested} {flat}))");
-            let mut script = parse(&text, "test", &ParseOptions::default()).expect("a script");
+            let mut script = Script::read(&text);
             let sides =
                 script.terms.arguments(script.assertions().next().expect("an assertion")).to_vec();
             assert_eq!(flatter(&mut script.terms, sides[0]), Some(sides[1]));

@@ -233,16 +233,11 @@ fn all_renamed(script: &Script) -> Option<Script> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
-
-    fn read(text: &str) -> Script {
-        parse(text, "", &ParseOptions::default()).expect("a script")
-    }
 
     #[test]
     fn a_name_changes_in_patterns_and_objectives_but_not_in_a_tactic() {
         let script = |function: &str, variable: &str| {
-            read(&format!(
+            Script::read(&format!(
                 "(declare-fun {function} (Int) Int)(declare-const {variable} Int)\
                  (assert (forall ((x Int)) (! (> ({function} x) 0) :pattern (({function} x)))))\
                  (maximize {variable})(check-sat-using smt)"
@@ -253,7 +248,7 @@ mod tests {
 
     #[test]
     fn a_name_stays_if_it_is_also_a_word_of_the_solver() {
-        let script = read(
+        let script = Script::read(
             "(declare-fun f (Int) Int)(declare-const map (Array Int Int))\
              (assert (= map ((_ map f) map)))",
         );
@@ -262,7 +257,7 @@ mod tests {
 
     #[test]
     fn a_name_stays_if_text_may_mean_something_else_by_it() {
-        let script = read(
+        let script = Script::read(
             "(declare-sort U 0)(declare-fun U (Int) U)(declare-const x Int)\
              (assert (forall ((x Int)) (! (= (U x) (U 0)) :pattern ((U x)))))",
         );

@@ -12,7 +12,6 @@ use super::*;
 use crate::smt::generator::{Generator, Parameters, StringGenerator};
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::support::random::rng_for;
 
 /// Holds for scripts whose text has all these words; a look may ask for fewer.
@@ -60,13 +59,11 @@ impl Property for Words {
 }
 
 fn text_of(script: &Script) -> String {
-    print(script, Dialect::SmtLib25, &PrintOptions::default())
-        .expect("the dialect spells the script")
+    script.print_as(Dialect::SmtLib25)
 }
 
 fn script_of(text: &str) -> Script {
-    parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib25) })
-        .unwrap_or_else(|error| panic!("{error}\n{text}"))
+    Script::read_as(text, Dialect::SmtLib25)
 }
 
 fn reduced(
@@ -215,8 +212,7 @@ impl Property for TrueReplacement {
 fn literals_that_must_match_are_shrunk_together() {
     let text =
         "(assert (= \"LAbZALAbZA\" (str.replace_all \"LL\" \"L\" \"LAbZA\")))\n(check-sat)\n";
-    let script =
-        parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a script");
+    let script = Script::read_as(text, Dialect::SmtLib26);
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("threads");
     let dialect = Dialect::SmtLib26;
     let plan = Plan {
@@ -231,8 +227,7 @@ fn literals_that_must_match_are_shrunk_together() {
     };
     let reduction = reduce(&script, &TrueReplacement, &plan, &|_, _, _| {}, &Interrupt::new());
     let script = reduction.expect("no solver").expect("the input has it").script;
-    let text =
-        print(&script, dialect, &PrintOptions::default()).expect("the dialect spells the script");
+    let text = script.print_as(dialect);
     assert_eq!(text, "(assert (= \"a\" (str.replace \"a\" \"a\" \"a\")))\n");
 }
 

@@ -124,7 +124,7 @@ mod tests {
     #[test]
     fn internal_operators_are_read_by_their_public_names_where_they_mean_the_same() {
         let text = "(declare-const a Int)(declare-const s (Seq Int))(assert (= (abs a) 1))";
-        let script = parse(text, "", &ParseOptions::default()).expect("a script");
+        let script = Script::read(text);
         let term = script.terms.arguments(script.assertions().next().expect("an assertion"))[0];
         let read = |result: &str| {
             let mut both = script.clone();

@@ -34,7 +34,7 @@ pub(super) fn script(atom: &str) -> Script {
         "(declare-const a String)(declare-const n Int)(declare-const v (_ BitVec 64))\
          (assert {atom})(check-sat)"
     );
-    parse(&text, "test", &ParseOptions::default()).expect("a script")
+    Script::read(&text)
 }
 
 pub(super) fn empty(folder: &Path) -> Store {

@@ -211,7 +211,7 @@ mod tests {
                     .into());
                 }
             };
-            let timed = Timed { answer, cpu_seconds: 0.5, wall_seconds: 0.5, peak_memory_bytes: 0 };
+            let timed = Timed::new(answer, 0.5);
             Ok(Reply { timed, command: String::new(), output: String::new() })
         }
     }

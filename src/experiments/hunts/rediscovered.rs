@@ -44,7 +44,7 @@ pub(super) fn ask(
         outcome.defects.iter().filter(|found| found.found_as.unwrap_or(found.kind) == defect.kind)
     {
         let script = read(&found.folder(&run.hunt()).join(names::INSTANCE), dialect)?;
-        let question = Question { script: &script, seed: None, limit, check_model: false };
+        let question = Question::new(&script, limit);
         let timed = fixed.ask(&question, interrupt)?.timed;
         rediscovery.instances += 1;
         rediscovery.sat += u64::from(timed.answer == Answer::Sat);

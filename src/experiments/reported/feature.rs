@@ -48,13 +48,12 @@ fn applies(script: &Script, operator: &str, sort: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn a_feature_is_a_word_an_operator_at_a_sort_or_nonlinear() {
         let text = "(set-option :a true)(declare-const n Int)(assert (= re.all re.none))\
                     (assert (forall ((x Real)) (< (mod n 2) 1)))";
-        let script = parse(text, "", &ParseOptions::default()).expect("a script");
+        let script = Script::read(text);
         let has = |feature: &str| Feature(feature.to_owned()).is_in(&script);
         assert!([":a", "div|mod", "= RegLan", "forall Real"].into_iter().all(has));
         assert!(!["re", "= Int", "exists Real", "forall Int", "nonlinear"].into_iter().any(has));

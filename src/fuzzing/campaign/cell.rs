@@ -57,14 +57,12 @@ fn symbolic_operators(script: &Script) -> Vec<Op> {
 mod tests {
     use super::*;
     use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn cell(assertion: &str, complexity: u64) -> Cell {
         let text = format!(
             "(declare-fun s () String)(declare-fun n () Int)(assert {assertion})(check-sat)"
         );
-        let script = parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib25) })
-            .expect("well-sorted");
+        let script = Script::read_as(&text, Dialect::SmtLib25);
         Cell::of(&script, complexity)
     }
 

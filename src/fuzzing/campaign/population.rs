@@ -181,12 +181,7 @@ mod tests {
         variant: Variant,
         is_known: bool,
     ) -> f64 {
-        let run = |(answer, cpu_seconds)| Timed {
-            answer,
-            cpu_seconds,
-            wall_seconds: 0.0,
-            peak_memory_bytes: 0,
-        };
+        let run = |(answer, cpu_seconds)| Timed::new(answer, cpu_seconds);
         let observation = Observation {
             target: run(target),
             reference: run(reference),

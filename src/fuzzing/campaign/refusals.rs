@@ -156,7 +156,7 @@ mod tests {
     use super::*;
 
     fn observation(answer: Answer) -> Observation {
-        let run = Timed { answer, cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 };
+        let run = Timed::new(answer, 0.0);
         Observation {
             target: run.clone(),
             reference: run,

@@ -143,11 +143,10 @@ impl<F: Fn(u32, &mut FuzzRng) -> Option<Bred> + Sync> Make for F {}
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
     use crate::smt::smtlib::script::Command;
 
     fn doubled(times: u32) -> Script {
-        let mut script = parse("(assert true)", "test", &ParseOptions::default()).unwrap();
+        let mut script = Script::read("(assert true)");
         let Command::Assert(root) = &mut script.commands[0] else { panic!("an assertion") };
         for _ in 0..times {
             *root = script.terms.applied("and", &[*root, *root]).unwrap();

@@ -37,12 +37,11 @@ pub(super) fn is_easy_to_guess(script: &Script, rng: &mut FuzzRng) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
     use crate::support::random::rng_for;
 
     fn script(formula: &str) -> Script {
         let text = format!("(declare-const x Int)(declare-const y Int)(assert {formula})");
-        parse(&text, "", &ParseOptions::default()).expect("a script")
+        Script::read(&text)
     }
 
     #[test]

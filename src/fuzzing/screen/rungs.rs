@@ -76,8 +76,7 @@ impl Rungs {
         let longest = (limit / 4).min(LONGEST_CALIBRATION);
         let trivial = parse(&solver.profile.self_test.satisfiable(), "", &ParseOptions::default())
             .unwrap_or_default();
-        let question =
-            Question { script: &trivial, seed: None, limit: longest, check_model: false };
+        let question = Question::new(&trivial, longest);
         let (mut start, mut of_references) = (f64::INFINITY, f64::INFINITY);
         for _ in 0..TRIVIAL_RUNS {
             start = start.min(run(&trivial, longest)?.timed.cpu_seconds);

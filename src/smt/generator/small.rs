@@ -101,9 +101,6 @@ mod tests {
 
     use super::*;
     use crate::smt::generator::{logic_of, names};
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
-    use crate::smt::smtlib::printer::{PrintOptions, print};
     use crate::smt::smtlib::sort::Sort;
     use crate::smt::smtlib::term::{Head, TermId, Terms};
 
@@ -122,10 +119,8 @@ mod tests {
         for logic in names().filter_map(logic_of) {
             let (mut seen, mut largest) = (BTreeSet::new(), 0);
             for script in first(&Fragment::standard().in_logic(logic), 1, 600) {
-                let text = print(&script, Dialect::SmtLib26, &PrintOptions::default())
-                    .expect("it is printed");
-                let read = parse(&text, logic, &ParseOptions::default())
-                    .unwrap_or_else(|why| panic!("{why}: {text}"));
+                let text = script.print();
+                let read = Script::read(&text);
                 assert!(seen.insert(canonical_hash(&read)), "{text}");
                 let terms = &script.terms;
                 let is_constant = |term: &TermId| {

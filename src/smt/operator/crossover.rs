@@ -295,7 +295,6 @@ fn import_renamed(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn a_fifth_of_both_parents_is_exchanged() {
@@ -308,7 +307,7 @@ mod tests {
 
     #[test]
     fn a_received_variable_does_not_take_the_name_of_a_constructor() {
-        let read = |text: &str| parse(text, "", &ParseOptions::default()).expect("a script");
+        let read = |text: &str| Script::read(text);
         let home = read("(declare-datatypes ((E 0)) (((a) (b))))(assert (distinct a b))");
         let child = conjoined(&home, &read("(declare-const a Int)(assert (> a 0))"));
         let names: Vec<&str> = child.declarations().map(|it| it.name.as_str()).collect();

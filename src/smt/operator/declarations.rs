@@ -379,12 +379,10 @@ pub fn assertion_indices(script: &Script) -> Vec<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn a_definition_that_only_an_objective_names_keeps_its_variables() {
-        let read =
-            |text: &str| parse(text, "", &ParseOptions::default()).expect("a script").compacted();
+        let read = |text: &str| Script::read(text).compacted();
         let needed = "(declare-const a Int)(define-fun cost () Int (+ a 1))(maximize cost)";
         let mut script = read(&format!("(declare-const b Int)(define-fun other () Int b){needed}"));
         drop_unused(&mut script);
@@ -394,7 +392,7 @@ mod tests {
     #[test]
     fn a_recursive_definition_that_only_an_objective_names_keeps_its_variables() {
         let text = "(declare-const a Int)(define-fun-rec cost () Int (+ a 1))(maximize cost)";
-        let mut script = parse(text, "", &ParseOptions::default()).expect("a script");
+        let mut script = Script::read(text);
         drop_unused(&mut script);
         assert_eq!(script.declarations().count(), 1);
     }

@@ -167,17 +167,12 @@ mod tests {
     use crate::smt::generator::small::Small;
     use crate::smt::generator::{grammar, logic_of, names};
     use crate::smt::operator::mutation::mutate_once;
-    use crate::smt::smtlib::dialect::Dialect;
     use crate::smt::smtlib::fragment::Fragment;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
-    use crate::smt::smtlib::printer::{PrintOptions, print};
     use crate::support::random::rng_for;
 
     fn assert_well_sorted(script: &Script) {
-        let text =
-            print(script, Dialect::SmtLib26, &PrintOptions::default()).expect("it is printed");
-        parse(&text, "mutant", &ParseOptions::default())
-            .unwrap_or_else(|why| panic!("{why}: {text}"));
+        let text = script.print();
+        Script::read(&text);
     }
 
     #[test]

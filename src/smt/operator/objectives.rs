@@ -69,9 +69,7 @@ mod tests {
     use super::*;
 
     fn script(commands: &str) -> Script {
-        parse(&format!("(declare-const a Int){commands}"), "", &ParseOptions::default())
-            .expect("a script")
-            .compacted()
+        Script::read(&format!("(declare-const a Int){commands}")).compacted()
     }
 
     #[test]

@@ -177,42 +177,33 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
-    use crate::smt::smtlib::parser::parse;
-
-    fn script(text: &str) -> Script {
-        parse(text, "", &ParseOptions::default()).expect("a script")
-    }
-
-    fn printed(script: &Script) -> String {
-        print(script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints")
-    }
 
     #[test]
     fn a_name_changes_in_patterns_too_but_not_where_a_solver_owns_the_word() {
-        let before = script(
+        let before = Script::read(
             "(declare-fun |my f| (Int) Int)(declare-const smt Int)\
              (assert (forall ((x Int)) (! (> (|my f| x) smt) :pattern ((|my f| x)))))\
              (check-sat-using smt)",
         );
         let after = renamed(&before, 1);
         let name = after.declarations().next().expect("a function").name;
-        assert_eq!(printed(&after), printed(&before).replace("|my f|", name.as_str()));
+        assert_eq!(after.print(), before.print().replace("|my f|", name.as_str()));
         assert!(name.as_str() != "my f" && after != renamed(&before, 2));
     }
 
     #[test]
     fn an_assertion_stays_in_its_scope_and_behind_the_names_that_it_uses() {
-        let before = script(
+        let before = Script::read(
             "(declare-const a Int)(assert (! (> a 0) :named first))(assert (not first))\
              (declare-const b Int)(assert (> b 1))(assert (> b 2))(push 1)(assert (> a 3))\
              (assert (> a 4))(check-sat)(pop 1)(check-sat)",
         );
         let parts = |script: &Script| -> Vec<BTreeSet<String>> {
             let sorted = |part: &str| part.lines().map(str::to_owned).collect::<BTreeSet<_>>();
-            printed(script).split("(push 1)").map(sorted).collect()
+            script.print().split("(push 1)").map(sorted).collect()
         };
         let forms: Vec<Script> =
-            (1..20).map(|number| script(&printed(&shuffled(&before, number)))).collect();
+            (1..20).map(|number| Script::read(&shuffled(&before, number).print())).collect();
         assert!(forms.iter().all(|form| parts(form) == parts(&before)));
         assert!(forms.iter().any(|form| *form != forms[0]));
     }
@@ -229,7 +220,7 @@ mod tests {
 
     #[test]
     fn declarations_change_places_but_stay_behind_their_sorts() {
-        let before = script(
+        let before = Script::read(
             "(declare-const a Int)(assert (> a 0))(declare-const b Int)\
              (declare-sort S 0)(declare-const c S)(declare-const d S)",
         );

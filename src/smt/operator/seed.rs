@@ -274,13 +274,11 @@ mod tests {
     use super::*;
     use crate::smt::smtlib::dialect::Dialect;
     use crate::smt::smtlib::parser::{ParseOptions, parse};
-    use crate::smt::smtlib::printer::{PrintOptions, print};
 
     fn normalised(text: &str) -> Result<String, SeedError> {
         let options = ParseOptions { dialect: Some(Dialect::SmtLib26) };
         let script = normalise_seed(&parse(text, "test", &options).expect("a well-sorted script"))?;
-        Ok(print(&script, Dialect::SmtLib26, &PrintOptions::default())
-            .expect("the dialect spells it"))
+        Ok(script.print())
     }
 
     #[test]

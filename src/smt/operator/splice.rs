@@ -102,53 +102,45 @@ fn graft(script: &mut Script, received: usize, rng: &mut FuzzRng) -> Option<()> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
-    use crate::smt::smtlib::printer::{PrintOptions, print};
     use crate::support::random::rng_for;
-
-    fn read(text: &str) -> Script {
-        parse(text, "", &ParseOptions::default()).unwrap_or_else(|it| panic!("{it}: {text}"))
-    }
 
     #[test]
     fn no_child_has_a_name_twice() {
-        let home = read(
+        let home = Script::read(
             "(declare-datatypes ((E 0)) (((a) (b))))(declare-const e E)\
              (assert (! (= e b) :named n))",
         );
-        let guest = read("(declare-const a Int)(assert (> a 0))");
+        let guest = Script::read("(declare-const a Int)(assert (> a 0))");
         let children = |guest: &Script| -> Vec<_> {
             (0..40).filter_map(|it| spliced(&home, guest, None, &mut rng_for(0, 0, it))).collect()
         };
-        let children =
-            [children(&guest), children(&read("(declare-const p Bool)(assert (! p :named n))"))]
-                .concat();
+        let children = [
+            children(&guest),
+            children(&Script::read("(declare-const p Bool)(assert (! p :named n))")),
+        ]
+        .concat();
         assert!(children.len() >= 40);
         for child in &children {
-            let text = print(child, Dialect::SmtLib26, &PrintOptions::default()).expect("text");
+            let text = child.print();
             assert!(text.matches(":named").count() <= 1 && !text.contains(" a ()"), "{text}");
         }
     }
 
     #[test]
     fn children_are_well_sorted_and_take_each_kind_of_part() {
-        let home =
-            read("(set-logic QF_LIA)(declare-const x Int)(push 1)(assert (> x 1))(check-sat)");
-        let guest = read(
+        let home = Script::read(
+            "(set-logic QF_LIA)(declare-const x Int)(push 1)(assert (> x 1))(check-sat)",
+        );
+        let guest = Script::read(
             "(set-option :smt.mbqi false)(declare-const x String)(assert (= (str.len x) 7))\
              (check-sat-using smt)",
         );
         let child = |slot| {
             spliced(&home, &guest, None, &mut rng_for(0, 0, slot)).expect("both have an integer")
         };
-        let texts: Vec<String> = (0..300)
-            .map(|slot| {
-                print(&child(slot), Dialect::SmtLib26, &PrintOptions::default()).expect("text")
-            })
-            .collect();
+        let texts: Vec<String> = (0..300).map(|slot| child(slot).print()).collect();
         for text in &texts {
-            assert_eq!(read(text).queries().count(), 1, "{text}");
+            assert_eq!(Script::read(text).queries().count(), 1, "{text}");
             assert!(!(text.contains("str.len") && text.contains("QF_LIA")), "{text}");
         }
         for parts in [

@@ -157,8 +157,8 @@ mod tests {
     use super::super::interpretation::Interpretation;
     use super::*;
     use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
     use crate::smt::smtlib::printer::print_term;
+    use crate::smt::smtlib::script::Script;
 
     /// The evidence for the only assertion where x is 7 and y is 2, as text.
     fn shown(assertion: &str) -> Vec<String> {
@@ -166,7 +166,7 @@ mod tests {
             "(declare-fun x () Int)(declare-fun y () Int)(declare-fun z () Int)(assert \
              {assertion})"
         );
-        let script = parse(&text, "test", &ParseOptions::default()).unwrap();
+        let script = Script::read(&text);
         let mut interpretation = Interpretation::new();
         interpretation.set(Symbol::new("x"), Value::int(7));
         interpretation.set(Symbol::new("y"), Value::int(2));
@@ -224,8 +224,7 @@ mod tests {
         for (term, expected) in
             [("(ite true 1 2)", "(ite true 1 2)"), ("(let ((a (+ 1 2))) a)", "a")]
         {
-            let script =
-                parse(&format!("(assert (< {term} 0))"), "test", &ParseOptions::default()).unwrap();
+            let script = Script::read(&format!("(assert (< {term} 0))"));
             let number = script.terms.arguments(script.assertions().next().unwrap())[0];
             let found = evidence(&mut Evaluator::new(&script, &Interpretation::new()), number, 10);
             let show =

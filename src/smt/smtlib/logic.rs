@@ -100,13 +100,12 @@ pub(crate) fn with_logic(script: &Script) -> Option<Script> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn a_script_gets_the_smallest_logic_that_has_all_its_declarations() {
         let logic = |more: &str| {
             let text = format!("(declare-const b (_ BitVec 4))(assert (= b #x1)){more}");
-            let script = parse(&text, "", &ParseOptions::default()).expect("a script");
+            let script = Script::read(&text);
             with_logic(&script).and_then(|it| it.logic()).map(Symbol::as_str)
         };
 
@@ -119,7 +118,7 @@ mod tests {
     fn a_product_of_unknowns_gets_a_nonlinear_logic() {
         let logic = |factor: &str| {
             let text = format!("(declare-const n Int)(assert (= (* n {factor}) 6))");
-            let script = parse(&text, "", &ParseOptions::default()).expect("a script");
+            let script = Script::read(&text);
             with_logic(&script).and_then(|it| it.logic()).map(Symbol::as_str)
         };
 
@@ -130,7 +129,7 @@ mod tests {
     #[test]
     fn the_likely_logic_is_that_of_the_sorts() {
         let logic = |text: &str| {
-            let script = parse(text, "test", &ParseOptions::default()).expect("a sound script");
+            let script = Script::read(text);
             likely_logic(&script)
         };
         assert_eq!(logic("(declare-fun x () String)(assert (< (str.len x) 3))"), Some("QF_S"));

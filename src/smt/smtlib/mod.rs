@@ -17,5 +17,7 @@ pub mod signature;
 pub mod sort;
 pub mod symbol;
 pub mod term;
+#[cfg(test)]
+mod testing;
 pub mod traversal;
 mod variable_set;

@@ -116,12 +116,7 @@ mod tests {
                 return Err(EvaluateError::Interrupted);
             }
             let cpu_seconds = f64::from(individual.id.0);
-            let timed = |cpu_seconds| Timed {
-                answer: Answer::Sat,
-                cpu_seconds,
-                wall_seconds: 0.0,
-                peak_memory_bytes: 0,
-            };
+            let timed = |cpu_seconds| Timed::new(Answer::Sat, cpu_seconds);
             let (target, reference) = (timed(cpu_seconds), timed(0.5));
             Ok(Observation {
                 target,

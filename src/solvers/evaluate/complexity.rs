@@ -230,7 +230,6 @@ pub(crate) fn complexity_of_all_terms(script: &Script) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
     use crate::smt::smtlib::script::Command;
     use crate::smt::smtlib::sort::Sort;
     use crate::smt::smtlib::term::Parts;
@@ -352,7 +351,7 @@ mod tests {
         let cost = |assertions: &str| {
             let list = "(declare-datatypes ((List 0)) (((nil) (cons (head Int) (tail List)))))";
             let text = format!("{list} (declare-const l List) (declare-const n Int) {assertions}");
-            complexity(&parse(&text, "test", &ParseOptions::default()).expect("a sound script"))
+            complexity(&Script::read(&text))
         };
         for (written, plain) in [
             ("(assert (not (! (> n 0) :named positive)))", "(assert (not (> n 0)))"),

@@ -337,7 +337,7 @@ fn median<E>(count: u32, mut run: impl FnMut() -> Result<Timed, E>) -> Result<(T
 
 /// A run that did not take place, because its answer is known.
 fn refused(answer: Answer) -> Timed {
-    Timed { answer, cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 }
+    Timed::new(answer, 0.0)
 }
 
 #[cfg(test)]
@@ -351,7 +351,7 @@ mod tests {
         let run = || -> Result<Timed, ()> {
             let (answer, cpu_seconds) = runs[made].clone();
             made += 1;
-            Ok(Timed { answer, cpu_seconds, wall_seconds: 0.0, peak_memory_bytes: 0 })
+            Ok(Timed::new(answer, cpu_seconds))
         };
         let (timed, seconds) = median(runs.len() as u32, run).unwrap();
         (timed.answer, timed.cpu_seconds, made, seconds)

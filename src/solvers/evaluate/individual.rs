@@ -98,14 +98,14 @@ impl Timed {
         Timed { answer, cpu_seconds, wall_seconds, peak_memory_bytes }
     }
 
+    /// A run of which only the time is known.
+    pub(crate) fn new(answer: Answer, seconds: f64) -> Timed {
+        Timed { answer, cpu_seconds: seconds, wall_seconds: seconds, peak_memory_bytes: 0 }
+    }
+
     /// A run that the ladder left out.
     pub(crate) fn skipped() -> Timed {
-        Timed {
-            answer: Answer::Ignored(String::new()),
-            cpu_seconds: 0.0,
-            wall_seconds: 0.0,
-            peak_memory_bytes: 0,
-        }
+        Timed::new(Answer::Ignored(String::new()), 0.0)
     }
 
     pub(crate) fn is_skipped(&self) -> bool {
@@ -190,7 +190,7 @@ impl Observation {
     /// anything.
     pub fn of_internal_error(message: &str) -> Self {
         let answer = Answer::Unsupported(format!("{INTERNAL_ERROR}{message}"));
-        let run = Timed { answer, cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 };
+        let run = Timed::new(answer, 0.0);
         Observation {
             target: run.clone(),
             reference: run,
@@ -262,12 +262,7 @@ mod tests {
 
     #[test]
     fn a_search_pays_for_the_runs_that_it_looks_at() {
-        let run = |cpu_seconds| Timed {
-            answer: Answer::Sat,
-            cpu_seconds,
-            wall_seconds: 0.0,
-            peak_memory_bytes: 0,
-        };
+        let run = |cpu_seconds| Timed::new(Answer::Sat, cpu_seconds);
         let (target, reference) = (run(2.0), run(0.5));
         // The target was timed three times, and observed for a second.
         let observation =

@@ -84,7 +84,7 @@ mod tests {
     const LIMIT: Duration = Duration::from_secs(5);
 
     fn run(answer: Answer, cpu_seconds: f64) -> Timed {
-        Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 0 }
+        Timed::new(answer, cpu_seconds)
     }
 
     /// Eq. 1 of the two runs, compared to the nanosecond.

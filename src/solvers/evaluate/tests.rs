@@ -8,7 +8,6 @@ use std::time::Duration;
 use super::individual::{Individual, IndividualId, Origin, Timed};
 use super::written::undecided_operator;
 use super::{Evaluate, Evaluator, Fusion, Instrumented, Observe};
-use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::coverage::gcda;
 use crate::solvers::solver::answer::Answer;
@@ -83,7 +82,7 @@ fn trace(line: &str) -> Trace {
 /// A script over a string `s`.
 fn script(commands: &str) -> Script {
     let text = format!("(declare-fun s () String) {commands} (check-sat)");
-    parse(&text, "test", &ParseOptions::default()).expect("a sound script")
+    Script::read(&text)
 }
 
 fn individual() -> Individual {

@@ -97,22 +97,17 @@ mod tests {
     use crate::defects::oracle::correctness::{Finding, Kind};
     use crate::defects::oracle::scripted::Scripted;
     use crate::defects::oracle::testimony::Testimony;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
     use crate::solvers::solver::answer::Answer;
     use crate::solvers::solver::process::Interrupt;
 
     /// Crashes always.
     const FRAGILE: Scripted = Scripted::new("fragile", |_| Answer::Crash("signal 11".to_owned()));
 
-    fn script(text: &str) -> Script {
-        parse(text, "test", &ParseOptions::default()).expect("a script")
-    }
-
     #[test]
     fn a_result_that_is_not_smaller_gives_way_to_the_instance() {
         let limit = Duration::from_secs(1);
-        let original = script("(declare-const p Bool)(assert p)(check-sat)");
-        let larger = script("(declare-const p Bool)(assert (and p p))(check-sat)");
+        let original = Script::read("(declare-const p Bool)(assert p)(check-sat)");
+        let larger = Script::read("(declare-const p Bool)(assert (and p p))(check-sat)");
         let testimony =
             Testimony::of(&FRAGILE, &original, limit, &Interrupt::new()).expect("nothing is run");
         let finding = Finding {

@@ -26,12 +26,7 @@ fn store(folder: &Path) -> DefectStore {
 
 /// A store with one candidate for each of these individuals.
 fn filled(folder: &Path, ids: &[u32]) -> DefectStore {
-    let timed = Timed {
-        answer: Answer::Timeout,
-        cpu_seconds: 5.0,
-        wall_seconds: 5.0,
-        peak_memory_bytes: 0,
-    };
+    let timed = Timed::new(Answer::Timeout, 5.0);
     let runs = SearchRuns { target: &timed, reference: &timed, limit_seconds: 5.0 };
     let mut store = store(folder);
     for &id in ids {
@@ -42,12 +37,7 @@ fn filled(folder: &Path, ids: &[u32]) -> DefectStore {
 }
 
 fn run(seed: u32) -> RunRow {
-    let timed = Timed {
-        answer: Answer::Timeout,
-        cpu_seconds: 5.0,
-        wall_seconds: 5.0,
-        peak_memory_bytes: 0,
-    };
+    let timed = Timed::new(Answer::Timeout, 5.0);
     let (step, solver, version) = (Step::Profile(seed), String::new(), String::new());
     RunRow {
         step,
@@ -117,12 +107,7 @@ fn runs_of_the_script_as_it_was_found_confirm_nothing_of_its_reduced_form() {
 
 #[test]
 fn a_confirmation_is_taken_over_for_the_same_script_only() {
-    let timed = Timed {
-        answer: Answer::Timeout,
-        cpu_seconds: 5.0,
-        wall_seconds: 5.0,
-        peak_memory_bytes: 0,
-    };
+    let timed = Timed::new(Answer::Timeout, 5.0);
     let runs = SearchRuns { target: &timed, reference: &timed, limit_seconds: 5.0 };
     let (ours, theirs) =
         (tempfile::tempdir().expect("a folder"), tempfile::tempdir().expect("a folder"));

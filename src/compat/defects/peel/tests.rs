@@ -2,8 +2,6 @@
 
 use super::*;
 use crate::defects::known::read;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
 
 thread_local!(static MEASURED: std::cell::Cell<usize> = const { std::cell::Cell::new(0) });
 
@@ -12,8 +10,7 @@ struct Target(Vec<Pattern>);
 
 fn script(assertions: &str) -> Script {
     let text = format!("(declare-const a String)(declare-const b Int){assertions}(check-sat)");
-    parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-        .expect("a sound script")
+    Script::read(&text)
 }
 
 const SLOW: [(&str, &str); 3] = [

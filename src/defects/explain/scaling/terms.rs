@@ -227,7 +227,6 @@ pub(super) fn tree_size(script: &Script) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn the_step_of_a_recursion_is_not_scaled() {
@@ -236,7 +235,7 @@ mod tests {
                 "(define-fun-rec f ((n Int)) Int (ite (< n 2) n (f (- n 1))))\
                  (assert (= (f {start}) 0))"
             );
-            parse(&text, "", &ParseOptions::default()).expect("a script")
+            Script::read(&text)
         };
         let mut doubled = script(2);
         assert_eq!(
@@ -250,7 +249,7 @@ mod tests {
     fn the_bounds_of_a_loop_are_integer_constants() {
         let script = |bounds| {
             let text = format!("(assert (str.in_re \"\" ((_ re.loop {bounds}) re.all)))");
-            parse(&text, "", &ParseOptions::default()).expect("a script")
+            Script::read(&text)
         };
 
         let mut halved = script("4 10");

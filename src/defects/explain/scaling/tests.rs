@@ -6,15 +6,9 @@ use super::*;
 use crate::smt::generator::{Generator, Parameters, StringGenerator, grammar};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::term::TermId;
 use crate::support::random::rng_for;
-
-fn parsed(text: &str, dialect: Dialect) -> Script {
-    parse(text, "test", &ParseOptions { dialect: Some(dialect) })
-        .unwrap_or_else(|error| panic!("{error}\n{text}"))
-}
 
 fn asserting(assertions: &str) -> Script {
     let declarations =
@@ -23,14 +17,13 @@ fn asserting(assertions: &str) -> Script {
         "(set-logic QF_S)\n(set-info :status sat)\n{declarations}(assert {assertions})\n\
          (check-sat)\n"
     );
-    parsed(&text, Dialect::SmtLib25)
+    Script::read_as(&text, Dialect::SmtLib25)
 }
 
 /// The assertions of the copies, each with its size.
 fn copies(assertions: &str, dimension: Dimension) -> Vec<(f64, String)> {
     let shown = |copy: &Scaled| {
-        let text =
-            print(&copy.script, Dialect::SmtLib25, &PrintOptions::default()).expect("printable");
+        let text = copy.script.print_as(Dialect::SmtLib25);
         let lines =
             text.lines().filter_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')'));
         (copy.size, lines.collect::<Vec<_>>().join(" "))
@@ -101,10 +94,10 @@ fn at_width(assertion: &str, factor: f64) -> Option<String> {
     let text = format!(
         "(declare-fun a () (_ BitVec 8))(declare-fun b () (_ BitVec 5))(assert {assertion})"
     );
-    let copy = scaled(&parsed(&text, Dialect::SmtLib26), Dimension::Widths)
+    let copy = scaled(&Script::read_as(&text, Dialect::SmtLib26), Dimension::Widths)
         .into_iter()
         .find(|it| it.factor == factor)?;
-    let text = print(&copy.script, Dialect::SmtLib26, &PrintOptions::default()).expect("printable");
+    let text = copy.script.print();
     text.lines()
         .find_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')'))
         .map(str::to_owned)
@@ -149,10 +142,9 @@ proptest! {
             (0..used.len() as u32).any(|term| used.sort(TermId(term)).width() > Some(1));
         prop_assert_eq!(copies.iter().any(|copy| copy.factor == 2.0), has_width);
         for copy in copies {
-            let text = print(&copy.script, Dialect::SmtLib26, &PrintOptions::default())
-                .expect("printable");
+            let text = copy.script.print();
             let again = print(
-                &parsed(&text, Dialect::SmtLib26),
+                &Script::read_as(&text, Dialect::SmtLib26),
                 Dialect::SmtLib26,
                 &PrintOptions::default(),
             );
@@ -179,8 +171,8 @@ proptest! {
             prop_assert!(copies.is_empty() || original.is_some_and(|copy| copy.script == script));
             for copy in copies {
                 let text =
-                    print(&copy.script, dialect, &PrintOptions::default()).expect("printable");
-                prop_assert_eq!(&parsed(&text, dialect), &copy.script, "{}", text);
+                    copy.script.print_as(dialect);
+                prop_assert_eq!(&Script::read_as(&text, dialect), &copy.script, "{}", text);
             }
         }
     }

@@ -8,8 +8,7 @@ use crate::support::random::rng_for;
 
 fn script(assertions: &str) -> Script {
     let text = format!("(declare-const a String)(declare-const b Int){assertions}(check-sat)");
-    parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-        .expect("a sound script")
+    Script::read(&text)
 }
 
 /// What is learned of a core for a target that is slow wherever one of these occurs.
@@ -165,8 +164,7 @@ fn a_pattern_that_is_slow_when_it_is_wider_says_so() {
         let mut is_slow = |script: &Script| Ok(slow.occurs(script));
         let core =
             "(set-logic QF_BV)(declare-const a (_ BitVec 9))(assert (= a (bvmul a a)))(check-sat)";
-        let core = parse(core, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-            .expect("a sound script");
+        let core = Script::read(core);
         let fragment = (&Fragment::standard(), None);
         text(
             &learn(&core, "known", fragment, &mut rng_for(1, 0, 0), &mut is_slow)
@@ -248,7 +246,7 @@ fn a_core_without_a_logic_is_tried_in_one_that_has_its_sorts() {
         [("(_ BitVec 8)", "(bvurem a a)", "QF_BV"), ("String", "(str.at a 1)", "QF_SLIA")]
     {
         let text = format!("(declare-fun a () {sort})(assert (= a {term}))(check-sat)");
-        let core = parse(&text, "test", &ParseOptions::default()).expect("a script");
+        let core = Script::read(&text);
         assert_eq!(in_logic_of(&core, &Fragment::standard()).logic.as_str(), logic);
     }
 }

@@ -11,12 +11,7 @@ fn testimony(solver: &str, answer: &Answer, verdict: ModelVerdict) -> Testimony 
         version: "1".to_owned(),
         command: solver.to_owned(),
         form: Form::default(),
-        timed: Timed {
-            answer: answer.clone(),
-            cpu_seconds: 0.1,
-            wall_seconds: 0.1,
-            peak_memory_bytes: 0,
-        },
+        timed: Timed::new(answer.clone(), 0.1),
         answers,
         model: String::new(),
         verdict,

@@ -7,7 +7,6 @@ use crate::defects::oracle::profile::Stability;
 use crate::defects::oracle::prover::Reply;
 use crate::defects::reports::evidence::markdown;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::solvers::evaluate::individual::Timed;
 
 const SCRIPT: &str =
@@ -21,15 +20,10 @@ const SETTINGS: ConfirmSettings = ConfirmSettings {
 };
 
 /// A solver whose answers are a function of the question.
+#[derive(Debug)]
 struct Fake {
     name: &'static str,
     answer: fn(&Question<'_>) -> (Answer, f64, &'static str),
-}
-
-impl std::fmt::Debug for Fake {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(self.name)
-    }
 }
 
 impl Prover for Fake {
@@ -77,13 +71,9 @@ fn unknown() -> Answer {
     Answer::Unknown(String::new())
 }
 
-fn script(text: &str) -> Script {
-    parse(text, "test", &ParseOptions::default()).expect("the script is sound")
-}
-
 /// The script with an assertion that our evaluator does not decide.
 fn undecided() -> Script {
-    script(&SCRIPT.replace(
+    Script::read(&SCRIPT.replace(
         "(check-sat)",
         "(assert (forall ((y String)) (= (str.++ x y) (str.++ x y \"\"))))\n(check-sat)",
     ))
@@ -144,7 +134,8 @@ fn a_slow_target_and_a_quick_reference_with_a_checked_model_are_confirmed() {
 
 #[test]
 fn a_model_that_holds_by_our_evaluator_needs_no_other_solver() {
-    let Verdict::Confirmed(confirmed) = confirm_script(&script(SCRIPT), &SLOW, &QUICK_SAT, &[])
+    let Verdict::Confirmed(confirmed) =
+        confirm_script(&Script::read(SCRIPT), &SLOW, &QUICK_SAT, &[])
     else {
         panic!("refused")
     };
@@ -154,7 +145,8 @@ fn a_model_that_holds_by_our_evaluator_needs_no_other_solver() {
     ));
     let wrong =
         Fake { name: "reference", answer: |_| (Answer::Sat, 0.012, "sat\n((x \"abc\"))\n") };
-    let Verdict::NotConfirmed(refused) = confirm_script(&script(SCRIPT), &SLOW, &wrong, &[]) else {
+    let Verdict::NotConfirmed(refused) = confirm_script(&Script::read(SCRIPT), &SLOW, &wrong, &[])
+    else {
         panic!("confirmed")
     };
     assert_eq!(refused.reason, Reason::Unverified);

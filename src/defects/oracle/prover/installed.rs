@@ -220,8 +220,7 @@ impl InstalledProver {
         let text = match text {
             Ok(text) => text,
             Err(answer) => {
-                let timed =
-                    Timed { answer, cpu_seconds: 0.0, wall_seconds: 0.0, peak_memory_bytes: 0 };
+                let timed = Timed::new(answer, 0.0);
                 return Ok(Reply { timed, command, output: String::new() });
             }
         };

@@ -318,49 +318,15 @@ fn telling_query(target: &[Answer], reference: &[Answer]) -> usize {
 
 #[cfg(test)]
 mod tests {
-    use std::sync::Mutex;
-
     use super::*;
-    use crate::defects::oracle::prover::Reply;
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
-    use crate::solvers::evaluate::individual::Timed;
-
-    /// Crashes after 7 CPU seconds, if it has as many, and remembers the limits that it had.
-    #[derive(Debug, Default)]
-    struct Fragile(Mutex<Vec<Duration>>);
-
-    impl Prover for Fragile {
-        fn name(&self) -> &'static str {
-            "fragile"
-        }
-
-        fn version(&self) -> &'static str {
-            "1"
-        }
-
-        fn dialect(&self) -> Dialect {
-            Dialect::SmtLib26
-        }
-
-        fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
-            self.0.lock().expect("one thread").push(question.limit);
-            let enough = question.limit >= Duration::from_secs(7);
-            let answer =
-                if enough { Answer::Crash("signal 11".to_owned()) } else { Answer::Timeout };
-            let cpu_seconds = question.limit.as_secs_f64().min(7.0);
-            let timed =
-                Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 0 };
-            Ok(Reply { timed, command: String::new(), output: String::new() })
-        }
-    }
+    use crate::defects::oracle::scripted::Simulated;
 
     #[test]
     fn runs_have_the_time_of_the_crash_and_a_few_seconds_unless_somebody_says_otherwise() {
-        let script =
-            parse("(assert true)(check-sat)", "test", &ParseOptions::default()).expect("a script");
+        let script = Script::read("(assert true)(check-sat)");
         let (meter, interrupt) = (Meter::default(), Interrupt::new());
-        let kept = |fragile: &Fragile, limit| {
+        let kept = |limit| {
+            let fragile = &Simulated::new(|_| (Answer::Crash("signal 11".to_owned()), 7.0));
             let kept =
                 KeptAnswer::of(&script, Keeps::Crash, (fragile, None), limit, &meter, &interrupt);
             let kept = kept.expect("nothing is run");
@@ -368,23 +334,19 @@ mod tests {
                 .as_ref()
                 .map(|kept| kept.judge(&script, Rigour::Look, &interrupt).expect("nothing is run"));
             let said = (kept.as_ref().map(|kept| (kept.limit(), kept.seconds())).ok(), judged.ok());
-            (said, fragile.0.lock().expect("one thread").clone())
+            (said, fragile.take_asked().into_iter().map(|(limit, ..)| limit).collect::<Vec<_>>())
         };
         let ten = Duration::from_secs(10);
         assert_eq!(
-            kept(&Fragile::default(), RunLimit::AboveCrash),
+            kept(RunLimit::AboveCrash),
             ((Some((ten, 7.0)), Some(Judgement::Holds)), vec![CRASH_PATIENCE, ten])
         );
         let eight = Duration::from_secs(8);
         assert_eq!(
-            kept(&Fragile::default(), RunLimit::Of(eight)),
+            kept(RunLimit::Of(eight)),
             ((Some((eight, 7.0)), Some(Judgement::Holds)), vec![eight, eight])
         );
-        assert_eq!(
-            kept(&Fragile::default(), RunLimit::Of(Duration::from_secs(5))).0,
-            (None, None),
-            "no crash"
-        );
+        assert_eq!(kept(RunLimit::Of(Duration::from_secs(5))).0, (None, None), "no crash");
     }
 
     #[test]

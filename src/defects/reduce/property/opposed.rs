@@ -136,11 +136,10 @@ impl Property for Opposed<'_> {
 mod tests {
     use super::*;
     use crate::defects::oracle::scripted::Scripted;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn script(assertion: &str) -> Script {
         let text = format!("(declare-fun x () Int)\n(assert {assertion})\n(check-sat)\n");
-        parse(&text, "test", &ParseOptions::default()).expect("a sound script")
+        Script::read(&text)
     }
 
     /// Takes `<` for `<=`, and gives up on `mod`.

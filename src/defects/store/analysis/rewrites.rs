@@ -241,14 +241,13 @@ fn differs_elsewhere(terms: &Terms, term: TermId, result: TermId, inner: &Differ
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn a_difference_in_the_targets_result_replaces_that_of_the_operator_around_it() {
         let text = "(declare-const a (_ BitVec 4))\
                     (assert (= (bvnand a #x3) (bvor (bvnot a) (bvnot #x3)) (bvnot #x3) (bvadd a \
                     a)))";
-        let script = parse(text, "", &ParseOptions::default()).expect("a script");
+        let script = Script::read(text);
         let sides = script.terms.arguments(script.assertions().next().expect("an assertion"));
         let &[nand, expanded, not, sum] = sides else { panic!("four terms") };
         let difference =

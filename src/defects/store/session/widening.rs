@@ -80,16 +80,14 @@ impl Widening<'_> {
 mod tests {
     use super::*;
     use crate::defects::known;
-    use crate::defects::oracle::prover::{Prover, Question, Reply};
+    use crate::defects::oracle::scripted::Simulated;
     use crate::defects::reduce::property::Meter;
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
-    use crate::solvers::evaluate::individual::Timed;
     use crate::solvers::solver::answer::Answer;
 
     /// A solver that takes so many seconds at 100 bits, and four times as long at twice the width.
-    #[derive(Debug)]
-    struct Quadratic(f64);
+    fn quadratic(seconds: f64) -> Simulated {
+        Simulated::new(move |it| (Answer::Sat, seconds * f64::from(width(it.script)).powi(2) / 1e4))
+    }
 
     fn width(script: &Script) -> u32 {
         script
@@ -98,38 +96,12 @@ mod tests {
             .expect("a bit-vector")
     }
 
-    impl Prover for Quadratic {
-        fn name(&self) -> &'static str {
-            "quadratic"
-        }
-
-        fn version(&self) -> &'static str {
-            "1"
-        }
-
-        fn dialect(&self) -> Dialect {
-            Dialect::SmtLib26
-        }
-
-        fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
-            let (needed, limit) = (
-                self.0 * f64::from(width(question.script)).powi(2) / 1e4,
-                question.limit.as_secs_f64(),
-            );
-            let (answer, seconds) =
-                if needed < limit { (Answer::Sat, needed) } else { (Answer::Timeout, limit) };
-            let timed =
-                Timed { answer, cpu_seconds: seconds, wall_seconds: seconds, peak_memory_bytes: 0 };
-            Ok(Reply { timed, command: String::new(), output: String::new() })
-        }
-    }
-
     /// The width that a core of 100 bits gets, at limits of 1 and 5 s.
     fn chosen(target: f64, reference: f64, known: &[Pattern]) -> Option<u32> {
         let text = "(declare-fun a () (_ BitVec 100))(assert (= a (bvurem a a)))(check-sat)";
-        let core = parse(text, "test", &ParseOptions::default()).expect("a script");
+        let core = Script::read(text);
         let (target, reference, meter) =
-            (Quadratic(target), Quadratic(reference), Meter::default());
+            (quadratic(target), quadratic(reference), Meter::default());
         let slow =
             Slow::new(&target, &reference, SlowSettings::new(Duration::from_secs(1)), &meter);
         let widening = Widening { slow: &slow, limit: Duration::from_secs(5), known };

@@ -51,7 +51,7 @@ fn a_probe_puts_a_term_of_another_theory_into_a_wide_product_if_its_logic_allows
             "(set-logic {logic})(declare-const m (Array Int Int))\
              (assert (= (store m 0 (select m 0)) m))(check-sat)"
         );
-        let script = parse(&text, "test", &ParseOptions::default()).expect("a script");
+        let script = Script::read(&text);
         let sides = script.terms.arguments(script.assertions().next().expect("one"));
         let probes = probes_of(&script, sides[0], sides[1]);
         probes.iter().map(|it| empty(Path::new("")).setting().text(it)).collect::<String>()

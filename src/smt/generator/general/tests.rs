@@ -1,17 +1,12 @@
 use std::collections::BTreeSet;
 
 use super::*;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::signature::{Op, table};
 use crate::smt::smtlib::term::{Head, TermId};
 use crate::support::random::rng_for;
 
 fn fragment() -> Fragment {
     Fragment::for_pair([], &[Dialect::SmtLib26], parts::LOGIC).expect("no names")
-}
-
-fn text(script: &Script) -> String {
-    print(script, Dialect::SmtLib26, &PrintOptions::default()).expect("it is printed")
 }
 
 /// Scripts of a generator, for solvers that accept what `accepts` says.
@@ -63,7 +58,7 @@ fn mixed_scripts_are_small_and_have_every_operator_and_construct() {
         "{}",
         sizes[sizes.len() / 2]
     );
-    let texts: String = all.iter().map(text).collect();
+    let texts: String = all.iter().map(Script::print).collect();
     let words: BTreeSet<&str> = texts.split(['(', ')', ' ', '\n']).collect();
     let constructs = "forall exists :pattern lambda define-fun define-fun-rec declare-datatypes \
                       declare-sort push pop check-sat-assuming minimize maximize assert-soft \
@@ -87,10 +82,10 @@ fn mixed_scripts_are_small_and_have_every_operator_and_construct() {
 #[test]
 fn what_a_solver_refuses_in_a_trial_is_never_written() {
     let refused = ["Float", "fp.", "str.at", "(mod ", "minimize", "forall", ":produce-proofs"];
-    let accepts = |script: &Script| !refused.iter().any(|word| text(script).contains(word));
+    let accepts = |script: &Script| !refused.iter().any(|word| script.print().contains(word));
     let all = scripts(parts::MIXED, 3000, &accepts);
-    assert_eq!(all.iter().find(|script| !accepts(script)).map(text), None);
-    assert!(all.iter().any(|script| text(script).contains("(div ")));
+    assert_eq!(all.iter().find(|script| !accepts(script)).map(Script::print), None);
+    assert!(all.iter().any(|script| script.print().contains("(div ")));
     assert!(scripts("qf-fp", 1, &accepts).is_empty() && scripts("lia", 1, &accepts).is_empty());
 }
 

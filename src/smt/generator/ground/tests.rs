@@ -4,7 +4,6 @@ use super::*;
 use crate::smt::semantics::evaluate::{Evaluator, Open};
 use crate::smt::semantics::interpretation::Interpretation;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::print_term;
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::Head;
@@ -37,8 +36,7 @@ fn every_operator_of_every_domain_occurs_in_well_sorted_terms() {
             let text = print_term(&script.terms, root, Dialect::SmtLib26)
                 .expect("the dialect spells all operators");
             let assertion = format!("(assert (= {text} {text}))");
-            parse(&assertion, "test", &ParseOptions::default())
-                .unwrap_or_else(|error| panic!("{error}\n{text}"));
+            Script::read(&assertion);
             let mut used = vec![false; script.terms.len()];
             script.terms.mark_used(std::iter::once(root), &mut used);
             let heads = (0..)

@@ -6,7 +6,6 @@ use crate::smt::generator::grammar;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::operator_set::OperatorSet;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::signature::Op;
 use crate::smt::smtlib::term::Head;
 use crate::support::random::rng_for;
@@ -14,11 +13,6 @@ use crate::support::random::rng_for;
 fn layered(preset: &Preset, parameters: Parameters) -> Layered {
     Layered::new(preset, parameters, &Fragment::standard().in_logic(preset.logic))
         .expect("sound parameters")
-}
-
-fn printed(script: &Script) -> String {
-    print(script, Dialect::SmtLib26, &PrintOptions::default())
-        .expect("the dialect spells everything")
 }
 
 fn operators_of(script: &Script, found: &mut OperatorSet) {
@@ -38,7 +32,7 @@ fn every_formula_is_read_as_it_is_and_admitted_in_its_logic() {
         let fragment = Fragment::standard().in_logic(preset.logic);
         for slot in 0..60 {
             let script = generator.generate(&mut rng_for(1, 0, slot));
-            let text = printed(&script);
+            let text = script.print();
             let read =
                 parse(&text, preset.name, &ParseOptions { dialect: Some(Dialect::SmtLib26) });
             let read = read.unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -81,7 +75,7 @@ fn division_is_left_out_guarded_or_free() {
     let preset = Preset::named("qf-bv").expect("a preset");
     let texts = |division| -> Vec<String> {
         let generator = layered(preset, Parameters { division, ..Parameters::default() });
-        (0..80).map(|slot| printed(&generator.generate(&mut rng_for(3, 0, slot)))).collect()
+        (0..80).map(|slot| generator.generate(&mut rng_for(3, 0, slot)).print()).collect()
     };
     let divides = |text: &&String| {
         ["bvudiv", "bvurem", "bvsdiv", "bvsrem", "bvsmod"].iter().any(|it| text.contains(it))
@@ -107,7 +101,7 @@ fn no_term_is_wider_than_it_may_be() {
                 assert!(
                     sort.expression().indices.iter().all(|&width| width <= 5),
                     "{}",
-                    printed(&script)
+                    script.print()
                 );
             }
         }
@@ -134,7 +128,7 @@ fn formulas_split_into_assertions_have_no_more_than_asked_for() {
 fn equal_generators_draw_equal_formulas() {
     for preset in PRESETS {
         let draw =
-            || printed(&layered(preset, Parameters::default()).generate(&mut rng_for(6, 1, 2)));
+            || layered(preset, Parameters::default()).generate(&mut rng_for(6, 1, 2)).print();
         assert_eq!(draw(), draw());
     }
 }

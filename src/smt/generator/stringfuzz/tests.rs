@@ -3,7 +3,6 @@
 use super::*;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::Script;
 use crate::support::random::rng_for;
 
@@ -12,7 +11,7 @@ fn printed(recipe: &dyn Recipe, slot: u32) -> String {
     let mut script = Script::new();
     let generator = recipe.prepare(&fragment).expect("parameters that fit together");
     generator.generate_into(&mut script, &mut rng_for(1, 0, slot));
-    print(&script, Dialect::SmtLib25, &PrintOptions::default()).expect("the dialect spells it")
+    script.print_as(Dialect::SmtLib25)
 }
 
 /// The assertions of a script, without `(assert ` and its parenthesis.
@@ -45,8 +44,7 @@ fn every_kind_is_sound_and_the_same_for_the_same_seed() {
                 assert_eq!(fragment.admits(&script), Ok(()), "{}", recipe.name());
                 assert_eq!(script.logic(), Some(fragment.logic));
                 let dialect = fragment.dialects[0];
-                let text = print(&script, dialect, &PrintOptions::default())
-                    .expect("the dialect spells it");
+                let text = script.print_as(dialect);
                 let read = parse(&text, recipe.name(), &ParseOptions { dialect: Some(dialect) });
                 assert_eq!(read.expect("a well-sorted script"), script);
             }

@@ -4,8 +4,6 @@ use std::collections::BTreeSet;
 
 use super::*;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::term::{Head, TermId};
 
 /// What the assertions of a script hold: its operators' names, and whether there is a variable.
@@ -39,11 +37,9 @@ fn scripts_are_sound_have_a_variable_and_are_the_same_for_the_same_seed() {
             assert_eq!(fragment.admits(&script), Ok(()));
             assert!(contents(&script).1, "no variable in slot {slot}");
             let dialect = fragment.dialects[0];
-            let text =
-                print(&script, dialect, &PrintOptions::default()).expect("the dialect spells it");
-            let read = parse(&text, "swarm", &ParseOptions { dialect: Some(dialect) })
-                .expect("a well-sorted script");
-            assert_eq!(print(&read, dialect, &PrintOptions::default()).expect("as before"), text);
+            let text = script.print_as(dialect);
+            let read = Script::read_as(&text, dialect);
+            assert_eq!(read.print_as(dialect), text);
         }
     }
 }
@@ -56,11 +52,7 @@ fn a_narrowed_swarm_writes_only_scripts_of_its_generator() {
         let scripts = (0..50).map(|slot| swarm.generate(&mut rng_for(1, 0, slot)));
         let admitted =
             scripts.inspect(|script| assert_eq!(fragment.admits(script), Ok(()), "{name}"));
-        admitted
-            .map(|script| {
-                print(&script, Dialect::SmtLib25, &PrintOptions::default()).expect("a text")
-            })
-            .collect()
+        admitted.map(|script| script.print_as(Dialect::SmtLib25)).collect()
     };
     assert!(texts("stringfuzz-regex").iter().all(|text| text.contains("str.in.re")));
     assert!(
@@ -158,12 +150,7 @@ fn a_topic_has_short_words_of_two_letters_and_negated_assertions() {
         let generator = topic::configuration(&fragment, rng);
         let mut letters = BTreeSet::new();
         for _ in 0..30 {
-            let text = print(
-                &Generator::generate(&generator, rng),
-                Dialect::SmtLib26,
-                &PrintOptions::default(),
-            )
-            .expect("spelled");
+            let text = Generator::generate(&generator, rng).print();
             for literal in text.split('"').skip(1).step_by(2) {
                 assert!(literal.len() <= 3, "{text}");
                 letters.extend(literal.chars());

@@ -5,13 +5,10 @@ use crate::smt::generator::{Parameters, StringGenerator};
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::support::random::rng_for;
 
 fn script(text: &str) -> Script {
-    parse(text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib25) })
-        .expect("a well-sorted script")
+    Script::read_as(text, Dialect::SmtLib25)
 }
 
 /// A script over three variables, with these assertions.
@@ -43,7 +40,7 @@ fn reachable(from: &Script, mutator: &dyn Mutator) -> Vec<Script> {
 }
 
 fn text(script: &Script) -> String {
-    print(script, Dialect::SmtLib25, &PrintOptions::default()).expect("the dialect spells it")
+    script.print_as(Dialect::SmtLib25)
 }
 
 fn assert_reaches(from: &Script, mutator: &dyn Mutator, to: &Script) {

@@ -5,9 +5,6 @@ use super::*;
 use crate::smt::semantics::evaluate::Evaluator;
 use crate::smt::semantics::interpretation::Interpretation;
 use crate::smt::semantics::value::Value;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::term::{Head, Terms};
 use crate::support::random::rng_for;
 
@@ -17,8 +14,7 @@ const SEED: &str = "(set-logic QF_UF)\n(set-info :status sat)\n(declare-fun p ()
                     (assert (forall ((x Bool)) (or x p)))\n(check-sat)\n(get-model)\n(exit)\n";
 
 fn seed() -> Script {
-    let script =
-        parse(SEED, "seed", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).expect("a script");
+    let script = Script::read(SEED);
     prepared(&script).expect("small lets")
 }
 
@@ -83,14 +79,13 @@ fn every_instance_holds_and_keeps_its_bounds() {
         for assertion in assertions {
             assert_eq!(truth(&instance.terms, assertion), Some(true));
         }
-        let text =
-            print(&instance, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+        let text = instance.print();
         assert!(
             !text.contains("let") && !text.contains(":named") && !text.contains("unused"),
             "{text}"
         );
         assert!(text.starts_with("(set-logic QF_UF)") && text.ends_with("(check-sat)\n"), "{text}");
-        parse(&text, "instance", &ParseOptions { dialect: None }).expect("it sort-checks");
+        Script::read(&text);
     }
 }
 
@@ -138,8 +133,7 @@ const STRINGS: &str = "(declare-sort A 0)\n(declare-fun a () String)\n(declare-f
 
 #[test]
 fn assignments_give_every_symbol_a_value_of_its_sort() {
-    let script = parse(STRINGS, "seed", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-        .expect("a script");
+    let script = Script::read(STRINGS);
     let assignments = Assignments::of(&script);
     for number in 0..200 {
         let drawn = assignments.draw(&mut rng_for(1, 0, number));
@@ -155,8 +149,7 @@ fn assignments_give_every_symbol_a_value_of_its_sort() {
 
 #[test]
 fn inclined_assignments_hold_where_random_ones_hardly_do() {
-    let script = parse(STRINGS, "seed", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-        .expect("a script");
+    let script = Script::read(STRINGS);
     let assignments = Assignments::of(&script);
     let holding = |assignment: &Interpretation| {
         let mut evaluator = Evaluator::new(&script, assignment);
@@ -181,13 +174,13 @@ fn inclined_assignments_hold_where_random_ones_hardly_do() {
 fn long_literals_do_not_make_huge_instances() {
     let pools = |letters: usize| {
         let text = format!("(declare-const x String)(assert (= x \"{}\"))", "a".repeat(letters));
-        let script = parse(&text, "seed", &ParseOptions::default()).expect("a script");
+        let script = Script::read(&text);
         Pools::of(script, Bounds::default(), |_| Some(true), &mut rng_for(1, 0, 0))
     };
     assert!(pools(300_000).is_none());
     let pools = pools(100_000).expect("a fragment");
     let instance =
         pools.instance(Bounds { depth: 64, assertions: 8 }, false, &mut rng_for(1, 0, 1));
-    let text = print(&instance, Dialect::SmtLib26, &PrintOptions::default()).expect("printable");
+    let text = instance.print();
     assert!(text.len() < 250_000 * instance.assertions().count(), "{}", text.len());
 }

@@ -6,8 +6,6 @@ use crate::smt::operator::Context;
 use crate::smt::operator::mutation::{MutationResult, mutate_once};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::{Head, LiteralKind, TermId};
 use crate::support::random::rng_for;
@@ -18,14 +16,12 @@ fn asserting(assertion: &str) -> Script {
         "(set-logic QF_S)\n(declare-fun n () Int)\n(declare-fun p () Bool)\n\
          (declare-fun s () String)\n(declare-fun t () String)\n(assert {assertion})\n(check-sat)\n"
     );
-    parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib25) })
-        .expect("a well-sorted script")
+    Script::read_as(&text, Dialect::SmtLib25)
 }
 
 /// The text of the last assertion, without `(assert ` and its parenthesis.
 fn assertion(script: &Script) -> String {
-    let text =
-        print(script, Dialect::SmtLib25, &PrintOptions::default()).expect("the dialect spells it");
+    let text = script.print_as(Dialect::SmtLib25);
     let line = text.lines().rev().find_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')'));
     line.expect("an assertion").to_owned()
 }

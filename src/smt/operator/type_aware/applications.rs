@@ -152,12 +152,11 @@ pub(super) fn takes_any_term(head: Head) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn a_curried_function_is_applied_with_one_signature_of_the_two_that_fit() {
         let text = "(declare-const f (-> Int Int Int)) (assert (= (@ f 0) (@ f 1)))";
-        let script = parse(text, "test", &ParseOptions { dialect: None }).expect("a script");
+        let script = Script::read(text);
         let terms = &script.terms;
         let applied = terms
             .parts(terms.parts(script.assertions().next().expect("an assertion")).arguments[0]);

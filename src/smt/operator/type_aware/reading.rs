@@ -126,7 +126,6 @@ fn has_plain_head(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn mutants_of_ordinary_scripts_are_not_parsed() {
@@ -139,7 +138,7 @@ mod tests {
              (assert ((_ is cons) l))(assert (= nil (as nil L)))\
              (assert (= (head l) (match l ((nil 0) ((cons h t) h)))))",
         ] {
-            let script = parse(text, "test", &ParseOptions::default()).expect("a script");
+            let script = Script::read(text);
             assert_eq!(ReadBack::of(&script), ReadBack::Certain, "{text}");
         }
     }

@@ -3,9 +3,6 @@
 use std::collections::BTreeSet;
 
 use super::*;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::support::random::rng_for;
 
 /// Figure 3a.
@@ -19,23 +16,13 @@ const REPLACED: &str = "(assert (= (str.replace (str.replace x \"B\" (str.++ \"B
 const QUANTIFIED: &str = "(declare-fun x () Int)(declare-fun y () Int)\
                           (assert (and (> x 10) (forall ((z Int)) (< z y))))(check-sat)";
 
-fn parsed(text: &str) -> Script {
-    parse(text, "seed", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-        .unwrap_or_else(|error| panic!("{error}\n{text}"))
-}
-
 fn seed(text: &str) -> Seed {
-    Seed::of(&parsed(text), &Fragment::standard().in_logic("ALL")).expect("a seed")
-}
-
-fn printed(script: &Script) -> String {
-    print(script, Dialect::SmtLib26, &PrintOptions::default())
-        .expect("the dialect spells everything")
+    Seed::of(&Script::read(text), &Fragment::standard().in_logic("ALL")).expect("a seed")
 }
 
 /// The first assertion of a script, as it is printed.
 fn assertion(script: &Script) -> String {
-    printed(script).lines().find(|line| line.starts_with("(assert")).unwrap_or_default().to_owned()
+    script.print().lines().find(|line| line.starts_with("(assert")).unwrap_or_default().to_owned()
 }
 
 /// The first assertions of all one-step mutants.
@@ -122,14 +109,14 @@ fn every_one_step_mutant_is_another_well_sorted_script() {
                     (check-sat)";
     for text in [REPLACE, QUANTIFIED, shadowed] {
         let seed = seed(text);
-        let own = printed(seed.script());
+        let own = seed.script().print();
         let mut settings = Settings::new(Way::Mixed);
         settings.neighbours = true;
         let mut all = seed.one_step(&settings);
         let mut different = BTreeSet::new();
         for mutant in (0..all.count()).filter_map(|number| all.mutant(number)) {
-            let text = printed(&mutant);
-            assert_eq!(parsed(&text), mutant, "{text}");
+            let text = mutant.print();
+            assert_eq!(Script::read(&text), mutant, "{text}");
             assert_ne!(text, own);
             different.insert(text);
         }
@@ -144,7 +131,7 @@ fn a_mutant_outside_the_logic_of_its_seed_says_so() {
     let (seed, settings) = (seed(linear), Settings::new(Way::Typefuzz));
     let mut all = seed.one_step(&settings);
     let mutants: Vec<String> =
-        (0..all.count()).filter_map(|number| all.mutant(number)).map(|it| printed(&it)).collect();
+        (0..all.count()).filter_map(|number| all.mutant(number)).map(|it| it.print()).collect();
     let is_nonlinear = |text: &&String| text.contains("(* x y)");
     assert!(mutants.iter().filter(is_nonlinear).all(|text| text.starts_with("(set-logic ALL)")));
     assert!(mutants.iter().any(|text| text.contains("(* x y)")));
@@ -158,8 +145,8 @@ fn a_mutant_outside_a_higher_order_logic_stays_higher_order() {
     let (seed, settings) = (seed(text), Settings::new(Way::Opfuzz));
     let mut all = seed.one_step(&settings);
     let mutants: Vec<Script> = (0..all.count()).filter_map(|number| all.mutant(number)).collect();
-    assert!(mutants.iter().any(|it| printed(it).starts_with("(set-logic HO_ALL)")));
-    assert!(mutants.iter().all(|it| parsed(&printed(it)) == *it));
+    assert!(mutants.iter().any(|it| it.print().starts_with("(set-logic HO_ALL)")));
+    assert!(mutants.iter().all(|it| Script::read(&it.print()) == *it));
 }
 
 #[test]
@@ -169,7 +156,7 @@ fn a_mutant_outside_difference_logic_says_so() {
     let (seed, settings) = (seed(text), Settings::new(Way::Typefuzz));
     let mut all = seed.one_step(&settings);
     let mutants: Vec<String> =
-        (0..all.count()).filter_map(|number| all.mutant(number)).map(|it| printed(&it)).collect();
+        (0..all.count()).filter_map(|number| all.mutant(number)).map(|it| it.print()).collect();
     let of_sums: Vec<&String> = mutants.iter().filter(|text| text.contains("(+ ")).collect();
     assert!(
         !of_sums.is_empty() && of_sums.iter().all(|text| text.starts_with("(set-logic ALL)")),
@@ -192,7 +179,7 @@ fn neighbours_of_literals_are_used_where_they_are_asked_for() {
         let mut all = seed.one_step(settings);
         (0..all.count())
             .filter_map(|number| all.mutant(number))
-            .map(|it| printed(&it))
+            .map(|it| it.print())
             .collect::<String>()
     };
     let plain = all(&settings);
@@ -214,7 +201,7 @@ fn assertions_are_added_where_they_are_asked_for() {
         assert!(chain.step(&mut rng_for(1, 0, number)));
     }
     assert_eq!(chain.script().assertions().count(), 21);
-    assert_eq!(&parsed(&printed(chain.script())), chain.script());
+    assert_eq!(&Script::read(&chain.script().print()), chain.script());
 }
 
 #[test]
@@ -248,8 +235,8 @@ fn further_arguments_leave_the_sort_as_it_is() {
     for number in 0..400 {
         let mut chain = seed.chain(&settings);
         if chain.step(&mut rng_for(1, 0, number)) {
-            let mutant = printed(chain.script());
-            assert_eq!(&parsed(&mutant), chain.script(), "{mutant}");
+            let mutant = chain.script().print();
+            assert_eq!(&Script::read(&mutant), chain.script(), "{mutant}");
             concatenations += mutant.matches("(concat").count();
         }
     }
@@ -266,8 +253,8 @@ fn assert_mutants_read_back(text: &str) {
         for number in 0..100 {
             let mut chain = seed.chain(&settings);
             mutants += u32::from(chain.step(&mut rng_for(0, 0, number)));
-            let text = printed(chain.script());
-            assert_eq!(&parsed(&text), chain.script(), "{text}");
+            let text = chain.script().print();
+            assert_eq!(&Script::read(&text), chain.script(), "{text}");
         }
     }
     assert!(mutants > 0, "{text}");

@@ -1,6 +1,7 @@
 //! Bit-vector operators against the machine's own arithmetic, at all values of small widths.
 
 use super::*;
+use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::table;
 
 fn apply(name: &str, indices: &[u32], arguments: &[Value]) -> Value {
@@ -182,13 +183,11 @@ fn two_numbers_may_have_a_million_bits_together() {
 fn assert_hold(lines: &str) {
     use super::super::evaluate::Evaluator;
     use super::super::interpretation::Interpretation;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
     let sequence = "(define-fun one () (Seq Int) (seq.unit 1))\
                     (define-fun two () (Seq Int) (seq.unit 2))\
                     (define-fun both () (Seq Int) (seq.++ one two))";
     for line in lines.lines() {
-        let script =
-            parse(&format!("{sequence}(assert {line})"), "test", &ParseOptions::default()).unwrap();
+        let script = Script::read(&format!("{sequence}(assert {line})"));
         let outcome = Evaluator::new(&script, &Interpretation::new())
             .value(script.assertions().next().unwrap());
         assert_eq!(outcome, Ok(Value::Bool(true)), "{line}");

@@ -80,8 +80,8 @@ fn comparisons(op: &str, arguments: &[TermId], holds: bool, found: &mut Vec<Comp
 mod tests {
     use super::*;
     use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
     use crate::smt::smtlib::printer::print_term;
+    use crate::smt::smtlib::script::Script;
 
     #[test]
     fn comparisons_are_turned_as_the_wanted_value_needs_them() {
@@ -96,8 +96,7 @@ mod tests {
             ("(< 1 2 3)", true, "1 Less 2, 2 Less 3"),
             ("(< 1 2 3)", false, ""),
         ] {
-            let script =
-                parse(&format!("(assert {body})"), "test", &ParseOptions::default()).unwrap();
+            let script = Script::read(&format!("(assert {body})"));
             let print = |term: TermId| print_term(&script.terms, term, Dialect::SmtLib26).unwrap();
             let show = |each: &Comparison| {
                 format!("{} {:?} {}", print(each.left), each.relation, print(each.right))

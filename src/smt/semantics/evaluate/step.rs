@@ -381,12 +381,12 @@ mod tests {
     use super::super::tests::under;
     use super::*;
     use crate::smt::semantics::interpretation::Interpretation;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::smt::smtlib::script::Script;
     use crate::smt::smtlib::signature::table;
 
     #[test]
     fn an_operator_that_lacks_an_argument_has_no_value() {
-        let mut script = parse("(assert true)", "test", &ParseOptions::default()).unwrap();
+        let mut script = Script::read("(assert true)");
         let one = script.terms.numeral(1);
         for (name, sorts) in
             [("ite", vec![Sort::BOOL, Sort::INT, Sort::INT]), ("div", vec![Sort::INT, Sort::INT])]
@@ -403,7 +403,7 @@ mod tests {
         let (x, f) = (Symbol::new("x"), Symbol::new("f"));
         let text =
             "(declare-fun x () Int)(declare-fun f (Int) Int)(assert (= (f 1) 1))(assert (= x 1))";
-        let script = parse(text, "test", &ParseOptions::default()).unwrap();
+        let script = Script::read(text);
         let mut interpretation = Interpretation::new();
         interpretation.set(x, Value::string("a"));
         interpretation.set_at(f, vec![Value::int(1)], Value::string("a"));

@@ -108,13 +108,12 @@ impl<'a> Symbols<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn a_name_is_overloaded_only_if_its_declarations_differ() {
         let text = "(declare-fun f (Int) Int)(declare-fun f (Bool) Int)(push 1)\
                     (declare-fun x () Int)(pop 1)(declare-fun x () Int)";
-        let script = parse(text, "test", &ParseOptions::default()).unwrap();
+        let script = Script::read(text);
         let (symbols, names) = (Symbols::of(&script), ["f", "x", "y"].map(Symbol::new));
         assert_eq!(names.map(|name| symbols.is_declared(name)), [true, true, false]);
         assert_eq!(names.map(|name| symbols.is_overloaded(name)), [true, false, false]);
@@ -122,9 +121,7 @@ mod tests {
 
     #[test]
     fn a_definition_is_found_by_the_sorts_of_its_parameters() {
-        let script =
-            parse("(define-fun-rec g ((n Int)) Int (g n))", "test", &ParseOptions::default())
-                .unwrap();
+        let script = Script::read("(define-fun-rec g ((n Int)) Int (g n))");
         let symbols = Symbols::of(&script);
         let found =
             |sorts: &[Sort]| matches!(symbols.defined(Symbol::new("g"), sorts), Defined::Once(_));

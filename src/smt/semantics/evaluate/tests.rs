@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::smt::semantics::interpretation::{Function, Partial};
-use crate::smt::smtlib::parser::{ParseOptions, parse};
 
 const DECLARATIONS: &str = "(declare-fun x () Int)(declare-fun y () Int)(declare-fun z () Int)\
                             (declare-fun p () Bool)(declare-fun f (Int) Int)\
@@ -10,7 +9,7 @@ const DECLARATIONS: &str = "(declare-fun x () Int)(declare-fun y () Int)(declare
 
 /// The values of the assertions of a script in which x is 7, y is -2 and `(f 7)` is 8.
 fn outcomes(text: &str) -> Vec<Outcome> {
-    let script = parse(&format!("{DECLARATIONS}{text}"), "test", &ParseOptions::default()).unwrap();
+    let script = Script::read(&format!("{DECLARATIONS}{text}"));
     let mut interpretation = Interpretation::new();
     interpretation.set(Symbol::new("x"), Value::int(7));
     interpretation.set(Symbol::new("y"), Value::int(-2));
@@ -134,9 +133,7 @@ fn division_by_zero_is_free_unless_the_interpretation_says_what_it_is() {
     for free in ["(= (div x 0) 1)", "(= (mod x 0) 1)", "(= (/ 1.0 0.0) 1.0)"] {
         assert_eq!(outcome(free), Err(Open::Free), "{free}");
     }
-    let script =
-        parse("(assert (= (div 5 0) 3))(assert (= (div 6 0) 3))", "test", &ParseOptions::default())
-            .unwrap();
+    let script = Script::read("(assert (= (div 5 0) 3))(assert (= (div 6 0) 3))");
     let mut interpretation = Interpretation::new();
     let entries = [(vec![Value::int(5), Value::int(0)], Value::int(3))].into();
     interpretation.set_free(Partial::Div, Function::Table { entries, default: None });
@@ -280,8 +277,7 @@ fn what_has_no_semantics_is_said_by_name() {
 
 #[test]
 fn all_closed_terms_get_their_values() {
-    let script =
-        parse("(assert (let ((q 2)) (< 1 q 3)))", "test", &ParseOptions::default()).unwrap();
+    let script = Script::read("(assert (let ((q 2)) (< 1 q 3)))");
     let interpretation = Interpretation::new();
     let values = Evaluator::new(&script, &interpretation).values();
     assert_eq!(values.len(), script.terms.len());
@@ -295,7 +291,7 @@ fn an_overloaded_name_has_no_value_and_a_named_term_keeps_its_own() {
     let text = "(declare-fun f (Int) Bool)(declare-fun f (String) Int)(declare-fun x () Int)\
                 (assert (= (f 3) true))(assert (or (! (> x 0) :named n) true))(assert n)\
                 (check-sat)";
-    let script = parse(text, "test", &ParseOptions::default()).unwrap();
+    let script = Script::read(text);
     let mut interpretation = Interpretation::new();
     interpretation.set(Symbol::new("x"), Value::int(-1));
     interpretation.set(Symbol::new("n"), Value::Bool(true));
@@ -309,14 +305,14 @@ fn an_overloaded_name_has_no_value_and_a_named_term_keeps_its_own() {
 
 /// The value of a ground formula within these limits.
 pub(super) fn limited(term: &str, limits: Limits) -> Outcome {
-    let script = parse(&format!("(assert {term})"), "test", &ParseOptions::default()).unwrap();
+    let script = Script::read(&format!("(assert {term})"));
     let root = script.assertions().next().unwrap();
     Evaluator::with_limits(&script, &Interpretation::new(), limits).value(root)
 }
 
 /// The value of a script's first assertion under a model with these definitions.
 pub(super) fn under(script: &str, definitions: &str) -> Outcome {
-    let script = parse(script, "test", &ParseOptions::default()).unwrap();
+    let script = Script::read(script);
     let dialect = crate::smt::smtlib::dialect::Dialect::SmtLib26;
     let interpretation =
         crate::smt::semantics::model::read(&format!("({definitions})"), "model", &script, dialect)
@@ -348,7 +344,7 @@ fn long_fractions_use_up_the_steps() {
             "(define-fun-rec r ((n Int)) Real (ite (= n 0) 1.0 (/ (r (- n 1)) 4294967295.0)))\
              (assert (> (r {divisions}) 0.0))"
         );
-        let script = parse(&text, "test", &ParseOptions::default()).unwrap();
+        let script = Script::read(&text);
         let root = script.assertions().next().unwrap();
         Evaluator::with_limits(&script, &Interpretation::new(), Limits::SMALL).value(root)
     };

@@ -90,11 +90,11 @@ impl Evaluator<'_> {
 mod tests {
     use super::*;
     use crate::smt::semantics::interpretation::Interpretation;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::smt::smtlib::script::Script;
 
     #[test]
     fn qualified_names_and_indexed_bit_vectors_have_values() {
-        let script = parse("(assert true)", "test", &ParseOptions::default()).unwrap();
+        let script = Script::read("(assert true)");
         let mut interpretation = Interpretation::new();
         interpretation.set(Symbol::new("x"), Value::int(7));
         let mut evaluator = Evaluator::new(&script, &interpretation);

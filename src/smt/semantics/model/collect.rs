@@ -166,16 +166,10 @@ mod tests {
     use super::super::read;
     use super::*;
     use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn a_value_of_another_sort_is_passed_over() {
-        let script = parse(
-            "(declare-fun f (Int) Int)(declare-const x Int)",
-            "test",
-            &ParseOptions::default(),
-        )
-        .unwrap();
+        let script = Script::read("(declare-fun f (Int) Int)(declare-const x Int)");
         assert!(
             read("((f 5) (x true))", "model", &script, Dialect::SmtLib26)
                 .unwrap()
@@ -190,7 +184,7 @@ mod tests {
                     (assert (= (f 0) #b1))(assert (= (g 2) 7))";
         let model = "((declare-fun h (A) A)(define-fun f ((i Int)) (_ BitVec 1) #b1)\
                      (define-fun-rec g ((i Int)) Int (ite (= i 0) 7 (g (- i 1)))))";
-        let script = parse(text, "test", &ParseOptions::default()).unwrap();
+        let script = Script::read(text);
         let found = read(model, "model", &script, Dialect::SmtLib26).unwrap();
         assert!(found.values().is_empty(), "none of them is a constant or an element");
         let mut evaluator = Evaluator::new(&script, &found);

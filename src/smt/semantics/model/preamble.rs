@@ -75,13 +75,12 @@ fn sorts(definition: &Definition) -> Vec<Sort> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn the_sorts_of_the_script_and_all_that_it_defines_are_declared() {
         let text = "(declare-sort A 0)(define-fun f ((e A)) Int 1)\
                     (define-fun-rec g ((n Int)) Bool (g n))(check-sat)";
-        let script = parse(text, "test", &ParseOptions::default()).unwrap();
+        let script = Script::read(text);
         let expected = "(declare-sort A 0)\n(declare-fun f (A) Int)\n(declare-fun g (Int) Bool)\n";
         assert_eq!(preamble(&script, &[], &[]), (expected.to_owned(), 3));
     }

@@ -325,11 +325,10 @@ impl<'a> Reader<'a> {
 mod tests {
     use super::*;
     use crate::smt::semantics::value::Value;
-    use crate::smt::smtlib::parser::parse;
     use crate::smt::smtlib::symbol::Symbol;
 
     fn script() -> Script {
-        parse("(declare-fun s () String)", "test", &ParseOptions::default()).unwrap()
+        Script::read("(declare-fun s () String)")
     }
 
     #[test]

@@ -3,7 +3,6 @@
 use super::*;
 use crate::smt::semantics::evaluate::{Evaluator, Open, Outcome};
 use crate::smt::semantics::value::Value;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::symbol::Symbol;
 
 const SCRIPT: &str = r#"
@@ -36,7 +35,7 @@ const SCRIPT: &str = r#"
 "#;
 
 fn values(script: &str, model: &str, dialect: Dialect) -> Vec<Outcome> {
-    let script = parse(script, "script", &ParseOptions::default()).unwrap();
+    let script = Script::read(script);
     let interpretation =
         read(model, "model", &script, dialect).unwrap_or_else(|error| panic!("{error}"));
     let mut evaluator = Evaluator::new(&script, &interpretation);
@@ -45,7 +44,7 @@ fn values(script: &str, model: &str, dialect: Dialect) -> Vec<Outcome> {
 
 /// Also that the model holds that is written of what was read.
 fn assert_holds(script: &str, model: &str, dialect: Dialect) {
-    let parsed = parse(script, "script", &ParseOptions::default()).unwrap();
+    let parsed = Script::read(script);
     let declarations: Vec<_> = parsed.declarations().cloned().collect();
     let written = write(&read(model, "model", &parsed, dialect).unwrap(), &declarations);
     for (number, value) in values(script, &written, Dialect::SmtLib26).into_iter().enumerate() {
@@ -214,7 +213,7 @@ fn predicates_that_are_defined_as_functions_to_a_bit() {
 
 #[test]
 fn what_is_no_model_is_told_with_its_place() {
-    let script = parse("(declare-fun x () Int)", "script", &ParseOptions::default()).unwrap();
+    let script = Script::read("(declare-fun x () Int)");
     for (model, place) in [
         ("unsat\n", "1:1"),
         ("sat\n(model\n  (define-fun x () Int\n    (+ 1)", "4:10"),
@@ -244,7 +243,7 @@ fn the_dialect_of_literals_is_that_of_the_escapes_or_of_the_script() {
 
 #[test]
 fn no_beginning_of_a_model_is_too_short_to_be_refused_or_read() {
-    let script = parse(SCRIPT, "script", &ParseOptions::default()).unwrap();
+    let script = Script::read(SCRIPT);
     for end in (0..Z3.len()).filter(|&end| Z3.is_char_boundary(end)).step_by(7) {
         for text in
             [format!("({}", &Z3[..end]), format!("({})", &Z3[end..]), format!("(({}", &Z3[..end])]
@@ -279,7 +278,7 @@ fn a_value_of_another_sort_than_the_declared_one_says_nothing() {
     let found = values(script, model, Dialect::SmtLib26);
     assert_eq!(found[0], Ok(Value::Bool(true)), "an integer is a real");
     assert!(found[1..].iter().all(|value| *value != Ok(Value::Bool(true))), "{found:?}");
-    let parsed = parse(script, "script", &ParseOptions::default()).unwrap();
+    let parsed = Script::read(script);
     let declarations: Vec<_> = parsed.declarations().cloned().collect();
     let written = write(&read(model, "model", &parsed, Dialect::SmtLib26).unwrap(), &declarations);
     assert!(
@@ -301,7 +300,7 @@ fn what_is_written_has_all_that_functions_need_and_no_more() {
   (define-fun q ((x!0 U)) Bool (= x!0 U!val!0))
 )";
     assert_holds(script, model, Dialect::SmtLib26);
-    let parsed = parse(script, "script", &ParseOptions::default()).unwrap();
+    let parsed = Script::read(script);
     let only_q: Vec<_> =
         parsed.declarations().filter(|each| each.name == Symbol::new("q")).cloned().collect();
     let written = write(&read(model, "model", &parsed, Dialect::SmtLib26).unwrap(), &only_q);
@@ -350,7 +349,7 @@ fn a_regular_language_that_get_value_gives_is_that_language() {
 
 #[test]
 fn evaluators_of_two_scripts_share_the_languages_of_one_interpretation() {
-    let parsed = |text: &str| parse(text, "script", &ParseOptions::default()).unwrap();
+    let parsed = |text: &str| Script::read(text);
     let declaration = "(declare-const r RegLan)";
     let script =
         parsed(&format!(r#"{declaration}(assert (str.in_re "x" r))(assert (str.in_re "y" r))"#));

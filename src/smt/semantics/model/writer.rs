@@ -205,11 +205,11 @@ mod tests {
     use super::super::read;
     use super::*;
     use crate::smt::semantics::value::Array;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::smt::smtlib::script::Script;
 
     /// What is written of a script's declarations, after a model was read and changed.
     fn rewritten(script: &str, model: &str, change: impl FnOnce(&mut Interpretation)) -> String {
-        let script = parse(script, "test", &ParseOptions::default()).unwrap();
+        let script = Script::read(script);
         let mut interpretation = read(model, "model", &script, Dialect::SmtLib26).unwrap();
         change(&mut interpretation);
         write(&interpretation, &script.declarations().cloned().collect::<Vec<_>>())

@@ -1,6 +1,7 @@
 //! Values print as SMT-LIB terms, and equal functions are equal arrays.
 
 use super::*;
+use crate::smt::smtlib::script::Script;
 
 fn array(index: Sort, default: i64, entries: &[(Value, i64)]) -> Value {
     let start = Array::constant(index, Sort::INT, Value::int(default));
@@ -101,7 +102,6 @@ fn every_sort_with_values_has_a_default() {
 fn languages_print_as_terms_that_are_read_as_the_same() {
     use super::super::evaluate::Evaluator;
     use super::super::interpretation::Interpretation;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
     let terms = [
         r#"(re.++ (str.to_re "ab") re.allchar (re.* (re.range "a" "z")))"#,
         r#"(re.union re.none re.all (re.opt (str.to_re "")))"#,
@@ -110,7 +110,7 @@ fn languages_print_as_terms_that_are_read_as_the_same() {
     ];
     for term in terms {
         let text = format!("(assert (str.in_re \"\" {term}))");
-        let script = parse(&text, "test", &ParseOptions::default()).unwrap();
+        let script = Script::read(&text);
         let language = script.terms.arguments(script.assertions().next().unwrap())[1];
         let interpretation = Interpretation::new();
         let value = Evaluator::new(&script, &interpretation).value(language).unwrap();

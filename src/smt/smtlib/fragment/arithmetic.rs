@@ -97,7 +97,7 @@ fn is_calculation(op: Op) -> bool {
 #[cfg(test)]
 mod tests {
     use crate::smt::smtlib::fragment::{Fragment, Violation};
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use crate::smt::smtlib::script::Script;
 
     #[test]
     fn difference_logic_is_told_from_linear_arithmetic() {
@@ -108,8 +108,7 @@ mod tests {
             )
         };
         let admits = |logic: &str, assertion: &str| {
-            let script =
-                parse(&text(assertion), "a.smt2", &ParseOptions::default()).expect("a script");
+            let script = Script::read(&text(assertion));
             Fragment::standard().in_logic(logic).admits(&script)
         };
         let of_differences = [

@@ -71,20 +71,14 @@ impl Parser<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::dialect::Dialect;
     use crate::smt::smtlib::parser::parse_all;
-    use crate::smt::smtlib::printer::{PrintOptions, print};
-
-    fn printed(script: &Script) -> String {
-        print(script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints")
-    }
 
     #[test]
     fn what_does_not_check_is_printed_as_it_was_written() {
         let text = "(declare-fun x () Own)\n(assert (own x 1x))\n(assert true)\n\
                     (check-sat-assuming ((own x)))\n";
         let (script, error) = parse_keeping(text, "a", ParseOptions::default()).expect("commands");
-        assert_eq!(printed(&script), text);
+        assert_eq!(script.print(), text);
         assert_eq!((script.assertions().count(), script.queries().count()), (2, 1));
         assert_eq!(error.map(|it| it.found).as_deref(), Some("the unknown sort Own"));
     }
@@ -109,7 +103,7 @@ mod tests {
         ] {
             let text = format!("(declare-fun r () Real)\n{command}\n");
             let (script, errors) = parse_all(&text, "a", &ParseOptions::default(), 1);
-            assert_eq!((printed(&script), errors), (text, Vec::new()));
+            assert_eq!((script.print(), errors), (text, Vec::new()));
         }
     }
 }

@@ -8,8 +8,6 @@ use crate::defects::reduce::property::{Judgement, Property, Rigour};
 use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::reduce::{Plan, Reduction, reduce};
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 
@@ -32,8 +30,7 @@ impl<F: Fn(&str) -> bool + Sync> Property for Rule<F> {
         rigour: Rigour,
         _: &Interrupt,
     ) -> Result<Judgement, OracleError> {
-        let text = print(script, Dialect::SmtLib26, &PrintOptions::default())
-            .expect("the dialect spells it");
+        let text = script.print();
         let assertions: Vec<&str> =
             text.lines().filter_map(|line| line.strip_prefix("(assert ")).collect();
         let assertions: Vec<&str> =
@@ -52,8 +49,7 @@ fn reduced(
     holds: impl Fn(&str) -> bool + Sync,
 ) -> (String, Vec<String>, Reduction) {
     let text = format!("{DECLARATIONS}{assertions}\n(check-sat)\n");
-    let script = parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) })
-        .expect("a sound script");
+    let script = Script::read(&text);
     let property = Rule { holds, judged: Mutex::default() };
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("a thread");
     let plan = Plan {
@@ -68,8 +64,7 @@ fn reduced(
     };
     let reduction = reduce(&script, &property, &plan, &|_, _, _| {}, &Interrupt::new());
     let reduction = reduction.expect("no solver is asked").expect("the input has the property");
-    let text = print(&reduction.script, Dialect::SmtLib26, &PrintOptions::default())
-        .expect("the dialect spells it");
+    let text = reduction.script.print();
     let left: Vec<&str> = text.lines().filter_map(|line| line.strip_prefix("(assert ")).collect();
     let left: Vec<&str> = left.iter().filter_map(|line| line.strip_suffix(')')).collect();
     (left.join("; "), property.judged.into_inner().expect("one thread"), reduction)

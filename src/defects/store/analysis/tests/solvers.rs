@@ -14,7 +14,7 @@ use crate::defects::store::tests::empty;
 use crate::defects::store::{Setting, Work};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::printer::{PrintOptions, print, print_term};
+use crate::smt::smtlib::printer::print_term;
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::TermId;
 use crate::solvers::evaluate::individual::Timed;
@@ -61,7 +61,7 @@ impl Prover for Release {
     }
 
     fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply> {
-        let text = print(question.script, self.dialect(), &PrintOptions::default()).expect("text");
+        let text = question.script.print_as(self.dialect());
         let mut answer = (self.rule)(&Call {
             release: self.number,
             arguments: &self.arguments,
@@ -81,7 +81,7 @@ impl Prover for Release {
         }
 
         let output = format!("{}\n()\n", answer.name());
-        let timed = Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 0 };
+        let timed = Timed::new(answer, cpu_seconds);
         Ok(Reply { timed, command: String::new(), output })
     }
 }

@@ -1,0 +1,25 @@
+//! Reads and prints scripts in tests, where a failure is the test's own.
+
+use super::dialect::Dialect;
+use super::parser::{ParseOptions, parse};
+use super::printer::{PrintOptions, print};
+use super::script::Script;
+
+impl Script {
+    pub(crate) fn read(text: &str) -> Script {
+        Script::read_as(text, None)
+    }
+
+    pub(crate) fn read_as(text: &str, dialect: impl Into<Option<Dialect>>) -> Script {
+        parse(text, "test", &ParseOptions { dialect: dialect.into() })
+            .unwrap_or_else(|error| panic!("{error}\n{text}"))
+    }
+
+    pub(crate) fn print(&self) -> String {
+        self.print_as(Dialect::SmtLib26)
+    }
+
+    pub(crate) fn print_as(&self, dialect: Dialect) -> String {
+        print(self, dialect, &PrintOptions::default()).expect("the dialect spells the script")
+    }
+}
