@@ -10,12 +10,12 @@ mod setup;
 mod terminal;
 
 use std::io::IsTerminal;
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use crate::fuzzing::campaign::{Doing, Monitor, Progress, Usage};
 use crate::fuzzing::record::format::GenerationRow;
 use crate::solvers::evaluate::individual::Evaluated;
+use crate::support::mutex::Mutex;
 use crate::support::stderr::{say, tells_progress};
 pub use hunting::HuntStatus;
 use panel::plain_line;
@@ -152,7 +152,7 @@ impl Console {
 
     /// Whether no plain line was written for so long: then one is written now.
     fn is_silent_for(&self, silence: Duration) -> bool {
-        let mut last = self.last_line.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut last = self.last_line.lock();
         let is_due = last.is_none_or(|last| last.elapsed() >= silence);
         if is_due {
             *last = Some(Instant::now());

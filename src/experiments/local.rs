@@ -4,13 +4,13 @@
 use std::collections::VecDeque;
 use std::panic::resume_unwind;
 use std::path::PathBuf;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::thread::ScopedJoinHandle;
 use std::time::{Duration, Instant};
 
 use super::{ExperimentError, ExperimentFolder, Overview, Phase, Standing};
 use crate::solvers::solver::executor::Choice;
 use crate::solvers::solver::process::{Command, Exit, Interrupt, Limits, Run, Stopped, run};
+use crate::support::mutex::Mutex;
 use crate::support::storage::RunDirectory;
 
 /// What runs a task.
@@ -119,7 +119,7 @@ impl Local {
             workers.into_iter().try_for_each(join)
         });
         worked?;
-        Ok(failures.into_inner().unwrap_or_else(PoisonError::into_inner))
+        Ok(failures.into_inner())
     }
 
     fn work(
@@ -130,13 +130,13 @@ impl Local {
         interrupt: &Interrupt,
     ) -> Result<(), ExperimentError> {
         while !interrupt.is_set() {
-            let next = locked(queue).pop_front();
+            let next = queue.lock().pop_front();
             let Some((index, in_use_since)) = next else { break };
             let task = folder.plan.task(index)?;
             if RunDirectory::is_in_use(&folder.run_of(&task)) {
                 let since = in_use_since.unwrap_or_else(Instant::now);
                 if since.elapsed() < DYING_PATIENCE {
-                    locked(queue).push_back((index, Some(since)));
+                    queue.lock().push_back((index, Some(since)));
                     std::thread::sleep(LOOK_INTERVAL);
                 }
                 continue;
@@ -167,7 +167,7 @@ impl Local {
             if was_overtaken || RunDirectory::is_in_use(&folder.run_of(&task)) {
                 // Somebody else began in the same moment, and may just be between search and
                 // measurement.
-                locked(queue).push_back((index, in_use_since.or_else(|| Some(Instant::now()))));
+                queue.lock().push_back((index, in_use_since.or_else(|| Some(Instant::now()))));
                 continue;
             }
             if folder.state_of(&task).is_ok_and(|state| state.phase == Phase::Finished) {
@@ -182,18 +182,14 @@ impl Local {
             // One may have met what passes, such as a disk that was full for a moment; a second
             // says that it does not.
             let repeated = |earlier: &Failure| failure.is_general() && earlier.code == failure.code;
-            let ends = locked(failures).iter().any(repeated);
-            locked(failures).push(failure);
+            let ends = failures.lock().iter().any(repeated);
+            failures.lock().push(failure);
             if ends {
-                locked(queue).clear();
+                queue.lock().clear();
             }
         }
         Ok(())
     }
-}
-
-fn locked<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
-    shared.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Why a task's process failed, in one line.

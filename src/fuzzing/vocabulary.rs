@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::OnceLock;
 
 use serde::{Deserialize, Serialize};
 
@@ -16,6 +16,7 @@ use crate::solvers::evaluate::written::{text_for, undecided_operator};
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Interrupt, Limits, ProcessError};
 use crate::solvers::solver::settings::Setting;
+use crate::support::mutex::Mutex;
 use crate::support::storage::{RecordError, RunDirectory, read_json};
 
 /// CPU seconds for a trial, beyond twice those of a trivial script.
@@ -73,7 +74,7 @@ impl Answers {
         };
 
         let accepted = Mutex::new(&mut self.accepted);
-        let answers = || accepted.lock().unwrap_or_else(PoisonError::into_inner);
+        let answers = || accepted.lock();
         let accepts = |script: &Script| {
             let fingerprint = format!("{:032x}", canonical_hash(script));
             let known = answers().get(&fingerprint).copied();

@@ -1,7 +1,8 @@
 //! CPU time that several threads spend together.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+
+use crate::support::mutex::Mutex;
 
 /// What is left of a budget. Without a budget, it is never used up.
 #[derive(Debug)]
@@ -13,7 +14,7 @@ impl Allowance {
     }
 
     pub(crate) fn left(&self) -> Option<Duration> {
-        *self.lock()
+        *self.0.lock()
     }
 
     pub(crate) fn is_used_up(&self) -> bool {
@@ -22,11 +23,7 @@ impl Allowance {
 
     pub(crate) fn charge(&self, seconds: f64) {
         let spent = Duration::try_from_secs_f64(seconds).unwrap_or(Duration::MAX);
-        let mut left = self.lock();
+        let mut left = self.0.lock();
         *left = left.map(|left| left.saturating_sub(spent));
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Option<Duration>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

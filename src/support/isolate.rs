@@ -3,7 +3,9 @@
 use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::panic::{AssertUnwindSafe, PanicHookInfo, catch_unwind, set_hook, take_hook};
-use std::sync::{Mutex, Once, PoisonError};
+use std::sync::Once;
+
+use crate::support::mutex::Mutex;
 
 /// The most panics of other threads that are remembered.
 const MOST_REMEMBERED: usize = 64;
@@ -61,7 +63,7 @@ pub fn isolated<T>(work: impl FnOnce() -> T) -> Result<T, String> {
 
 /// The panic of another thread that said this, the last one.
 fn elsewhere(message: &str) -> Option<Panic> {
-    let mut panics = ELSEWHERE.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut panics = ELSEWHERE.lock();
     let index = panics.iter().rposition(|panic| panic.message == message)?;
     Some(panics.remove(index))
 }
@@ -76,7 +78,7 @@ fn install_hook() {
                 LAST.set(Some(Panic::of(info)));
                 return;
             }
-            let mut panics = ELSEWHERE.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut panics = ELSEWHERE.lock();
             if panics.len() == MOST_REMEMBERED {
                 panics.remove(0);
             }

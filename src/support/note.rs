@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicIsize, Ordering};
-use std::sync::{Mutex, PoisonError};
+
+use crate::support::mutex::Mutex;
 
 /// The log's target for lines that users see unless they ask for quiet.
 pub(crate) const NOTE: &str = "note";
@@ -22,7 +23,7 @@ pub(crate) fn show_only_a_few() {
 
 fn is_new(text: &str) -> bool {
     static TOLD: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
-    TOLD.lock().unwrap_or_else(PoisonError::into_inner).insert(text.to_owned())
+    TOLD.lock().insert(text.to_owned())
 }
 
 fn show(text: &str) {

@@ -1,7 +1,7 @@
 //! The status on a terminal: lines that are drawn in place.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::{Arc, MutexGuard, OnceLock};
 use std::time::{Duration, Instant};
 
 use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressState, ProgressStyle};
@@ -10,6 +10,7 @@ use super::hunting::HuntStatus;
 use super::panel::{Activity, Shown, panel};
 use super::terminal::Terminal;
 use crate::fuzzing::campaign::{Progress, Usage};
+use crate::support::mutex::Mutex;
 use crate::support::stderr::say;
 
 /// How often the status is drawn again when nothing happens.
@@ -126,7 +127,7 @@ pub(super) struct Shared(Arc<Mutex<Standing>>);
 
 impl Shared {
     pub(super) fn lock(&self) -> MutexGuard<'_, Standing> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock()
     }
 }
 

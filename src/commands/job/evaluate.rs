@@ -18,7 +18,7 @@ use crate::defects::results::scripts_at;
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::coverage::{Archive, CoverageMap, CoverageTotals, Mode, reward};
-use crate::solvers::evaluate::individual::{Evaluated, Individual, IndividualId, Origin, Timed};
+use crate::solvers::evaluate::individual::{Evaluated, Individual, Origin, Timed};
 use crate::solvers::evaluate::{Evaluator, Fusion, Instrumented, Observe, evaluate_batch, runtime};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
@@ -237,14 +237,9 @@ fn evaluate(
 
 fn individual(id: u32, file: &Path, script: &Script) -> Arc<Individual> {
     Arc::new(Individual {
-        id: IndividualId(id),
-        generation: 0,
-        slot: id,
-        script: script.clone(),
         origin: Origin::Seed(file.display().to_string()),
-        operator: String::new(),
-        parents: Vec::new(),
         fingerprint: canonical_hash(script),
+        ..Individual::new(id, script.clone())
     })
 }
 

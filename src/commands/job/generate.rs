@@ -2,7 +2,6 @@
 
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
-use std::sync::{Mutex, PoisonError};
 
 use anyhow::Context;
 
@@ -17,6 +16,7 @@ use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::printer::{PrintOptions, print, print_into};
 use crate::smt::smtlib::script::Script;
+use crate::support::mutex::Mutex;
 use crate::support::random::{pick, rng_for};
 
 /// What scripts in a dialect may use.
@@ -93,7 +93,7 @@ pub(crate) fn write_small(
     Batch { jobs: NonZeroUsize::MIN, ..batch.clone() }.write(
         || (),
         |(), number, text| {
-            let (small, places) = &mut *source.lock().unwrap_or_else(PoisonError::into_inner);
+            let (small, places) = &mut *source.lock();
             let mut scripts = places.take(PATIENCE).map_while(|place| small.nth(place));
             let script = scripts.find(|script| !known.iter().any(|pattern| pattern.occurs(script)));
             let script = script.with_context(|| {

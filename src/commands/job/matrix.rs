@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
-use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use anyhow::{bail, ensure};
@@ -24,6 +23,7 @@ use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, known_profiles};
+use crate::support::mutex::Mutex;
 use crate::support::storage::{Row, Table, internal_errors, names, write_atomically};
 
 /// What a matrix is asked for.
@@ -146,15 +146,15 @@ fn measured(
                 verdict,
                 detail,
             };
-            if let Err(error) = runs.lock().unwrap_or_else(PoisonError::into_inner).append(&row) {
+            if let Err(error) = runs.lock().append(&row) {
                 // What cannot be kept need not be measured.
-                failure.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert(error);
+                failure.lock().get_or_insert(error);
                 halt.set();
             }
         };
         Matrix::of(subjects, &provers, (measure, args.limit), &pool, &on_run, halt)
     });
-    match failure.into_inner().unwrap_or_else(PoisonError::into_inner) {
+    match failure.into_inner() {
         Some(failure) => Err(failure.into()),
         None => Ok(matrix),
     }

@@ -11,7 +11,7 @@ mod slow;
 mod summary;
 mod unstable;
 
-use std::sync::Mutex;
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
@@ -352,7 +352,7 @@ impl Workshop<'_> {
         // That the input lacks the property may turn out only after smaller scripts were written.
         let earlier = args.out.as_ref().filter(|out| out.is_file()).map(std::fs::read).transpose();
         let earlier = earlier.context("--out names a file that cannot be read")?;
-        let failure = Mutex::new(None);
+        let failure = OnceLock::new();
         let on_best = |script: &Script, size: &Size, tally: &Tally| {
             bytes.store(size.bytes, Ordering::Relaxed);
             show();
@@ -366,10 +366,7 @@ impl Workshop<'_> {
             if let Some(out) = &args.out
                 && let Err(error) = write_best(out, script, dialect)
             {
-                failure
-                    .lock()
-                    .unwrap_or_else(std::sync::PoisonError::into_inner)
-                    .get_or_insert(error);
+                failure.get_or_init(|| error);
                 self.interrupt.set();
             }
         };
@@ -380,8 +377,7 @@ impl Workshop<'_> {
             &on_best,
             self.interrupt,
         );
-        if let Some(error) = failure.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner)
-        {
+        if let Some(error) = failure.into_inner() {
             return Err(error);
         }
         match (&reduced, &args.out, earlier) {

@@ -3,7 +3,7 @@
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::run::Run;
 use crate::defects::oracle::judge::{self, Key, RunLog, name_build};
 use crate::defects::oracle::prover::Prover;
+use crate::support::mutex::Mutex;
 use crate::support::storage::{RecordError, json_lines};
 
 pub(crate) const RUNS: &str = "runs.jsonl";
@@ -70,14 +71,14 @@ impl SavedLog {
 
     /// Also uses the runs of the comparison in another folder.
     pub(crate) fn borrow_from(&self, folder: &Path, stale: &[&str]) -> Result<(), RecordError> {
-        self.lock().waiting.extend(read_entries(&folder.join(RUNS), stale)?);
+        self.state.lock().waiting.extend(read_entries(&folder.join(RUNS), stale)?);
         Ok(())
     }
 
     /// Gives the judge the saved runs of this build, and saves its new ones from now on.
     pub(crate) fn add_build(&self, prover: &dyn Prover, identity: &str) {
         let name = name_build(prover);
-        let mut state = self.lock();
+        let mut state = self.state.lock();
 
         for entry in state.waiting.extract_if(.., |it| it.key.build == identity) {
             if let Some(run) = entry.measured {
@@ -88,12 +89,12 @@ impl SavedLog {
     }
 
     pub(crate) fn save_if_due(&self) -> Result<(), RecordError> {
-        let is_due = self.lock().saved_at.elapsed() > SAVING_INTERVAL;
+        let is_due = self.state.lock().saved_at.elapsed() > SAVING_INTERVAL;
         if is_due { self.save() } else { Ok(()) }
     }
 
     pub(crate) fn save(&self) -> Result<(), RecordError> {
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         let make_line = |(key, run): (Key, judge::Run)| {
             Some(Line::Entry(Box::new(Entry {
                 key: Key { build: state.identities.get(&key.build)?.clone(), ..key },
@@ -109,10 +110,6 @@ impl SavedLog {
         }
         state.saved_at = Instant::now();
         Ok(())
-    }
-
-    fn lock(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

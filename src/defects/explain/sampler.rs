@@ -6,7 +6,6 @@ use std::fs::{self, File};
 use std::io::{self, Read, Seek, Write};
 use std::os::fd::RawFd;
 use std::path::Path;
-use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use nix::fcntl::{FcntlArg, OFlag, fcntl};
@@ -21,6 +20,7 @@ use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::{RunOptions, Solver};
 use crate::solvers::solver::process::{Interrupt, Limits, is_sanitized};
+use crate::support::mutex::Mutex;
 
 const LIBRARY: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/stack_sampler.so"));
 /// The numbers under which the solver finds the file of samples and the library.
@@ -86,7 +86,7 @@ impl Sampler {
     }
 
     fn named(&self, samples: &str) -> Result<Stacks, String> {
-        let mut files = self.files.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut files = self.files.lock();
         let (mut stacks, mut frames, mut named) = (Stacks::default(), 0, 0);
         for stack in sampled_frames(samples) {
             let mut names = Vec::new();

@@ -1,7 +1,6 @@
 //! What stays of a finding while its instance shrinks: the same solver is wrong in the same way,
 //! and what proves it proves it still.
 
-use std::sync::Mutex;
 use std::time::Duration;
 
 use super::Found;
@@ -20,6 +19,7 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::answer::crash::is_same_crash;
 use crate::solvers::solver::process::Interrupt;
+use crate::support::mutex::Mutex;
 
 /// A finding as a property of scripts.
 #[derive(Debug)]
@@ -124,7 +124,7 @@ impl<'a> KeptFinding<'a> {
 
     /// CPU seconds of solvers that judging took.
     pub fn spent(&self) -> f64 {
-        *self.spent.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
+        *self.spent.lock()
     }
 
     /// The CPU time of each run.
@@ -139,7 +139,7 @@ impl<'a> KeptFinding<'a> {
     }
 
     fn add(&self, seconds: f64) {
-        *self.spent.lock().unwrap_or_else(std::sync::PoisonError::into_inner) += seconds;
+        *self.spent.lock() += seconds;
     }
 
     fn testimony(

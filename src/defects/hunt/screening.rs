@@ -1,11 +1,11 @@
 //! How a hunt asks about an instance first: by fork servers, and under a ladder of limits.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
+use crate::support::mutex::Mutex;
 
 /// The ladder's first step, unless the solver is slow to start.
 const SHORTEST: Duration = Duration::from_millis(25);
@@ -42,7 +42,7 @@ impl Ladder {
     /// The limit of a solver's next instance of a seed. A solver has the `whole` one until its
     /// first answer.
     pub(super) fn limit(&self, solver: &str, seed: &str, whole: Duration) -> Duration {
-        match self.solvers().get(solver) {
+        match self.0.lock().get(solver) {
             Some(OfSolver { quickest: Some(quickest), next }) => {
                 next.get(seed).copied().unwrap_or(SHORTEST).max(STARTS * *quickest).min(whole)
             }
@@ -59,7 +59,7 @@ impl Ladder {
         limit: Duration,
         whole: Duration,
     ) {
-        let mut solvers = self.solvers();
+        let mut solvers = self.0.lock();
         let OfSolver { quickest, next } = solvers.entry(solver.to_owned()).or_default();
         let limit = match run.answer {
             // Instances that ran side by side had the same limit, and each of them counts.
@@ -80,10 +80,6 @@ impl Ladder {
         } else {
             next.remove(seed);
         }
-    }
-
-    fn solvers(&self) -> MutexGuard<'_, HashMap<String, OfSolver>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

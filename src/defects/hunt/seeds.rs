@@ -3,10 +3,11 @@
 
 use std::collections::HashMap;
 use std::fmt::Debug;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use crate::defects::oracle::OracleError;
 use crate::smt::smtlib::script::Script;
+use crate::support::mutex::Mutex;
 
 /// The scripts that instances are made of.
 pub trait Seeds: Debug + Sync {
@@ -71,7 +72,7 @@ impl<T> Prepared<T> {
         seed: usize,
         make: impl FnOnce(Script) -> Result<T, Unusable>,
     ) -> Result<Arc<T>, Unusable> {
-        let kept = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let kept = || self.0.lock();
         if let Some(known) = kept().get(&seed) {
             return Ok(Arc::clone(known));
         }

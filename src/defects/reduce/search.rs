@@ -1,7 +1,6 @@
 //! The search for a smaller script: the best so far, what is known of candidates, and milestones.
 
 use std::collections::HashMap;
-use std::sync::Mutex;
 
 use rayon::prelude::*;
 use serde::Serialize;
@@ -215,27 +214,15 @@ impl<'a> Search<'a> {
             .filter(|(hash, _)| !self.verdicts.contains_key(hash))
             .collect();
         self.count(unknown.len() as u64)?;
-        let failure = Mutex::new(None);
-        let judge = |&(hash, script): &(u128, &Script)| match self.property.judge(
-            script,
-            Rigour::Look,
-            self.interrupt,
-        ) {
-            Ok(verdict) => Some((hash, verdict)),
-            Err(error) => {
-                failure
-                    .lock()
-                    .unwrap_or_else(std::sync::PoisonError::into_inner)
-                    .get_or_insert(error);
-                None
-            }
+
+        let judge = |&(hash, script): &(u128, &Script)| {
+            Ok((hash, self.property.judge(script, Rigour::Look, self.interrupt)?))
         };
-        let judged: Vec<_> = self.pool.install(|| unknown.par_iter().filter_map(judge).collect());
-        self.verdicts.extend(judged);
-        match failure.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner) {
-            Some(error) => Err(error.into()),
-            None => Ok(()),
-        }
+        let judged: Vec<Result<_, OracleError>> =
+            self.pool.install(|| unknown.par_iter().map(judge).collect());
+
+        self.verdicts.extend(judged.iter().flatten().copied());
+        Ok(judged.into_iter().try_for_each(|result| result.map(drop))?)
     }
 
     /// Accepts `candidate`, which is another form of the best script and need not be smaller, if it

@@ -66,6 +66,19 @@ fn script_of(text: &str) -> Script {
     Script::read_as(text, Dialect::SmtLib25)
 }
 
+pub(super) fn plain_plan(pool: &rayon::ThreadPool) -> Plan<'_> {
+    Plan {
+        strategy: Strategy::Levels,
+        freedom: Freedom::default(),
+        dialect: Dialect::SmtLib25,
+        seed: 1,
+        most_tests: u64::MAX,
+        trusting: false,
+        enough: &|| false,
+        pool,
+    }
+}
+
 fn reduced(
     script: &Script,
     property: &dyn Property,
@@ -73,16 +86,7 @@ fn reduced(
     jobs: usize,
 ) -> Option<Reduction> {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs).build().expect("threads");
-    let plan = Plan {
-        strategy,
-        freedom: Freedom::default(),
-        dialect: Dialect::SmtLib25,
-        seed: 1,
-        most_tests: u64::MAX,
-        trusting: false,
-        enough: &|| false,
-        pool: &pool,
-    };
+    let plan = Plan { strategy, ..plain_plan(&pool) };
     reduce(script, property, &plan, &|_, _, _| {}, &Interrupt::new()).expect("no solver is asked")
 }
 
@@ -114,16 +118,7 @@ fn what_the_property_does_not_need_goes() {
 fn what_is_to_be_kept_is_kept() {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("threads");
     let freedom = Freedom { keep_logic: true, keep_names: true };
-    let plan = Plan {
-        strategy: Strategy::Levels,
-        freedom,
-        dialect: Dialect::SmtLib25,
-        seed: 1,
-        most_tests: u64::MAX,
-        trusting: false,
-        enough: &|| false,
-        pool: &pool,
-    };
+    let plan = Plan { freedom, ..plain_plan(&pool) };
     let property = Words::new(&["str.indexof", "third"]);
     let reduction = reduce(&script_of(MIXED), &property, &plan, &|_, _, _| {}, &Interrupt::new());
     let text = text_of(&reduction.expect("no solver").expect("the input has it").script);
@@ -148,16 +143,7 @@ fn a_reduction_stops_when_it_is_enough_with_what_it_has() {
     let property = Words::new(&["str.indexof"]);
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("threads");
     let enough = || property.judged.load(Ordering::Relaxed) >= 5;
-    let plan = Plan {
-        strategy: Strategy::Levels,
-        freedom: Freedom::default(),
-        dialect: Dialect::SmtLib25,
-        seed: 1,
-        most_tests: u64::MAX,
-        trusting: false,
-        enough: &enough,
-        pool: &pool,
-    };
+    let plan = Plan { enough: &enough, ..plain_plan(&pool) };
     let reduction = reduce(&script_of(MIXED), &property, &plan, &|_, _, _| {}, &Interrupt::new());
     let reduction = reduction.expect("no solver").expect("the input has it");
     assert_eq!(reduction.ended, Ended::Limits);
@@ -173,16 +159,7 @@ fn what_could_not_be_made_smaller_than_its_normal_form_stays_as_it_is() {
                 (assert (= (str.indexof (twice (twice x)) (twice (twice x)) 0) 1))\n(check-sat)\n";
     let script = script_of(text);
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("threads");
-    let plan = Plan {
-        strategy: Strategy::Levels,
-        freedom: Freedom::default(),
-        dialect: Dialect::SmtLib25,
-        seed: 1,
-        most_tests: 0,
-        trusting: false,
-        enough: &|| false,
-        pool: &pool,
-    };
+    let plan = Plan { most_tests: 0, ..plain_plan(&pool) };
     let property = Words::new(&["str.indexof"]);
     let reduction = reduce(&script, &property, &plan, &|_, _, _| {}, &Interrupt::new());
     let reduction = reduction.expect("no solver").expect("the input has it");
@@ -215,16 +192,7 @@ fn literals_that_must_match_are_shrunk_together() {
     let script = Script::read_as(text, Dialect::SmtLib26);
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("threads");
     let dialect = Dialect::SmtLib26;
-    let plan = Plan {
-        strategy: Strategy::Levels,
-        freedom: Freedom::default(),
-        dialect,
-        seed: 1,
-        most_tests: u64::MAX,
-        trusting: false,
-        enough: &|| false,
-        pool: &pool,
-    };
+    let plan = Plan { dialect, ..plain_plan(&pool) };
     let reduction = reduce(&script, &TrueReplacement, &plan, &|_, _, _| {}, &Interrupt::new());
     let script = reduction.expect("no solver").expect("the input has it").script;
     let text = script.print_as(dialect);
@@ -269,16 +237,7 @@ fn trusted_looks_are_made_sure_of_once_and_what_was_wrong_is_taken_back() {
     let trusting = |needed: &[&'static str], looked_for: &[&'static str]| {
         let property = Words { looked_for: looked_for.to_vec(), ..Words::new(needed) };
         let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("threads");
-        let plan = Plan {
-            strategy: Strategy::Levels,
-            freedom: Freedom::default(),
-            dialect: Dialect::SmtLib25,
-            seed: 1,
-            most_tests: u64::MAX,
-            trusting: true,
-            enough: &|| false,
-            pool: &pool,
-        };
+        let plan = Plan { trusting: true, ..plain_plan(&pool) };
         let reduction =
             reduce(&script_of(MIXED), &property, &plan, &|_, _, _| {}, &Interrupt::new());
         (reduction.expect("no solver"), property.wholly.load(Ordering::Relaxed))

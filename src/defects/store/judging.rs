@@ -1,7 +1,6 @@
 //! Confirms a witness: which of its forms are tried, and which judgement stands.
 
 use std::collections::BTreeSet;
-use std::sync::{Mutex, PoisonError};
 
 use super::entry::Entry;
 use super::event::{Fact, Judgement, Stored};
@@ -12,6 +11,7 @@ use crate::defects::oracle::support::Support;
 use crate::defects::reports::{Evidence, Robustness};
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
+use crate::support::mutex::Mutex;
 
 pub(super) struct Judging<'a, 'w> {
     pub(super) entry: &'a Entry,
@@ -95,14 +95,14 @@ impl<'a> Judging<'a, '_> {
         let known = self.earlier_runs(script);
         let runs = Mutex::new(known.to_vec());
         let on_run = |run: &RunRow| {
-            let mut runs = runs.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut runs = runs.lock();
             runs.push(run.clone());
             (self.work.on_runs)(runs.len() as u32);
         };
 
         let judged = self.run_solvers(script, depth, Runs { known, on_run: &on_run });
         if judged.is_err() {
-            let runs = runs.into_inner().unwrap_or_else(PoisonError::into_inner);
+            let runs = runs.into_inner();
             self.work.facts.push(Fact::Ran(Box::new((Stored(script.clone()), runs))));
         }
         judged

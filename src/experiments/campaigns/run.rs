@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use anyhow::{Context, ensure};
@@ -20,6 +19,7 @@ use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::evaluate::time;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::profile::SolverSpec;
+use crate::support::mutex::Mutex;
 use crate::support::stderr::progress;
 use crate::support::storage::{RecordError, RunDirectory, names};
 use crate::support::threads::thread_pool;
@@ -79,7 +79,7 @@ fn measure(run: &TaskRun<'_>, limit: Duration) -> anyhow::Result<()> {
             &time(&script, &target, limit, interrupt)?,
             &time(&script, &reference, limit, interrupt)?,
         );
-        Ok(results.lock().unwrap_or_else(PoisonError::into_inner).add(row)?)
+        Ok(results.lock().add(row)?)
     };
     // Free threads take the next member, because the times range from milliseconds to the limit.
     thread_pool(run.threads.get())?

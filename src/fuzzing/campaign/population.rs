@@ -167,7 +167,7 @@ mod tests {
     use crate::fuzzing::config::RunOptions;
     use crate::fuzzing::search::Variant;
     use crate::smt::smtlib::script::Script;
-    use crate::solvers::evaluate::individual::{IndividualId, Origin, Timed};
+    use crate::solvers::evaluate::individual::Timed;
 
     const LIMIT: Duration = Duration::from_secs(5);
 
@@ -182,23 +182,8 @@ mod tests {
         is_known: bool,
     ) -> f64 {
         let run = |(answer, cpu_seconds)| Timed::new(answer, cpu_seconds);
-        let observation = Observation {
-            target: run(target),
-            reference: run(reference),
-            coverage: None,
-            trace: None,
-            solver_seconds: 0.0,
-        };
-        let individual = Individual {
-            id: IndividualId(0),
-            generation: 0,
-            slot: 0,
-            script: Script::new(),
-            origin: Origin::Generated,
-            operator: String::new(),
-            parents: Vec::new(),
-            fingerprint: 0,
-        };
+        let observation = Observation::of_runs(run(target), run(reference));
+        let individual = Individual::new(0, Script::new());
         let evaluated = Evaluated::new(Arc::new(individual), observation, LIMIT);
         let options =
             RunOptions { variant: Some(variant), limit: Some(LIMIT), ..RunOptions::default() };

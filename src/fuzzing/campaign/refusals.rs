@@ -157,13 +157,7 @@ mod tests {
 
     fn observation(answer: Answer) -> Observation {
         let run = Timed::new(answer, 0.0);
-        Observation {
-            target: run.clone(),
-            reference: run,
-            coverage: None,
-            trace: None,
-            solver_seconds: 0.0,
-        }
+        Observation::of_runs(run.clone(), run)
     }
 
     fn trouble(answers: &[(usize, Observation)]) -> Option<Trouble> {

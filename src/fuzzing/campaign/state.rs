@@ -1,7 +1,7 @@
 //! The state of the search between two generations.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, OnceLock};
+use std::sync::{Arc, OnceLock};
 
 use rustc_hash::FxHashSet;
 
@@ -17,6 +17,7 @@ use crate::fuzzing::record::format::EvaluationRow;
 use crate::smt::generator::small::Small;
 use crate::solvers::coverage::Archive;
 use crate::solvers::evaluate::individual::Individual;
+use crate::support::mutex::Mutex;
 
 /// Everything that the next generation depends on.
 pub(crate) struct State {

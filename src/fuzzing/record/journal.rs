@@ -5,8 +5,8 @@
 
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write};
-use std::sync::{Mutex, PoisonError};
 
+use crate::support::mutex::Mutex;
 use crate::support::storage::{RecordError, RunDirectory, names};
 
 static FILE: Mutex<Option<File>> = Mutex::new(None);
@@ -30,14 +30,14 @@ impl Journal {
             .append(true)
             .open(&path)
             .map_err(RecordError::write(&path))?;
-        *FILE.lock().unwrap_or_else(PoisonError::into_inner) = Some(file);
+        *FILE.lock() = Some(file);
         Ok(())
     }
 }
 
 impl Write for Journal {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        match FILE.lock().unwrap_or_else(PoisonError::into_inner).as_mut() {
+        match FILE.lock().as_mut() {
             Some(file) => file.write(bytes),
             None => Ok(bytes.len()),
         }

@@ -5,7 +5,7 @@ mod cache;
 
 use std::collections::HashMap;
 use std::path::Path;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 pub(crate) use build::files_with_extension;
 
@@ -16,6 +16,7 @@ use super::counts::{LineCounts, LineSlot};
 use super::error::CoverageError;
 use super::gcno::Identity;
 use super::layout::Layout;
+use crate::support::mutex::Mutex;
 
 /// Which source files a map covers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -217,18 +218,18 @@ impl CoverageMap {
 
     /// The layout with this name, if a program has told it already.
     pub(crate) fn layout(&self, name: u64) -> Option<Arc<Layout>> {
-        self.layouts.lock().unwrap_or_else(PoisonError::into_inner).get(&name).cloned()
+        self.layouts.lock().get(&name).cloned()
     }
 
     /// The name of some known layout; 0 if there is none.
     pub(crate) fn any_layout(&self) -> u64 {
-        let layouts = self.layouts.lock().unwrap_or_else(PoisonError::into_inner);
+        let layouts = self.layouts.lock();
         layouts.keys().max().copied().unwrap_or(0)
     }
 
     pub(crate) fn learn_layout(&self, name: u64, layout: Layout) -> Arc<Layout> {
         let layout = Arc::new(layout);
-        let mut layouts = self.layouts.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut layouts = self.layouts.lock();
         layouts.insert(name, Arc::clone(&layout));
         layout
     }

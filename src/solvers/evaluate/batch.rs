@@ -77,7 +77,7 @@ mod tests {
 
     use super::*;
     use crate::smt::smtlib::script::Script;
-    use crate::solvers::evaluate::individual::{IndividualId, Observation, Origin, Timed};
+    use crate::solvers::evaluate::individual::{Observation, Timed};
     use crate::solvers::solver::answer::Answer;
 
     /// Panics at the fifth.
@@ -119,11 +119,8 @@ mod tests {
             let timed = |cpu_seconds| Timed::new(Answer::Sat, cpu_seconds);
             let (target, reference) = (timed(cpu_seconds), timed(0.5));
             Ok(Observation {
-                target,
-                reference,
-                coverage: None,
-                trace: None,
                 solver_seconds: cpu_seconds,
+                ..Observation::of_runs(target, reference)
             })
         }
 
@@ -133,16 +130,7 @@ mod tests {
     }
 
     fn individuals(count: u32) -> Vec<Arc<Individual>> {
-        let individual = |id| Individual {
-            id: IndividualId(id),
-            generation: 0,
-            slot: id,
-            script: Script::new(),
-            origin: Origin::Generated,
-            operator: String::new(),
-            parents: Vec::new(),
-            fingerprint: 0,
-        };
+        let individual = |id| Individual::new(id, Script::new());
         (0..count).map(|id| Arc::new(individual(id))).collect()
     }
 

@@ -78,6 +78,22 @@ pub struct Individual {
     pub fingerprint: u128,
 }
 
+impl Individual {
+    /// A script without parents, in the first generation.
+    pub(crate) fn new(slot: u32, script: Script) -> Self {
+        Individual {
+            id: IndividualId(slot),
+            generation: 0,
+            slot,
+            script,
+            origin: Origin::Generated,
+            operator: String::new(),
+            parents: Vec::new(),
+            fingerprint: 0,
+        }
+    }
+}
+
 /// One timed solver run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Timed {
@@ -186,18 +202,17 @@ pub struct Needs {
 const INTERNAL_ERROR: &str = "internal error of mulstringfuzz: ";
 
 impl Observation {
+    /// Without coverage, trace or cost.
+    pub(crate) fn of_runs(target: Timed, reference: Timed) -> Self {
+        Observation { target, reference, coverage: None, trace: None, solver_seconds: 0.0 }
+    }
+
     /// What is recorded of an individual on which this program itself failed: nothing of it says
     /// anything.
     pub fn of_internal_error(message: &str) -> Self {
         let answer = Answer::Unsupported(format!("{INTERNAL_ERROR}{message}"));
         let run = Timed::new(answer, 0.0);
-        Observation {
-            target: run.clone(),
-            reference: run,
-            coverage: None,
-            trace: None,
-            solver_seconds: 0.0,
-        }
+        Observation::of_runs(run.clone(), run)
     }
 
     /// Whether this is what is recorded of an individual on which this program itself failed.

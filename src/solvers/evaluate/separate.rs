@@ -1,13 +1,14 @@
 //! The three solver runs of one evaluation as separate jobs. They give the observation that they
 //! would give one after the other, but a slow script takes one limit and not three.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use super::evaluator::{EvaluateError, Evaluator, time};
 use super::individual::{Individual, Observation, Timed};
 use super::observed::Observed;
 use super::runtime::is_valid;
 use crate::solvers::solver::process::Interrupt;
+use crate::support::mutex::Mutex;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Role {
@@ -52,7 +53,7 @@ impl<'a> SeparateRuns<'a> {
         let Evaluator { target, reference, observe, limit, .. } = self.evaluator;
         let script = &self.individual.script;
         let may_begin = if interrupt.is_set() { Err(EvaluateError::Interrupted) } else { Ok(()) };
-        let ended = || self.ended.lock().unwrap_or_else(PoisonError::into_inner);
+        let ended = || self.ended.lock();
 
         match role {
             Role::Target => {

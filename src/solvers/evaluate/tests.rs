@@ -5,7 +5,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::time::Duration;
 
-use super::individual::{Individual, IndividualId, Origin, Timed};
+use super::individual::{Individual, Timed};
 use super::written::undecided_operator;
 use super::{Evaluate, Evaluator, Fusion, Instrumented, Observe};
 use crate::smt::smtlib::script::Script;
@@ -86,16 +86,7 @@ fn script(commands: &str) -> Script {
 }
 
 fn individual() -> Individual {
-    Individual {
-        id: IndividualId(0),
-        generation: 0,
-        slot: 0,
-        script: script(""),
-        origin: Origin::Generated,
-        operator: String::new(),
-        parents: Vec::new(),
-        fingerprint: 0,
-    }
+    Individual::new(0, script(""))
 }
 
 /// An evaluator that observes traces, of a target that `does` this and a reference that answers at

@@ -9,13 +9,13 @@ mod preamble;
 
 use std::fmt::Debug;
 use std::panic::RefUnwindSafe;
-use std::sync::{Mutex, PoisonError};
 
 pub(super) use check::fastest;
 
 use super::process::{
     Command, Covering, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Scratch, run_pausing,
 };
+use crate::support::mutex::Mutex;
 
 /// Runs a solver's command on a script.
 pub(super) trait Executor: Debug + Send + Sync + RefUnwindSafe {
@@ -115,12 +115,12 @@ impl Choice {
 
     /// Makes this the choice for all solvers of this process.
     pub(crate) fn apply(self) {
-        *CHOICE.lock().unwrap_or_else(PoisonError::into_inner) = self;
+        *CHOICE.lock() = self;
     }
 
     /// The choice of this process.
     pub(crate) fn current() -> Self {
-        *CHOICE.lock().unwrap_or_else(PoisonError::into_inner)
+        *CHOICE.lock()
     }
 
     /// The word on the command line.

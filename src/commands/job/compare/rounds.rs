@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use rayon::prelude::*;
@@ -20,6 +19,7 @@ use crate::defects::oracle::prover::Prover;
 use crate::defects::results::Instance;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::isolate::isolated;
+use crate::support::mutex::Mutex;
 use crate::support::note;
 
 /// The verdicts so far are reported after this time, and then whenever it has grown by the factor.
@@ -123,7 +123,7 @@ impl Rounds<'_> {
             began: Instant::now(),
             report_after: FIRST_REPORT,
         });
-        let lock = || state.lock().unwrap_or_else(PoisonError::into_inner);
+        let lock = || state.lock();
 
         for round in Round::list_up_to(limit) {
             let places = lock().list_unsettled();

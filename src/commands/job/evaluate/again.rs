@@ -2,7 +2,6 @@
 //! trace.
 
 use std::path::Path;
-use std::sync::{Mutex, PoisonError};
 
 use anyhow::Context;
 use rayon::prelude::*;
@@ -13,6 +12,7 @@ use crate::solvers::coverage::{CoverageTotals, CumulativeCoverage, write_data_fo
 use crate::solvers::evaluate::{Evaluator, Instrumented};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::provision::Cache;
+use crate::support::mutex::Mutex;
 use crate::support::stderr::say;
 
 /// Writes the data files of `--gcda`, and adds up what `--totals` tells, if they are asked for.
@@ -39,14 +39,14 @@ pub(super) fn run_again(
     let add = |Input { file, script, .. }: &Input| -> anyhow::Result<()> {
         match evaluator.observe.counters(script, interrupt)? {
             Some(counters) => {
-                coverage.lock().unwrap_or_else(PoisonError::into_inner).add(&counters);
+                coverage.lock().add(&counters);
             }
             None => say!("no counters for {}: the totals exclude it", file.display()),
         }
         Ok(())
     };
     pool.install(|| inputs.par_iter().try_for_each(add))?;
-    Ok(Some(coverage.into_inner().unwrap_or_else(PoisonError::into_inner).totals()))
+    Ok(Some(coverage.into_inner().totals()))
 }
 
 /// Runs a script once more, and writes what it covers as data files.

@@ -66,10 +66,8 @@ impl Asked<'_> {
 struct Ground<'a> {
     config: &'a RunConfig,
     extensions: &'a Extensions,
-    general: General,
     lines: &'a LineTable,
     code: Option<&'a CodeMap>,
-    breakpoints: Option<&'a Breakpoints>,
     seeds: &'a [(String, Script)],
     jobs: usize,
     interrupt: &'a Interrupt,
@@ -79,12 +77,14 @@ struct Ground<'a> {
 impl Ground<'_> {
     fn setup<T>(
         self,
+        general: General,
+        breakpoints: Option<&Breakpoints>,
         source: Source<'_>,
         work: impl FnOnce(Setup<'_>) -> anyhow::Result<T>,
     ) -> anyhow::Result<T> {
         let config = self.config;
         let fragment = fragment_of(config)?;
-        let generators = Generators::of(config, &fragment, self.general);
+        let generators = Generators::of(config, &fragment, general);
         let RunConfig { target, reference, variant, seed, .. } = config;
         let title = format!("{target} against {reference}, {}, seed {seed}", variant.label());
         self.console.title(&title);
@@ -99,7 +99,7 @@ impl Ground<'_> {
             seeds: self.seeds,
             lines: self.lines,
             code: self.code,
-            breakpoints: self.breakpoints,
+            breakpoints,
             source,
             similarity: &trace::similarity,
             pool: &thread_pool(self.jobs)?,
@@ -178,22 +178,12 @@ pub(crate) fn begin(
         console.say(&format!("known, and not reported: {}", known.join("; ")));
     }
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
-    let (code, breakpoints) = (code.as_ref(), bench.breakpoints.as_ref());
+    let code = code.as_ref();
     let checks = SuspectChecks::new(out, profiles, console);
     let checks = asked.hunts.then_some(&checks as &dyn CheckSuspects);
-    Ground {
-        config,
-        extensions,
-        general,
-        lines,
-        code,
-        breakpoints,
-        seeds,
-        jobs,
-        interrupt,
-        console,
-    }
-    .setup(bench.source(config, checks), |setup| {
+
+    let ground = Ground { config, extensions, lines, code, seeds, jobs, interrupt, console };
+    ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, checks), |setup| {
         let recorder =
             Recorder::begin(directory, config, &environment, lines, &seeds::texts(seeds))?;
         Campaign::new(setup, recorder).after(&set_up).run().map_err(CampaignError::into_cause)
@@ -282,23 +272,13 @@ pub(crate) fn resume(
     if triages {
         add_explainer(&mut bench, &config, profiles, interrupt)?;
     }
-    let (code, breakpoints) = (code.as_ref(), bench.breakpoints.as_ref());
+    let code = code.as_ref();
     let checks = SuspectChecks::new(root, profiles, console);
     let checks = hunts.then_some(&checks as &dyn CheckSuspects);
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
-    Ground {
-        config,
-        extensions,
-        general,
-        lines,
-        code,
-        breakpoints,
-        seeds,
-        jobs,
-        interrupt,
-        console,
-    }
-    .setup(bench.source(config, checks), |setup| {
+
+    let ground = Ground { config, extensions, lines, code, seeds, jobs, interrupt, console };
+    ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, checks), |setup| {
         let directory = migration::migrate(setup, directory).map_err(CampaignError::into_cause)?;
         let (mut recorder, checkpoint) = Recorder::reopen(directory, config)?;
         recorder.notes().iter().for_each(|note| console.warn(note));
@@ -332,7 +312,7 @@ pub(crate) fn replay(
     let log = ObservationLog::read(&root.join(names::OBSERVATIONS).join(OBSERVATION_LOG))?;
     extensions.check_objectives(&config.added)?;
     let code = read_code(root)?;
-    let (code, breakpoints) = (code.as_ref(), None);
+    let code = code.as_ref();
     let directory = RunDirectory::create(out)?;
     Journal::open(&directory)?;
     write_code(&directory, code)?;
@@ -351,19 +331,9 @@ pub(crate) fn replay(
     environment.jobs = jobs;
     let general = General::unasked(&config.generator, &fragment_of(&config)?);
     let (config, lines, seeds) = (&config, &lines, &seeds);
-    Ground {
-        config,
-        extensions,
-        general,
-        lines,
-        code,
-        breakpoints,
-        seeds,
-        jobs,
-        interrupt,
-        console,
-    }
-    .setup(Source::Replay(&log), |setup| {
+
+    let ground = Ground { config, extensions, lines, code, seeds, jobs, interrupt, console };
+    ground.setup(general, None, Source::Replay(&log), |setup| {
         old_replay::replay(
             setup,
             &log,

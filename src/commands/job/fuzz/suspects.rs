@@ -3,7 +3,6 @@
 use std::collections::{BTreeSet, VecDeque};
 use std::num::NonZeroUsize;
 use std::path::Path;
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
@@ -34,6 +33,7 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, find, known_profiles};
+use crate::support::mutex::Mutex;
 use crate::support::number::counted;
 use crate::support::stderr::say;
 use crate::support::storage::names;
@@ -85,7 +85,7 @@ impl<'a> SuspectChecks<'a> {
 
 impl CheckSuspects for SuspectChecks<'_> {
     fn check_next(&self, interrupt: &Interrupt) -> anyhow::Result<Option<f64>> {
-        let mut progress = self.progress.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut progress = self.progress.lock();
         let Some(next) = progress.take_next(self.root)? else { return Ok(None) };
 
         let hunt = match &mut progress.hunt {

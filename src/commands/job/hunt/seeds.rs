@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, PoisonError};
 
 use sha2::{Digest, Sha256};
 
@@ -15,6 +14,7 @@ use crate::smt::smtlib::parser::{ParseOptions, detect, parse};
 use crate::smt::smtlib::script::Script;
 use crate::smt::text::{self, Syntax};
 use crate::support::digest::half_of;
+use crate::support::mutex::Mutex;
 use crate::support::number::counted;
 use crate::support::random::{choose_front, rng_for};
 
@@ -115,7 +115,7 @@ impl SeedFiles {
 
     /// What a user should know of the seeds that were read since this was asked last.
     pub(super) fn notes(&self) -> Vec<String> {
-        let mut ambiguous = self.ambiguous.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut ambiguous = self.ambiguous.lock();
         let Ambiguous { met, told } = &mut *ambiguous;
         let room = SHOWN_AMBIGUOUS.saturating_sub(*told);
         let new: Vec<(usize, Dialect)> =
@@ -136,7 +136,7 @@ impl SeedFiles {
 
     /// What there was no room for among the notes.
     pub(super) fn last_note(&self) -> Option<String> {
-        let told = self.ambiguous.lock().unwrap_or_else(PoisonError::into_inner).told;
+        let told = self.ambiguous.lock().told;
         let more = told.checked_sub(SHOWN_AMBIGUOUS).filter(|&more| more > 0)?;
         Some(format!(
             "note: solvers of SMT-LIB 2.5 and 2.6 read the literals of {} differently, too",
@@ -169,7 +169,7 @@ impl Seeds for SeedFiles {
         let script = parse(&text, &name, &ParseOptions { dialect: Some(dialect) })
             .map_err(|error| unreadable(error.to_string()))?;
         if depends_on_dialect(&text) {
-            self.ambiguous.lock().unwrap_or_else(PoisonError::into_inner).met.insert(seed, dialect);
+            self.ambiguous.lock().met.insert(seed, dialect);
         }
         Ok(script)
     }

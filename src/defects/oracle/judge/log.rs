@@ -1,7 +1,6 @@
 //! The runs so far, by build, script and form.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -14,6 +13,7 @@ use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::Script;
 use crate::support::digest::half_of;
+use crate::support::mutex::Mutex;
 
 /// A log that is not saved begins anew at this size. A night's reductions make millions of runs.
 const MOST_KEYS: usize = 50_000;
@@ -70,15 +70,15 @@ impl RunLog {
     }
 
     pub(crate) fn take_unsaved(&self) -> Vec<(Key, Run)> {
-        self.lock().unsaved.as_mut().map(std::mem::take).unwrap_or_default()
+        self.0.lock().unsaved.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
     pub(crate) fn add_saved(&self, key: Key, run: Run) {
-        self.lock().runs.entry(key).or_default().push(run);
+        self.0.lock().runs.entry(key).or_default().push(run);
     }
 
     pub(super) fn add(&self, key: Key, run: Run) {
-        let state = &mut *self.lock();
+        let state = &mut *self.0.lock();
         match &mut state.unsaved {
             Some(unsaved) => unsaved.push((key.clone(), run.clone())),
             None if state.runs.len() >= MOST_KEYS => state.runs.clear(),
@@ -89,10 +89,6 @@ impl RunLog {
 
     /// The earliest run decides, so that a question keeps its answer.
     pub(super) fn find(&self, key: &Key, limit: Duration) -> Option<Run> {
-        self.lock().runs.get(key)?.iter().find_map(|run| run.under(limit))
-    }
-
-    fn lock(&self) -> MutexGuard<'_, State> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock().runs.get(key)?.iter().find_map(|run| run.under(limit))
     }
 }

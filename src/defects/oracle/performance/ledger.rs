@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use serde::{Deserialize, Serialize};
 
@@ -12,6 +11,7 @@ use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::judge::{Judge, Run};
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::solvers::evaluate::individual::Timed;
+use crate::support::mutex::Mutex;
 
 /// What a run of a confirmation is for, in the order of the report.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
@@ -140,7 +140,7 @@ impl<'a> Ledger<'a> {
                 && row.seed == question.seed
                 && (row.limit_seconds - limit).abs() < 1e-9
         };
-        self.runs().get(&step).filter(is_this).cloned()
+        self.runs.lock().get(&step).filter(is_this).cloned()
     }
 
     /// Runs this step, known or not, for the sake of its output.
@@ -159,7 +159,7 @@ impl<'a> Ledger<'a> {
 
     /// All runs, in the order of their steps.
     pub(super) fn into_runs(self) -> Vec<RunRow> {
-        self.runs.into_inner().unwrap_or_else(PoisonError::into_inner).into_values().collect()
+        self.runs.into_inner().into_values().collect()
     }
 
     fn enter(&self, step: Step, prover: &dyn Prover, seed: Option<u32>, run: Run) -> RunRow {
@@ -173,11 +173,7 @@ impl<'a> Ledger<'a> {
             timed: run.timed,
         };
         (self.on_run)(&row);
-        self.runs().insert(step, row.clone());
+        self.runs.lock().insert(step, row.clone());
         row
-    }
-
-    fn runs(&self) -> MutexGuard<'_, BTreeMap<Step, RunRow>> {
-        self.runs.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -171,7 +171,7 @@ impl<'a> Slow<'a> {
         })
     }
 
-    fn judge_for<'b>(&'b self, rigour: Rigour, interrupt: &'b Interrupt) -> Judge<'b> {
+    pub(crate) fn judge_for<'b>(&'b self, rigour: Rigour, interrupt: &'b Interrupt) -> Judge<'b> {
         let judge = Judge::new(interrupt).with_log(self.log).with_meter(self.meter, self.target);
         if rigour == Rigour::Look { judge.with_fork_servers() } else { judge }
     }
@@ -215,21 +215,6 @@ impl<'a> Slow<'a> {
         let form = seed.map_or(Form::ORIGINAL, Form::with_seed);
         Ok(self
             .judge_for(Rigour::Whole, interrupt)
-            .run_form(self.target, script, form, limit)?
-            .timed)
-    }
-
-    /// The same where it is no evidence, so that a fork server may make it.
-    pub(crate) fn screen_target(
-        &self,
-        script: &Script,
-        seed: Option<u32>,
-        limit: Duration,
-        interrupt: &Interrupt,
-    ) -> Result<Timed, OracleError> {
-        let form = seed.map_or(Form::ORIGINAL, Form::with_seed);
-        Ok(self
-            .judge_for(Rigour::Look, interrupt)
             .run_form(self.target, script, form, limit)?
             .timed)
     }

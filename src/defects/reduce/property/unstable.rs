@@ -1,6 +1,5 @@
 //! `unstable`: the target answers some forms of a script soon, and gives no answer on others.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use rustc_hash::FxHashSet;
@@ -15,6 +14,7 @@ use crate::defects::oracle::prover::Prover;
 use crate::smt::operator::perturbation::{renamed, shuffled};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::solvers::solver::process::Interrupt;
+use crate::support::mutex::Mutex;
 
 /// Forms of each change. They are the first ones of `matrix --perturb`.
 const FORMS: u32 = 4;
@@ -51,12 +51,8 @@ impl<'a> Unstable<'a> {
         Unstable { target, limit, meter, quick: Mutex::new(quick) }
     }
 
-    fn quick(&self) -> MutexGuard<'_, Quick> {
-        self.quick.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     fn limit(&self, rigour: Rigour) -> Duration {
-        let Quick { seconds, margin } = *self.quick();
+        let Quick { seconds, margin } = *self.quick.lock();
         let quick = (QUICK_FACTOR * seconds).max(SHORTEST.as_secs_f64()) * margin;
         if rigour == Rigour::Look {
             Duration::from_secs_f64(quick.min(self.limit.as_secs_f64()))
@@ -124,7 +120,7 @@ impl Property for Unstable<'_> {
             }
             if answered.len() >= OF_EACH && failed >= OF_EACH {
                 answered.sort_by(f64::total_cmp);
-                self.quick().seconds = answered[OF_EACH - 1];
+                self.quick.lock().seconds = answered[OF_EACH - 1];
                 return Ok(Judgement::Holds);
             }
         }
@@ -140,6 +136,6 @@ impl Property for Unstable<'_> {
     }
 
     fn distrust(&self) {
-        self.quick().margin *= 2.0;
+        self.quick.lock().margin *= 2.0;
     }
 }

@@ -6,9 +6,10 @@ use std::time::Duration;
 use super::Analysis;
 use crate::defects::known::{Lesson, Trial, learn};
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reduce::Plan;
-use crate::defects::reduce::property::{Meter, Slow, SlowSettings};
+use crate::defects::reduce::property::{Meter, Rigour, Slow, SlowSettings};
 use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Entry, Fact};
@@ -16,7 +17,6 @@ use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::random::rng_for;
 
@@ -89,7 +89,9 @@ impl<'a> Cores<'a> {
             if (self.is_over)() {
                 return Err(OracleError::Interrupted);
             }
-            Ok(ran_out(&slow.screen_target(script, seed, look, self.interrupt)?, look))
+            let form = seed.map_or(Form::ORIGINAL, Form::with_seed);
+            let judge = slow.judge_for(Rigour::Look, self.interrupt);
+            Ok(judge.run_form(slow.target, script, form, look)?.has_run_out())
         };
         // The seeds are run only once their result is needed.
         let stable = OnceCell::new();

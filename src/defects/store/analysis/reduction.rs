@@ -264,7 +264,7 @@ impl Property for SameCause<'_> {
         // The target answers most scripts at once, which saves the runs of the checks below.
         if is_quick_check && analysis.setting.compares_rewrites() {
             let limit = self.slow.look().min(AT_ONCE);
-            if self.slow.screen_target(script, None, limit, interrupt)?.answer.is_solved() {
+            if analysis.target_answers(script, limit)? {
                 return Ok(Judgement::TargetAnswers);
             }
         }

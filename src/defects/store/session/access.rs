@@ -1,7 +1,7 @@
 //! Gives an analysis access to the installed solvers.
 
 use std::collections::BTreeSet;
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::OnceLock;
 use std::time::Duration;
 
 use super::{Session, checksum, is_own_build};
@@ -17,6 +17,7 @@ use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::TermId;
 use crate::solvers::evaluate::written::text_for;
 use crate::solvers::solver::settings::OptionChange;
+use crate::support::mutex::Mutex;
 
 /// A quick check gets the longest of: the limit divided by `QUICK_SHARE`, `TRIVIAL_FACTOR` times
 /// what a trivial script takes, and `SHORTEST_QUICK`.
@@ -45,7 +46,7 @@ impl Measured {
         work: &Work<'_>,
         measure: impl FnOnce() -> Result<T, OracleError>,
     ) -> Result<&'a T, OracleError> {
-        let _turn = self.turn.lock().unwrap_or_else(PoisonError::into_inner);
+        let _turn = self.turn.lock();
         if let Some(value) = cell.get() {
             return Ok(value);
         }

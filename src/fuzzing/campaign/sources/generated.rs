@@ -1,7 +1,7 @@
 //! Sources of scripts without parents.
 
 use std::ops::Range;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::MutexGuard;
 
 use super::{Bred, Generation, REDRAWS, ScriptSource};
 use crate::defects::store::PROBE;
@@ -12,6 +12,7 @@ use crate::smt::generator::small::Small;
 use crate::smt::operator::local::extend_leaves;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::{Individual, Origin};
+use crate::support::mutex::Mutex;
 use crate::support::random::{below, between, chance};
 
 /// An extended script begins as one of the first 2^k small ones, for a k between these, and gets so
@@ -45,7 +46,7 @@ impl ScriptSource for Immigrants {
 fn small_scripts<'a>(setup: &Setup<'_>, state: &'a State) -> MutexGuard<'a, Small> {
     let small =
         state.small.get_or_init(|| Mutex::new(Small::new(setup.fragment, setup.config.seed)));
-    small.lock().unwrap_or_else(PoisonError::into_inner)
+    small.lock()
 }
 
 /// All small scripts, the smallest first, but those with a known defect.

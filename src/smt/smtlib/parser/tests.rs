@@ -7,7 +7,7 @@ fn error(text: &str) -> String {
 
 /// The assertions of a script, printed in 2.6.
 fn assertions(text: &str) -> Vec<String> {
-    let script = parse(text, "t.smt2", &ParseOptions::default()).unwrap();
+    let script = Script::read(text);
     script
         .assertions()
         .map(|term| print_term(&script.terms, term, Dialect::SmtLib26).unwrap())
@@ -248,8 +248,7 @@ fn the_sort_of_what_is_unusual_is_known_where_it_can_be() {
             "(set-logic HO_ALL)(declare-fun f (Int Bool) Int)(declare-const s (Seq Int))\
              (define-fun t () Bool (= {term} {term}))"
         );
-        let script = parse(&text, "t.smt2", &ParseOptions::default())
-            .unwrap_or_else(|error| panic!("{error}"));
+        let script = Script::read(&text);
         let Some(Command::Define(definition)) = script.commands.last() else {
             panic!("no definition")
         };

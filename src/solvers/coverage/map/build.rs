@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::Read;
 use std::path::{Path, PathBuf};
-use std::sync::Mutex;
 
 use hashbrown::HashMap;
 use rayon::prelude::*;
@@ -16,6 +15,7 @@ use crate::solvers::coverage::error::CoverageError;
 use crate::solvers::coverage::gcno::{IDENTITY_LENGTH, Identity, Notes, read, read_identity};
 use crate::solvers::coverage::lines::{FunctionLines, attribute};
 use crate::solvers::coverage::paths::{absolute, common_folder, is_system};
+use crate::support::mutex::Mutex;
 
 /// Changes whenever the meaning of a map changes, so that maps of older versions are not used.
 const MAP_VERSION: u32 = 1;
@@ -121,7 +121,7 @@ pub(super) fn build(
         unit(file, &read(&bytes, &file.path)?, filter, &names)
     };
     let units: Vec<CompiledUnit> = notes.par_iter().map(compile).collect::<Result<_, _>>()?;
-    let names = names.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner);
+    let names = names.into_inner();
     Ok(assemble(units, names, fingerprint))
 }
 
@@ -163,7 +163,7 @@ fn unit(
     functions.sort_by_key(|(identity, ..)| identity.ident);
     let used: BTreeSet<u32> =
         functions.iter().flat_map(|(.., lines)| &lines.rows).map(|row| row.source).collect();
-    let mut names = names.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+    let mut names = names.lock();
     let number = |(source, name): (u32, String)| used.contains(&source).then(|| names.intern(name));
     let sources = (0..).zip(full).map(number).collect();
     Ok(CompiledUnit {
@@ -208,7 +208,7 @@ fn assemble(units: Vec<CompiledUnit>, names: FullNames, fingerprint: u64) -> Cov
         units: Vec::new(),
         functions: Vec::new(),
         compiled: Compiled { slots: slots.lines.len() as u32, ..Compiled::new() },
-        layouts: std::sync::Mutex::default(),
+        layouts: Mutex::default(),
     };
     for unit in units {
         append(&mut map, unit, &rank, &slots);

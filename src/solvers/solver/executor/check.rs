@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::Read;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use super::forking::Forking;
 use super::preamble::WarmUp;
@@ -13,6 +13,7 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::{RunOptions, Solver};
 use crate::solvers::solver::process::{Interrupt, Limits, Mode, Run};
 use crate::solvers::solver::profile::Source;
+use crate::support::mutex::Mutex;
 use crate::support::note::NOTE;
 
 /// CPU seconds for each question: much more than any solver needs.
@@ -34,9 +35,7 @@ pub(in crate::solvers::solver) fn fastest(
         Ok(forking) => Arc::new(forking),
         Err(why) => {
             let name = &solver.spec.name;
-            if !interrupt.is_set()
-                && TOLD.lock().unwrap_or_else(PoisonError::into_inner).insert(name.clone())
-            {
+            if !interrupt.is_set() && TOLD.lock().insert(name.clone()) {
                 tracing::info!(
                     target: NOTE,
                     "{name} gets no fork server, so each run is a new process: {why}"

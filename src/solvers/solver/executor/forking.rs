@@ -3,7 +3,7 @@
 
 use std::ffi::OsString;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, LazyLock, Mutex, PoisonError};
+use std::sync::{Arc, LazyLock};
 use std::time::{Duration, Instant};
 
 use super::preamble::{WarmUp, header};
@@ -11,6 +11,7 @@ use super::{Executor, NewProcess, Task, Watching};
 use crate::solvers::solver::process::{
     Command, Fork, Interrupt, Limits, Mode, NotServed, ProcessError, Run, Server,
 };
+use crate::support::mutex::Mutex;
 
 /// A server costs about two runs to start, so it is started for the third run of its kind.
 const RUNS_BEFORE_SERVER: u32 = 2;
@@ -82,7 +83,7 @@ impl Forking {
     }
 
     fn end_unused_children(&self) {
-        if let Ok(mut cleaned_at) = self.cleaned_at.try_lock()
+        if let Some(mut cleaned_at) = self.cleaned_at.try_lock()
             && cleaned_at.elapsed() >= CLEANING_INTERVAL
         {
             *cleaned_at = Instant::now();
@@ -94,16 +95,11 @@ impl Forking {
 
     /// Those that no thread is starting or looking up.
     fn servers(&self) -> Vec<Arc<Server>> {
-        let server = |(_, state): &(Kind, Arc<Mutex<State>>)| match &*state.try_lock().ok()? {
+        let server = |(_, state): &(Kind, Arc<Mutex<State>>)| match &*state.try_lock()? {
             State::Serving(server) => Some(Arc::clone(server)),
             _ => None,
         };
-        self.kinds
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .iter()
-            .filter_map(server)
-            .collect()
+        self.kinds.lock().iter().filter_map(server).collect()
     }
 
     fn header_of<'a>(&self, task: &Task<'a>) -> Option<&'a str> {
@@ -151,7 +147,7 @@ impl Forking {
             lane: lane(),
         };
         let shared = self.state_of(&kind);
-        let state = || shared.lock().unwrap_or_else(PoisonError::into_inner);
+        let state = || shared.lock();
         let Some(server) = self.server(&mut state(), &kind, task, patience, interrupt)? else {
             return Ok(None);
         };
@@ -173,7 +169,7 @@ impl Forking {
     }
 
     fn state_of(&self, kind: &Kind) -> Arc<Mutex<State>> {
-        let mut kinds = self.kinds.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut kinds = self.kinds.lock();
         let known =
             kinds.iter().rposition(|(other, _)| other == kind).map(|place| kinds.remove(place));
         let entry =
@@ -201,7 +197,7 @@ impl Forking {
             }
             State::Waiting(_) => {}
         }
-        make_room(&mut self.kinds.lock().unwrap_or_else(PoisonError::into_inner), kind, true);
+        make_room(&mut self.kinds.lock(), kind, true);
         if patience > 0 && !kind.has_breakpoints && Server::living() >= MOST_SERVERS * *LANES {
             return Ok(None);
         }
@@ -266,7 +262,7 @@ fn make_room(kinds: &mut Vec<(Kind, Arc<Mutex<State>>)>, like: &Kind, has_server
     // One that is locked is in use.
     let is_such = |(kind, state): &(Kind, Arc<Mutex<State>>)| {
         kind.has_breakpoints == like.has_breakpoints
-            && state.try_lock().is_ok_and(|it| matches!(*it, State::Serving(_)) == has_server)
+            && state.try_lock().is_some_and(|it| matches!(*it, State::Serving(_)) == has_server)
     };
     let places: Vec<usize> = (0..kinds.len()).filter(|&place| is_such(&kinds[place])).collect();
     if places.len() >= MOST_KINDS * *LANES {

@@ -3,13 +3,14 @@
 
 use std::collections::HashMap;
 use std::path::Path;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use super::{RunOptions, Solver};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::executor::NewProcess;
 use crate::solvers::solver::process::{Command, Exit, Interrupt, Limits, Run};
 use crate::solvers::solver::profile::Version;
+use crate::support::mutex::Mutex;
 
 /// The mode in which cvc5's maintainers promise robustness.
 pub(crate) const SAFE_MODE: &str = "--safe-mode=safe";
@@ -69,7 +70,7 @@ impl Solver {
 
     /// Whether the solver takes this command by itself. It is tried once.
     pub(crate) fn knows(&self, command: &str) -> bool {
-        let mut known = self.known_commands.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut known = self.known_commands.lock();
         *known.entry(command.to_owned()).or_insert_with(|| {
             let mut plain = Solver { executor: Arc::new(NewProcess), ..self.clone() };
             plain.profile.arguments.retain(|argument| argument != SAFE_MODE);
@@ -86,7 +87,7 @@ impl Solver {
 
     /// Saves the trial of a command that the solver has listed itself.
     pub(in crate::solvers::solver) fn note_known(&self, command: String) {
-        self.known_commands.lock().unwrap_or_else(PoisonError::into_inner).insert(command, true);
+        self.known_commands.lock().insert(command, true);
     }
 
     /// An `unknown` or an alarm signal is a timeout if the solver has used up a time limit of its

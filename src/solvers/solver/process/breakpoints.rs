@@ -6,9 +6,10 @@ use std::io::{self, Write};
 use std::os::fd::OwnedFd;
 use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::Path;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use nix::sys::memfd::{MFdFlags, memfd_create};
+
+use crate::support::mutex::Mutex;
 
 /// A block is rare, and has a breakpoint, until so many scripts have reached it. A simpler script
 /// can take it over until then, and afterwards it costs no more time.
@@ -58,7 +59,7 @@ impl Breakpoints {
     /// Counts a script that has reached these blocks. Later runs have no breakpoints on those that
     /// are no longer rare.
     pub(crate) fn count(&self, blocks: &[u32]) {
-        let mut tally = self.tally();
+        let mut tally = self.tally.lock();
         let mut common = Vec::new();
         for place in blocks.iter().filter_map(|block| self.addresses.binary_search(block).ok()) {
             tally.scripts[place] = tally.scripts[place].saturating_add(1);
@@ -72,15 +73,11 @@ impl Breakpoints {
     }
 
     pub(super) fn removed(&self) -> u64 {
-        self.tally().removed
+        self.tally.lock().removed
     }
 
     pub(super) fn descriptor(&self) -> io::Result<OwnedFd> {
         Ok(self.shared.try_clone()?.into())
-    }
-
-    fn tally(&self) -> MutexGuard<'_, Tally> {
-        self.tally.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

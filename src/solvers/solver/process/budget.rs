@@ -3,8 +3,10 @@
 //! A run begins only if the budget can pay for all earlier runs, with the unfinished ones at their
 //! limits. So any number of jobs passes the budget by one run at most.
 
-use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::{Condvar, PoisonError};
 use std::time::Duration;
+
+use crate::support::mutex::Mutex;
 
 /// A solver is stopped a little after its limit, which must not count as an overdraft.
 const TOLERANCE: Duration = Duration::from_millis(100);
@@ -38,11 +40,11 @@ impl Budget {
     }
 
     pub(super) fn spent(&self) -> Duration {
-        self.lock().spent
+        self.state.lock().spent
     }
 
     pub(super) fn has_refused(&self) -> bool {
-        self.lock().has_refused
+        self.state.lock().has_refused
     }
 
     /// `None` if the run is refused. It first waits for the unfinished runs, which may end early.
@@ -51,7 +53,7 @@ impl Budget {
         let can_pay = |state: &State| state.spent.saturating_add(state.reserved) < most;
         let is_open = |state: &mut State| !can_pay(state) && !state.reserved.is_zero();
 
-        let waited = self.run_ended.wait_while(self.lock(), is_open);
+        let waited = self.run_ended.wait_while(self.state.lock(), is_open);
         let mut state = waited.unwrap_or_else(PoisonError::into_inner);
         if !can_pay(&state) {
             state.has_refused = true;
@@ -60,10 +62,6 @@ impl Budget {
 
         state.reserved = state.reserved.saturating_add(limit);
         Some(Reservation { budget: self, limit, cost: Duration::ZERO })
-    }
-
-    fn lock(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -75,7 +73,7 @@ impl Reservation<'_> {
 
 impl Drop for Reservation<'_> {
     fn drop(&mut self) {
-        let mut state = self.budget.lock();
+        let mut state = self.budget.state.lock();
         state.reserved = state.reserved.saturating_sub(self.limit);
         state.spent += self.cost;
         self.budget.run_ended.notify_all();

@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::fs::File;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, PoisonError};
 use std::time::SystemTime;
 
 use memchr::memmem;
 use object::{Object, ObjectSection, ReadCache};
+
+use crate::support::mutex::Mutex;
 
 /// The functions that start `AddressSanitizer`, `MemorySanitizer` and `ThreadSanitizer`, as a table
 /// of names has them.
@@ -28,7 +29,7 @@ pub(super) fn options() -> (OsString, OsString) {
 pub(crate) fn is_sanitized(program: &Path) -> bool {
     static KNOWN: Mutex<BTreeMap<(PathBuf, SystemTime), bool>> = Mutex::new(BTreeMap::new());
     let Ok(modified) = program.metadata().and_then(|it| it.modified()) else { return false };
-    let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut known = KNOWN.lock();
     *known
         .entry((program.to_owned(), modified))
         .or_insert_with(|| File::open(program).is_ok_and(starts_sanitizer))

@@ -9,12 +9,13 @@ use std::io;
 use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _, PermissionsExt as _};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, Once, OnceLock, PoisonError, Weak};
+use std::sync::{Arc, Once, OnceLock, Weak};
 use std::time::Duration;
 
 use nix::sys::statfs::{TMPFS_MAGIC, statfs};
 
 use super::ProcessError;
+use crate::support::mutex::Mutex;
 
 /// How the folders of all our processes begin.
 const PREFIX: &str = "mulstringfuzz-run-";
@@ -175,7 +176,7 @@ impl Root {
         static CURRENT: [Mutex<Weak<Root>>; 2] = [Mutex::new(Weak::new()), Mutex::new(Weak::new())];
         static SWEPT: Once = Once::new();
         static NEXT: AtomicU64 = AtomicU64::new(0);
-        let mut current = CURRENT[place as usize].lock().unwrap_or_else(PoisonError::into_inner);
+        let mut current = CURRENT[place as usize].lock();
         if let Some(root) = current.upgrade() {
             return Ok(root);
         }

@@ -9,7 +9,7 @@ use std::os::fd::{AsFd, AsRawFd, OwnedFd, RawFd};
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError, mpsc};
+use std::sync::{LazyLock, mpsc};
 use std::time::{Duration, Instant};
 
 use nix::errno::Errno;
@@ -28,6 +28,7 @@ use super::spawn::{self, Child};
 use super::status::{children, cpu_clock};
 use super::watch::{LONGEST_SLEEP, Pause, Started};
 use super::{Command, Exit, Interrupt, Limits, Run, Scratch, Stopped, patiently};
+use crate::support::mutex::Mutex;
 
 /// The script's name in a run's folder: short and fixed, because some solvers print it in their
 /// messages.
@@ -176,8 +177,8 @@ impl Server {
             waiting: Mutex::default(),
             _scratch: scratch,
         };
-        let line = server.line.get_mut().unwrap_or_else(PoisonError::into_inner);
-        match line.reply(interrupt)? {
+        let reply = server.line.lock().reply(interrupt)?;
+        match reply {
             0 if children(pid.as_raw()).is_empty() => {}
             0 | 1 => return Err(NotServed::Threads),
             _ => return Err(NotServed::Timer),
@@ -258,7 +259,7 @@ impl Server {
             pause: fork.pause,
         };
         let (run, child) = child.watch(started, limits, interrupt).map_err(io::Error::other)?;
-        self.waiting().extend(child);
+        self.waiting.lock().extend(child);
 
         if let Some(covering) = fork.covering {
             covering.collect(fork.folder);
@@ -281,7 +282,7 @@ impl Server {
         descriptors.push(theirs.as_raw_fd());
         descriptors.extend(cgroup.as_ref().map(|cgroup| cgroup.descriptor().as_raw_fd()));
 
-        let mut line = self.line.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut line = self.line.lock();
         let pid = line.ask(&request(fork, limits, brand), &descriptors)?;
         let forking = line.newly_used(self.pid);
         drop(line);
@@ -291,21 +292,17 @@ impl Server {
 
     /// The most recently used child that can run under these limits.
     fn take_waiting(&self, limits: &Limits) -> Option<Forked> {
-        let mut waiting = self.waiting();
+        let mut waiting = self.waiting.lock();
         let place = waiting.iter().rposition(|child| child.can_keep(limits))?;
         Some(waiting.remove(place))
     }
 
     pub(crate) fn has_waiting_child(&self) -> bool {
-        !self.waiting().is_empty()
+        !self.waiting.lock().is_empty()
     }
 
     pub(crate) fn end_unused_children(&self) {
-        self.waiting().retain(|child| child.last_used.elapsed() < LONGEST_WAIT);
-    }
-
-    fn waiting(&self) -> MutexGuard<'_, Vec<Forked>> {
-        self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
+        self.waiting.lock().retain(|child| child.last_used.elapsed() < LONGEST_WAIT);
     }
 }
 

@@ -6,6 +6,7 @@ use std::sync::Mutex;
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::{Judgement, Property, Rigour};
 use crate::defects::reduce::strategy::{Freedom, Strategy};
+use crate::defects::reduce::tests::plain_plan;
 use crate::defects::reduce::{Plan, Reduction, reduce};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::script::Script;
@@ -57,10 +58,7 @@ fn reduced(
         freedom: Freedom { keep_names: true, ..Freedom::default() },
         dialect: Dialect::SmtLib26,
         seed: 0,
-        most_tests: u64::MAX,
-        trusting: false,
-        enough: &|| false,
-        pool: &pool,
+        ..plain_plan(&pool)
     };
     let reduction = reduce(&script, &property, &plan, &|_, _, _| {}, &Interrupt::new());
     let reduction = reduction.expect("no solver is asked").expect("the input has the property");
