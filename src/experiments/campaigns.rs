@@ -56,9 +56,6 @@ impl Campaigns {
     }
 
     /// The configuration of a run, as far as it is known before solvers are asked.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Config`].
     pub(crate) fn config(&self, arm: &Arm, seed: u64) -> Result<RunConfig, ExperimentError> {
         let config = RunConfig::resolve(self.options(arm, seed));
         config.map_err(|source| ExperimentError::Config { arm: arm.name.clone(), source })

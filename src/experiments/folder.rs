@@ -64,9 +64,6 @@ impl ExperimentFolder {
     }
 
     /// Opens the folder of an experiment that was begun.
-    ///
-    /// # Errors
-    /// [`ExperimentError::NotAnExperiment`], [`ExperimentError::Read`], [`ExperimentError::Parse`].
     pub(crate) fn read(root: &Path) -> Result<Self, ExperimentError> {
         version::check(root)?;
         let path = root.join(names::PLAN);

@@ -29,18 +29,12 @@ pub(crate) struct Overview<'a> {
 
 impl<'a> Overview<'a> {
     /// Reads all states.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Record`].
     pub(crate) fn read(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
         Self::read_again(folder, None)
     }
 
     /// Reads the states of those that were not finished when `earlier` was read: what is finished
     /// stays so.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Record`].
     pub(crate) fn read_again(
         folder: &'a ExperimentFolder,
         earlier: Option<&Self>,

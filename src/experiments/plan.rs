@@ -87,9 +87,6 @@ impl Plan {
     }
 
     /// The task with this index.
-    ///
-    /// # Errors
-    /// [`ExperimentError::NoTask`].
     pub(crate) fn task(&self, index: usize) -> Result<Task<'_>, ExperimentError> {
         let count = self.tasks().count();
         self.tasks().nth(index).ok_or(ExperimentError::NoTask { index, count })
@@ -97,9 +94,6 @@ impl Plan {
 
     /// The task that is called so, `ARM/NNN` or `ARM/DEFECT/NNN`: its index may change when an arm
     /// is added, its name never.
-    ///
-    /// # Errors
-    /// [`ExperimentError::NoSuchRun`].
     pub(crate) fn named(&self, name: &str) -> Result<Task<'_>, ExperimentError> {
         let found = self.tasks().find(|task| task.to_string() == name);
         found.ok_or_else(|| ExperimentError::NoSuchRun { name: name.to_owned() })
@@ -112,11 +106,6 @@ impl Plan {
 
     /// Checks that there are runs, that each has a seed, and that every arm has settings that are
     /// in range and end a run.
-    ///
-    /// # Errors
-    /// [`ExperimentError::NoRepeats`], [`ExperimentError::Seed`], [`ExperimentError::Config`],
-    /// [`ExperimentError::Endless`], [`ExperimentError::Triage`], [`ExperimentError::Hunt`],
-    /// [`ExperimentError::Coverage`].
     pub(crate) fn check(&self) -> Result<(), ExperimentError> {
         if self.repeats == 0 {
             return Err(ExperimentError::NoRepeats);

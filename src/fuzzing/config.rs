@@ -128,9 +128,6 @@ impl RunConfig {
     }
 
     /// Fills what the options leave open with the defaults, and checks ranges.
-    ///
-    /// # Errors
-    /// [`ConfigError::Range`].
     pub(crate) fn resolve(options: RunOptions) -> Result<Self, ConfigError> {
         let limit = positive("limit", options.limit.unwrap_or(LIMIT))?;
         let confirm = Confirm {

@@ -19,9 +19,6 @@ pub(crate) fn is_migrated(run: &Path) -> bool {
 }
 
 /// Records that.
-///
-/// # Errors
-/// [`RecordError::Write`].
 pub(crate) fn mark_migrated(run: &Path) -> Result<(), RecordError> {
     write_atomically(&run.join(names::OBSERVATIONS).join(MIGRATED), b"")
 }

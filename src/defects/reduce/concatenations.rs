@@ -11,9 +11,6 @@ use crate::smt::smtlib::term::{Head, TermId, Terms};
 impl Search<'_> {
     /// Takes one level of brackets out of each concatenation, and joins literals that stand side by
     /// side.
-    ///
-    /// # Errors
-    /// [`Stop`]
     pub(super) fn flatten_concatenations(&mut self) -> Result<(), Stop> {
         let (draft, edits) = flattening(self.best());
         self.make(&draft, &edits).map(drop)

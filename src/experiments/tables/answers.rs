@@ -39,9 +39,6 @@ struct Counts {
 
 impl<'a> Answered<'a> {
     /// Reads them.
-    ///
-    /// # Errors
-    /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
     pub(super) fn read(
         folder: &'a ExperimentFolder,
         hunts: &Hunts,

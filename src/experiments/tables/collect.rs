@@ -43,9 +43,6 @@ pub(crate) struct Collected<'a> {
 
 impl<'a> Collected<'a> {
     /// Reads them.
-    ///
-    /// # Errors
-    /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
     pub(crate) fn read(
         folder: &'a ExperimentFolder,
         campaigns: &'a Campaigns,

@@ -52,10 +52,6 @@ impl CoveringArm<'_> {
 
 impl<'a> Covering<'a> {
     /// Reads them.
-    ///
-    /// # Errors
-    /// [`ExperimentError::NothingFinished`], [`ExperimentError::Mixed`],
-    /// [`ExperimentError::Record`].
     pub(super) fn read(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
         let plan = &folder.plan;
         let mut runs: Vec<(Task<'_>, Measured)> = Vec::new();

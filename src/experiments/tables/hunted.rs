@@ -55,9 +55,6 @@ impl FinishedHunt<'_> {
 
 impl<'a> Hunted<'a> {
     /// Reads them.
-    ///
-    /// # Errors
-    /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
     pub(super) fn read(
         folder: &'a ExperimentFolder,
         hunts: &'a Hunts,

@@ -107,9 +107,6 @@ pub(crate) struct RunOptions {
 
 impl RunOptions {
     /// Reads a TOML file. Relative paths in it are relative to it.
-    ///
-    /// # Errors
-    /// [`ConfigError::Read`] and [`ConfigError::Parse`].
     pub(crate) fn read(path: &Path) -> Result<Self, ConfigError> {
         let text = read_settings(path)
             .map_err(|source| ConfigError::Read { path: path.to_owned(), source })?;

@@ -26,9 +26,6 @@ const COMPRESSION_LEVEL: i32 = 3;
 const LARGEST_TABLE: u64 = 1 << 28;
 
 /// Writes all of it into a new run directory; the configuration last.
-///
-/// # Errors
-/// [`RecordError::Write`].
 pub(super) fn write(
     directory: &RunDirectory,
     config: &RunConfig,

@@ -31,9 +31,6 @@ const OF_THE_SEARCH: [&str; 20] = [
 ];
 
 /// Replaces what the search recorded in `to` by what it recorded in the run directory `from`.
-///
-/// # Errors
-/// [`RecordError::Read`], [`RecordError::Write`].
 pub(crate) fn copy_search(from: &Path, to: &RunDirectory) -> Result<(), RecordError> {
     replace(&OF_THE_SEARCH, from, to)
 }

@@ -62,9 +62,6 @@ pub struct Recorder {
 impl Recorder {
     /// Begins a record in a new directory. `seeds` are the names and texts of the seeds that were
     /// admitted: the user's folder may be another one when the run is resumed or replayed.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
     pub(crate) fn begin(
         directory: RunDirectory,
         config: &RunConfig,
@@ -79,9 +76,6 @@ impl Recorder {
     /// Goes on in the directory of an earlier run. The checkpoint is `None` if there is none or it
     /// is of no use (then the reason is given); the run then begins anew on the recorded
     /// evaluations.
-    ///
-    /// # Errors
-    /// [`RecordError`].
     pub(crate) fn reopen(
         directory: RunDirectory,
         config: &RunConfig,

@@ -15,9 +15,6 @@ const NEW_POPULATION: &str = "population.new";
 
 /// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV has
 /// it (not where no lines were counted), the summary (last: where it is, all is).
-///
-/// # Errors
-/// [`RecordError::Write`].
 pub(super) fn write(
     directory: &RunDirectory,
     population: &BTreeMap<String, String>,

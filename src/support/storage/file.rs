@@ -141,9 +141,6 @@ impl AppendFile {
 }
 
 /// Removes a folder, if it is there.
-///
-/// # Errors
-/// [`NotWritten`].
 pub(crate) fn remove_folder(folder: &Path) -> Result<(), NotWritten> {
     match std::fs::remove_dir_all(folder) {
         Err(source) if source.kind() != std::io::ErrorKind::NotFound => {

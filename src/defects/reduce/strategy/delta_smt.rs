@@ -24,9 +24,6 @@ use nodes::{Node, Nodes};
 
 impl Search<'_> {
     /// The three phases, one node and one replacement at a time, as published.
-    ///
-    /// # Errors
-    /// [`Stop`]
     pub(super) fn by_delta_smt(&mut self) -> Result<(), Stop> {
         self.search_boolean_layer()?;
         self.substitute_in_breadth()?;

@@ -19,9 +19,6 @@ const INSTANCES: u32 = 16;
 impl Search<'_> {
     /// Binary search for the least bound on assertions, then for the least bound on depth, within
     /// which one of some random instances has the property. `seed` decides them.
-    ///
-    /// # Errors
-    /// [`Stop`]
     pub(super) fn by_storm(&mut self, seed: u64) -> Result<(), Stop> {
         self.least_bound(seed, |script| script.assertions().count(), some_assertions)?;
         self.least_bound(seed, depth, cut)

@@ -107,9 +107,6 @@ pub(super) fn check(
 }
 
 /// The compiler of an instrumented build.
-///
-/// # Errors
-/// [`ProvisionError::MissingProgram`].
 pub(super) fn compiler(purpose: &str, interrupt: &Interrupt) -> Result<Compiler, ProvisionError> {
     if let Some(compiler) = Compiler::find(interrupt)? {
         return Ok(compiler);
