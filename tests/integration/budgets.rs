@@ -35,3 +35,11 @@ fn many_jobs_pass_the_budget_by_one_run_at_most() {
     assert_eq!(list["stopped"], "budget", "{list}");
     assert_eq!(list["spent"][0]["solver_calls"], 2, "{list}");
 }
+
+#[test]
+fn a_search_for_a_reference_that_the_budget_ends_is_offered_again() {
+    let said = folder_of_hard_scripts().run("triage q --target z3@5.5.0 --limit 2s --budget 1s");
+
+    has(&said, &["--budget ended the search for one", "--budget 2s"]);
+    assert!(!said.contains("--reference z3@5.5.0"), "{said}");
+}

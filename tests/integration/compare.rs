@@ -213,3 +213,15 @@ fn a_slower_query_gets_a_cause() {
     assert_eq!(find(&compared, "a")["change"], 1, "{compared}");
     has(&folder.read("compared/triage/clusters/001/report.json"), &["\"kind\": \"slower\""]);
 }
+
+#[test]
+fn a_lost_query_gets_a_cause_although_both_solvers_are_stuck_on_a_later_one() {
+    let factors = "(declare-const n (_ BitVec 62))\
+                   (assert (bvult (_ bv1 62) n))(assert (bvult n (_ bv2305843009213693951 62)))\
+                   (assert (= (bvurem (_ bv2305843009213693951 62) n) (_ bv0 62)))(check-sat)";
+    let (folder, limit) = folder_with(&[("log", &format!("{GIVES_UP}(reset){factors}"))]);
+
+    let compared = folder.json(&format!("compare q {UPGRADE} {limit}"));
+    assert_eq!(find(&compared, "log")["detail"], "check-sat 1 of 2", "{compared}");
+    assert_eq!(find(&compared, "log")["change"], 1, "{compared}");
+}

@@ -35,6 +35,20 @@ fn a_command_after_the_query_is_timed_and_named() {
 }
 
 #[test]
+fn a_command_that_a_short_budget_has_left_out_is_timed_by_the_next_triage() {
+    let folder = Folder::new(SLOW_ABDUCT, &["cvc5@1.4.2"]);
+    folder.write("b.smt2", SLOW_ABDUCT.replace("977", "983"));
+    let triage = "triage a.smt2 b.smt2 --target cvc5@1.4.2 --reference cvc5@1.4.2 --limit 2s";
+
+    let said = folder.run(&format!("{triage} --budget 3500ms"));
+    has(&said, &["b.smt2: commands such as get-value are left out", "--budget 7s"]);
+
+    let said = folder.run(&format!("{triage} --budget 8s"));
+    has(&said, &["b.smt2: the slow command is (get-abduct"]);
+    assert!(!said.contains("is not slow"), "{said}");
+}
+
+#[test]
 fn what_z3_reads_is_run_and_a_misspelled_name_stays_an_error() {
     let folder =
         Folder::new("(declare-const r Real)(assert (= (mod r 5) 2))(check-sat)", &["z3@5.5.0"]);

@@ -177,7 +177,11 @@ pub fn run(
 
     output.write_all(printed.as_bytes()).context("cannot print the list")?;
     see(pages(list.defects.iter().map(|defect| defect.number), &args.out));
-    let continuation = list.stopped.map(|_| request.continuation());
+
+    // A search for a reference that has found none is made again, with more budget.
+    let is_settled = args.reference.is_some() || request.reference != request.target;
+    let reference = is_settled.then_some(&request.reference);
+    let continuation = list.stopped.map(|_| request.continuation(reference));
     continuation.iter().chain(&next(&request, &list)).for_each(offer);
     Ok(match () {
         () if interrupt.is_set() => Status::Interrupted,

@@ -156,8 +156,10 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let prover = InstalledProver::new(target.clone());
     let run = premise::check(args, &script, relative.as_ref(), &prover, &reference, judge)?;
 
+    let left = || args.budget.saturating_sub(interrupt.spent());
+    let fit = |limit: Duration| limit.min(left().max(SAMPLED));
     let named = args.instrumented.as_ref();
-    let observed = Observed { cpu: args.observe_limit, soft: args.observe_soft_limit };
+    let observed = Observed { cpu: fit(args.observe_limit), soft: args.observe_soft_limit };
     let scaled = Limits { each: args.limit, all: args.budget };
     let mut explainer =
         Explainer::open(&target, named, observed, scaled, &profiles, &cache, interrupt)?;
@@ -177,9 +179,9 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
         |fast| Contrast::of([&script, fast], &location, (&target, &sampler), limit, interrupt);
     let against = relative.as_ref().map(contrast).transpose()?;
     let quantifiers =
-        Instantiations::of(&script, relative.as_ref(), &target, args.limit, interrupt)?;
+        Instantiations::of(&script, relative.as_ref(), &target, fit(args.limit), interrupt)?;
 
-    explainer.scaled.all = args.budget.saturating_sub(interrupt.spent());
+    explainer.scaled.all = left();
     let pool = crate::support::threads::thread_pool(args.jobs.get())?;
     let growth = explainer.growth(&script, &prover, &reference, &pool, judge)?;
 

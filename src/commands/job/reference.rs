@@ -73,26 +73,28 @@ impl ReferenceSearch<'_> {
         let mut most = 0;
         for (solver, limit) in self.list_attempts(target.solver(), &profiles, &cache) {
             let solver = InstalledProver::new(solver);
-            let answered = match count_answered(&solver, &scripts, limit, judge) {
-                Err(OracleError::Interrupted) if !self.interrupt.is_set() => break,
-                answered => answered?,
-            };
+            let answered = count_answered(&solver, &scripts, limit, judge)?;
 
             tried.insert(solver.name().to_owned());
             if answered > most {
                 most = answered;
                 best = Some(solver);
             }
-            if 2 * most >= scripts.len() {
+            if 2 * most >= scripts.len() || halt.is_set() {
                 break;
             }
+        }
+        if self.interrupt.is_set() {
+            return Err(OracleError::Interrupted.into());
         }
 
         let Some(best) = best else {
             let tried = counted(tried.len(), "installed solver");
-            note::once(&format!(
-                "there is no reference: of {tried} that were tried, none is quick"
-            ));
+            note::once(&if halt.is_set() {
+                "there is no reference: --budget ended the search for one".to_owned()
+            } else {
+                format!("there is no reference: of {tried} that were tried, none is quick")
+            });
             return Ok((self.target.clone(), halt.spent()));
         };
         note::once(&format!("{} is the reference, because it is quick", best.name()));
@@ -157,7 +159,7 @@ impl ReferenceSearch<'_> {
     }
 }
 
-/// Only the last query of a script counts.
+/// Only the last query of a script counts, and only the scripts before an interrupt.
 fn count_answered(
     solver: &InstalledProver,
     scripts: &[Script],
@@ -166,7 +168,10 @@ fn count_answered(
 ) -> Result<usize, OracleError> {
     let mut answered = 0;
     for script in scripts {
-        let last = judge.run(solver, script, limit)?.answers().pop();
+        let last = match judge.run(solver, script, limit) {
+            Err(OracleError::Interrupted) => break,
+            run => run?.answers().pop(),
+        };
         answered += usize::from(last.is_some_and(|it| it.is_solved()));
     }
     Ok(answered)

@@ -93,13 +93,13 @@ impl TriageRequest {
     }
 
     /// The command that continues it, with twice the budget, because a stopped step begins again.
-    pub(crate) fn continuation(&self) -> Offer {
+    pub(crate) fn continuation(&self, reference: Option<&SolverSpec>) -> Offer {
         Offer::of_runs("triage", self.limit, self.profiles.as_deref())
             .on(&self.inputs)
             .with_time("--confirm-limit", self.confirm_limit)
             .with_time("--budget", self.budget.map(|budget| budget.saturating_mul(2)))
             .with("--target", [&self.target])
-            .with("--reference", [&self.reference])
+            .with("--reference", reference)
             .with("--also", &self.also)
             .with_paths("--known", &self.known)
             .with_flag(self.no_explain.then_some("--no-explain"))
@@ -127,8 +127,15 @@ pub(super) struct Given {
     /// At this time solvers are stopped, and the list is written.
     pub(super) deadline: Option<Instant>,
     pub(super) log: Arc<RunLog>,
-    /// The files on which a comparison has found the target worse, each with its own limit.
-    pub(super) limits: HashMap<PathBuf, Duration>,
+    /// The files on which a comparison has found the target worse.
+    pub(super) losses: HashMap<PathBuf, Loss>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Loss {
+    pub(super) limit: Duration,
+    /// The last query that only the reference decides, if it is stuck on a later one.
+    pub(super) last_query: Option<usize>,
 }
 
 /// These inputs, with the searches of each experiment in its place.
@@ -193,6 +200,7 @@ pub(super) fn triaged(
             None => gather::store(args, inputs.map_or_else(read_inputs, Ok)?, &session, halt)?,
         };
         store.save()?;
+        let has_untimed_commands = reading.is_set();
 
         let taken_over = if run.is_some() { 0 } else { store.defects().count() };
         let goal = match args.extent {
@@ -208,7 +216,7 @@ pub(super) fn triaged(
         triaging.advance_all(&mut store, goal, budget, given.deadline, halt)?;
 
         let required = Plan::of_triage(&store, &session, None, goal.min(Goal::Reports));
-        let is_cut = store.is_pending(&session, &required);
+        let is_cut = has_untimed_commands || store.is_pending(&session, &required);
         let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
         let list = triaging.write(&mut store, is_cut.then_some(stopped), taken_over)?;
         let internal = store

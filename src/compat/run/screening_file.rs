@@ -47,15 +47,12 @@ pub(crate) fn completed(options: RunOptions, root: &Path) -> Result<RunOptions, 
     };
     let file: ScreeningFile =
         toml::from_str(&text).map_err(|why| RecordError::damaged(&path, why))?;
-    let ScreeningFile {
-        small_slots, small_skipped, scheduled, unknown_counts, compares_work, ..
-    } = file;
     let screening = |ladder| Screening {
-        small_slots,
-        small_skipped,
-        scheduled,
-        unknown_counts,
-        compares_work,
+        small_slots: file.small_slots,
+        small_skipped: file.small_skipped,
+        scheduled: file.scheduled,
+        unknown_counts: file.unknown_counts,
+        compares_work: file.compares_work,
         ladder,
     };
     Ok(RunOptions {
@@ -83,26 +80,15 @@ pub(crate) fn write(directory: &RunDirectory, config: &RunConfig) -> Result<(), 
         further_references: config.further_references.clone(),
         ..ScreeningFile::default()
     };
-    if let Some(Screening {
-        small_slots,
-        small_skipped,
-        scheduled,
-        unknown_counts,
-        compares_work,
-        ladder,
-    }) = config.screening
-    {
-        let ladder = Some(ladder);
-        file = ScreeningFile {
-            small_slots,
-            small_skipped,
-            scheduled,
-            unknown_counts,
-            compares_work,
-            ladder,
-            ..file
-        };
+    if let Some(screening) = &config.screening {
+        file.small_slots = screening.small_slots;
+        file.small_skipped = screening.small_skipped;
+        file.scheduled = screening.scheduled;
+        file.unknown_counts = screening.unknown_counts;
+        file.compares_work = screening.compares_work;
+        file.ladder = Some(screening.ladder);
     }
+
     let path = directory.path(names::SCREENING);
     if file == ScreeningFile::default() {
         // A run that was killed before it began may have left one.

@@ -113,7 +113,7 @@ impl Run {
     }
 
     /// The queries that only the other run decides.
-    pub(super) fn list_missing(&self, other: &Run) -> impl Iterator<Item = usize> {
+    pub(crate) fn list_missing(&self, other: &Run) -> impl Iterator<Item = usize> {
         (0..self.answers.len()).filter(|&query| other.decides(query) && !self.decides(query))
     }
 

@@ -127,15 +127,8 @@ impl Ranking {
             functions.truncate(most);
             let row = |(growth, function, (slow, fast)): (u64, &SourceFunction, (u64, u64))| {
                 let SourceFunction { name, file, line } = function.clone();
-                HotFunction {
-                    name,
-                    file,
-                    line,
-                    slow,
-                    fast,
-                    ratio: ratio(slow, fast),
-                    share: share(growth),
-                }
+                let ratio = ratio(slow, fast);
+                HotFunction { name, file, line, slow, fast, ratio, share: share(growth) }
             };
             functions.into_iter().map(row).collect()
         };
@@ -150,15 +143,8 @@ impl Ranking {
         )| {
             let (file, line) = location(slot);
             let function = function.name.clone();
-            HotLine {
-                file,
-                line,
-                function,
-                slow,
-                fast,
-                ratio: ratio(slow, fast),
-                share: share(growth),
-            }
+            let ratio = ratio(slow, fast);
+            HotLine { file, line, function, slow, fast, ratio, share: share(growth) }
         };
         Ranking {
             functions: listed(own, LISTED),

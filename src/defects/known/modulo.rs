@@ -83,31 +83,19 @@ mod tests {
 
     use super::*;
     use crate::defects::known::read;
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     const KNOWN: &str = "(define-fun at ((s String) (n Int)) String (str.at s (! n :not-literal)))\
                          (define-fun long ((s String)) Bool (< 9 (str.len s)))";
 
-    #[derive(Debug)]
-    struct Always;
-
-    impl Property for Always {
-        fn judge(&self, _: &Script, _: Rigour, _: &Interrupt) -> Result<Judgement, OracleError> {
-            Ok(Judgement::Holds)
-        }
-    }
-
     #[test]
     fn all_that_is_known_is_taken_out_and_what_holds_it_does_not_count() {
-        let options = ParseOptions { dialect: Some(Dialect::SmtLib26) };
         let text = "(declare-const a String)(declare-const i Int)\
                     (assert (= (str.at a i) (str.at a (+ i 1))))\
                     (assert (< 9 (str.len (str.at a i))))(check-sat)";
-        let script = parse(text, "test", &options).expect("a sound script");
+        let script = Script::read(text);
         let known = read(KNOWN, "known").expect("patterns");
         let judge = |script: &Script| {
-            Modulo { property: &Always, known: &known }
+            Modulo { property: &Hasty::default(), known: &known }
                 .judge(script, Rigour::Look, &Interrupt::new())
                 .expect("no solver")
         };

@@ -361,8 +361,7 @@ mod tests {
     }
 
     fn script(text: &str) -> Script {
-        let options = ParseOptions { dialect: Some(Dialect::SmtLib26) };
-        parser::parse(text, "test", &options).expect("a sound script")
+        Script::read_as(text, Dialect::SmtLib26)
     }
 
     #[test]

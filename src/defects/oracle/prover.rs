@@ -122,6 +122,11 @@ pub trait Prover: fmt::Debug + Sync {
         None
     }
 
+    /// The arguments that it is started with, beside those in its name.
+    fn arguments(&self) -> &[String] {
+        &[]
+    }
+
     /// The dialect that the solver reads and writes.
     fn dialect(&self) -> Dialect;
 

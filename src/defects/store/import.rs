@@ -12,6 +12,7 @@ use super::state::Store;
 use crate::compat::defects::import::from_folders;
 pub(crate) use crate::compat::defects::import::from_list;
 use crate::defects::known::Pattern;
+use crate::defects::oracle::judge::digest_script;
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
 use crate::support::storage::RecordError;
@@ -78,8 +79,13 @@ pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
         }
         wholes.insert(their_id, id);
 
+        // A short budget leaves out commands of a file, and one of them may be the slow one.
+        let [ours, theirs] =
+            [&store.entries[id], entry].map(|it| digest_script(&it.found.script.0));
         let holds = |fact: &Fact| match fact {
-            Fact::Dismissed(Dismissal::Answered | Dismissal::Unfit(_)) => has_limit,
+            Fact::Dismissed(Dismissal::Answered | Dismissal::Unfit(_)) => {
+                has_limit && ours == theirs
+            }
             Fact::Dismissed(Dismissal::Known(_)) => has_known,
             Fact::Dismissed(_) | Fact::Searched(_) | Fact::Folder(_) => false,
             Fact::Diagnosed(_)

@@ -371,8 +371,7 @@ fn hiding_a_membership_leaves_the_literal_bounds_of_a_range() {
 #[test]
 fn a_script_that_cannot_be_stored_is_dismissed_and_keeps_its_text() {
     let text = "(declare-const str.to_int String)(assert (= 1 (str.to.int str.to_int)))";
-    let options = ParseOptions { dialect: Some(Dialect::SmtLib25) };
-    let script = Stored(parse(text, "", &options).expect("a script"));
+    let script = Stored(Script::read_as(text, Dialect::SmtLib25));
     let folder = tempfile::tempdir().expect("a folder");
     let mut store = empty(folder.path());
     store.add(Found { text: text.into(), script, ..Found::default() });

@@ -203,20 +203,12 @@ pub(in crate::report) fn contradictions(study: &Study) -> Vec<Contradiction> {
             }
         };
         for row in &run.evaluations {
-            add(
-                row.id,
-                &row.target_result,
-                &row.reference_result,
-                (row.target_seconds, row.reference_seconds),
-            );
+            let times = (row.target_seconds, row.reference_seconds);
+            add(row.id, &row.target_result, &row.reference_result, times);
         }
         for row in &run.result_set {
-            add(
-                row.id,
-                &row.target_result,
-                &row.reference_result,
-                (row.target_seconds, row.reference_seconds),
-            );
+            let times = (row.target_seconds, row.reference_seconds);
+            add(row.id, &row.target_result, &row.reference_result, times);
         }
     }
     found

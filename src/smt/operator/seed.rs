@@ -272,12 +272,9 @@ pub(super) fn insert_declarations(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
 
     fn normalised(text: &str) -> Result<String, SeedError> {
-        let options = ParseOptions { dialect: Some(Dialect::SmtLib26) };
-        let script = normalise_seed(&parse(text, "test", &options).expect("a well-sorted script"))?;
+        let script = normalise_seed(&Script::read(text))?;
         Ok(script.print())
     }
 

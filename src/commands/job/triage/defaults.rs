@@ -107,7 +107,9 @@ pub(crate) fn choose_reference(
 ) -> anyhow::Result<(SolverSpec, Duration)> {
     gather::check(request)?;
     let profiles = request.profiles.as_deref();
-    let reading = interrupt.with_budget(request.budget.map(|budget| budget / 4));
+    let share = request.budget.map(|budget| budget / 8);
+    let limit = request.limit.min(share.unwrap_or(Duration::MAX));
+    let reading = interrupt.with_budget(share);
     let reader = Reader::new(std::slice::from_ref(&request.target), profiles, interrupt)
         .with_judge(Judge::new(&reading));
 
@@ -115,7 +117,7 @@ pub(crate) fn choose_reference(
     let instances = instances_with_candidates(&request.inputs)?;
     let sample = instances.iter().step_by(instances.len().div_ceil(MOST_SCRIPTS).max(1));
     let mut scripts = sample
-        .filter_map(|it| reader.slow_part(&it.path, &read(&it.path).ok()?, request.limit).ok())
+        .filter_map(|it| reader.slow_part(&it.path, &read(&it.path).ok()?, limit).ok())
         .peekable();
     if scripts.peek().is_none() {
         return Ok((request.reference.clone(), reading.spent()));

@@ -13,6 +13,7 @@ use crate::commands::job::place::{is_same, is_within};
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
 use crate::defects::known::{self, Pattern};
+use crate::defects::oracle::queries::up_to;
 use crate::defects::results::{holds_defects, instances_with_candidates};
 use crate::defects::store::import::Scope;
 use crate::defects::store::reuse::{Begun, Inputs};
@@ -126,12 +127,14 @@ pub(super) fn inputs(
 
     for instance in instances {
         let (path, name) = (&instance.path, instance.name);
-        let limit = given.limits.get(path).copied();
+        let loss = given.losses.get(path);
+        let limit = loss.map(|it| it.limit);
         let found = Found { name, limit, path: path.display().to_string(), ..Found::default() };
         let in_file = || {
             let text = read_text(path)?;
             let script = reader.slow_part(path, &text, limit.unwrap_or(args.limit))?;
-            anyhow::Ok((text, Stored(script)))
+            let cut = loss.and_then(|it| Some(up_to(&script, it.last_query?, |_| true)));
+            anyhow::Ok((text, Stored(cut.unwrap_or(script))))
         };
         match inputs.of_run(&found.path).map_or_else(in_file, Ok) {
             Ok((text, script)) => inputs.add(Found { text, script, ..found }),

@@ -48,9 +48,10 @@ pub(crate) fn digest_script(script: &Script) -> Option<String> {
     Some(half_of(Sha256::new_with_prefix(printed)))
 }
 
-/// Several references have the first one's name, but not its executable.
+/// Several references have the first one's name, but not its executable. A solver in its safe mode
+/// differs only in its arguments.
 pub(crate) fn name_build(prover: &dyn Prover) -> String {
-    format!("{} {} {:?}", prover.name(), prover.version(), prover.executable())
+    format!("{:?}", (prover.name(), prover.version(), prover.executable(), prover.arguments()))
 }
 
 #[derive(Debug, Default)]

@@ -179,6 +179,10 @@ impl Prover for InstalledProver {
         written::adapted(script, &self.solver)
     }
 
+    fn arguments(&self) -> &[String] {
+        &self.solver.profile.arguments
+    }
+
     fn in_safe_mode(&self) -> Option<Box<dyn Prover>> {
         Some(Box::new(InstalledProver::new(self.solver.in_safe_mode()?)))
     }

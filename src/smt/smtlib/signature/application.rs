@@ -48,11 +48,7 @@ impl Signature {
                 .try_fold(first, |sort, &next| self.apply(indices, &[sort, next]));
         }
         let mut bindings = Bindings::default();
-        let matched = self
-            .indices
-            .iter()
-            .zip(indices)
-            .all(|(index, &numeral)| index.unify(numeral, &mut bindings))
+        let matched = self.bind_indices(indices, &mut bindings)
             && arguments.iter().enumerate().all(|(position, &sort)| {
                 self.parameter(position, count)
                     .is_some_and(|parameter| parameter.unify(sort, &mut bindings))
@@ -61,6 +57,10 @@ impl Signature {
             && bindings.settled()
             && self.conditions.iter().all(|each| each.holds(&bindings));
         if holds { self.result.instantiate(&bindings) } else { None }
+    }
+
+    fn bind_indices(&self, numerals: &[u32], bindings: &mut Bindings) -> bool {
+        self.indices.iter().zip(numerals).all(|(index, &numeral)| index.unify(numeral, bindings))
     }
 
     /// Whether it takes this many indices and arguments.
@@ -80,11 +80,7 @@ impl Signature {
         let count = arguments.len();
         let mut bindings = Bindings::default();
         let fits = self.takes(indices.len(), count)
-            && self
-                .indices
-                .iter()
-                .zip(indices)
-                .all(|(index, &numeral)| index.unify(numeral, &mut bindings))
+            && self.bind_indices(indices, &mut bindings)
             && arguments.iter().enumerate().all(|(position, &sort)| {
                 sort == Sort::UNKNOWN
                     || self

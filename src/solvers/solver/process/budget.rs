@@ -49,7 +49,7 @@ impl Budget {
 
     /// `None` if the run is refused. It first waits for the unfinished runs, which may end early.
     pub(super) fn reserve(&self, limit: Duration) -> Option<Reservation<'_>> {
-        let most = self.total.saturating_add(TOLERANCE);
+        let most = self.total.saturating_add(TOLERANCE.min(self.total));
         let can_pay = |state: &State| state.spent.saturating_add(state.reserved) < most;
         let is_open = |state: &mut State| !can_pay(state) && !state.reserved.is_zero();
 

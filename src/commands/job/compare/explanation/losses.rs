@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use super::Progress;
 use crate::commands::job::compare::folder::TRIAGE;
 use crate::commands::job::compare::rounds::Rounds;
-use crate::commands::job::triage::{Extent, Given, TriageRequest, triaged};
+use crate::commands::job::triage::{Extent, Given, Loss, TriageRequest, triaged};
 use crate::defects::compare::{Change, Compared, Pair, Row, Run};
 use crate::defects::oracle::judge::thresholds::{clearly_within, still_slower_than};
 use crate::defects::reports::{DefectReport, Dropped, Fold, Reason};
@@ -37,13 +37,19 @@ pub(super) fn triage(
 
     // A triage continues only if its inputs are in the same order.
     losses.sort_by(|one, other| one.file.cmp(&other.file));
-    let with_limit = |row: &&mut Row| {
-        Some((row.file.clone(), choose_limit(row.outcome.runs.as_ref()?).min(request.limit)))
+    let with_loss = |row: &&mut Row| {
+        let runs = row.outcome.runs.as_ref()?;
+        let last_query = runs.target.list_missing(&runs.reference).last();
+        let loss = Loss {
+            limit: choose_limit(runs).min(request.limit),
+            last_query: last_query.filter(|_| runs.reference.has_run_out()),
+        };
+        Some((row.file.clone(), loss))
     };
     let given = Given {
         deadline: Some(deadline),
         log: Arc::clone(&folder.log.runs),
-        limits: losses.iter().filter_map(with_limit).collect(),
+        losses: losses.iter().filter_map(with_loss).collect(),
     };
     let triage = TriageRequest {
         inputs: losses.iter().map(|row| row.file.clone()).collect(),
@@ -51,7 +57,7 @@ pub(super) fn triage(
         target: request.solvers.target.clone(),
         reference: request.solvers.reference.clone(),
         also: Vec::new(),
-        limit: given.limits.values().copied().fold(request.limit, Duration::min),
+        limit: given.losses.values().map(|it| it.limit).fold(request.limit, Duration::min),
         confirm_limit: Some(request.limit),
         budget: None,
         known: folder.known.causes.clone(),
