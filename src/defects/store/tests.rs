@@ -14,7 +14,6 @@ use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::reports::{Conditions, Culprit, Evidence, Onset};
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
 
 mod changes;

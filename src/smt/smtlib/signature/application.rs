@@ -59,7 +59,7 @@ impl Signature {
         if holds { self.result.instantiate(&bindings) } else { None }
     }
 
-    fn bind_indices(&self, numerals: &[u32], bindings: &mut Bindings) -> bool {
+    fn bind_indices<'a>(&'a self, numerals: &[u32], bindings: &mut Bindings<'a>) -> bool {
         self.indices.iter().zip(numerals).all(|(index, &numeral)| index.unify(numeral, bindings))
     }
 
