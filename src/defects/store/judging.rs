@@ -119,10 +119,21 @@ impl<'a> Judging<'a, '_> {
         let mut report = Evidence::default();
         let mut comparison = None;
         if let Verdict::Confirmed(confirmed) = &verdict {
-            comparison = self.examiner.compare(script, confirmed, self.work)?;
+            comparison = match self.examiner.compare(script, confirmed, self.work) {
+                Err(OracleError::Interrupted) if self.may_skip_luck(script) => None,
+                comparison => comparison?,
+            };
             report = self.examiner.evidence(script, confirmed);
         }
         Ok(Judgement { script: Stored(script.clone()), verdict: Some(verdict), report, comparison })
+    }
+
+    /// Whether a first confirmation stands if the budget ends in its test for luck. A user's script
+    /// then has the quick test of its diagnosis, and the next triage makes the full one.
+    fn may_skip_luck(&self, script: &Script) -> bool {
+        self.entry.judged.is_none()
+            && self.examiner.may_report_whole(script)
+            && self.entry.diagnosis().is_some_and(|it| it.robustness == Robustness::Stable)
     }
 
     /// The runs of a stopped or finished confirmation of this script.
