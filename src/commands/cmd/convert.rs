@@ -10,7 +10,6 @@ use crate::commands::job::destination::{for_each_script, write_one};
 use crate::commands::job::input::{dialect_in_run, load_theories, read, warn_of_escapes};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse_lenient};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::solvers::evaluate::written::with_old_regexes;
 
 /// What `--help` prints below the options.
@@ -72,7 +71,7 @@ fn convert(
     let script = with_old_regexes(&script, false)
         .filter(|_| args.dialect != Dialect::SmtLib26)
         .unwrap_or(script);
-    let printed = print(&script, args.dialect, &PrintOptions::default()).with_context(|| name)?;
+    let printed = script.to_text(args.dialect).with_context(|| name)?;
     match out {
         Some(out) => Ok(write_one(out, &printed)?),
         None => output.write_all(printed.as_bytes()).context("cannot write the script"),

@@ -14,7 +14,7 @@ use crate::smt::generator::{Generator, STRINGS, logic_of};
 use crate::smt::operator::declarations::drop_unused;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::printer::{PrintOptions, print, print_into};
+use crate::smt::smtlib::printer::{PrintOptions, print_into};
 use crate::smt::smtlib::script::Script;
 use crate::support::mutex::Mutex;
 use crate::support::random::{pick, rng_for};
@@ -60,7 +60,7 @@ pub(crate) fn write_general(
             let mut printed = |_| {
                 let mut script = pick(rng, &general.families)?.script(|_| true, rng);
                 drop_unused(&mut script);
-                print(&script, dialect, &PrintOptions::default()).ok()
+                script.to_text(dialect).ok()
             };
             let script = (0..ATTEMPTS).find_map(&mut printed);
             text.push_str(&script.with_context(|| {

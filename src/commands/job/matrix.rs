@@ -19,7 +19,6 @@ use crate::defects::results::{Instance, instances_of};
 use crate::report;
 use crate::smt::semantics::model;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, known_profiles};
@@ -168,8 +167,7 @@ fn keep_apart(args: &MatrixRequest, subjects: &[Subject], instance: &str, messag
     };
     let Some(subject) = subjects.iter().find(|subject| subject.name == instance) else { return };
     // One that cannot be printed has its file.
-    let text =
-        print(&subject.script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
+    let text = subject.script.to_text(Dialect::SmtLib26).unwrap_or_default();
     if let Err(error) =
         internal_errors::keep(&folder, &internal_errors::file_name(instance), message, &text)
     {

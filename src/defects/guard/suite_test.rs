@@ -70,7 +70,7 @@ impl SuiteTest {
             self = self.with_option(name, format!("{bar}{value}{bar}"));
         }
 
-        let text = print(script, Dialect::SmtLib26, &PrintOptions::default())?;
+        let text = script.to_text(Dialect::SmtLib26)?;
         self.script = tactic::asked(&text, spec.and_then(SolverSpec::tactic)).into_owned();
         Ok(self)
     }

@@ -13,7 +13,6 @@ use crate::defects::oracle::correctness::{Finding, Kind, programs};
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::worth::ModelVerdict;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::solvers::solver::answer::Answer;
 
 /// The most seeds that are named of those that give nothing.
@@ -96,8 +95,7 @@ impl InternalError {
     /// A failure on a case.
     pub fn on(case: &Case, message: String) -> Self {
         // This dialect spells everything.
-        let script =
-            print(&case.script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
+        let script = case.script.to_text(Dialect::SmtLib26).unwrap_or_default();
         InternalError { seed: case.seed.clone(), instance: case.number, message, script }
     }
 }

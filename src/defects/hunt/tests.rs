@@ -10,7 +10,6 @@ use super::*;
 use crate::defects::hunt::kept::KeptFinding;
 use crate::defects::oracle::scripted::Scripted;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::solvers::solver::answer::Answer;
 
@@ -150,10 +149,7 @@ fn a_hunt_does_not_depend_on_the_number_of_threads() {
     let allergic = Scripted::new("allergic", |text| refuted(text, "str.contains")).taking(0.5);
     let texts = |jobs| {
         let (_, found) = run(&storm(3), &[&allergic], 60, jobs);
-        found
-            .iter()
-            .map(|each| print(&each.case.script, Dialect::SmtLib26, &PrintOptions::default()))
-            .collect::<Vec<_>>()
+        found.iter().map(|each| each.case.script.to_text(Dialect::SmtLib26)).collect::<Vec<_>>()
     };
     assert_eq!(texts(1), texts(4));
 }

@@ -15,7 +15,6 @@ use super::asserted;
 use super::pattern::{Pattern, Place};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{self, ParseOptions};
-use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::smt::smtlib::script::{Command, Definition, Script};
 use crate::smt::smtlib::sort::Sort;
 use crate::smt::smtlib::symbol::Symbol;
@@ -111,8 +110,7 @@ impl fmt::Display for Pattern {
             body,
         }));
         // This dialect spells everything.
-        let text = printer::print(&script, Dialect::SmtLib26, &PrintOptions::default())
-            .map_err(|_| fmt::Error)?;
+        let text = script.to_text(Dialect::SmtLib26).map_err(|_| fmt::Error)?;
         f.write_str(text.trim_end())
     }
 }

@@ -10,7 +10,6 @@ use super::judge::thresholds::clearly_within;
 use super::judge::{Judge, Run};
 use super::prover::Prover;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::runtime::ran_out_as_recorded;
@@ -186,7 +185,7 @@ fn last_command(script: &Script) -> String {
         commands: script.commands.last().cloned().into_iter().collect(),
         terms: script.terms.clone(),
     };
-    let text = print(&alone, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
+    let text = alone.to_text(Dialect::SmtLib26).unwrap_or_default();
     shortened(&text.split_whitespace().collect::<Vec<_>>().join(" "), MOST_SHOWN)
 }
 

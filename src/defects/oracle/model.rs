@@ -5,7 +5,6 @@ use super::all_commands::{blocks_models, computes};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::expression::expression_length;
 use crate::smt::smtlib::parser::{self, ParseOptions};
-use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
 use crate::solvers::solver::profile::ModelQuestion;
@@ -327,8 +326,7 @@ impl Model {
             with_values.commands.push(Command::Other(Symbol::new(&text)));
         }
         with_values.commands.extend(question);
-        let text = printer::print(&with_values, dialect, &PrintOptions::default())
-            .map_err(|error| error.to_string())?;
+        let text = with_values.to_text(dialect).map_err(|error| error.to_string())?;
         let options = ParseOptions { dialect: Some(dialect) };
         parser::parse(&text, "model", &options).map_err(|error| error.to_string())
     }

@@ -10,7 +10,6 @@ use super::judge::Judge;
 use super::model_search::ModelSearch;
 use super::prover::{InstalledProver, Prover, Question, Reply};
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::written::text_for;
 use crate::solvers::solver::answer::Answer;
@@ -37,7 +36,7 @@ impl Reference {
             Reference::Solver(solver) => as_read(script, solver),
             Reference::ModelSearch => {
                 let dialect = ModelSearch.dialect();
-                let text = print(script, dialect, &PrintOptions::default()).unwrap_or_default();
+                let text = script.to_text(dialect).unwrap_or_default();
                 Instance { dialect: dialect.name().to_owned(), text }
             }
         }

@@ -1,7 +1,6 @@
 //! How large a script is: what a reduction makes smaller.
 
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::TermId;
 use crate::solvers::evaluate::complexity::complexity_of_all_terms;
@@ -28,7 +27,7 @@ impl Size {
     /// The size of `script`; its bytes are those of `dialect`, and `usize::MAX` if that cannot
     /// spell it.
     pub fn of(script: &Script, dialect: Dialect) -> Size {
-        let text = printer::print(script, dialect, &PrintOptions::default());
+        let text = script.to_text(dialect);
         Size {
             complexity: complexity_of_all_terms(script),
             tokens: script.tokens(),

@@ -6,7 +6,6 @@ use std::ops::Range;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::lexer::{Lexer, TokenKind};
 use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::Script;
 
 const DIALECT: Dialect = Dialect::SmtLib26;
@@ -23,7 +22,7 @@ pub(super) struct Tokens {
 
 impl Tokens {
     pub(super) fn of(script: &Script) -> Option<Self> {
-        let text = print(script, DIALECT, &PrintOptions::default()).ok()?;
+        let text = script.to_text(DIALECT).ok()?;
         let (mut lexer, mut words, mut ends, mut open) =
             (Lexer::new(&text, false), Vec::new(), Vec::new(), Vec::new());
         loop {

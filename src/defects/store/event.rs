@@ -25,7 +25,7 @@ use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::expenses::Expense;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse, parse_keeping, parse_lenient};
-use crate::smt::smtlib::printer::{PrintError, PrintOptions, print};
+use crate::smt::smtlib::printer::PrintError;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::answer::Answer;
 
@@ -83,7 +83,7 @@ impl Setting {
 
     /// A script as the target reads it.
     pub(crate) fn text(&self, script: &Script) -> String {
-        print(script, self.dialect, &PrintOptions::default()).unwrap_or_default()
+        script.to_text(self.dialect).unwrap_or_default()
     }
 }
 
@@ -94,7 +94,7 @@ pub(crate) struct Stored(pub(crate) Script);
 impl Stored {
     /// Fails if the script declares the name of an operator that it also uses.
     pub(super) fn print(&self) -> Result<String, PrintError> {
-        print(&self.0, Dialect::SmtLib26, &PrintOptions::default())
+        self.0.to_text(Dialect::SmtLib26)
     }
 }
 

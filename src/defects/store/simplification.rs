@@ -10,7 +10,7 @@ use crate::defects::oracle::caveats::Caveat;
 use crate::smt::operator::normal::{Opening, opened};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print, print_term};
+use crate::smt::smtlib::printer::print_term;
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::table;
 use crate::smt::smtlib::term::{Head, TermId};
@@ -93,7 +93,7 @@ pub(super) fn read_result(
     result: &str,
     dialect: Dialect,
 ) -> Option<TermId> {
-    let declared = print(&declarations(script), dialect, &PrintOptions::default()).ok()?;
+    let declared = declarations(script).to_text(dialect).ok()?;
     let is_total = result.contains("_total ");
     let result = with_public_names(result);
     let text = format!("{declared}(assert (= {result} {result}))");

@@ -13,7 +13,6 @@ use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::reduce::{Ended, Plan, reduce as reduced};
 use crate::experiments::{External, HuntRun};
 use crate::fuzzing::campaign::own_cpu_seconds;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::solvers::solver::process::Interrupt;
 use crate::support::failure::NotWritten;
 use crate::support::storage::write_atomically;
@@ -75,8 +74,7 @@ fn recorded(
         let record = External { succeeded: false, ended, cpu_seconds, candidates: None, said };
         return Ok(Some(record).filter(|_| !interrupt.is_set()));
     };
-    let text =
-        print(&reduction.script, asked.dialect, &PrintOptions::default()).unwrap_or_default();
+    let text = reduction.script.to_text(asked.dialect).unwrap_or_default();
     write_atomically(&folder.join(names::REDUCED), text.as_bytes())?;
     let ended = if reduction.ended == Ended::Fixpoint { "fixpoint" } else { "limits" };
     let succeeded = !text.is_empty() && (text.len() as u64) < bytes;

@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::theory::is_nonlinear;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::Head;
 
@@ -15,7 +14,7 @@ pub(super) struct Feature(String);
 
 impl Feature {
     pub(super) fn is_in(&self, script: &Script) -> bool {
-        let text = print(script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
+        let text = script.to_text(Dialect::SmtLib26).unwrap_or_default();
         self.0.split('|').any(|alternative| match alternative.split_once(' ') {
             Some((operator, sort)) => applies(script, operator, sort),
             None if alternative == "nonlinear" => is_nonlinear(script),

@@ -17,7 +17,6 @@ use crate::fuzzing::config::CoverageMode;
 use crate::fuzzing::record::format::{EvaluationRow, Place};
 use crate::fuzzing::record::{Climbed, Recorded};
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::solvers::coverage::reward;
 use crate::solvers::evaluate::EvaluateError;
 use crate::solvers::evaluate::individual::{Evaluated, Individual, Observation, Screened};
@@ -198,8 +197,7 @@ impl<'a> Campaign<'a> {
         let Screened { observation, work, reference, behaviour } = match evaluation {
             Ok(screened) => screened?,
             Err(message) => {
-                let text =
-                    printer::print(&individual.script, Dialect::SmtLib26, &PrintOptions::default());
+                let text = individual.script.to_text(Dialect::SmtLib26);
                 tracing::error!(
                     id = %individual.id,
                     message,
@@ -242,11 +240,7 @@ impl<'a> Campaign<'a> {
         let known = Known::new(evaluated, trace_lines, climbed.behaviour.clone());
         let evaluated = &*known.evaluated;
         // What cannot be written in the target's dialect was rejected on that ground.
-        let text = printer::print(
-            &evaluated.individual.script,
-            self.setup.dialect,
-            &PrintOptions::default(),
-        );
+        let text = evaluated.individual.script.to_text(self.setup.dialect);
         let (text, charged_seconds) = (text.unwrap_or_default(), Some(self.charge(&known)));
         let place = Place {
             coverage_score: self.score_now(evaluated),

@@ -12,7 +12,6 @@ use crate::fuzzing::record::{Checkpoint, Recorder, TOLD};
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{self, ParseOptions};
-use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::solvers::coverage::Archive;
 use crate::solvers::evaluate::behaviour::Behaviour;
 use crate::solvers::evaluate::individual::{Evaluated, Individual};
@@ -52,8 +51,7 @@ fn member_record(member: &Member) -> MemberRecord {
         fingerprint: format!("{:032x}", individual.fingerprint),
         // A script that cannot be printed leaves a text that cannot be read: the run is then
         // resumed from the log.
-        script: printer::print(&individual.script, DIALECT, &PrintOptions::default())
-            .unwrap_or_default(),
+        script: individual.script.to_text(DIALECT).unwrap_or_default(),
         rank: member.rank,
         crowding: member.crowding.map(f64::to_bits),
         coverage_score: member.coverage_score,

@@ -11,7 +11,6 @@ use super::stopping::StopReason;
 use crate::fuzzing::record::blocks::write_reach;
 use crate::fuzzing::record::format::{CoverageRow, FrontRow, Summary, tracefile};
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::support::storage::{RecordError, names};
 
 /// How a run ended.
@@ -33,8 +32,7 @@ impl Campaign<'_> {
                 let script = &member.individual().script;
                 // Members are valid, so the target read them, so they can be printed in its
                 // dialect.
-                let text = printer::print(script, self.setup.dialect, &PrintOptions::default())
-                    .unwrap_or_default();
+                let text = script.to_text(self.setup.dialect).unwrap_or_default();
                 (file_name(member), text)
             })
             .collect();
@@ -65,9 +63,7 @@ impl Campaign<'_> {
         };
         let text = |archived: &Archived| {
             let individual = archived.known.individual();
-            let text =
-                printer::print(&individual.script, Dialect::SmtLib26, &PrintOptions::default())
-                    .ok()?;
+            let text = individual.script.to_text(Dialect::SmtLib26).ok()?;
             Some((format!("corpus-{:06}.smt2", individual.id.0), text))
         };
         let corpus = exploration.scripts.values().filter_map(text).collect();

@@ -8,7 +8,6 @@ use super::run::Campaign;
 use crate::defects::oracle::caveats::is_beyond_judgement;
 use crate::defects::oracle::suspicion::Suspicion;
 use crate::fuzzing::record::format::SuspectRow;
-use crate::smt::smtlib::printer::{self, PrintOptions};
 
 impl Campaign<'_> {
     /// Keeps the suspects of a generation, in slot order, so that which script of a class is kept
@@ -39,8 +38,7 @@ impl Campaign<'_> {
                 continue;
             }
             // A script that cannot be written in the target's dialect was not read by it.
-            let text =
-                printer::print(&individual.script, self.setup.dialect, &PrintOptions::default());
+            let text = individual.script.to_text(self.setup.dialect);
             let Ok(text) = text else { continue };
             // The dialect is said, so that whoever reads the script elsewhere reads the same
             // literals.

@@ -13,7 +13,6 @@ use super::frame::{self, Place};
 use super::log::scan;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::solvers::evaluate::individual::{Individual, IndividualId, Origin};
 use crate::support::storage::file::AppendFile;
 use crate::support::storage::{RecordError, names};
@@ -148,8 +147,7 @@ impl Record {
             parents: individual.parents.clone(),
             fingerprint: format!("{:032x}", individual.fingerprint),
             // One that cannot be printed leaves a text that cannot be read.
-            script: print(&individual.script, DIALECT, &PrintOptions::default())
-                .unwrap_or_else(|_| "(".to_owned()),
+            script: individual.script.to_text(DIALECT).unwrap_or_else(|_| "(".to_owned()),
         }
     }
 

@@ -8,7 +8,6 @@ use super::declarations::{taken_names, untaken_name};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::lexer::{Lexer, TokenKind};
 use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::{Command, Definition, Script};
 use crate::smt::smtlib::symbol::Symbol;
 
@@ -25,7 +24,7 @@ pub(crate) fn with_defined_objectives(script: &Script) -> Option<Script> {
                 Command::Other(Symbol::new(&format!("(get-value ({}))", &text[term.clone()])));
         }
     }
-    let text = print(&asking, Dialect::SmtLib26, &PrintOptions::default()).ok()?;
+    let text = asking.to_text(Dialect::SmtLib26).ok()?;
     let mut read = parse(&text, "", &ParseOptions::default())
         .ok()
         .filter(|it| it.commands.len() == found.len())?;

@@ -9,7 +9,6 @@ use crate::smt::smtlib::annotation::name_in;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::lexer::{Lexer, TokenKind};
 use crate::smt::smtlib::parser::{ParseOptions, parse_keeping};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::signature::table;
 use crate::smt::smtlib::symbol::Symbol;
@@ -40,7 +39,7 @@ pub(crate) fn renamed(script: &Script, number: u32) -> Script {
 /// The words of the text are replaced, because patterns, datatypes and unchecked commands are text
 /// too.
 fn renamed_text(script: &Script, number: u32) -> Option<String> {
-    let text = print(script, Dialect::SmtLib26, &PrintOptions::default()).ok()?;
+    let text = script.to_text(Dialect::SmtLib26).ok()?;
     let mut names: FxHashSet<&str> = names_in(script).map(Symbol::as_str).collect();
     names.retain(|name| !is_built_in(Symbol::new(name)));
     let (mut lexer, mut words) = (Lexer::new(&text, false), Vec::new());

@@ -2,11 +2,10 @@
 
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::Script;
 
 /// What the parser makes of the script's text, if it can be printed and parsed.
 pub(super) fn read_back(script: &Script) -> Option<Script> {
-    let text = print(script, Dialect::SmtLib26, &PrintOptions::default()).ok()?;
+    let text = script.to_text(Dialect::SmtLib26).ok()?;
     parse(&text, "", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).ok()
 }

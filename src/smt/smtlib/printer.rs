@@ -42,6 +42,13 @@ pub fn print(
     Ok(out)
 }
 
+impl Script {
+    /// As [`print()`] with the default options.
+    pub(crate) fn to_text(&self, dialect: Dialect) -> Result<String, PrintError> {
+        print(self, dialect, &PrintOptions::default())
+    }
+}
+
 /// The line of the first assertion of a script that was printed; empty if there is none.
 pub fn first_assertion(text: &str) -> &str {
     assertion_lines(text).next().unwrap_or_default()

@@ -2,7 +2,6 @@
 
 use super::dialect::Dialect;
 use super::parser::{ParseOptions, parse};
-use super::printer::{PrintOptions, print};
 use super::script::Script;
 
 impl Script {
@@ -20,6 +19,6 @@ impl Script {
     }
 
     pub(crate) fn print_as(&self, dialect: Dialect) -> String {
-        print(self, dialect, &PrintOptions::default()).expect("the dialect spells the script")
+        self.to_text(dialect).expect("the dialect spells the script")
     }
 }

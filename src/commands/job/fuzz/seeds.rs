@@ -15,7 +15,6 @@ use crate::smt::operator::seed::{is_plain_query, normalise_seed};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::smt::smtlib::script::Script;
 use crate::support::number::counted;
 
@@ -155,10 +154,7 @@ pub(super) fn texts(seeds: &[(String, Script)]) -> Vec<(String, String)> {
         .iter()
         .map(|(name, script)| {
             // Every operator of the table can be spelled in the canonical dialect.
-            (
-                name.clone(),
-                printer::print(script, DIALECT, &PrintOptions::default()).unwrap_or_default(),
-            )
+            (name.clone(), script.to_text(DIALECT).unwrap_or_default())
         })
         .collect()
 }

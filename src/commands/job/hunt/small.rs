@@ -9,7 +9,6 @@ use crate::defects::hunt::kept::KeptFinding;
 use crate::defects::hunt::minimise::{by_bounds, shrunk};
 use crate::defects::oracle::OracleError;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::Script;
 
 /// The smallest instance that shows a finding.
@@ -31,9 +30,7 @@ impl Small {
 
     /// `smaller` if it is smaller than `script` when it is printed, or else that.
     fn of(script: &Script, smaller: Script, kept: &KeptFinding<'_>, dialect: Dialect) -> Small {
-        let bytes = |script: &Script| {
-            print(script, dialect, &PrintOptions::default()).map_or(usize::MAX, |it| it.len())
-        };
+        let bytes = |script: &Script| script.to_text(dialect).map_or(usize::MAX, |it| it.len());
         let is_smaller = bytes(&smaller) < bytes(script);
         match (is_smaller, kept.is_spent()) {
             (true, false) => Small { script: smaller, seconds: kept.spent(), note: None },

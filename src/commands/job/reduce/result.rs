@@ -12,7 +12,6 @@ use crate::commands::job::place::{free_name, is_same};
 use crate::defects::reduce::property::Spent;
 use crate::defects::reduce::{Ended, Reduction};
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::storage::{can_write, write_atomically};
@@ -136,8 +135,7 @@ impl Workshop<'_> {
 }
 
 fn printed(script: &Script, dialect: Dialect) -> anyhow::Result<String> {
-    printer::print(script, dialect, &PrintOptions::default())
-        .context("the result cannot be written in this dialect")
+    script.to_text(dialect).context("the result cannot be written in this dialect")
 }
 
 /// Replaces the file by the script.

@@ -6,7 +6,6 @@ use super::*;
 use crate::smt::generator::{Generator, Parameters, StringGenerator, grammar};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::term::TermId;
 use crate::support::random::rng_for;
 
@@ -143,11 +142,7 @@ proptest! {
         prop_assert_eq!(copies.iter().any(|copy| copy.factor == 2.0), has_width);
         for copy in copies {
             let text = copy.script.print();
-            let again = print(
-                &Script::read_as(&text, Dialect::SmtLib26),
-                Dialect::SmtLib26,
-                &PrintOptions::default(),
-            );
+            let again = Script::read_as(&text, Dialect::SmtLib26).to_text(Dialect::SmtLib26);
             prop_assert_eq!(again.expect("printable"), text);
         }
     }

@@ -17,7 +17,6 @@ use crate::defects::guard::test::{Outcome, Test};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::InstalledProver;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::Cache;
@@ -175,7 +174,7 @@ impl<'a> Commits<'a> {
         hash(&format!(
             "{:?}",
             (
-                print(script, Dialect::SmtLib26, &PrintOptions::default()).ok(),
+                script.to_text(Dialect::SmtLib26).ok(),
                 expected,
                 limit,
                 checks_model,

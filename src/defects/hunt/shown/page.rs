@@ -16,7 +16,7 @@ use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::detect;
-use crate::smt::smtlib::printer::{PrintError, PrintOptions, print};
+use crate::smt::smtlib::printer::PrintError;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::tactic;
@@ -151,10 +151,8 @@ fn as_given(
 /// The text has the tactic of `solver`, and names its dialect where a reader would take its
 /// literals for those of another.
 fn written(script: &Script, dialect: Dialect, solver: Option<&str>) -> Result<String, PrintError> {
-    let (text, solver) = (
-        print(script, dialect, &PrintOptions::default())?,
-        solver.and_then(|it| SolverSpec::parse(it).ok()),
-    );
+    let (text, solver) =
+        (script.to_text(dialect)?, solver.and_then(|it| SolverSpec::parse(it).ok()));
     let text = tactic::asked(&text, solver.as_ref().and_then(SolverSpec::tactic)).into_owned();
     if !text.contains('\\') || detect(&text) == dialect {
         return Ok(text);

@@ -212,11 +212,7 @@ fn assertions_between_declarations_are_learned_together() {
     // A target that refuses what is not declared is quick.
     let pattern = pattern(slow);
     let mut is_slow = |script: &Script| {
-        let text = crate::smt::smtlib::printer::print(
-            script,
-            Dialect::SmtLib26,
-            &crate::smt::smtlib::printer::PrintOptions::default(),
-        );
+        let text = script.to_text(Dialect::SmtLib26);
         let read = parse(
             &text.expect("it prints"),
             "test",

@@ -10,7 +10,6 @@ use super::{Process, Run};
 use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::prover::Prover;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintOptions, print};
 use crate::smt::smtlib::script::Script;
 use crate::support::digest::half_of;
 use crate::support::mutex::Mutex;
@@ -44,7 +43,7 @@ impl Key {
 
 /// Equal for scripts that differ only in comments and layout. `None` if it cannot be printed.
 pub(crate) fn digest_script(script: &Script) -> Option<String> {
-    let printed = print(script, Dialect::SmtLib26, &PrintOptions::default()).ok()?;
+    let printed = script.to_text(Dialect::SmtLib26).ok()?;
     Some(half_of(Sha256::new_with_prefix(printed)))
 }
 

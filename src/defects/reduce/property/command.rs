@@ -7,7 +7,6 @@ use std::time::Duration;
 use super::{Judgement, Meter, Property, Rigour};
 use crate::defects::oracle::OracleError;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{self, PrintOptions};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
@@ -105,7 +104,7 @@ impl<'a> ExitCode<'a> {
         script: &Script,
         interrupt: &Interrupt,
     ) -> Result<Option<(Ending, String)>, OracleError> {
-        let Ok(text) = printer::print(script, self.dialect, &PrintOptions::default()) else {
+        let Ok(text) = script.to_text(self.dialect) else {
             return Ok(None);
         };
         let scratch = Scratch::new()?;

@@ -123,7 +123,6 @@ impl Parser<'_> {
 mod tests {
     use crate::smt::smtlib::dialect::Dialect;
     use crate::smt::smtlib::parser::{ParseOptions, parse};
-    use crate::smt::smtlib::printer::{PrintOptions, print};
 
     #[test]
     fn numerals_are_reals_only_in_a_script_that_keeps_to_its_logic_of_reals() {
@@ -134,8 +133,7 @@ mod tests {
         ] {
             let text = format!("(set-logic QF_LRA)(declare-const r Real)(assert {written})");
             let script = parse(&text, "", &ParseOptions::default()).expect("a script");
-            let text =
-                print(&script, Dialect::SmtLib26, &PrintOptions::default()).expect("it prints");
+            let text = script.to_text(Dialect::SmtLib26).expect("it prints");
             assert!(text.contains(printed), "{text}");
         }
     }
