@@ -7,7 +7,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-commit=$(git rev-parse --verify "${1:-df47eb4a}^{commit}")
+commit=$(git rev-parse --verify "${1:-39214868}^{commit}")
 folder=$(realpath -m "${MULSTRINGFUZZ_API:-${CARGO_TARGET_DIR:-target}/api}")
 mkdir -p "$folder"
 

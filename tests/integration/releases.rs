@@ -4,6 +4,7 @@
 
 mod format_4;
 mod format_5;
+mod format_6;
 mod interface;
 mod stored;
 
@@ -15,7 +16,7 @@ use crate::support::installed::cache;
 use crate::support::sweep::Sweep;
 
 /// The commits that are releases.
-const RELEASES: [&str; 4] = ["7ab8eb1", "6aea6c8", "cec9afd", "df47eb4a"];
+const RELEASES: [&str; 5] = ["7ab8eb1", "6aea6c8", "cec9afd", "df47eb4a", "39214868"];
 
 fn fixtures() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/releases")

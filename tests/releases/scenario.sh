@@ -5,7 +5,7 @@
 # `scripts/releases/record-release.sh` packs what a release leaves. The tests run the same commands on today's program, and compare.
 # Options here must stay those of the first release, but in the last parts, which earlier releases skip.
 #   --help-only   only help/
-#   --stored      also default/, work/, general/ and niches/: runs whose contents chance decides
+#   --stored      also default/, work/, general/, niches/ and caused/: results whose contents chance decides
 set -euo pipefail
 
 mkdir help printed seeds wrong
@@ -135,11 +135,22 @@ use export export confirmed --format z3 --out exported
 # What came with the fourth release.
 grep -q -e --perturb help/mulstringfuzz_matrix.txt || exit 0
 use matrix-perturb matrix quick.smt2 --solver z3seq --perturb 1 --limit 10s --out perturbed --json
-[ "${1:-}" = --stored ] || exit 0
 mulstringfuzz setup z3@5.5.0 >/dev/null
-# Z3 5.4.2 answers the first, and 5.5.0 does not. The second is slow for Z3str3, and has only the paper's operators.
+# Z3 5.4.2 answers this, and 5.5.0 does not.
 echo '(declare-const a Int)(declare-const b Int)(declare-const c String)(assert (not (str.prefixof (str.substr c b a) c)))(check-sat)' \
     >regression.smt2
+
+# What came with the fifth release.
+if [ -f help/mulstringfuzz_compare.txt ]; then
+    compared=(regression.smt2 quick.smt2 --target z3@5.5.0 --reference z3@5.4.2 --limit 1s --jobs 1)
+    use compare compare "${compared[@]}" --no-triage --out compared --fail-on-regression --json
+    use compare-known compare "${compared[@]}" --no-triage --known compared --out accepted --fail-on-regression
+    rm -r accepted
+    [ "${1:-}" != --stored ] || mulstringfuzz compare "${compared[@]}" --out caused >/dev/null
+fi
+
+[ "${1:-}" = --stored ] || exit 0
+# This is slow for Z3str3, and has only the paper's operators.
 echo '(declare-const a String)(declare-const b Int)(declare-const c String)(assert (> (str.len a) (str.indexof "a" c b)))(check-sat)' \
     >substr.smt2
 mulstringfuzz fuzz --target z3@5.5.0 --reference z3@5.4.2 --generator all --seeds regression.smt2 --limit 1s --confirm-limit 1s \

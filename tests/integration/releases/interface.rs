@@ -39,7 +39,7 @@ const MAPS: [&str; 9] = [
 ];
 
 /// The folders whose contents chance decides.
-const BY_CHANCE: [&str; 4] = ["default", "work", "general", "niches"];
+const BY_CHANCE: [&str; 5] = ["default", "work", "general", "niches", "caused"];
 
 /// The interface that shows in a folder which the scenario left.
 fn interface(folder: &Path) -> Interface {

@@ -89,6 +89,19 @@ impl Left {
         self.assert_replays(run, &format!("{}-resumed", run.replace('/', "-")));
     }
 
+    /// Checks that a stored run of this variant replays, and resumes after a kill.
+    pub(super) fn assert_opens_whole(&self, run: &str, variant: &str, solvers: [&str; 2]) {
+        for name in solvers {
+            solver(name);
+        }
+
+        assert_eq!(self.printed_json(&format!("status {run}"))["runs"][0]["variant"], variant);
+        self.assert_replays(run, "again");
+
+        self.kill(run);
+        self.assert_resumes(run);
+    }
+
     pub(super) fn assert_replays(&self, run: &str, out: &str) {
         let stored = self.contents(run);
         let summary = self.printed_json(&format!("fuzz --replay {run} --out {out}"));
