@@ -139,8 +139,12 @@ fn the_verb_prints_both_answers_and_writes_the_plot() {
     let (_, _) = (solver("z3str3"), solver("cvc4"));
     let folder = tempfile::tempdir().expect("a folder");
     let out = folder.path().join("new/folder");
-    let args =
-        ExplainArgs { out: Some(out.clone()), ..arguments(written(folder.path(), SLOW), "z3str3") };
+    // The runs on the script itself take about two seconds of the budget.
+    let args = ExplainArgs {
+        out: Some(out.clone()),
+        budget: Duration::from_secs(6),
+        ..arguments(written(folder.path(), SLOW), "z3str3")
+    };
     let found: serde_json::Value = serde_json::from_str(&explained(&args)).expect("JSON");
     assert_eq!(found["where_time_goes"]["kind"], "counted");
     assert_eq!(found["where_time_goes"]["functions"].as_array().map(Vec::len), Some(10));

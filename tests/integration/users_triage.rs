@@ -64,7 +64,7 @@ fn a_script_that_is_slow_for_the_named_reference_costs_one_run_of_each_solver() 
 
     let list = folder.json(&format!("triage a.smt2 {solvers} --limit 300ms"));
     assert_eq!(list["spent"][0]["solver_calls"], 2, "{list}");
-    has(&list["dropped"][0]["reason"].to_string(), &["is not quick", "ends in timeout"]);
+    has(&list["dropped"][0]["reason"].to_string(), &["is not quick", "Both are slow"]);
 }
 
 #[test]

@@ -38,6 +38,9 @@ const MAPS: [&str; 9] = [
     ".law",
 ];
 
+/// The keys of a corpus are the names of the scripts that a run happened to keep.
+const CORPUS_KEY: &str = "key RUN/corpus.json ";
+
 /// The folders whose contents chance decides.
 const BY_CHANCE: [&str; 5] = ["default", "work", "general", "niches", "caused"];
 
@@ -194,7 +197,7 @@ fn lost(today: &Interface, kinds: &[&str]) -> Vec<String> {
         let lost = recorded
             .difference(today)
             .filter(|line| kinds.iter().any(|kind| line.starts_with(kind)));
-        lost.filter(|line| !is_replaced(line))
+        lost.filter(|line| !is_replaced(line) && !line.starts_with(CORPUS_KEY))
             .map(|line| format!("{release}: {line}"))
             .collect::<Vec<_>>()
     };

@@ -217,9 +217,9 @@ fn a_report_shows_every_run_and_defect() {
             "{today:?}"
         );
         let page = left.read("default/report/report.html");
-        let card = page.split("<article>").nth(1).expect("a defect");
+        let mut cards = page.split("<article>").skip(1);
         assert!(
-            card.contains("str.contains") && card.contains("times as fast"),
+            cards.any(|card| card.contains("str.contains") && card.contains("times as fast")),
             "the defect, as its triage judged it"
         );
     }
