@@ -43,3 +43,13 @@ fn a_search_for_a_reference_that_the_budget_ends_is_offered_again() {
     has(&said, &["--budget ended the search for one", "--budget 2s"]);
     assert!(!said.contains("--reference z3@5.5.0"), "{said}");
 }
+
+#[test]
+fn a_hunt_asks_no_second_solver_after_its_budget() {
+    let solvers = "--solver z3@5.5.0 --solver cvc5@1.4.2 --limit 5s";
+    let hunt = format!("hunt --seeds q --strategy none {solvers} --budget 1s --jobs 3 --out h");
+    let outcome = folder_of_hard_scripts().json(&hunt);
+
+    assert_eq!(outcome["ended"], "budget", "{outcome}");
+    assert_eq!(outcome["instances"], 0, "{outcome}");
+}

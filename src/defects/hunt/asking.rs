@@ -58,7 +58,7 @@ impl Asking<'_> {
         cases.iter().map(ask).collect()
     }
 
-    fn goes_on(self) -> bool {
+    pub(super) fn goes_on(self) -> bool {
         !self.interrupt.is_set() && !self.allowance.is_used_up()
     }
 

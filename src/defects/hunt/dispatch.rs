@@ -92,7 +92,7 @@ impl<'p, 'a> Dispatch<'p, 'a> {
         if let Some(ended) = state.end(plan, self.interrupt) {
             return Ok(ended);
         }
-        if !allowance.is_used_up() {
+        if self.asking.goes_on() {
             return self.failure.map_or(Ok(Ended::Seeds), |failure| Err(failure.into()));
         }
 

@@ -50,6 +50,9 @@ pub(crate) use screening::{Ladder, Screening};
 use source::{Case, Source};
 pub use tally::{InternalError, Tally};
 
+/// Short runs may pass the budget by this much, so that the last instance's finding is not lost.
+const MOST_OVERDRAFT: Duration = Duration::from_secs(5);
+
 /// One finding, and the case that it was found on.
 #[derive(Clone, Debug)]
 pub struct Found {
@@ -246,6 +249,8 @@ pub(crate) fn hunt_screened<E: From<OracleError>>(
     let allowance = &Allowance::new(state.tally.left_of(plan.budget));
 
     let hunted = interrupt.until(None, |halt| {
+        let grace = MOST_OVERDRAFT.saturating_sub(plan.limit);
+        let halt = &halt.with_budget(allowance.left().map(|left| left.saturating_add(grace)));
         let asking = Asking { provers, plan, screening, allowance, interrupt: halt };
         Pool::with(plan.pool.current_num_threads(), |pool| {
             let _stop = halt.set_on_drop();
