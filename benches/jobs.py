@@ -1,6 +1,8 @@
 """Whole runs of this build beside those of release df47eb4a. `scripts/measurements/bench.sh jobs` runs it."""
 
 import argparse
+import itertools
+import os
 import random
 import shutil
 import struct
@@ -36,6 +38,30 @@ def find_processes_of(owner: int) -> list[Path]:
 
 def read_defects(out: Path) -> set[str]:
     return {folder.parent.name for folder in out.glob("defects/[0-9]*/defect.json")}
+
+
+def write_hard_scripts() -> dict[str, str]:
+    """Unsatisfiable scripts that Z3 and cvc5 both find hard."""
+    prime = f"(_ bv{2**61 - 1} 62)"
+    factor = (
+        f"(set-logic QF_BV)(declare-const a (_ BitVec 62))(assert (bvult (_ bv1 62) a))(assert (bvult a {prime}))"
+        f"(assert (= (bvurem {prime} a) (_ bv0 62)))"
+    )
+
+    words = "".join(f"(declare-const {name} (_ BitVec 48))" for name in "ab")
+    parts = "(bvadd (bvmul (bvand a b) (bvor a b)) (bvmul (bvand a (bvnot b)) (bvand (bvnot a) b)))"
+    identity = f"(assert (distinct (bvmul a b) {parts}))"
+
+    places = [[f"p{pigeon}_{hole}" for hole in range(14)] for pigeon in range(15)]
+    pigeons = [f"(declare-const {place} Bool)" for holes in places for place in holes]
+    pigeons += [f"(assert (or {' '.join(holes)}))" for holes in places]
+    pigeons += [f"(assert (not (and {a} {b})))" for hole in zip(*places) for a, b in itertools.combinations(hole, 2)]
+
+    return {
+        "factor": f"{factor}(check-sat)(get-model)",
+        "product": f"(set-logic QF_BV){words}(check-sat){identity}(check-sat)",
+        "pigeons": f"(set-logic QF_UF){''.join(pigeons)}(check-sat)",
+    }
 
 
 @dataclass
@@ -190,23 +216,30 @@ class Bench:
         row(20, at_first, len(seen), len(seen - read_defects(out)), left)
 
     def exceed_budgets(self) -> None:
-        """The budget of `fuzz` is elapsed time, and the others are CPU time of solvers."""
-        scripts = sorted((ROOT / "benches/slow/z3").glob("*.smt2"))
-        solvers = ["--target", "z3@5.5.0", "--reference", "cvc5@1.4.2"]
-        commands: dict[str, list[object]] = {
-            "fuzz": [*name_solvers("z3"), "--generator", "all"],
-            "triage": [scripts[0].parent, *solvers],
-            "hunt": ["--seeds", ROOT / "experiments/storm", "--solver", "z3@5.5.0", "-n", 1_000_000],
-            "explain": [scripts[0], *solvers],
-            "reduce": [scripts[0], "--keep", "slow", *solvers],
+        solvers = ["--target", "z3@5.5.0", "--reference", "cvc5@1.5.0"]
+        commands: dict[str, list[str]] = {
+            "fuzz": ["fuzz", *solvers, "--generator", "all", "--seeds"],
+            "compare": ["compare", *solvers],
+            "reduce": ["reduce", "--keep", "slow", *solvers],
+            "triage": ["triage", *solvers],
+            "triage without a reference": ["triage", *solvers[:2]],
+            "explain": ["explain", *solvers],
+            "hunt": ["hunt", "--strategy", "none", "--solver", solvers[1], "--solver", solvers[3], "--seeds"],
         }
+        out = self.folder / "budget"
+        options = ["--budget", "3s", "--limit", "5s", "--jobs", "2", "--out", str(out)]
 
-        table("command with `--budget 10s --jobs 1`", "elapsed seconds", "CPU seconds")
-        for name, options in commands.items():
-            out = self.folder / f"budget-{name}"
-            run("rm", "-rf", out)
-            used = run(self.ours, name, *options, "--budget", "10s", "--jobs", 1, "--out", out)
-            row(name, f"{used.wall:.1f}", f"{used.cpu:.1f}")
+        table("command, script", "elapsed seconds", "CPU seconds")
+        for (name, words), (stem, text) in itertools.product(commands.items(), write_hard_scripts().items()):
+            script = self.folder / f"{stem}.smt2"
+            script.write_text(text)
+            shutil.rmtree(out, ignore_errors=True)
+
+            # `reduce` fails, because its budget ends before it has checked the input.
+            began, before = time.monotonic(), os.times()
+            subprocess.run([self.ours, *words, script, *options], capture_output=True, check=name != "reduce")
+            cpu = sum(os.times()[2:4]) - sum(before[2:4])
+            row(f"{name}, {stem}", f"{time.monotonic() - began:.1f}", f"{cpu:.1f}")
 
 
 def main() -> None:
