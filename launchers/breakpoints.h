@@ -71,7 +71,12 @@ static void set_breakpoints(int descriptor) {
   if (blocks == MAP_FAILED || !blocks->count || !dl_iterate_phdr(find_base, NULL)) return;
   uintptr_t first = (uintptr_t)code_of(0) & -(uintptr_t)getpagesize(), end = (uintptr_t)code_of(blocks->count - 1) + 1;
   if (mprotect((void *)first, end - first, PROT_READ | PROT_WRITE | PROT_EXEC)) return;
-  if (sigaction(SIGTRAP, &(struct sigaction){.sa_sigaction = on_breakpoint, .sa_flags = SA_SIGINFO}, NULL)) return;
+
+  /* Until the handler has moved the instruction pointer back, the stack cannot be unwound. */
+  struct sigaction action = {.sa_sigaction = on_breakpoint, .sa_flags = SA_SIGINFO};
+  sigaddset(&action.sa_mask, SAMPLE);
+  if (sigaction(SIGTRAP, &action, NULL)) return;
+
   size_t room = sizeof *lifted + blocks->count * (sizeof(uint32_t) + 1);
   lifted = mmap(NULL, room, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (lifted == MAP_FAILED) return;

@@ -50,10 +50,13 @@ static int *find_thread_id(void) {
   return prctl(PR_GET_TID_ADDRESS, &thread_id) ? NULL : thread_id;
 }
 
+#include "stacks.h"
 #include "breakpoints.h"
 #include "snapshot.h"
 
 #define SCRIPT "instance.smt2"
+/* The file in a child's folder with the stacks that the client has asked for. */
+#define STACKS "stacks.sampled"
 /* The first reply. Each request gets a child's process id, or a negative error number. */
 enum { READY = 0, HAS_THREADS = 1, HAS_TIMER = 2 };
 enum { LIMITS = 6, HUGE_PAGE = 2 << 20 };
@@ -92,6 +95,7 @@ __attribute__((constructor)) static void begin(void) {
   has_breakpoints = strstr(kind, "breakpoints");
   is_persistent = strstr(kind, "persistent");
   if (is_persistent) fix_heap();
+  load_unwinder();
   unsetenv("MULSTRINGFUZZ_SERVER");
   unsetenv("LD_PRELOAD");
   unsetenv("LD_BIND_NOW");
@@ -200,11 +204,14 @@ static void set_limits(void) {
   }
 }
 
+static int open_samples(void) { return openat(AT_FDCWD, STACKS, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600); }
+
 /* Ends a script of a persistent child, and does not return if the child can take another one. */
 static void finish_script(int32_t status) {
   if (running != getpid()) return;
   /* That also discards a request that has come too late. */
   signal(GIVE_UP, SIG_IGN);
+  signal(SAMPLE, SIG_IGN);
   if (!can_be_restored()) return;
 
   snapshot->status = status;
@@ -235,6 +242,7 @@ static void begin_script(const int descriptors[DESCRIPTORS]) {
   ensure(!chdir(request.folder) && dup2(descriptors[OUTPUT], 1) >= 0 && dup2(descriptors[ERRORS], 2) >= 0);
   close_all(descriptors);
   set_limits();
+  handle_samples();
 
   if (!snapshot) return;
   running = getpid();

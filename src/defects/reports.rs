@@ -28,5 +28,5 @@ pub use defect::{Member, PatternReport};
 pub(crate) use diagnosis::{Diagnosis, Robustness};
 pub(crate) use dropped::{Dropped, Reason};
 pub use list::{Conditions, Stopped};
-pub(crate) use list::{List, Target};
+pub(crate) use list::{Finding, List, Target};
 pub(crate) use rank::Fold;

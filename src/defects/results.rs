@@ -15,7 +15,7 @@ pub(crate) use instances::{Instance, holds_defects, instances_of, instances_with
 pub(crate) use scripts::{is_standard_input, scripts_at};
 
 use crate::defects::hunt::outcome::names::{FINDING_JSON, FINDINGS, HUNT};
-use crate::defects::store::views::{CLUSTERS, INSTANCE, JSON, RECORD, REPORT_JSON};
+use crate::defects::store::views::{CLUSTERS, INSTANCE, JSON, PROBABLE, RECORD, REPORT_JSON};
 use crate::support::storage::{names, version};
 
 /// A witness lies so deep below a store at most: `RUN/triage/clusters/NNN/witnesses/FILE`.
@@ -70,7 +70,11 @@ impl Part {
     /// a defect has scripts. A run's candidates, triages and hunt are left out.
     pub(crate) fn contents(&self) -> anyhow::Result<Vec<Part>> {
         if self.kind == PathKind::Defect {
-            return parts_below(&self.path);
+            // Nobody has shown that these scripts have its cause.
+            let probable = self.path.join(PROBABLE);
+            let mut parts = parts_below(&self.path)?;
+            parts.retain(|part| !part.path.starts_with(&probable));
+            return Ok(parts);
         }
 
         let mut parts = Vec::new();

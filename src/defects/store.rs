@@ -2,11 +2,13 @@
 //! one policy.
 //!
 //! The [`Store`] holds facts about candidates and is only appended to. Causes follow from those
-//! facts by the [`rules`]. [`Store::advance`] does the most useful steps, [`analysis`] has the
-//! steps that find a cause, and [`views`] writes the folders and lists that users read.
+//! facts by the [`rules`], and the probable causes of unexamined candidates by [`placing`].
+//! [`Store::advance`] does the most useful steps, [`analysis`] has the steps that find a cause, and
+//! [`views`] writes the folders and lists that users read.
 
 mod across;
 pub(crate) mod analysis;
+mod avoidance;
 mod candidates;
 mod census;
 mod dispatch;
@@ -21,6 +23,8 @@ mod link;
 mod masking;
 mod operators;
 mod pending;
+mod place;
+mod placing;
 mod plan;
 mod probes;
 mod rules;
@@ -33,6 +37,7 @@ mod task;
 pub(crate) mod views;
 
 pub(crate) use across::{OfRun, across_runs};
+pub(crate) use avoidance::Avoided;
 pub(crate) use candidates::{Candidate, Folder};
 pub(crate) use census::{CountedCause, census};
 pub(crate) use dispatch::Ended;
@@ -42,11 +47,10 @@ pub(crate) use event::{
     Setting, Stored,
 };
 pub(crate) use examine::{Depth, Error, Examine, Runs, Work};
-pub(crate) use masking::without_cause;
 pub(crate) use operators::Operators;
+pub(crate) use place::Place;
 pub(crate) use plan::{Goal, Plan, Searched};
 pub(crate) use probes::{MOST_PROBES, PROBE, Prober, Probing, Settled};
-pub(crate) use rules::would_explain;
 pub(crate) use session::{Session, Solvers};
 pub(crate) use signature::Signature;
 pub(crate) use state::Store;

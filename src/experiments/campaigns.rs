@@ -35,6 +35,8 @@ pub(crate) struct Campaigns {
     pub(crate) measure_limit: Duration,
     /// What the triage after each search may spend, if there is one.
     pub(crate) triage: TriageSettings,
+    /// Whether each search checks its suspect answers.
+    pub(crate) check_suspects: bool,
     pub(crate) census: Option<CensusSettings>,
     /// What all runs have in common.
     pub(crate) settings: RunOptions,
@@ -81,6 +83,7 @@ impl Kind for Campaigns {
         file.baseline = Some(self.baseline.clone());
         file.measure_limit = Some(self.measure_limit);
         file.triage = self.triage;
+        file.check_suspects = self.check_suspects;
         file.census.clone_from(&self.census);
         file.settings = self.settings.clone();
     }
@@ -149,6 +152,9 @@ impl Kind for Campaigns {
         let before: &Campaigns = plan.at_same_scale(earlier)?;
         if self.measure_limit != before.measure_limit {
             return Err("the measure limit".into());
+        }
+        if self.check_suspects != before.check_suspects {
+            return Err("`check-suspects`".into());
         }
         plan.check_extends(earlier, |now, then| {
             let triaged = before.triage(then);

@@ -35,6 +35,8 @@ pub(crate) struct PlanFile {
     pub(crate) measure_limit: Option<Duration>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(crate) triage: TriageSettings,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) check_suspects: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) census: Option<CensusSettings>,
     #[serde(default, skip_serializing_if = "is_default")]
@@ -82,6 +84,7 @@ impl PlanFile {
                 baseline: self.baseline.clone().unwrap_or_default(),
                 measure_limit: self.measure_limit.unwrap_or_default(),
                 triage: self.triage,
+                check_suspects: self.check_suspects,
                 census: self.census.clone(),
                 settings: self.settings.clone(),
             })

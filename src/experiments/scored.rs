@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use super::task::TaskRun;
 use super::{ExperimentError, Phase, TaskState};
-use crate::defects::store::views::WITNESSES;
+use crate::defects::store::views::{PROBABLE, WITNESSES};
 use crate::fuzzing::config::absolute;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::runtime::ran_out;
@@ -56,7 +56,16 @@ pub(super) fn is_slow(script: &Script, solver: &Solver, run: &TaskRun<'_>) -> an
 
 /// The further scripts in a defect's folder, sorted.
 pub(super) fn witnesses(defect: &Path) -> Vec<PathBuf> {
-    let mut files = entries(&defect.join(WITNESSES));
+    scripts_in(&defect.join(WITNESSES))
+}
+
+/// Its sample of the scripts that probably have its cause, sorted.
+pub(super) fn probable_members(defect: &Path) -> Vec<PathBuf> {
+    scripts_in(&defect.join(PROBABLE))
+}
+
+fn scripts_in(folder: &Path) -> Vec<PathBuf> {
+    let mut files = entries(folder);
     files.retain(|file| file.extension().is_some_and(|it| it == "smt2"));
     files
 }

@@ -73,6 +73,9 @@ pub(crate) struct Spec {
     /// What the triages of all campaigns have in common.
     #[serde(default)]
     pub(crate) triage: TriageSettings,
+    /// Of campaigns: whether each search checks its suspect answers, as `fuzz` does.
+    #[serde(default)]
+    pub(crate) check_suspects: bool,
     /// Of campaigns: the census after each search, if there is one.
     pub(crate) census: Option<CensusSettings>,
     /// What all hunts have in common.
@@ -150,6 +153,7 @@ impl Spec {
             repeats: scale.repeats,
             measure_limit: scale.measure_limit,
             triage: scale.triage.or(self.triage),
+            check_suspects: self.check_suspects,
             census: self.census.clone(),
             settings: scale.settings.clone().or(self.settings.clone()),
             hunt: self.hunt.clone().map(|hunt| scale.hunt.clone().or(hunt)),

@@ -38,7 +38,13 @@ pub(crate) trait Jobs {
     fn seeds(&self, paths: &[PathBuf]) -> anyhow::Result<Vec<(String, Script)>>;
 
     /// Begins or resumes a search in `root`.
-    fn fuzz(&self, root: &Path, settings: RunOptions, threads: NonZeroUsize) -> anyhow::Result<()>;
+    fn fuzz(
+        &self,
+        root: &Path,
+        settings: RunOptions,
+        suspects: Suspects,
+        threads: NonZeroUsize,
+    ) -> anyhow::Result<()>;
 
     /// Groups and confirms the candidates of the search in `root`, on one core.
     fn triage(
@@ -53,6 +59,13 @@ pub(crate) trait Jobs {
 
     /// Hunts on one core.
     fn hunt(&self, hunt: &HuntOrder<'_>) -> anyhow::Result<()>;
+}
+
+/// What a search does with its suspect answers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Suspects {
+    Kept,
+    Checked,
 }
 
 /// A hunt to be made.

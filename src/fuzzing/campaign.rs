@@ -20,6 +20,8 @@ mod knowledge;
 mod retrace;
 mod similarity;
 mod triviality;
+mod ledger;
+mod balance;
 mod schedule;
 mod exploration;
 mod state;

@@ -4,18 +4,19 @@
 //!    `sat`.
 //! 2. If the target is not quick, it is paused and the references are asked. They also check a
 //!    share of its `unsat` answers.
-//! 3. If one of them answers, the target goes on to the last limit.
+//! 3. If one of them answers, the target goes on to the last limit, and its stacks are sampled.
 
 mod rungs;
 mod target;
 
 use std::cell::OnceCell;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
 pub(crate) use rungs::Rungs;
 use target::TargetRun;
 
+use crate::defects::explain::record_samples;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::caveats::is_beyond_judgement;
 use crate::defects::oracle::prover::Question;
@@ -24,6 +25,7 @@ use crate::defects::oracle::suspicion::Suspicion;
 use crate::solvers::evaluate::behaviour::Behaviour;
 use crate::solvers::evaluate::individual::{Individual, Observation, Screened, Timed};
 use crate::solvers::evaluate::runtime::is_valid;
+use crate::solvers::evaluate::written::text_for;
 use crate::solvers::evaluate::{EvaluateError, Observe, Observed};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
@@ -90,6 +92,8 @@ pub(crate) struct Account {
     wasted: AtomicU64,
     /// Of runs that only count the reference's work.
     compared: AtomicU64,
+    /// Whether a new process of the target has given no samples.
+    is_unsampleable: AtomicBool,
 }
 
 impl Account {
@@ -120,21 +124,22 @@ impl Ladder<'_> {
             !is_known && is_answered(Some(referred.get_or_init(refer)))
         };
         let pause = Pause { after_seconds: first.as_secs_f64(), goes_on: &goes_on };
-        let within = |most_work, breakpoints| {
-            let step = target::Step {
-                limit: last,
-                most_work,
-                pause: Some(pause),
-                counts: self.reads_counters,
-                breakpoints,
-            };
-            target::run(self.target, &individual.script, step, interrupt)
+        let step = target::Step {
+            limit: last,
+            most_work: last_work,
+            pause: Some(pause),
+            counts: self.reads_counters,
+            breakpoints: None,
+            is_sampled: true,
         };
-        let (mut run, mut of_earlier_run) = (within(last_work, self.breakpoints)?, 0.0);
+        let run_target = |step| target::run(self.target, &individual.script, step, interrupt);
+
+        let mut run = run_target(target::Step { breakpoints: self.breakpoints, ..step })?;
+        let mut of_other_runs = 0.0;
         let blocks = run.blocks.clone();
-        if self.breakpoints.is_some() && may_be_disturbed(&run, is_answered(referred.get()), first)
-        {
-            (of_earlier_run, run) = (run.timed.cpu_seconds, within(last_work, None)?);
+        if may_be_disturbed(&run, is_answered(referred.get()), first) {
+            of_other_runs += run.timed.cpu_seconds;
+            run = run_target(step)?;
         }
         // Some loops count work so fast that its limit says nothing about time: the target may even
         // be the quicker one.
@@ -145,8 +150,16 @@ impl Ladder<'_> {
             && run.work.is_some()
             && run.timed.cpu_seconds < too_short
         {
-            (of_earlier_run, run) = (of_earlier_run + run.timed.cpu_seconds, within(None, None)?);
+            of_other_runs += run.timed.cpu_seconds;
+            run = run_target(target::Step { most_work: None, ..step })?;
         }
+        // A crash counts only without breakpoints and samples.
+        let was_watched = self.breakpoints.is_some() || !run.samples.is_empty();
+        if was_watched && matches!(run.timed.answer, Answer::Crash(_)) {
+            of_other_runs += run.timed.cpu_seconds;
+            run = run_target(target::Step { is_sampled: false, ..step })?;
+        }
+
         let is_open = is_beyond_judgement(&individual.script);
         if is_open && matches!(run.timed.answer, Answer::InvalidModel(_)) {
             run.timed.answer = Answer::Sat;
@@ -180,6 +193,9 @@ impl Ladder<'_> {
             reference = Timed::skipped();
         }
         let is_given_up = run.timed.answer == Answer::Timeout && !reference.answer.is_solved();
+        if run.timed.answer == Answer::Timeout && !is_given_up && run.samples.is_empty() {
+            of_other_runs += self.sample_new_process(individual, &mut run.samples, interrupt)?;
+        }
         let Observed { coverage, trace, cpu_seconds: observed } =
             if is_valid(&run.timed) && !is_given_up {
                 self.observe.run(&individual.script, self.target, interrupt)?
@@ -187,7 +203,7 @@ impl Ladder<'_> {
                 Observed::default()
             };
         let solver_seconds =
-            of_earlier_run + run.timed.cpu_seconds + of_references + of_comparison + observed;
+            of_other_runs + run.timed.cpu_seconds + of_references + of_comparison + observed;
         let wasted = if reference.answer.is_solved() { 0.0 } else { of_references };
         self.account.all.fetch_add((solver_seconds * 1e6) as u64, Ordering::Relaxed);
         self.account.wasted.fetch_add((wasted * 1e6) as u64, Ordering::Relaxed);
@@ -196,8 +212,34 @@ impl Ladder<'_> {
             Observation { target: run.timed, reference, coverage, trace, solver_seconds };
         Ok(Screened {
             behaviour: Behaviour { blocks, ..behaviour },
+            samples: run.samples,
             ..Screened::new(observation, run.work, answered_by)
         })
+    }
+
+    /// Only a fork server is sampled during its run, so another target runs once more. Returns the
+    /// CPU seconds of that.
+    fn sample_new_process(
+        &self,
+        individual: &Individual,
+        samples: &mut String,
+        interrupt: &Interrupt,
+    ) -> Result<f64, EvaluateError> {
+        let is_unsampleable = &self.account.is_unsampleable;
+        if self.target.is_served() || is_unsampleable.load(Ordering::Relaxed) {
+            return Ok(0.0);
+        }
+
+        let text = text_for(&individual.script, self.target).unwrap_or_default();
+        let recorded = record_samples(self.target, &text, self.rungs.last, interrupt);
+        let Ok((run, recorded)) = recorded.map_err(failure)? else {
+            is_unsampleable.store(true, Ordering::Relaxed);
+            return Ok(0.0);
+        };
+
+        is_unsampleable.fetch_or(recorded.is_empty(), Ordering::Relaxed);
+        *samples = recorded;
+        Ok(run.cpu_seconds)
     }
 
     /// Counts the first reference's work beside the target's, and says how many CPU seconds that
@@ -288,12 +330,11 @@ fn share_of_breakpoints(run: &TargetRun) -> f64 {
     run.blocks.len() as f64 * BREAKPOINT_SECONDS / run.timed.cpu_seconds
 }
 
-/// Whether a run may have crashed, become a candidate, or passed the `first` limit only because of
+/// Whether a run may have become a candidate, or passed the `first` limit only because of
 /// its breakpoints. A candidate is repeated at a smaller share of their time than other scripts,
 /// because it would be taken for a defect.
 fn may_be_disturbed(run: &TargetRun, reference_answers: bool, first: Duration) -> bool {
     match run.timed.answer {
-        Answer::Crash(_) => true,
         Answer::Timeout if reference_answers => share_of_breakpoints(run) > NEGLIGIBLE,
         _ => run.timed.cpu_seconds >= first.as_secs_f64() && share_of_breakpoints(run) > 0.5,
     }

@@ -14,7 +14,7 @@ pub enum ReportError {
     #[error(
         "{path} is neither a run directory (with config.toml and evaluations.csv) nor an \
          experiment (with runs/ARM/NNN); a triage has its reports in triage.md, a hunt in \
-         findings/"
+         findings/, and a comparison in compare.html"
     )]
     NotResults {
         /// The folder.

@@ -47,6 +47,7 @@ mod nightly;
 mod offers;
 mod overnight_real;
 mod papers_terms;
+mod places;
 mod planted_experiment;
 mod reduce_real;
 mod releases;

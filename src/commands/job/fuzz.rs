@@ -6,13 +6,13 @@ mod afterwards;
 mod campaign;
 mod earlier;
 mod job_summary;
-mod mark;
+pub(super) mod mark;
 mod news;
 mod roles;
 mod seeds;
 mod summary;
 mod suspects;
-mod unchecked;
+pub(super) mod unchecked;
 
 use std::path::{Path, PathBuf};
 

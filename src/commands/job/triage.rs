@@ -2,6 +2,7 @@
 //! each.
 
 pub(crate) mod defaults;
+mod findings;
 mod gather;
 mod solvers;
 
@@ -16,7 +17,8 @@ use crate::commands::job::fuzz::aftermath::recount;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
 use crate::defects::oracle::judge::{Judge, RunLog};
-use crate::defects::reports::Stopped;
+use crate::defects::reports::{Finding, Stopped};
+use crate::defects::store::reuse::{Inputs, Placed};
 use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
 use crate::defects::store::{
     CountedCause, Dismissal, Ended, Examine, Goal, Plan, Session, Step, Store, census, import,
@@ -181,9 +183,9 @@ pub(super) fn triaged(
         let reader =
             Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), halt)
                 .with_judge(Judge::new(&reading).with_log(&*given.log));
-        let read_inputs = || gather::inputs(args, given, &reader);
+        let read_inputs = |placed| gather::inputs(args, given, &reader, placed);
 
-        let inputs = run.is_none().then(read_inputs).transpose()?;
+        let inputs = run.is_none().then(|| read_inputs(gather::choose_placed(args))).transpose()?;
         // What cannot be written must show now, not after runs.
         fs::create_dir_all(&args.out)
             .map_err(|source| NotWritten { path: args.out.clone(), source })?;
@@ -195,9 +197,13 @@ pub(super) fn triaged(
         let of_run = run.as_ref().map(|run| store_of_run(run.root(), &args.out, &session, halt));
         let of_run = of_run.transpose()?.flatten();
         let run = run.filter(|_| of_run.is_some());
-        let mut store = match of_run {
-            Some(store) => store,
-            None => gather::store(args, inputs.map_or_else(read_inputs, Ok)?, &session, halt)?,
+        // On another build, the scripts of one place may differ.
+        let inputs = inputs.filter(|it| it.holds_for(&session, halt));
+        let placed = inputs.as_ref().map_or(Placed::Checked, Inputs::placed);
+        let mut store = match (of_run, inputs) {
+            (Some(store), _) => store,
+            (None, Some(inputs)) => gather::store(args, inputs, &session, halt)?,
+            (None, None) => gather::store(args, read_inputs(placed)?, &session, halt)?,
         };
         store.save()?;
         let has_untimed_commands = reading.is_set();
@@ -205,6 +211,7 @@ pub(super) fn triaged(
         let taken_over = if run.is_some() { 0 } else { store.defects().count() };
         let goal = match args.extent {
             Extent::Counts => Goal::Counts,
+            Extent::Reports if placed == Placed::Counted => Goal::Reports,
             Extent::Reports if run.is_some() || taken_over > 0 => Goal::Evidence,
             Extent::Reports => Goal::Retries,
         };
@@ -212,10 +219,12 @@ pub(super) fn triaged(
         let spent = reading.spent() + Duration::try_from_secs_f64(earlier).unwrap_or_default();
         let budget = args.budget.map(|budget| budget.saturating_sub(spent));
 
-        let mut triaging = Triaging { args, run, session: &session };
+        let findings = findings::merge(&gather::merged_runs(args))?;
+        let mut triaging = Triaging { args, run, session: &session, placed, findings };
         triaging.advance_all(&mut store, goal, budget, given.deadline, halt)?;
 
         let required = Plan::of_triage(&store, &session, None, goal.min(Goal::Reports));
+        let required = if placed == Placed::Counted { required.without_checks() } else { required };
         let is_cut = has_untimed_commands || store.is_pending(&session, &required);
         let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
         let list = triaging.write(&mut store, is_cut.then_some(stopped), taken_over)?;
@@ -280,7 +289,7 @@ fn store_of_run(
     // A triage with other options may have used this folder. From now on it is a view of the run's
     // store.
     if let Some(earlier) = Store::read(out)? {
-        import::adopt(&mut store, &earlier, &[]);
+        import::adopt(&mut store, &[earlier], &[]);
         store.save()?;
         gather::set_aside(out)?;
     }
@@ -291,6 +300,9 @@ struct Triaging<'a> {
     args: &'a TriageRequest,
     run: Option<&'a mut RunFolders>,
     session: &'a Session,
+    placed: Placed,
+    /// Those of the runs that it merges.
+    findings: Vec<Finding>,
 }
 
 impl Triaging<'_> {
@@ -303,6 +315,7 @@ impl Triaging<'_> {
         halt: &Interrupt,
     ) -> anyhow::Result<()> {
         let session = self.session;
+        let placed = self.placed;
         let halt = &halt.with_budget(budget);
         let began = Instant::now();
         let plan = |store: &Store| {
@@ -310,12 +323,10 @@ impl Triaging<'_> {
             let cores = (1.0 + halt.spent().as_secs_f64()) / (1.0 + began.elapsed().as_secs_f64());
             let in_time = deadline.map(|end| cores * (end - Instant::now()).as_secs_f64());
             let in_budget = budget.map(|budget| budget.saturating_sub(halt.spent()).as_secs_f64());
-            Plan::of_triage(
-                store,
-                session,
-                in_time.into_iter().chain(in_budget).reduce(f64::min),
-                goal,
-            )
+            let left = in_time.into_iter().chain(in_budget).reduce(f64::min);
+
+            let plan = Plan::of_triage(store, session, left, goal);
+            if placed == Placed::Counted { plan.without_checks() } else { plan }
         };
 
         let mut on_end = |store: &mut Store, Ended { step, id, result }| {
@@ -342,6 +353,7 @@ impl Triaging<'_> {
         }
         let mut list = List::of(store, stopped);
         list.taken_over = taken_over.min(list.confirmed());
+        list.findings.clone_from(&self.findings);
         views::write_triage(store, &list, &self.args.out)?;
         for defect in &list.defects {
             if let Some(growth) = &defect.growth {

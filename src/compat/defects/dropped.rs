@@ -62,6 +62,7 @@ impl Dropped {
             reports::Reason::NotTried(stopped) => Reason::NotTried(stopped),
             reports::Reason::SameAs(name) => Reason::SameAs(name),
             reports::Reason::Internal(message) => Reason::Internal(message),
+            open if open.is_open() => Reason::NotTried(Stopped::Budget),
             other => Reason::Unfit(other.to_string()),
         };
         Dropped { instance: dropped.instance, reason, confirmed_by_run: dropped.confirmed_by_run }

@@ -52,7 +52,10 @@ mod tests {
         expenses.meter(Purpose::FirstLooks).charge(0.5);
         assert_eq!(expenses.solver_seconds(), 42.25);
         let text = told(&expenses.listed()).expect("something was spent");
-        assert_eq!(text, "Solvers took 42 s of CPU time: quick checks 2 s, confirmation 40 s.");
+        assert_eq!(
+            text,
+            "Solvers took 42 s of CPU time in all: quick checks 2 s, confirmation 40 s."
+        );
         let json = serde_json::to_value(expenses.listed()).expect("JSON");
         assert_eq!(
             (&json[0]["purpose"], &json[0]["solver_calls"]),

@@ -113,6 +113,7 @@ impl DefectStore {
         let report = candidate_report(
             &DefectRecord { reason: String::new(), ..record.clone() },
             &search,
+            None,
             instance,
         );
         write_atomically(&folder.join(REPORT), report.as_bytes())?;

@@ -219,7 +219,7 @@ mod tests {
 
         - c: the same as b
         - f: confirmed by the run, but here not tried: the budget was used up
-        - 2 more were not tried: the budget was used up
+        - 2 more without a result: the budget was used up
 
         The budget is used up. A triage of the same inputs into this folder continues, and partial reductions are saved.
         ");
@@ -240,7 +240,7 @@ mod tests {
         };
         let triage = Triage { instances: 2, dropped: vec![one("a")], ..Triage::default() };
         assert!(
-            triage.markdown().contains("\n- 1 more was not tried: the triage was interrupted\n")
+            triage.markdown().contains("\n- 1 more without a result: the triage was interrupted\n")
         );
         assert_eq!(triage.heading(), "No distinct defect in 2 instances");
         let triage = Triage { instances: 1, defects: vec![untried(1, "a")], ..Triage::default() };

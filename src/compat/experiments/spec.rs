@@ -143,7 +143,7 @@ impl From<Spec> for engine::Spec {
         convert!(Self, it, [
             title, reproduces, baseline, compute, seed, triage, hunt, coverage, grid, defect
         ],
-            census: None, settings: it.settings.into(),
+            check_suspects: false, census: None, settings: it.settings.into(),
             arm: it.arm.into_iter().map(Into::into).collect(),
             scale: it.scale.into_iter().map(|(name, scale)| (name, scale.into())).collect())
     }
@@ -162,7 +162,7 @@ impl From<engine::Spec> for Spec {
 impl From<Campaigns> for engine::Campaigns {
     fn from(it: Campaigns) -> Self {
         convert!(Self, it, [baseline, measure_limit, triage],
-            census: None, settings: it.settings.into())
+            check_suspects: false, census: None, settings: it.settings.into())
     }
 }
 

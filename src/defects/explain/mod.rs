@@ -38,7 +38,7 @@ pub use quantifiers::quantifier_instances;
 pub use rank::{HotFunction, HotLine, Ranking};
 #[doc(hidden)]
 pub use sampler::sampled_frames;
-pub(crate) use sampler::{Sampled, Sampler};
+pub(crate) use sampler::{Frames, Sampled, Sampler, record_samples};
 pub use scaling::{Dimension, Scaled, scaled};
 
 use serde::{Deserialize, Serialize};

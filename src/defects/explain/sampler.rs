@@ -43,6 +43,14 @@ pub(crate) struct Sampled {
     pub(crate) stacks: Result<Stacks, String>,
 }
 
+/// Sampled stacks, by what their frames are called.
+#[derive(Debug)]
+pub(crate) enum Frames {
+    Named(Stacks),
+    /// The solver has no symbols, so each frame is its address.
+    Stripped(Stacks),
+}
+
 impl Sampled {
     pub(crate) fn not_run(why: String) -> Self {
         Sampled { run: None, stacks: Err(why) }
@@ -59,65 +67,92 @@ impl Sampler {
         meter: &Meter,
         interrupt: &Interrupt,
     ) -> Result<Sampled, OracleError> {
-        if is_sanitized(&solver.executable) {
-            let why = "it is built with a sanitizer, which refuses the sampler";
-            return Ok(Sampled::not_run(why.to_owned()));
-        }
-        let (mut samples, options) = match preloading() {
-            Ok(prepared) => prepared,
-            Err(error) => {
-                return Ok(Sampled::not_run(format!("the sampler cannot be loaded: {error}")));
-            }
+        let (run, samples) = match record_samples(solver, text, limit, interrupt)? {
+            Ok(recorded) => recorded,
+            Err(why) => return Ok(Sampled::not_run(why)),
         };
-
-        let (answer, run) =
-            solver.solve_with(text, &Limits::cpu(limit.as_secs_f64()), interrupt, options)?;
         meter.charge(run.cpu_seconds);
-        if answer == Answer::Interrupted {
-            return Err(OracleError::Interrupted);
-        }
 
-        let mut bytes = Vec::new();
-        let read = samples.rewind().and_then(|()| samples.take(MOST_BYTES).read_to_end(&mut bytes));
-        let stacks = read
-            .map_err(|error| error.to_string())
-            .and_then(|_| self.named(&String::from_utf8_lossy(&bytes)));
-        Ok(Sampled { run: Some(Timed::of(answer, &run)), stacks })
+        let stacks = match self.read(&samples) {
+            Some(Frames::Named(stacks)) => Ok(stacks),
+            Some(Frames::Stripped(_)) => {
+                Err("its binary is stripped; a build with symbols names its functions")
+            }
+            None if samples.is_empty() => {
+                Err("it is linked statically, so the sampler cannot be loaded into it")
+            }
+            None => Err("its main thread did too little work for a sample"),
+        };
+        Ok(Sampled { run: Some(run), stacks: stacks.map_err(str::to_owned) })
     }
 
-    fn named(&self, samples: &str) -> Result<Stacks, String> {
+    /// The stacks in the sampler's text; `None` if it has none.
+    pub(crate) fn read(&self, samples: &str) -> Option<Frames> {
         let mut files = self.files.lock();
-        let (mut stacks, mut frames, mut named) = (Stacks::default(), 0, 0);
-        for stack in sampled_frames(samples) {
+        let mut by_name = Stacks::default();
+        let mut addresses = Vec::new();
+        let mut named = 0;
+        for mut stack in sampled_frames(samples) {
+            stack.retain(|(path, _)| !is_system_file(path));
+
             let mut names = Vec::new();
-            for (path, address) in stack {
-                let file = Path::new(path).file_name().unwrap_or_default().to_string_lossy();
-                // The time in these belongs to their callers.
-                if ["libc.so", "libc-", "libstdc++", "ld-linux"]
-                    .iter()
-                    .any(|system| file.starts_with(system))
-                {
-                    continue;
-                }
-                frames += 1;
+            for &(path, address) in &stack {
                 let functions = files
                     .entry(path.to_owned())
                     .or_insert_with(|| Functions::of(path).unwrap_or_default());
-                names.extend(functions.at(address).inspect(|_| named += 1));
+                names.extend(functions.at(address));
             }
-            stacks.add(&names);
+            named += names.len();
+            by_name.add(&names);
+            addresses.push(stack);
         }
-        match () {
-            () if !samples.lines().any(|line| line.starts_with("F ")) => {
-                Err("it is linked statically, so the sampler cannot be loaded into it".to_owned())
-            }
-            () if frames == 0 => Err("its main thread did too little work for a sample".to_owned()),
-            () if 2 * named < frames => {
-                Err("its binary is stripped; a build with symbols names its functions".to_owned())
-            }
-            () => Ok(stacks),
+
+        let frames: usize = addresses.iter().map(Vec::len).sum();
+        if 2 * named >= frames {
+            return (frames > 0).then_some(Frames::Named(by_name));
         }
+
+        let mut by_address = Stacks::default();
+        for stack in addresses {
+            by_address.add(&stack.iter().map(|(_, at)| format!("{at:x}")).collect::<Vec<_>>());
+        }
+        Some(Frames::Stripped(by_address))
     }
+}
+
+/// Runs a new process of `solver` under the sampler, and returns the run with the sampler's text.
+/// The inner error says why the solver cannot take the sampler.
+pub(crate) fn record_samples(
+    solver: &Solver,
+    text: &str,
+    limit: Duration,
+    interrupt: &Interrupt,
+) -> Result<Result<(Timed, String), String>, OracleError> {
+    if is_sanitized(&solver.executable) {
+        return Ok(Err("it is built with a sanitizer, which refuses the sampler".to_owned()));
+    }
+    let (mut file, options) = match preloading() {
+        Ok(prepared) => prepared,
+        Err(error) => return Ok(Err(format!("the sampler cannot be loaded: {error}"))),
+    };
+
+    let (answer, run) =
+        solver.solve_with(text, &Limits::cpu(limit.as_secs_f64()), interrupt, options)?;
+    if answer == Answer::Interrupted {
+        return Err(OracleError::Interrupted);
+    }
+
+    let mut bytes = Vec::new();
+    let read = file.rewind().and_then(|()| file.take(MOST_BYTES).read_to_end(&mut bytes));
+    let samples = String::from_utf8_lossy(&bytes).into_owned();
+    Ok(read.map(|_| (Timed::of(answer, &run), samples)).map_err(|error| error.to_string()))
+}
+
+/// The time in the system's libraries, and in our preloaded ones, belongs to their callers.
+fn is_system_file(path: &str) -> bool {
+    let name = path.rsplit('/').next().unwrap_or_default();
+    path.starts_with("/proc/self/fd/")
+        || ["libc.so", "libc-", "libstdc++", "ld-linux"].iter().any(|it| name.starts_with(it))
 }
 
 /// The stacks in the sampler's output: the file and address of each frame, the outermost first.

@@ -281,7 +281,11 @@ impl Confirmation<'_> {
         }
 
         let gives_up = slow.iter().any(|row| symptom(row) == Some(Symptom::GivesUp));
-        let seeds = if slow.iter().filter_map(symptom).all(Symptom::needs_whole_limit) {
+        // Seeds show nothing under a limit that the reference nearly needs itself.
+        let is_too_short =
+            thresholds.is_users() && seed_limit < thresholds.trial_limit(claim.timed.cpu_seconds);
+        let needs_whole_limit = slow.iter().filter_map(symptom).all(Symptom::needs_whole_limit);
+        let seeds = if is_too_short || needs_whole_limit {
             Vec::new()
         } else {
             self.profile_runs(script, seed_limit, ledger)?

@@ -83,10 +83,11 @@ pub(crate) struct Imported {
     pub(crate) runs: Vec<[String; 10]>,
 }
 
-/// `report.md` of a candidate.
+/// `report.md` of a candidate. `place` is a sentence on where the target was stuck.
 pub(crate) fn candidate_report(
     record: &DefectRecord,
     search: &SearchResult,
+    place: Option<&str>,
     instance: &str,
 ) -> String {
     let DefectRecord { target, reference, id, generation, reason, .. } = record;
@@ -94,7 +95,8 @@ pub(crate) fn candidate_report(
         "# Candidate: {target} gives no answer in {limit} s of CPU time; {reference} says {answer} \
          in {seconds:.3} s\n\n\
          Found by the search (individual {id}, generation {generation}), whose times are only \
-         indicative. Not confirmed{why}.\n\n{instance}",
+         indicative. {place}Not confirmed{why}.\n\n{instance}",
+        place = place.map(|it| format!("{it} ")).unwrap_or_default(),
         limit = search.limit_seconds,
         answer = search.reference.answer,
         seconds = search.reference.cpu_seconds,

@@ -57,6 +57,8 @@ pub(crate) struct CauseReport {
     pub(crate) fails_in_safe_mode: Option<bool>,
     /// Beside each member.
     pub(crate) joined: Vec<Joined>,
+    /// How many unexamined scripts probably have this cause. They are no members.
+    pub(crate) probable: usize,
     #[serde(skip)]
     pub(crate) location: Option<Location>,
 }

@@ -65,6 +65,9 @@ pub(crate) struct DefectReport {
     /// The members' entries in the store.
     #[serde(skip)]
     pub(crate) ids: Vec<usize>,
+    /// The entries of the unexamined scripts that probably have its cause.
+    #[serde(skip)]
+    pub(crate) probable_ids: Vec<usize>,
 }
 
 /// A script of a defect beside the reported one. It was run briefly, but not confirmed.

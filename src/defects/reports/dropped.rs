@@ -24,6 +24,10 @@ pub(crate) struct Dropped {
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum Reason {
     NotTried(Stopped),
+    /// It was not examined, and has the place of the defect with this number.
+    Probably(usize),
+    /// It was not examined, and has the place of the instance of this name, which is in no defect.
+    Resembles(String),
     /// It is the same script as the instance of this name.
     SameAs(String),
     Answered,
@@ -43,10 +47,15 @@ pub(crate) enum Reason {
 }
 
 impl Reason {
+    /// Whether no step has settled it.
+    pub(crate) fn is_open(&self) -> bool {
+        matches!(self, Reason::NotTried(_) | Reason::Probably(_) | Reason::Resembles(_))
+    }
+
     /// The words under which instances with this reason are counted.
     fn kind(&self) -> &'static str {
         match self {
-            Reason::NotTried(_) => "not tried",
+            Reason::NotTried(_) | Reason::Probably(_) | Reason::Resembles(_) => "not tried",
             Reason::SameAs(_) => "the same as another",
             Reason::Answered => "not slow at the whole limit",
             Reason::Luck => "luck",
@@ -64,6 +73,8 @@ impl fmt::Display for Reason {
         let kind = self.kind();
         match self {
             Reason::NotTried(stopped) => write!(f, "{kind}: {}", stopped.told()),
+            Reason::Probably(number) => write!(f, "{kind}: probably defect {number:03}"),
+            Reason::Resembles(other) => write!(f, "{kind}: it resembles {other}"),
             Reason::SameAs(other) => write!(f, "the same as {other}"),
             Reason::Answered => f.write_str(kind),
             Reason::Luck => {
@@ -96,9 +107,8 @@ pub(super) fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Resul
     if !dropped.is_empty() {
         writeln!(out, "\nNot listed above:\n")?;
     }
-    let (untried, mut named): (Vec<&Dropped>, Vec<&Dropped>) = dropped
-        .iter()
-        .partition(|it| matches!(it.reason, Reason::NotTried(_)) && !it.confirmed_by_run);
+    let (untried, mut named): (Vec<&Dropped>, Vec<&Dropped>) =
+        dropped.iter().partition(|it| it.reason.is_open() && !it.confirmed_by_run);
 
     if named.len() > MOST_NAMED {
         let is_usual =
@@ -111,11 +121,18 @@ pub(super) fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Resul
         writeln!(out, "- {}: {confirmed}{}", plain(instance), plain(&reason.to_string()))?;
     }
 
+    let count = |is_such: &dyn Fn(&Reason) -> bool| {
+        Some(untried.iter().filter(|it| is_such(&it.reason)).count()).filter(|&count| count > 0)
+    };
+    if let Some(count) = count(&|it| matches!(it, Reason::Probably(_))) {
+        writeln!(out, "- {count} not examined, each a probable member of a defect")?;
+    }
+    if let Some(count) = count(&|it| matches!(it, Reason::Resembles(_))) {
+        writeln!(out, "- {count} not examined, each like a script that is in no listed defect")?;
+    }
     for stopped in [Stopped::Interrupted, Stopped::Budget] {
-        let count = untried.iter().filter(|it| it.reason == Reason::NotTried(stopped)).count();
-        let verb = if count == 1 { "was" } else { "were" };
-        if count > 0 {
-            writeln!(out, "- {count} more {verb} not tried: {}", stopped.told())?;
+        if let Some(count) = count(&|it| *it == Reason::NotTried(stopped)) {
+            writeln!(out, "- {count} more without a result: {}", stopped.told())?;
         }
     }
     Ok(())

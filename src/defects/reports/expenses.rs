@@ -51,7 +51,7 @@ pub struct Expense {
     pub spent: Spent,
 }
 
-/// `Solvers took 812 s of CPU time: first looks 20 s, reductions 300 s…`; nothing if none ran.
+/// `Solvers took 812 s of CPU time in all: first looks 20 s, reductions 300 s…`; nothing if none ran.
 pub fn told(expenses: &[Expense]) -> Option<String> {
     if expenses.is_empty() {
         return None;
@@ -62,7 +62,7 @@ pub fn told(expenses: &[Expense]) -> Option<String> {
         .map(|expense| format!("{} {:.0} s", expense.purpose, seconds(expense)))
         .collect();
     Some(format!(
-        "Solvers took {:.0} s of CPU time: {}.",
+        "Solvers took {:.0} s of CPU time in all: {}.",
         expenses.iter().map(seconds).sum::<f64>(),
         each.join(", ")
     ))

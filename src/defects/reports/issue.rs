@@ -48,7 +48,8 @@ impl Issue<'_> {
     /// What happens, and how sure it is.
     fn description(&self) -> String {
         let Confirmed { target, reference, answer, profile, settings, .. } = self.confirmed;
-        let (all, limit) = (profile.seeds, self.confirmed.seed_limit_seconds());
+        let all = profile.seeds;
+        let limit = (1e3 * self.confirmed.seed_limit_seconds()).round() / 1e3;
         let [gives, give] = if stuck_command(self.confirmed, self.instance).is_some() {
             ["does not finish", "do not finish"]
         } else {

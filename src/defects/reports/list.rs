@@ -12,7 +12,7 @@ use super::rank::{count_folded, split_folded};
 use super::severity::{Class, Severity};
 use crate::defects::oracle::machine::Machine;
 use crate::smt::smtlib::printer::assertions_in_brief;
-use crate::support::markdown::{Table, cell, code, plain};
+use crate::support::markdown::{Table, cell, code, plain, plain_cell};
 use crate::support::number::counted;
 
 /// The fields are the keys of `triage.json`.
@@ -28,6 +28,9 @@ pub(crate) struct List {
     /// Why each defect that had a number is no longer listed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) withdrawn: BTreeMap<u32, String>,
+    /// What the hunts of merged runs have found, each once.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) findings: Vec<Finding>,
     /// Why steps are left, if any are.
     pub(crate) stopped: Option<Stopped>,
     pub(crate) conditions: Conditions,
@@ -37,6 +40,16 @@ pub(crate) struct List {
     pub(crate) spent: Vec<Expense>,
     #[serde(skip)]
     pub(crate) target: Target,
+}
+
+/// A wrong answer, invalid model or crash.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct Finding {
+    pub(crate) because: String,
+    /// The folder of the smallest example.
+    pub(crate) folder: String,
+    /// How many of the runs have found it.
+    pub(crate) runs: usize,
 }
 
 /// What the text of an issue says of the target.
@@ -146,6 +159,7 @@ impl List {
             out += &table(&shown);
         }
         out += &self.folded_items();
+        out += &self.findings_table();
 
         out.extend(
             self.withdrawn.iter().map(|(number, why)| {
@@ -155,6 +169,18 @@ impl List {
         // A string cannot fail to be written to.
         let _ = write_ending(&mut out, self.taken_over, &self.dropped, &self.spent, self.stopped);
         out
+    }
+
+    fn findings_table(&self) -> String {
+        if self.findings.is_empty() {
+            return String::new();
+        }
+
+        let table = Table::of(&self.findings)
+            .left("wrong answer, invalid model or crash", |it| plain_cell(&it.because))
+            .right("runs", |it| it.runs)
+            .left("folder", |it| plain_cell(&it.folder));
+        format!("\n{table}")
     }
 
     /// Only a confirmed cause counts as a defect.
@@ -185,11 +211,16 @@ impl List {
 
 fn table(defects: &[&DefectReport]) -> String {
     let first = if defects.iter().all(|it| it.has_reference) { "defect" } else { "number" };
-    Table::of(defects)
+    let mut table = Table::of(defects)
         .right(first, |it| format!("{:03}", it.number))
         .left("class", |it| it.label())
         .right("times slower", |it| times_slower(&it.severity))
-        .right("instances", |it| it.severity.members)
+        .right("instances", |it| it.severity.members);
+    if defects.iter().any(|it| it.cause.probable > 0) {
+        table = table.right("probable", |it| it.cause.probable);
+    }
+
+    table
         .left("cause", |it| cell(&it.cause.headline()))
         .left("stuck in", |it| it.cause.function_cell())
         .left("assertions", |it| code(&cell(&assertions_in_brief(&it.instance))))

@@ -11,6 +11,7 @@ use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::{Comparison, Conclusion};
 use crate::defects::oracle::performance::NotConfirmed;
 use crate::support::markdown::{Table, fenced, plain, plain_cell};
+use crate::support::number::counted;
 
 /// A script as it was found is shown up to this many bytes. It lies beside the report in any case.
 const MOST_SHOWN: usize = 4096;
@@ -109,7 +110,18 @@ impl DefectReport {
             })
             .left("certainty", |(_, joined)| joined.certainty)
             .left("why it belongs here", |(_, joined)| &joined.because);
-        write!(out, "{table}")
+        write!(out, "{table}")?;
+
+        if self.cause.probable > 0 {
+            let scripts = counted(self.cause.probable, "further script");
+            writeln!(
+                out,
+                "\nThis is probably the cause of {scripts} with the same place in the search. \
+                 Those were not examined, and the target may answer some within the limit. \
+                 `probable/` has a varied sample."
+            )?;
+        }
+        Ok(())
     }
 }
 

@@ -93,7 +93,7 @@ pub(crate) fn rank(defects: &mut [DefectReport]) {
             Reverse(it.severity.class),
             it.cause.support,
             Reverse(it.severity.other_versions),
-            Reverse(it.severity.members),
+            Reverse(it.severity.members + it.cause.probable),
             it.severity.key(),
             it.number,
         )

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::{list, name_of, scripts_at};
 use crate::defects::hunt::outcome::names::FINDINGS;
-use crate::defects::store::views::{CLUSTERS, INSTANCE, WITNESSES};
+use crate::defects::store::views::{CLUSTERS, INSTANCE, PROBABLE, WITNESSES};
 use crate::smt::text::uncompressed_name;
 use crate::support::storage::names::{CANDIDATES, DEFECTS, PATTERN, REDUCED};
 use crate::support::storage::version;
@@ -122,9 +122,10 @@ fn instance_of(file: &Path, named: &Path) -> Option<Instance> {
         return Some(Instance { name, ..Instance::in_folder(folder) });
     }
 
-    // A defect's other witnesses count only if their folder is named.
-    let is_witness =
-        folder != named && folder.ends_with(WITNESSES) && folder.with_file_name(INSTANCE).is_file();
+    // A defect's other scripts count only if their folder is named.
+    let is_witness = folder != named
+        && (folder.ends_with(WITNESSES) || folder.ends_with(PROBABLE))
+        && folder.with_file_name(INSTANCE).is_file();
     (!is_witness && !is_companion(file)).then(|| Instance::alone(file))
 }
 

@@ -10,7 +10,7 @@ use crate::defects::store::views::INSTANCE;
 use crate::smt::text::uncompressed_name;
 use crate::support::note;
 use crate::support::number::counted;
-use crate::support::storage::version;
+use crate::support::storage::{names, version};
 
 /// Whether a path means standard input.
 pub(crate) fn is_standard_input(file: &Path) -> bool {
@@ -55,7 +55,7 @@ fn files_below(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
 
     let is_result = PathKind::of(folder) != PathKind::Folder
         || holds_defects(folder)
-        || folder.join(INSTANCE).is_file();
+        || [INSTANCE, names::COMPARISON].iter().any(|name| folder.join(name).is_file());
     files.retain(|file| !is_result || is_script(file));
     Ok(files)
 }

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::entry::Entry;
 use super::event::{Event, Fact, Found, Origin, Stored};
+use super::place::Place;
 use super::state::Store;
 use super::views::INSTANCE;
 use crate::defects::reports::candidate::SearchResult;
@@ -25,6 +26,8 @@ pub(crate) struct Candidate {
     pub(crate) search: SearchResult,
     #[serde(default)]
     pub(crate) origin: Origin,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) place: Option<Place>,
 }
 
 /// A numbered folder of a run.
@@ -77,10 +80,10 @@ impl Store {
     /// Evaluations end in any order, so the candidates that arrive between two steps are sorted by
     /// individual. The order of the entries breaks ties, and must not depend on the number of jobs.
     pub(super) fn insert_candidate(&mut self, number: u32, candidate: Candidate) {
-        let Candidate { individual, script, text, search, origin } = candidate;
+        let Candidate { individual, script, text, search, origin, place } = candidate;
         self.individuals.insert(individual.clone());
         let mut found =
-            Found { text, script, origin, individual: Some(individual), ..Found::default() };
+            Found { text, script, origin, place, individual: Some(individual), ..Found::default() };
         let folder = Folder::Candidate(number);
         folder.give_name(&mut found, &self.root);
         self.last_folder = self.last_folder.max(number);
@@ -92,6 +95,7 @@ impl Store {
             id,
             Entry { search: Some(Box::new(search)), folder: Some(folder), ..Entry::of(found) },
         );
+        self.placing.note_insertion(id);
     }
 
     /// Whether it has a candidate of a search.

@@ -4,13 +4,14 @@ use super::candidates::Folder;
 use super::event::{
     Dismissal, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Stored,
 };
+use super::place::Outline;
+use super::placing::Placement;
 use super::signature::Signature;
 use crate::defects::explain::Location;
 use crate::defects::known::{self, Pattern};
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::performance::{Confirmed, RunRow};
 use crate::defects::oracle::support::Support;
-use crate::defects::oracle::theory::Theory;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::{Culprit, Diagnosis, Fold, Robustness};
@@ -41,8 +42,9 @@ pub(crate) struct Entry {
     pub(crate) location: Option<Box<Location>>,
     pub(crate) explained: Option<Box<Explained>>,
     pub(crate) culprit: Option<Culprit>,
-    /// The theory of the script as it was found.
-    pub(super) theory: Theory,
+    /// Of the script as it was found.
+    pub(super) outline: Outline,
+    pub(super) placement: Placement,
     /// The size of its smallest form.
     pub(super) tokens: u64,
     /// A hash of its smallest form that ignores names and literals.
@@ -52,17 +54,30 @@ pub(crate) struct Entry {
 /// How well a diagnosed script serves as the example of its defect. The best is the least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Merit {
+    pub(super) rank: Rank,
+    tokens: u64,
+}
+
+/// How a diagnosed script would rank its defect. The highest is the least.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Rank {
     fold: Option<Fold>,
     support: Support,
     robustness: Robustness,
     symptom: Symptom,
-    tokens: u64,
+}
+
+impl Rank {
+    pub(super) fn of(signature: &Signature) -> Option<Self> {
+        let Signature { fold, support, symptom, .. } = *signature;
+        Some(Rank { fold, support, robustness: signature.diagnosis.as_ref()?.robustness, symptom })
+    }
 }
 
 impl Entry {
     pub(super) fn of(found: Found) -> Self {
         let script = &found.script.0;
-        Entry { tokens: script.tokens(), theory: Theory::of(script), found, ..Entry::default() }
+        Entry { tokens: script.tokens(), outline: Outline::of(script), found, ..Entry::default() }
     }
 
     fn form(&self) -> Option<&Form> {
@@ -107,14 +122,7 @@ impl Entry {
     }
 
     pub(super) fn merit(&self) -> Option<Merit> {
-        let signature = self.signature()?;
-        Some(Merit {
-            fold: signature.fold,
-            support: signature.support,
-            robustness: self.diagnosis()?.robustness,
-            symptom: signature.symptom,
-            tokens: self.tokens,
-        })
+        Some(Merit { rank: Rank::of(self.signature()?)?, tokens: self.tokens })
     }
 
     /// Whether it can start a cause. A script from `--known` needs no reduction for that, but once

@@ -7,6 +7,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::candidates::{Candidate, Folder};
+use super::place::Place;
 use super::signature::Signature;
 use crate::defects::explain::stacks::Shares;
 use crate::defects::explain::variants::Variant;
@@ -137,6 +138,13 @@ pub(crate) struct Found {
     /// The limit at which `compare` has found the target worse. It replaces that of the store.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) limit: Option<Duration>,
+    /// `None` unless a search found it. A run of 0.5.0 or earlier has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) place: Option<Place>,
+    /// The files of the unexamined candidates that probably share its result. A merge of runs keeps
+    /// only these names of most of them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) stands_for: Vec<String>,
 }
 
 /// Where a candidate comes from.
@@ -181,6 +189,11 @@ impl Found {
     /// Whether it comes from `--known`. Its cause is then not reported.
     pub(crate) fn is_known(&self) -> bool {
         !matches!(self.origin, Origin::Input | Origin::Probe)
+    }
+
+    /// A part of the candidate with the id `whole`.
+    pub(super) fn part(&self, whole: usize, script: Stored) -> Found {
+        Found { script, part_of: Some(whole), place: None, stands_for: Vec::new(), ..self.clone() }
     }
 
     pub(crate) fn pattern_name(&self) -> String {

@@ -8,6 +8,7 @@ use super::event::{Fact, Setting};
 use super::judging::Judging;
 use super::probes::Rewrite;
 use super::steps::Step;
+use crate::defects::explain::Frames;
 use crate::defects::known::Pattern;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
@@ -152,6 +153,11 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         Ok(false)
     }
 
+    /// The stacks in a stack sampler's text.
+    fn read_samples(&self, _samples: &str) -> Option<Frames> {
+        None
+    }
+
     fn locates(&self) -> bool {
         false
     }
@@ -228,7 +234,7 @@ impl<'a> Work<'a> {
             _ if has_no_time && examiner.may_report_whole(entry.script()) => {
                 Some(entry.postpone_reduction())
             }
-            Step::Attribute => return examiner.attribute(entry, self),
+            Step::Attribute | Step::Check => return examiner.attribute(entry, self),
             Step::Narrow => return examiner.narrow(entry, self),
             Step::Reduce(_) => return examiner.reduce(entry, self),
             Step::Confirm => Some(Judging { entry, examiner, work: self }.confirm()?),

@@ -3,13 +3,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::entry::Entry;
+use super::entry::{Entry, Rank};
 use super::link::Link;
 use super::rules::Pair;
 use super::signature::Signature;
 
 /// The scripts that a defect's report shows.
 const MOST_EXAMPLES: usize = 5;
+/// So many scripts are reduced for one rank. A reduction can lose what a script has promised.
+const TRIES_FOR_RANK: usize = 3;
+/// A candidate is compared with so many witnesses of a cause, beside the known and the bisected
+/// ones. A merge of runs has thousands.
+const MOST_COMPARED: usize = 24;
 
 /// One cause and its candidates.
 #[derive(Clone, Debug)]
@@ -18,6 +23,8 @@ pub(crate) struct Cause {
     pub(crate) key: Option<Signature>,
     /// The reduced candidates, the most exact first.
     pub(super) witnesses: Vec<(usize, Link)>,
+    /// The witnesses that a candidate is compared with.
+    compared: Vec<usize>,
     /// The candidates that were not reduced.
     pub(super) attributed: Vec<(usize, Link)>,
     /// The witness that is reported: a confirmed one, else one that is not refuted.
@@ -33,6 +40,7 @@ impl Cause {
         Cause {
             key: entry.signature().map(Signature::key),
             witnesses: Vec::new(),
+            compared: Vec::new(),
             attributed: Vec::new(),
             best: id,
             number: None,
@@ -60,20 +68,23 @@ impl Cause {
         self.unreduced_ids().filter(|&id| entries[id].promises_regression()).collect()
     }
 
-    /// The unreduced scripts that would rank the defect higher: its hidden regressions, or those
-    /// with a worse symptom, such as a timeout where the reported one gives up.
+    /// The unreduced scripts that would rank the defect higher, such as a regression behind a
+    /// folded witness, or a timeout where the reported one gives up.
     pub(super) fn better_examples(&self, entries: &[Entry]) -> Vec<usize> {
         let reported = &entries[self.best];
-        if reported.fold().is_some() {
-            return self.hidden_regressions(entries);
-        }
+        let reported_rank = reported.merit().map(|it| it.rank);
+        let tried: Vec<Rank> = self
+            .witness_ids()
+            .filter_map(|id| Rank::of(entries[id].diagnosed.as_deref()?))
+            .collect();
 
-        let fails_worse = |it: &Entry| {
-            it.promises_regression()
-                && it.symptom() < reported.symptom()
-                && it.merit() < reported.merit()
+        let is_better = |entry: &Entry| {
+            let Some(rank) = entry.merit().map(|it| it.rank) else { return false };
+            entry.promises_regression()
+                && (reported.fold().is_some() || Some(rank) < reported_rank)
+                && tried.iter().filter(|&&it| it <= rank).count() < TRIES_FOR_RANK
         };
-        self.unreduced_ids().filter(|&id| fails_worse(&entries[id])).collect()
+        self.unreduced_ids().filter(|&id| is_better(&entries[id])).collect()
     }
 
     /// The signature by which the cause is described. Diagnosed scripts need not share operators,
@@ -116,6 +127,10 @@ impl Cause {
         if entry.found.is_known() {
             self.known.get_or_insert(id);
         }
+        if self.compared.len() < MOST_COMPARED || entry.found.is_known() || entry.culprit.is_some()
+        {
+            self.compared.push(id);
+        }
         self.number = self.number.into_iter().chain(entry.number).min();
         self.witnesses.push((id, link));
     }
@@ -131,6 +146,11 @@ pub(super) struct Grouping {
 impl Grouping {
     pub(super) fn cause_of(&self, id: usize) -> Option<&Cause> {
         self.cause_of.get(&id).map(|&index| &self.causes[index])
+    }
+
+    /// The position of a candidate's cause among the causes.
+    pub(super) fn position_of(&self, id: usize) -> Option<usize> {
+        self.cause_of.get(&id).copied()
     }
 
     /// Takes in new facts about these candidates. Only a fact about a witness or a member can
@@ -193,7 +213,7 @@ impl Grouping {
         let rewrite_causes =
             standing.flat_map(|it| &it.key).filter(|it| !it.rewrites.is_empty()).count();
         let links = self.causes.iter().enumerate().filter_map(|(index, cause)| {
-            let witnesses = cause.witness_ids().map(|id| &entries[id]).collect();
+            let witnesses = cause.compared.iter().map(|&id| &entries[id]).collect();
             let pair = Pair { key: cause.key.as_ref(), witnesses, candidate, rewrite_causes };
             Some((index, pair.link()?))
         });

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::entry::Entry;
 use super::event::{Dismissal, Fact, Found, Origin, Reduced, Setting, Stored};
-use super::grouping::Cause;
+use super::placing::{MOST_PROBABLE, choose_varied};
 use super::state::Store;
 use crate::compat::defects::import::from_folders;
 pub(crate) use crate::compat::defects::import::from_list;
@@ -34,9 +34,36 @@ pub(crate) fn completed(
     }
 }
 
-/// Copies what `other` found out about the same scripts, as far as it holds under our limits. The
-/// caller has checked that the solvers have the same names. `known` are our known patterns.
-pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
+/// Copies what the `others` found out about the same scripts, as far as it holds under our limits.
+/// The caller has checked that the solvers have the same names. `known` are our known patterns.
+pub(crate) fn adopt(store: &mut Store, others: &[Store], known: &[Pattern]) {
+    let is_open = |it: &Entry| it.is_new() && !it.found.is_known() && it.found.part_of.is_none();
+    let open = store.entries.iter().enumerate().filter(|(_, it)| is_open(it));
+    let by_text: HashMap<String, usize> =
+        open.map(|(id, entry)| (entry.found.text.clone(), id)).collect();
+
+    // Runs can disagree on a script. The first that has confirmed it counts, or else the first.
+    let all = others.iter().flat_map(|other| &other.entries);
+    let confirmed: HashSet<&String> =
+        all.filter(|it| it.is_confirmed()).map(|it| &it.found.text).collect();
+
+    for other in others {
+        let own: HashSet<&String> =
+            other.entries.iter().filter(|it| it.is_confirmed()).map(|it| &it.found.text).collect();
+        let find = |text: &String| {
+            by_text.get(text).copied().filter(|_| own.contains(text) || !confirmed.contains(text))
+        };
+        adopt_from(store, other, &find, known);
+    }
+}
+
+/// `find` gives our entry for the text of one of the other's.
+fn adopt_from(
+    store: &mut Store,
+    other: &Store,
+    find: &dyn Fn(&String) -> Option<usize>,
+    known: &[Pattern],
+) {
     let ours = store.setting().conditions.clone();
     let theirs = &other.setting().conditions;
     if !store.setting().has_builds_of(other.setting()) || theirs.limit_seconds < ours.limit_seconds
@@ -49,26 +76,14 @@ pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
     let has_known = theirs.known == ours.known;
     let keeps_numbers = store.last_number() == 0;
 
-    let new = store
-        .entries
-        .iter()
-        .enumerate()
-        .filter(|(_, it)| it.is_new() && !it.found.is_known() && it.found.part_of.is_none());
-    let mut by_text: HashMap<String, usize> =
-        new.map(|(id, entry)| (entry.found.text.clone(), id)).collect();
     let mut wholes: BTreeMap<usize, usize> = BTreeMap::new();
     for (their_id, entry) in
         other.entries.iter().enumerate().filter(|(_, entry)| !entry.found.is_known())
     {
         let id = match entry.found.part_of {
-            None => by_text.remove(&entry.found.text),
+            None => find(&entry.found.text).filter(|&id| store.entries[id].is_new()),
             Some(whole) => wholes.get(&whole).map(|&whole| {
-                let found = store.entries[whole].found.clone();
-                store.add(Found {
-                    script: entry.found.script.clone(),
-                    part_of: Some(whole),
-                    ..found
-                })
+                store.add(store.entries[whole].found.part(whole, entry.found.script.clone()))
             }),
         };
 
@@ -80,11 +95,17 @@ pub(crate) fn adopt(store: &mut Store, other: &Store, known: &[Pattern]) {
         wholes.insert(their_id, id);
 
         // A short budget leaves out commands of a file, and one of them may be the slow one.
-        let [ours, theirs] =
-            [&store.entries[id], entry].map(|it| digest_script(&it.found.script.0));
+        let is_same_script = entry.dismissed.is_some()
+            && digest_script(&store.entries[id].found.script.0)
+                == digest_script(&entry.found.script.0);
+        // A user's script is not dismissed as luck.
+        let is_of_search = store.entries[id].found.place.is_some();
         let holds = |fact: &Fact| match fact {
             Fact::Dismissed(Dismissal::Answered | Dismissal::Unfit(_)) => {
-                has_limit && ours == theirs
+                has_limit && is_same_script
+            }
+            Fact::Dismissed(Dismissal::Luck | Dismissal::WrongReference) => {
+                has_limit && is_of_search
             }
             Fact::Dismissed(Dismissal::Known(_)) => has_known,
             Fact::Dismissed(_) | Fact::Searched(_) | Fact::Folder(_) => false,
@@ -143,10 +164,20 @@ pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path, scope: S
     }
 }
 
-/// The scripts that [`Scope::Confirmed`] leaves out, the reduced ones first.
+/// The scripts that [`Scope::Confirmed`] leaves out, the reduced ones first. Of the probable members
+/// of a reported cause it has only a sample, or each night would pass on more.
 pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
+    let mut covered = HashSet::new();
+    for (cause, probable) in store.grouping.causes.iter().zip(store.probable_members()) {
+        if is_reported(store, cause.best) {
+            let sample = choose_varied(&probable, MOST_PROBABLE, &store.entries);
+            covered.extend(probable.into_iter().filter(|id| !sample.contains(id)));
+        }
+    }
+
+    let is_open = |id: usize| !is_reported(store, id) && !covered.contains(&id);
     let mut open: Vec<&Entry> =
-        met(store).filter(|&(id, _)| !is_reported(store, id)).map(|(_, it)| it).collect();
+        met(store).filter(|&(id, _)| is_open(id)).map(|(_, it)| it).collect();
     let hidden = store.defects().flat_map(|cause| cause.hidden_regressions(&store.entries));
     open.extend(hidden.map(|id| &store.entries[id]));
 
@@ -154,14 +185,20 @@ pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
     open.into_iter().map(|entry| entry.script().clone()).collect()
 }
 
-/// The unreduced scripts of each cause that has one of these witnesses. A fix may have missed them.
+/// The unreduced scripts of each cause that has one of these witnesses, and a varied sample of its
+/// probable ones. A fix may have missed them.
 pub(crate) fn unreduced_beside(store: &Store, witnesses: &[&Script]) -> Vec<Script> {
     let hashes: HashSet<u128> = witnesses.iter().map(|it| canonical_hash(it)).collect();
     let is_named = |id: usize| hashes.contains(&canonical_hash(store.entries[id].script()));
 
-    let causes = store.grouping.causes.iter().filter(|cause| cause.witness_ids().any(is_named));
-    let ids = causes.flat_map(Cause::unreduced_ids);
-    ids.map(|id| store.entries[id].found.script.0.compacted()).collect()
+    let mut ids = Vec::new();
+    for (cause, probable) in store.grouping.causes.iter().zip(store.probable_members()) {
+        if cause.witness_ids().any(is_named) {
+            ids.extend(cause.unreduced_ids());
+            ids.extend(choose_varied(&probable, MOST_PROBABLE, &store.entries));
+        }
+    }
+    ids.into_iter().map(|id| store.entries[id].found.script.0.compacted()).collect()
 }
 
 /// The witnesses, and the candidates that belong to no witness. Refuted ones are left out, so that

@@ -144,7 +144,7 @@ pub(super) fn declarations(script: &Script) -> Script {
 }
 
 /// The script with one operator masked of each set that it has whole; `None` if it has none.
-pub(crate) fn without_cause(script: &Script, avoided: &[Operators]) -> Option<Script> {
+pub(super) fn without_cause(script: &Script, avoided: &[Operators]) -> Option<Script> {
     without_causes(script, avoided, |operators| operators.first().cloned())
 }
 

@@ -8,6 +8,7 @@ use super::examine::Examine;
 use super::grouping::Cause;
 use super::link::Link;
 use super::operators::applications;
+use super::placing::Area;
 use super::rules::may_share_cause;
 use super::signature::Signature;
 use super::state::Store;
@@ -20,9 +21,11 @@ const MOST_KNOWN: usize = 16;
 const CONFIRM_TRIES: usize = 3;
 /// Witnesses of a cause after which no further one is reduced to get a better report.
 const MOST_WITNESSES: usize = 5;
-/// Witnesses after which none is reduced for a higher rank or a further example. Scripts that were
-/// reduced as new causes can join a cause, and reach [`MOST_WITNESSES`] by themselves.
-const MOST_WITNESSES_FOR_RANK: usize = 10;
+/// Witnesses after which none is reduced for a further example. Scripts that were reduced as new
+/// causes can join a cause, and reach [`MOST_WITNESSES`] by themselves.
+const MOST_WITNESSES_FOR_EXAMPLES: usize = 10;
+/// Candidates are about equally unusual within one of so many grades.
+const GRADES: f32 = 10.0;
 
 pub(super) struct Pending<'a> {
     pub(super) store: &'a Store,
@@ -73,7 +76,8 @@ impl Pending<'_> {
         let has_reference = store.setting().conditions.has_reference();
         let mut ids = match step {
             Step::Confirm | Step::Generalise if !has_reference => Vec::new(),
-            Step::Attribute => self.new_candidates(),
+            Step::Attribute => self.most_unusual(Entry::is_unplaced),
+            Step::Check => self.most_unusual(|it| it.like().is_some()),
             // It only precedes other steps: see `next_for`.
             Step::Narrow => Vec::new(),
             Step::Reduce(occasion) => self.to_reduce(occasion),
@@ -121,19 +125,25 @@ impl Pending<'_> {
         self.store.causes().map(|it| it.best).filter(|&id| is_wanted(self.entry(id))).collect()
     }
 
-    /// The theory with the fewest diagnoses comes first, because one change can fill the queue with
-    /// scripts of one theory. Then the smallest script does.
-    fn new_candidates(&self) -> Vec<usize> {
-        let mut diagnoses = BTreeMap::<_, usize>::new();
-        for entry in self.store.entries.iter().filter(|it| it.diagnosed.is_some()) {
-            *diagnoses.entry(entry.theory).or_default() += 1;
-        }
-
+    /// The wanted candidates that are least like the examined ones come first. Among those, it is
+    /// the area in which most of them wait, and then the smallest script.
+    fn most_unusual(&self, is_wanted: impl Fn(&Entry) -> bool) -> Vec<usize> {
         let is_due = |entry: &Entry| {
-            entry.is_new() && entry.search.as_ref().is_none_or(|it| it.generation < self.generation)
+            is_wanted(entry)
+                && entry.search.as_ref().is_none_or(|it| it.generation < self.generation)
         };
         let mut ids: Vec<usize> = self.own_ids().filter(|&id| is_due(self.entry(id))).collect();
-        ids.sort_by_key(|&id| (diagnoses.get(&self.entry(id).theory), self.entry(id).tokens));
+
+        let mut waiting = BTreeMap::<Area, usize>::new();
+        for &id in &ids {
+            *waiting.entry(self.entry(id).area()).or_default() += 1;
+        }
+
+        ids.sort_by_cached_key(|&id| {
+            let entry = self.entry(id);
+            let grade = (GRADES * entry.unusualness()) as u8;
+            (Reverse(grade), Reverse(waiting[&entry.area()]), entry.tokens)
+        });
         ids
     }
 
@@ -148,7 +158,7 @@ impl Pending<'_> {
                 store.grouping.causes.iter().flat_map(|it| self.doubtful(it)).collect()
             }
             Occasion::Promising => {
-                store.defects().filter_map(|it| self.most_promising(it)).collect()
+                store.defects().flat_map(|it| it.better_examples(&store.entries)).collect()
             }
             Occasion::Unfinished => self.reported(Entry::is_partly_reduced),
             Occasion::Retry => {
@@ -158,7 +168,7 @@ impl Pending<'_> {
             Occasion::Example => {
                 // A reduction can change an example's symptom, so that another takes its place.
                 let open =
-                    store.defects().filter(|it| it.witnesses.len() < MOST_WITNESSES_FOR_RANK);
+                    store.defects().filter(|it| it.witnesses.len() < MOST_WITNESSES_FOR_EXAMPLES);
                 let examples = open.flat_map(|it| it.further_examples(&store.entries));
                 examples.filter(|&id| self.entry(id).reduced.is_none()).collect()
             }
@@ -171,20 +181,14 @@ impl Pending<'_> {
         }
     }
 
-    /// The candidates that have no cause, one whose witnesses have all failed, or one that
-    /// they would rank higher.
+    /// The candidates that have no cause, or one whose witnesses have all failed.
     fn without_witness(&self) -> impl Iterator<Item = usize> {
         let has_no_cause = |&id: &usize| {
             self.entry(id).has_evidence() && self.store.grouping.cause_of(id).is_none()
         };
         let failed = self.store.causes().filter(|cause| self.needs_witness(cause));
-        let open = self.store.defects().filter(|it| it.witnesses.len() < MOST_WITNESSES_FOR_RANK);
-        let better = open.flat_map(|cause| cause.better_examples(&self.store.entries));
 
-        self.own_ids()
-            .filter(has_no_cause)
-            .chain(failed.flat_map(Cause::unreduced_ids))
-            .chain(better)
+        self.own_ids().filter(has_no_cause).chain(failed.flat_map(Cause::unreduced_ids))
     }
 
     /// Whether all witnesses of a cause failed their confirmation, and another is worth a try.
@@ -217,15 +221,6 @@ impl Pending<'_> {
             .witness_ids()
             .filter(|&id| self.entry(id).judged.is_none() && self.is_open(Step::Confirm, id))
             .find(|&id| !best.is_confirmed() || rank(self.entry(id)) < rank(best))
-    }
-
-    /// The unreduced script whose diagnosis promises a better report than the defect has.
-    fn most_promising(&self, cause: &Cause) -> Option<usize> {
-        let reported = self.entry(cause.best).merit()?;
-        let merits = cause.unreduced_ids().filter_map(|id| Some((self.entry(id).merit()?, id)));
-        let (merit, id) = merits.min()?;
-
-        (merit < reported && cause.witnesses.len() < MOST_WITNESSES).then_some(id)
     }
 
     /// The candidates that need an operator which no reduction for this cause began with. Also

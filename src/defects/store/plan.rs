@@ -1,5 +1,6 @@
 //! How the budget is divided: which steps may begin now, and in which order.
 
+use super::entry::Entry;
 use super::examine::Examine;
 use super::state::Store;
 use super::steps::{Occasion, Step};
@@ -8,6 +9,8 @@ use crate::defects::reports::expenses::Purpose;
 /// While a search runs, the steps that mostly repeat what is known may take this share of its
 /// solver time.
 const ROUTINE_SHARE: f64 = 0.15;
+/// Provisional places are checked while all attribution has taken less than this share of it.
+const CHECK_SHARE: f64 = 0.4;
 /// A reduction pauses after so many limits, or this share of what is left of the budget.
 /// It continues once the other causes are confirmed, so that one hard script does not keep them
 /// waiting.
@@ -18,14 +21,15 @@ const REDUCTION_SHARE: f64 = 0.6;
 const DIAGNOSIS_SECONDS: f64 = 300.0;
 
 /// The steps of a plan, the most useful first.
-const PRIORITY: [Step; 14] = [
+const PRIORITY: [Step; 15] = [
     Step::Confirm,
     Step::Locate,
     Step::Attribute,
     Step::Reduce(Occasion::New),
     Step::Reduce(Occasion::Vague),
-    Step::Reduce(Occasion::Doubtful),
     Step::Reduce(Occasion::Promising),
+    Step::Check,
+    Step::Reduce(Occasion::Doubtful),
     Step::Reduce(Occasion::Unfinished),
     Step::Generalise,
     Step::Explain,
@@ -49,14 +53,11 @@ pub(crate) struct Plan {
 
 /// Where a run stands.
 #[derive(Clone, Copy, Debug)]
-#[expect(clippy::struct_excessive_bools, reason = "each holds or not whatever the others do")]
 pub(crate) struct Searched {
     /// CPU seconds of its evaluations.
     pub(crate) seconds: f64,
     /// Whether it learns from its candidates.
     pub(crate) learns: bool,
-    /// Whether it attributes them by a diagnosis.
-    pub(crate) diagnoses: bool,
     /// Whether its share for confirmations lasts.
     pub(crate) confirms: bool,
     /// Whether it completes the reports of its defects.
@@ -81,7 +82,7 @@ pub(crate) enum Goal {
 impl Plan {
     /// The plan beside a search. What leads to the report of a new defect is always allowed.
     pub(crate) fn of_search(store: &Store, searched: Searched) -> Self {
-        let Searched { seconds, diagnoses, confirms, generation, .. } = searched;
+        let Searched { seconds, confirms, generation, .. } = searched;
 
         // After the search, only the patterns for a later run are still of use.
         let learns = searched.learns && generation.is_some();
@@ -95,24 +96,27 @@ impl Plan {
         let analyses = learns || completes;
 
         let routine = ROUTINE_SHARE * seconds;
-        let diagnoses_wait =
-            analyses && !is_first && diagnoses && store.seconds_for(Purpose::Attribution) > routine;
+        // After the search, nothing else wants the time.
+        let may_check = generation.is_none()
+            || store.seconds_for(Purpose::Attribution) <= CHECK_SHARE * seconds;
         // A search that has had the time of one reduction may have found a simpler script.
         let has_searched = if analyses { seconds > longest } else { is_first && confirms };
-        // Further scripts of a cause are not reduced while a new one waits.
-        let has_no_queue = !store.entries().iter().any(|it| it.is_new() && !it.found.is_known());
+        // Further scripts of a cause are not reduced while one without a place waits.
+        let has_no_queue = !store.entries().iter().any(Entry::is_unplaced);
         let has_spare = has_no_queue && store.seconds() < routine;
 
         let is_allowed = |step: &Step| match step {
             Step::Confirm => confirms,
             Step::Locate => true,
             Step::Generalise => generalises,
-            Step::Attribute => reduces && !diagnoses_wait,
-            Step::Narrow | Step::Reduce(Occasion::New) => reduces,
+            Step::Attribute | Step::Narrow | Step::Reduce(Occasion::New | Occasion::Promising) => {
+                reduces
+            }
+            Step::Check => reduces && may_check,
             Step::Reduce(Occasion::Vague) => {
                 has_searched || (is_first && reduces && seconds > longest / 3.0)
             }
-            Step::Reduce(Occasion::Doubtful | Occasion::Promising) => {
+            Step::Reduce(Occasion::Doubtful) => {
                 analyses && has_searched && has_no_queue && store.seconds() <= seconds
             }
             Step::Reduce(Occasion::Unfinished) | Step::Explain => completes,
@@ -141,11 +145,19 @@ impl Plan {
         let mut steps = order_steps(store, attribution.min(left / 4.0));
         steps.retain(|step| goal.needs(*step) && left > 0.0);
 
+        // Checks may go on for hours, and no report should wait for them.
+        steps.sort_by_key(|&step| step == Step::Check || !Goal::Reports.needs(step));
         // A confirmation that the budget will likely stop must not take the time of other steps.
         if left < store.setting().conditions.confirm_limit_seconds {
             steps.sort_by_key(|step| step.purpose() == Purpose::Confirmation);
         }
         Plan { steps, left, generation: u32::MAX }
+    }
+
+    /// The plan that takes all provisional places as they are.
+    pub(crate) fn without_checks(mut self) -> Self {
+        self.steps.retain(|&step| step != Step::Check);
+        self
     }
 
     /// CPU seconds after which a step pauses, if it can. It leaves enough for a confirmation,
@@ -186,6 +198,7 @@ impl Goal {
     fn needs(self, step: Step) -> bool {
         match step {
             Step::Attribute
+            | Step::Check
             | Step::Narrow
             | Step::Confirm
             | Step::Reduce(Occasion::New | Occasion::Vague | Occasion::Doubtful) => true,

@@ -1,21 +1,40 @@
 //! What a triage begins with: its scripts, and all that runs and an earlier triage have found out
 //! about them.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::path::Path;
 
-use super::{Dismissal, Fact, Found, Session, Store, Stored, import};
+use super::placing::choose_varied;
+use super::views::JSON;
+use super::{Dismissal, Entry, Fact, Found, Session, Store, Stored, import};
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::storage::{RecordError, names};
+
+/// A merge keeps the scripts of so many probable members of each cause of a run.
+const KEPT_PROBABLE: usize = 5;
+
+/// What a triage does with the candidates to which their runs have given a provisional place.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Placed {
+    /// It examines them after all others.
+    #[default]
+    Checked,
+    /// It takes their places over, and keeps only the names of most. A cluster's night has too many
+    /// for anything else.
+    Counted,
+}
 
 /// The inputs of a triage.
 #[derive(Debug, Default)]
 pub(crate) struct Inputs {
     /// Each with why it is dismissed at once.
     scripts: Vec<(Found, Option<Dismissal>)>,
-    /// The name of the first script with each hash.
-    first: HashMap<u128, String>,
+    /// The position of the first script with each hash.
+    first: HashMap<u128, usize>,
+    placed: Placed,
+    /// The files of the candidates that are only counted.
+    counted: HashSet<String>,
     /// The stores of the runs among them that had the triage's solvers.
     runs: Vec<Store>,
     /// The stores of the triages that an experiment has made of those runs.
@@ -33,21 +52,66 @@ pub(crate) struct Begun {
 }
 
 impl Inputs {
-    /// Takes in a run before its scripts.
-    pub(crate) fn add_run(&mut self, run: Store) {
+    pub(crate) fn new(placed: Placed) -> Self {
+        Inputs { placed, ..Inputs::default() }
+    }
+
+    pub(crate) fn placed(&self) -> Placed {
+        self.placed
+    }
+
+    /// Takes in a run before its scripts, with the triage that an experiment has made of it.
+    pub(crate) fn add_run(&mut self, mut run: Store) -> Result<(), RecordError> {
+        let is_triaged = run.root.join(names::TRIAGED).is_file();
+        let mut triage =
+            if is_triaged { Store::read(&run.root.join(names::TRIAGE))? } else { None };
+
+        if self.placed == Placed::Counted {
+            import::adopt(&mut run, triage.as_slice(), &[]);
+            run.group();
+            self.count_placed(&mut run);
+            triage.iter_mut().for_each(forget_unexamined);
+        }
+
         for id in run.folders().into_values() {
             self.of_runs
                 .insert(run.entries[id].found.path.clone(), (self.runs.len(), run.whole(id)));
         }
         self.runs.push(run);
+        self.triages.extend(triage);
+        Ok(())
     }
 
-    /// Takes in the triage that an experiment has made of its run in `root`, if there is one.
-    pub(crate) fn add_triage_of(&mut self, root: &Path) -> Result<(), RecordError> {
-        if root.join(names::TRIAGED).is_file() {
-            self.triages.extend(Store::read(&root.join(names::TRIAGE))?);
+    /// Leaves only a name of each candidate with a provisional place, but for a varied sample.
+    fn count_placed(&mut self, run: &mut Store) {
+        // A script that waits for its reduction stands for a cause too.
+        let mut by_cause = HashMap::<usize, Vec<usize>>::new();
+        for (id, entry) in run.entries.iter().enumerate() {
+            if let Some(like) = entry.like().filter(|&it| run.entries[it].dismissed.is_none()) {
+                let cause = run.grouping.cause_of(like).map_or(like, |it| it.best);
+                by_cause.entry(cause).or_default().push(id);
+            }
         }
-        Ok(())
+        let choose = |ids: &Vec<usize>| choose_varied(ids, KEPT_PROBABLE, &run.entries);
+        let kept: HashSet<usize> = by_cause.values().flat_map(choose).collect();
+
+        for id in (0..run.entries.len()).filter(|id| !kept.contains(id)) {
+            let Some(like) = run.entries[id].like() else { continue };
+            let path = std::mem::take(&mut run.entries[id]).found.path;
+            self.counted.insert(path.clone());
+            run.entries[like].found.stands_for.push(path);
+        }
+        run.individuals.clear();
+    }
+
+    /// Whether this file is a candidate that is only counted.
+    pub(crate) fn is_counted(&self, path: &str) -> bool {
+        self.counted.contains(path)
+    }
+
+    /// Whether the places that it takes over are those of these builds.
+    pub(crate) fn holds_for(&self, session: &Session, interrupt: &Interrupt) -> bool {
+        self.placed == Placed::Checked || self.runs.iter().all(|it| session.has_made(it, interrupt))
     }
 
     /// The text and script that the store of a run has for this file.
@@ -61,12 +125,18 @@ impl Inputs {
     /// Adds a script. One that equals an earlier one is dismissed.
     pub(crate) fn add(&mut self, mut found: Found) {
         if let Some(&(run, id)) = self.of_runs.get(&found.path) {
-            found.origin = self.runs[run].entries[id].found.origin;
+            let of_run = &mut self.runs[run].entries[id].found;
+            found.origin = of_run.origin;
+            found.place.clone_from(&of_run.place);
+            found.stands_for = std::mem::take(&mut of_run.stands_for);
         }
 
-        let hash = canonical_hash(&found.script.0);
-        let same = self.first.get(&hash).cloned().map(Dismissal::SameAs);
-        self.first.entry(hash).or_insert_with(|| found.name.clone());
+        let position = self.scripts.len();
+        let first = *self.first.entry(canonical_hash(&found.script.0)).or_insert(position);
+        let same = self.scripts.get_mut(first).map(|(first, _)| {
+            first.stands_for.append(&mut found.stands_for);
+            Dismissal::SameAs(first.name.clone())
+        });
         self.scripts.push((found, same));
     }
 
@@ -117,9 +187,10 @@ impl Inputs {
             Some(earlier) if earlier.has_request_of(&store) => {
                 return Ok(Begun { store: earlier, loses_defects: false });
             }
-            Some(earlier) => import::adopt(&mut store, &earlier, &session.known),
+            Some(earlier) => import::adopt(&mut store, &[earlier], &session.known),
             // The list in a run is a view of the run's store, which has more.
             None if store.root.with_file_name(names::STORE).is_file() => {}
+            None if !store.root.join(JSON).is_file() => {}
             None => {
                 let mut earlier = store.clone();
                 import::from_list(&mut earlier, &store.root);
@@ -131,12 +202,18 @@ impl Inputs {
         }
         // A triage has gone further than its run, so it comes first.
         self.triages.retain(|triage| session.has_made(triage, interrupt));
-        for run in self.triages.iter().chain(&self.runs) {
-            import::adopt(&mut store, run, &session.known);
-        }
+        self.triages.append(&mut self.runs);
+        import::adopt(&mut store, &self.triages, &session.known);
         store.group();
         Ok(Begun { loses_defects: count_results(&store) < earlier_results, store })
     }
+}
+
+/// Frees the scripts of which a store has nothing to tell another one.
+fn forget_unexamined(store: &mut Store) {
+    let unexamined =
+        store.entries.iter_mut().filter(|it| it.is_new() && it.found.part_of.is_none());
+    unexamined.for_each(|entry| *entry = Entry::default());
 }
 
 /// Without a reference nothing is confirmed, and each cause is a result.

@@ -231,13 +231,6 @@ pub(super) fn may_share_cause(one: &Signature, other: &Signature) -> bool {
     }
 }
 
-/// Whether a script that nobody has run has all that the cause with this key needs.
-pub(crate) fn would_explain(key: &Signature, script: &Signature) -> bool {
-    key.operators.is_subset(&script.operators)
-        && key.needs.is_subset(&script.needs)
-        && (key.theory == script.theory || !key.rewrites.is_empty())
-}
-
 fn share_cure(one: &Diagnosis, other: &Diagnosis) -> bool {
     one.undoing_cure().is_some() && one.undoing_cure() == other.undoing_cure()
 }

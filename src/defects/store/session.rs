@@ -20,7 +20,7 @@ use super::probes::Rewrite;
 use super::signature::Pairing;
 use super::state::Store;
 use crate::defects::explain::explainer::Explainer;
-use crate::defects::explain::{Sampler, WhereTime};
+use crate::defects::explain::{Frames, Sampler, WhereTime};
 use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::comparison::Comparison;
@@ -321,6 +321,10 @@ impl Examine for Session {
 
     fn answers_soon(&self, script: &Script, work: &Work<'_>) -> Result<bool, OracleError> {
         self.analysis(work).target_answers(script, self.short_limit())
+    }
+
+    fn read_samples(&self, samples: &str) -> Option<Frames> {
+        self.sampler.read(samples)
     }
 
     fn locates(&self) -> bool {

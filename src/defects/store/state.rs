@@ -7,15 +7,15 @@ use super::candidates::Folder;
 use super::entry::Entry;
 use super::event::{Dismissal, Event, Fact, Found, Setting};
 use super::grouping::{Cause, Grouping};
-use super::operators::Operators;
+use super::placing::Placing;
 use super::signature::Signature;
 use super::steps::Step;
 use crate::defects::known::Pattern;
 use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::support::storage::{RecordError, json_lines, names};
 
-/// The search avoids the operators of a defect that it has met so often, and of a cause without a
-/// good witness after three times that.
+/// A search stops probing for a defect that it has met so often, and for a cause without a good
+/// witness after three times that.
 const OFTEN: usize = 4;
 
 /// The candidates of one run or triage, and their causes.
@@ -27,6 +27,7 @@ pub(crate) struct Store {
     pub(super) entries: Vec<Entry>,
     spent: Vec<Expense>,
     pub(super) grouping: Grouping,
+    pub(super) placing: Placing,
     /// The bytes of whole lines in the file; 0 until a new store is saved.
     saved: u64,
     unsaved: Vec<Event>,
@@ -56,6 +57,7 @@ impl Store {
             entries: Vec::new(),
             spent: Vec::new(),
             grouping: Grouping::default(),
+            placing: Placing::default(),
             saved: 0,
             changed: Vec::new(),
             done: BTreeSet::new(),
@@ -172,9 +174,13 @@ impl Store {
         }
     }
 
-    /// Brings the causes up to date, and gives each newly confirmed one the next number.
+    /// Brings the causes and places up to date, and gives each newly confirmed cause the next
+    /// number.
     pub(crate) fn group(&mut self) {
-        self.grouping.update(&self.entries, &std::mem::take(&mut self.changed));
+        let changed = std::mem::take(&mut self.changed);
+        self.grouping.update(&self.entries, &changed);
+        self.placing.update(&mut self.entries, &changed, &self.grouping);
+
         let unnumbered: Vec<usize> =
             self.defects().filter(|it| it.number.is_none()).map(|it| it.best).collect();
         if !unnumbered.is_empty() {
@@ -267,36 +273,30 @@ impl Store {
         self.defects().map(of).collect()
     }
 
-    /// The causes that a search need not find again.
+    /// For each of the grouping's causes, the unexamined candidates that probably have it.
+    pub(super) fn probable_members(&self) -> Vec<Vec<usize>> {
+        let mut members = vec![Vec::new(); self.grouping.causes.len()];
+        for (id, entry) in self.entries.iter().enumerate() {
+            if let Some(cause) = entry.like().and_then(|like| self.grouping.position_of(like)) {
+                members[cause].push(id);
+            }
+        }
+        members
+    }
+
+    /// The causes that a search need not probe for again.
     pub(super) fn settled(&self) -> impl Iterator<Item = &Signature> {
         let often = |cause: &Cause| {
             let is_exact = cause.key.iter().all(|key| key.rewrites.is_empty())
                 || cause.members().any(|(id, _)| self.entries[id].has_sufficient_rewrite());
             if is_exact && self.entries[cause.best].is_confirmed() { OFTEN } else { 3 * OFTEN }
         };
-        let causes = self
-            .grouping
-            .causes
-            .iter()
-            .filter(move |it| it.known.is_some() || it.members().count() >= often(it));
-        causes.filter_map(|cause| cause.key.as_ref())
-    }
-
-    /// Each cause, and how often it was met. A known one counts as met often.
-    pub(crate) fn met(&self) -> Vec<(Signature, usize)> {
-        let count = |cause: &Cause| {
-            cause.members().count() + if cause.known.is_some() { 3 * OFTEN } else { 0 }
+        let is_settled = move |(cause, probable): &(&Cause, Vec<usize>)| {
+            cause.known.is_some() || cause.members().count() + probable.len() >= often(cause)
         };
-        self.grouping
-            .causes
-            .iter()
-            .filter_map(|cause| Some((cause.key.clone()?, count(cause))))
-            .collect()
-    }
 
-    /// The operators of each settled cause.
-    pub(crate) fn avoided(&self) -> Vec<Operators> {
-        self.settled().flat_map(Signature::avoided).collect()
+        let causes = self.grouping.causes.iter().zip(self.probable_members());
+        causes.filter(is_settled).filter_map(|(cause, _)| cause.key.as_ref())
     }
 
     pub(crate) fn patterns(&self) -> Vec<Pattern> {

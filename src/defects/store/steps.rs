@@ -5,8 +5,11 @@ use crate::defects::reports::expenses::Purpose;
 /// What can be done with a candidate. A plan lists the steps that may begin, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Step {
-    /// Gathers the evidence by which a new candidate is grouped. Most need no further step.
+    /// Gathers the evidence by which a candidate without a place is grouped. Most need no further
+    /// step.
     Attribute,
+    /// Does the same for a candidate with a provisional place, which may hide a further cause.
+    Check,
     /// Finds the assertions and operators that a diagnosed or known script needs.
     Narrow,
     Reduce(Occasion),
@@ -31,7 +34,7 @@ pub(crate) enum Occasion {
     Vague,
     /// Its attribution is doubtful, or it promises a more exact witness.
     Doubtful,
-    /// Its diagnosis promises a better report than the defect has.
+    /// Its diagnosis promises its defect a higher rank.
     Promising,
     /// It is reported, and its reduction was paused or ended early.
     Unfinished,
@@ -50,7 +53,7 @@ impl Step {
 
     pub(super) fn purpose(self) -> Purpose {
         match self {
-            Step::Attribute | Step::Narrow => Purpose::Attribution,
+            Step::Attribute | Step::Check | Step::Narrow => Purpose::Attribution,
             Step::Reduce(_) => Purpose::Reductions,
             Step::Generalise => Purpose::Patterns,
             Step::Confirm | Step::Repeat => Purpose::Confirmation,

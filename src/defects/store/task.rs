@@ -2,7 +2,7 @@
 //! needs, so the store can change while it runs.
 
 use super::entry::Entry;
-use super::event::{Dismissal, Event, Fact, Found, Stored};
+use super::event::{Dismissal, Event, Fact, Stored};
 use super::examine::{Error, Examine, Work, start_threads};
 use super::plan::Plan;
 use super::state::Store;
@@ -119,8 +119,7 @@ impl Store {
         }
 
         for script in parts {
-            let whole = self.entries[id].found.clone();
-            self.add(Found { script: Stored(script), part_of: Some(self.whole(id)), ..whole });
+            self.add(self.entries[id].found.part(self.whole(id), Stored(script)));
         }
         // A reduction that only narrows has found another symptom, and must begin again.
         let begins_again = matches!((step, &facts[..]), (Step::Reduce(_), [Fact::Narrowed(_)]));
@@ -160,8 +159,8 @@ impl Store {
             }
             (Step::Confirm, None) => Some(format!("confirmed as defect {:03}{key}", cause.number?)),
             (Step::Reduce(_), _) => {
-                let before = entry.found.text.len();
-                let after = self.setting().text(entry.script()).len();
+                let [before, after] =
+                    [&entry.found.script.0, entry.script()].map(|it| self.setting().text(it).len());
                 let which =
                     if cause.witnesses.len() == 1 { "a new cause" } else { "an earlier cause" };
                 Some(format!("reduced from {before} to {after} bytes, {which}{key}"))

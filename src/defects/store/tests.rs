@@ -19,6 +19,7 @@ use crate::smt::smtlib::script::Script;
 mod changes;
 mod diagnoses;
 mod folders;
+mod places;
 mod rewrites;
 
 pub(super) const AT: &str = r#"(= (str.at a n) "x")"#;
@@ -246,7 +247,7 @@ fn witnesses_with_one_shared_operator_are_joined_only_by_their_stacks() {
 }
 
 #[test]
-fn known_causes_are_not_reported_are_avoided_and_stay_known_the_next_night() {
+fn known_causes_are_not_reported_and_stay_known_the_next_night() {
     let (mut second, mut third) = (of(&[BOTH, PRODUCT]), of(&[AT, ATOMS[4], ATOMS[5]]));
     import::as_known(&mut second, &of(&[AT]), Path::new("first"), import::Scope::Confirmed);
     second.group();
@@ -254,8 +255,6 @@ fn known_causes_are_not_reported_are_avoided_and_stay_known_the_next_night() {
         List::of(&second, None).dropped[0].reason.to_string(),
         "the same defect as the known defect 001 of first"
     );
-    let without = without_cause(&script(BOTH), &second.avoided()).expect("it has the operator");
-    assert!(Signature::of(&without).operators.iter().eq(["str.from_int"]));
     import::as_known(&mut third, &second, Path::new("second"), import::Scope::Confirmed);
     third.group();
     assert_eq!(groups(&third), [[2]]);

@@ -8,7 +8,7 @@ mod list;
 mod run;
 
 pub(crate) use crate::defects::reports::List;
-pub(crate) use candidate::count_with_cause;
+pub(crate) use candidate::{count_placed, count_with_cause};
 pub(crate) use files::{OF_ALL_DEFECTS, causes_in, pages, withdrawn_in, write_triage};
 
 pub(crate) use run::{RunFolders, Tally};
@@ -25,6 +25,8 @@ pub(crate) const REPORT: &str = "report.md";
 pub(crate) const REPORT_JSON: &str = "report.json";
 pub(crate) const ISSUE: &str = "issue.md";
 pub(crate) const WITNESSES: &str = "witnesses";
+/// A varied sample of the scripts that probably have the defect's cause.
+pub(crate) const PROBABLE: &str = "probable";
 pub(crate) const INSTANCE: &str = "instance.smt2";
 /// In the folders of a run only.
 pub(crate) const RECORD: &str = "defect.json";

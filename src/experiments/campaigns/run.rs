@@ -9,7 +9,7 @@ use anyhow::{Context, ensure};
 use rayon::prelude::*;
 
 use super::Campaigns;
-use crate::experiments::task::TaskRun;
+use crate::experiments::task::{Suspects, TaskRun};
 use crate::experiments::{Census, CensusSettings, Phase, TriageSettings, Triaged};
 use crate::fuzzing::record::format::ResultRow;
 use crate::fuzzing::record::{ResultSet, read_defects, read_population, read_summary};
@@ -34,7 +34,8 @@ pub(super) fn run(campaigns: &Campaigns, run: &TaskRun<'_>) -> anyhow::Result<()
             "it has a `budget` of wall time, so more cores would favour it over the others: leave \
              out --jobs"
         );
-        run.jobs.fuzz(&run.root(), settings, run.threads)?;
+        let suspects = if campaigns.check_suspects { Suspects::Checked } else { Suspects::Kept };
+        run.jobs.fuzz(&run.root(), settings, suspects, run.threads)?;
     }
     if run.interrupt.is_set() {
         return Ok(());

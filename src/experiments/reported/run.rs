@@ -94,8 +94,12 @@ fn defects(root: &Path, run: &TaskRun<'_>) -> anyhow::Result<Vec<Defect>> {
         }
 
         let mut others = Vec::new();
-        let files = [folder.join(INSTANCE)].into_iter().chain(scored::witnesses(&folder));
-        for file in files.filter(|file| file.is_file()) {
+        let files = [
+            vec![folder.join(INSTANCE)],
+            scored::witnesses(&folder),
+            scored::probable_members(&folder),
+        ];
+        for file in files.into_iter().flatten().filter(|file| file.is_file()) {
             others.push((file.strip_prefix(&all)?.to_owned(), run.jobs.script(&file)?));
         }
         defects.push(Defect { name, seconds, reduced: run.jobs.script(&reduced)?, others });

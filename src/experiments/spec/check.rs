@@ -7,7 +7,8 @@ use crate::experiments::arm::{check_name, is_default};
 use crate::experiments::compute::Compute;
 
 /// What only campaigns have.
-const FUZZING: &str = "`baseline`, `census`, `measure-limit`, `triage` and `settings`";
+const FUZZING: &str =
+    "`baseline`, `census`, `check-suspects`, `measure-limit`, `triage` and `settings`";
 
 impl Spec {
     /// Whether it is one experiment of one kind, with all that this kind needs and nothing of
@@ -71,6 +72,7 @@ impl Spec {
     fn fuzzes(&self) -> bool {
         self.baseline.is_some()
             || self.census.is_some()
+            || self.check_suspects
             || !is_default(&self.settings)
             || !is_default(&self.triage)
             || self

@@ -47,7 +47,7 @@ impl<'a> Campaign<'a> {
                     let limit = self.setup.config.limit;
                     let evaluated =
                         Evaluated::new(Arc::clone(individual), recorded.observation, limit);
-                    self.note(&mut batch, evaluated, climbed, recorded.trace_lines)?;
+                    self.note(&mut batch, evaluated, climbed, recorded.trace_lines, "")?;
                 }
                 None => unknown.push(Arc::clone(individual)),
             }
@@ -142,7 +142,7 @@ impl<'a> Campaign<'a> {
         for individual in individuals {
             if let Entry::Vacant(entry) = self.submitted.entry(individual.id.0) {
                 entry.insert(None);
-                let is_known = self.state.knowledge.occurs_in(&individual.script);
+                let is_known = self.state.knowledge.avoided.has_pattern_in(&individual.script);
                 orders.push(Order { individual: Arc::clone(individual), is_known });
             }
         }
@@ -194,7 +194,7 @@ impl<'a> Campaign<'a> {
         individual: Arc<Individual>,
         evaluation: Evaluation,
     ) -> Result<(), CampaignError> {
-        let Screened { observation, work, reference, behaviour } = match evaluation {
+        let Screened { observation, work, reference, behaviour, samples } = match evaluation {
             Ok(screened) => screened?,
             Err(message) => {
                 let text = individual.script.to_text(Dialect::SmtLib26);
@@ -213,7 +213,7 @@ impl<'a> Campaign<'a> {
         };
         let trace_lines = observation.trace.as_ref().map(|trace| trace.len());
         let evaluated = Evaluated::new(individual, observation, self.setup.config.limit);
-        self.note(batch, evaluated, Climbed { work, reference, behaviour }, trace_lines)
+        self.note(batch, evaluated, Climbed { work, reference, behaviour }, trace_lines, &samples)
     }
 
     /// Whether the budget of solver time is used up by finished generations and this one.
@@ -225,13 +225,15 @@ impl<'a> Campaign<'a> {
         })
     }
 
-    /// Records an evaluation, and the suspicion if it raises one.
+    /// Records an evaluation, and saves its script if that is a candidate. `samples` is the stack
+    /// sampler's text.
     fn note(
         &mut self,
         batch: &mut Batch,
         evaluated: Evaluated,
         climbed: Climbed,
         trace_lines: Option<u64>,
+        samples: &str,
     ) -> Result<(), CampaignError> {
         if let Some(breakpoints) = self.setup.breakpoints {
             // At once: every further script of this generation would pay for the same blocks.
@@ -262,7 +264,7 @@ impl<'a> Campaign<'a> {
                 |it| matches!(it, Need::Option(_) | Need::Tactic(_))
             );
         if evaluated.valid && (gives_up || known.is_slow(config)) {
-            self.save_candidate(evaluated, text, answered_by)?;
+            self.save_candidate(&known, text, answered_by, samples)?;
             self.state.totals.candidates += 1;
             self.shown.candidates += 1;
         }

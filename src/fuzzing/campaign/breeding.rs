@@ -13,7 +13,7 @@ use crate::smt::generator::STRINGS;
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::solvers::evaluate::individual::{Individual, IndividualId, Origin};
 
-/// The operator of a script of which something known was taken out.
+/// The operator of a script of which something avoided was taken out.
 const NEUTRALISE: &str = "neutralise";
 const SPARE_SLOTS: u32 = 16;
 
@@ -47,8 +47,15 @@ pub(crate) fn generation(
 }
 
 fn fill(generation: &mut Generation<'_>, preset: &Preset<'_>) {
+    let usual: Vec<_> =
+        preset.sources.iter().map(|&(source, slots)| (source.kind(), slots)).collect();
+    let counts = match &generation.state.balance {
+        Some(balance) => balance.divide(&usual, generation.state.unfinished_individuals()),
+        None => usual.iter().map(|&(_, slots)| slots).collect(),
+    };
+
     let mut first = 0_u32;
-    for &(source, count) in &preset.sources {
+    for (&(source, _), count) in preset.sources.iter().zip(counts) {
         let slots = first..first.saturating_add(count);
         first = slots.end;
         source.fill(generation, slots);
@@ -71,7 +78,7 @@ fn begin(first: &mut Generation<'_>, beginners: u32) {
 
 /// Takes the scripts out of a generation, and numbers them.
 fn individuals(generation: &mut Generation<'_>) -> Vec<Arc<Individual>> {
-    remove_what_is_known(generation);
+    remove_what_is_avoided(generation);
     let number = generation.number;
     let first_id = generation.state.first_free_id();
 
@@ -92,10 +99,11 @@ fn individuals(generation: &mut Generation<'_>) -> Vec<Arc<Individual>> {
     generation.setup.pool.install(|| numbered.collect())
 }
 
-/// Takes what is known out of nearly all scripts. Drops those that become duplicates.
-fn remove_what_is_known(generation: &mut Generation<'_>) {
+/// Takes what is avoided out of the scripts that still have it. Drops those that become duplicates.
+fn remove_what_is_avoided(generation: &mut Generation<'_>) {
     let Generation { setup, state, number, .. } = *generation;
-    if state.knowledge.size() == 0 {
+    let avoided = &state.knowledge.avoided;
+    if avoided.is_empty() {
         return;
     }
 
@@ -103,13 +111,18 @@ fn remove_what_is_known(generation: &mut Generation<'_>) {
     let neutralise = |each: &mut Bred| {
         // Outside of strings a theory has few operators, and without one of them it is another
         // theory.
-        let stays = state.schedule.is_some() && each.operator != STRINGS;
+        if state.schedule.is_some() && each.operator != STRINGS {
+            return;
+        }
+
+        let mut without = avoided.remove_patterns(&each.script);
         // The user's seeds are run with all their operators.
-        let keeps_operators = number == 0 || matches!(each.origin, Origin::Seed(_));
-        if !stays
-            && let Some(script) =
-                state.knowledge.without(setup, number, each.slot, &each.script, keeps_operators)
-        {
+        if number > 0 && !matches!(each.origin, Origin::Seed(_)) {
+            without =
+                avoided.remove_operators(without.as_ref().unwrap_or(&each.script)).or(without);
+        }
+
+        if let Some(script) = without.filter(|it| setup.fragment.admits(it).is_ok()) {
             each.fingerprint = canonical_hash(&script);
             each.script = script;
             if state.schedule.is_none() {

@@ -1,13 +1,13 @@
 //! A candidate goes into the run's defect store as soon as its evaluation ends.
 
 use super::error::CampaignError;
+use super::population::Known;
 use super::run::Campaign;
 use super::setup::Source;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
-use crate::defects::store::{Candidate, Origin, PROBE, Setting, Store, Stored, import};
+use crate::defects::store::{Candidate, Origin, PROBE, Place, Setting, Store, Stored, import};
 use crate::fuzzing::record::copy_candidates;
 use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Evaluated;
 use crate::support::storage::{RecordError, names};
 
 /// The structural class of a script: how many assertions, and which operators how often. Candidates
@@ -50,12 +50,13 @@ impl Campaign<'_> {
     /// what the target read.
     pub(super) fn save_candidate(
         &mut self,
-        evaluated: &Evaluated,
+        known: &Known,
         text: String,
         reference: usize,
+        samples: &str,
     ) -> Result<(), CampaignError> {
         let config = self.setup.config;
-        let (individual, observed) = (&evaluated.individual, &evaluated.observation);
+        let (individual, observed) = (known.individual(), &known.evaluated.observation);
         let further =
             reference.checked_sub(1).and_then(|index| config.further_references.get(index));
         let search = SearchResult {
@@ -78,7 +79,19 @@ impl Campaign<'_> {
             text,
             search,
             origin: if individual.operator == PROBE { Origin::Probe } else { Origin::Input },
+            place: Some(self.find_place(known, samples)),
         };
         Ok(self.folders.add(&mut self.store, candidate)?)
+    }
+
+    fn find_place(&self, known: &Known, samples: &str) -> Place {
+        let frames = match self.setup.source {
+            Source::Solvers { examiner, .. } => examiner.solvers.read_samples(samples),
+            Source::Replay(_) => None,
+        };
+        let weigh = |&block: &u32| self.setup.code.map_or(0, |code| code.weight(block));
+        let rare_blocks = known.behaviour.blocks.iter().map(weigh).sum();
+
+        Place::of(&known.evaluated.observation.target.answer, frames.as_ref(), rare_blocks)
     }
 }

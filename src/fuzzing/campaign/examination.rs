@@ -104,7 +104,7 @@ impl<'a> Campaign<'a> {
 
     /// The steps that may begin now; `None` if the run wants none.
     fn plan(&self, jobs: &Jobs<'_, '_>) -> Option<Plan> {
-        let Examiner { solvers, learns, confirms, reports, .. } = jobs.examiner;
+        let Examiner { learns, confirms, reports, .. } = jobs.examiner;
         let config = self.setup.config;
         let store = &self.store;
         let is_searching = self.phase.is_searching();
@@ -124,7 +124,6 @@ impl<'a> Campaign<'a> {
         let searched = Searched {
             seconds,
             learns,
-            diagnoses: solvers.diagnoses(),
             confirms: confirms && (is_owed || spent.confirm_seconds < share),
             reports,
             generation: is_searching.then(|| self.state.next_generation()),

@@ -12,8 +12,8 @@ use crate::solvers::evaluate::runtime::is_solved_as_recorded;
 use crate::solvers::solver::process::RARE;
 use crate::support::random::FuzzRng;
 
+use super::ledger::{cost, is_candidate};
 use super::population::Known;
-use super::schedule::{cost, is_candidate};
 use super::setup::Setup;
 
 #[derive(Debug)]

@@ -2,7 +2,6 @@
 //!
 //! Patterns and the time that learning took decide what is selected, so each goes into
 //! `known.jsonl` with its generation, and is taken from there when the run is resumed or replayed.
-//! Operators decide only what is bred, which is recorded anyway.
 
 use std::collections::BTreeSet;
 
@@ -40,14 +39,18 @@ impl Campaign<'_> {
         Ok(())
     }
 
+    /// A cause's share of the time changes with each generation.
+    pub(super) fn avoid_costly(&mut self, examiner: Examiner<'_>) {
+        if examiner.learns {
+            let searched = self.searched_seconds();
+            self.state.knowledge.avoid_costly(&self.store, searched);
+        }
+    }
+
     /// Records the store's new witnesses and patterns, and the time that they took.
     fn learn_from_store(&mut self) -> Result<(), CampaignError> {
         let store = &self.store;
-        self.state.knowledge.avoided = store.avoided();
-        if let Some(schedule) = &mut self.state.schedule {
-            schedule.credit(store.first_individuals());
-            self.state.knowledge.met = store.met();
-        }
+        self.state.credit(&store.first_individuals().collect::<Vec<_>>());
         let generation = self.state.next_generation();
         if generation == 0 {
             return Ok(());

@@ -3,7 +3,6 @@
 
 use super::error::CampaignError;
 use super::jobs::{Finished, Jobs, Probed};
-use super::knowledge::STREAM;
 use super::run::Campaign;
 use super::setup::Setup;
 use crate::defects::oracle::OracleError;
@@ -11,6 +10,9 @@ use crate::defects::store::{Event, Probing, Settled};
 use crate::smt::smtlib::script::Script;
 use crate::support::pool::Priority;
 use crate::support::random::{FuzzRng, rng_for};
+
+/// Makes the scripts that are compared independent of those that are bred.
+const STREAM: u64 = 0x6b6e_6f77_6e00;
 
 impl<'a> Campaign<'a> {
     pub(super) fn begin_probing(&mut self, jobs: &Jobs<'_, 'a>) {

@@ -1,12 +1,6 @@
-//! Which source makes the next script. Sources share the solver time by the causes that they have
-//! yielded. This follows from the rows of `evaluations.csv` and the defect store alone, so a
-//! resumed run goes on as it was.
+//! The generators of a search in all theories, and which of them makes the next fresh script.
 
-use std::collections::BTreeMap;
-use std::time::Duration;
-
-use rustc_hash::FxHashMap;
-
+use super::ledger::Ledger;
 use super::setup::Setup;
 use super::triviality::{has_idle_formula, is_easy_to_guess};
 use crate::fuzzing::record::format::EvaluationRow;
@@ -16,13 +10,8 @@ use crate::smt::operator::declarations::drop_unused;
 use crate::smt::operator::objectives::with_defined_objectives;
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::table;
-use crate::solvers::evaluate::runtime::is_solved_as_recorded;
-use crate::solvers::solver::answer::Answer;
 use crate::support::random::{FuzzRng, below, chance};
 
-/// What a candidate is charged beside its runs, in limits. Finding its cause takes about that. A
-/// script that is refused, or that neither solver answers in time, shows nothing and costs the same.
-const PENALTY: f64 = 0.25;
 /// Most reported regressions are in these theories, where a tiny script can be hard. They begin
 /// with so many times the share.
 const OFTEN_REPORTED: [&str; 4] =
@@ -48,20 +37,12 @@ struct Source {
     name: &'static str,
     theory: &'static str,
     maker: Maker,
-    scripts: u32,
-    seconds: f64,
-    /// The causes that one of its scripts showed first.
-    causes: u32,
 }
 
 #[derive(Debug)]
 pub(super) struct Schedule {
     sources: Vec<Source>,
-    /// The source of each candidate, by its number.
-    candidates: BTreeMap<u32, usize>,
-    limit: Duration,
-    /// What a source's first script is expected to take.
-    first: Duration,
+    pub(super) ledger: Ledger,
 }
 
 impl Schedule {
@@ -81,58 +62,21 @@ impl Schedule {
             all.extend(has("bvadd").then(|| ("qf-bv", "bit-vectors", swarm("QF_BV"))));
         }
         all.extend(logic_of(generator).map(|logic| (LAYERED, LAYERED, swarm(logic))));
-        let source = |(name, theory, maker)| Source {
-            name,
-            theory,
-            maker,
-            scripts: 0,
-            seconds: 0.0,
-            causes: 0,
-        };
-        Schedule {
-            sources: all.into_iter().map(source).collect(),
-            candidates: BTreeMap::new(),
-            limit: setup.config.limit,
-            first: setup.config.slow_after(),
-        }
+
+        let sources: Vec<Source> =
+            all.into_iter().map(|(name, theory, maker)| Source { name, theory, maker }).collect();
+        let theories: Vec<&str> = sources.iter().map(|it| it.theory).collect();
+        Schedule { ledger: Ledger::new(first_shares(&theories), setup.config), sources }
     }
 
     pub(super) fn note(&mut self, row: &EvaluationRow) {
-        let Some(place) = self.sources.iter().position(|source| source.name == row.operator) else {
-            return;
-        };
-        self.candidates.extend(is_candidate(row).then_some((row.id, place)));
-        let source = &mut self.sources[place];
-        source.scripts += 1;
-        source.seconds += cost(row, self.limit);
-    }
-
-    /// Takes in the scripts that showed the run's causes first.
-    pub(super) fn credit(&mut self, firsts: impl Iterator<Item = u32>) {
-        let places: Vec<usize> =
-            firsts.filter_map(|id| self.candidates.get(&id).copied()).collect();
-        for (place, source) in self.sources.iter_mut().enumerate() {
-            source.causes = places.iter().filter(|&&it| it == place).count() as u32;
+        if let Some(source) = self.source_of(&row.operator) {
+            self.ledger.note(source, row);
         }
     }
 
-    /// Each source's share of the solver time. A theory begins with 1, and its sources divide that.
-    fn shares(&self) -> Vec<f64> {
-        let of_theory = |source: &Source| {
-            1.0 / self.sources.iter().filter(|other| other.theory == source.theory).count() as f64
-        };
-        let theories: f64 = self.sources.iter().map(of_theory).sum();
-        let share = |source: &Source| {
-            let at_first = match source.theory {
-                // The mixed scripts have all sorts and features.
-                MIXED => theories * of_theory(source),
-                LAYERED => 0.1,
-                theory if OFTEN_REPORTED.contains(&theory) => REPORTED_FACTOR * of_theory(source),
-                _ => of_theory(source),
-            };
-            at_first * (1.0 + f64::from(source.causes).sqrt())
-        };
-        self.sources.iter().map(share).collect()
+    fn source_of(&self, operator: &str) -> Option<usize> {
+        self.sources.iter().position(|source| source.name == operator)
     }
 
     /// The source of each of the next scripts. `unfinished` has the operators of the scripts that
@@ -142,26 +86,7 @@ impl Schedule {
         count: u32,
         unfinished: impl Iterator<Item = &'s str>,
     ) -> Vec<usize> {
-        let mut waiting = FxHashMap::<&str, u32>::default();
-        for operator in unfinished {
-            *waiting.entry(operator).or_default() += 1;
-        }
-        let made_by = |source: &Source| source.scripts + waiting.get(source.name).unwrap_or(&0);
-        let mut made: Vec<u32> = self.sources.iter().map(made_by).collect();
-
-        let shares = self.shares();
-        let next = |_| {
-            let due = |&index: &usize| {
-                let Source { seconds, scripts, .. } = self.sources[index];
-                (seconds + self.first.as_secs_f64()) / f64::from(scripts + 1)
-                    * f64::from(made[index])
-                    / shares[index]
-            };
-            let index = (0..made.len()).min_by(|one, other| due(one).total_cmp(&due(other)))?;
-            made[index] += 1;
-            Some(index)
-        };
-        (0..count).map_while(next).collect()
+        self.ledger.turns(count, unfinished.filter_map(|operator| self.source_of(operator)))
     }
 
     /// A script of any source; `None` if there is no source.
@@ -197,47 +122,27 @@ impl Schedule {
     }
 }
 
-/// The CPU seconds that an evaluation is charged, in a run with this limit.
-pub(super) fn cost(row: &EvaluationRow, limit: Duration) -> f64 {
-    let is_penalised =
-        is_candidate(row) || !row.valid || row.target_result == Answer::Timeout.name();
-    row.solver_seconds + if is_penalised { PENALTY * limit.as_secs_f64() } else { 0.0 }
-}
+/// The first share of each source, by its theory. A theory has 1, and its sources divide that.
+fn first_shares(theories: &[&str]) -> Vec<f64> {
+    let of_theory = |theory: &str| 1.0 / theories.iter().filter(|&&it| it == theory).count() as f64;
+    let all: f64 = theories.iter().copied().map(of_theory).sum();
 
-/// Whether only the reference has answered.
-pub(super) fn is_candidate(row: &EvaluationRow) -> bool {
-    !is_solved_as_recorded(&row.target_result) && is_solved_as_recorded(&row.reference_result)
+    let share = |&theory: &&str| match theory {
+        // The mixed scripts have all sorts and features.
+        MIXED => all * of_theory(theory),
+        LAYERED => 0.1,
+        _ if OFTEN_REPORTED.contains(&theory) => REPORTED_FACTOR * of_theory(theory),
+        _ => of_theory(theory),
+    };
+    theories.iter().map(share).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn turns<const N: usize>(sources: [(&'static str, f64); N], count: u32) -> [usize; N] {
-        let source = |(name, seconds)| Source {
-            name,
-            theory: name,
-            maker: Maker::Family(0),
-            scripts: 0,
-            seconds,
-            causes: 0,
-        };
-        let (sources, candidates) =
-            (sources.map(source).into(), (0..4).map(|id| (id, 1)).collect());
-        let mut schedule =
-            Schedule { sources, candidates, limit: Duration::ZERO, first: Duration::ZERO };
-        schedule.credit(0..9);
-        let turns = schedule.turns(count, std::iter::empty());
-        std::array::from_fn(|index| turns.iter().filter(|&&turn| turn == index).count())
-    }
-
-    #[test]
-    fn a_source_with_causes_gets_more_time_and_a_costly_one_fewer_scripts() {
-        assert_eq!(turns([("a", 1.0), ("b", 1.0), ("c", 2.0)], 90), [20, 60, 10]);
-    }
-
     #[test]
     fn mixed_scripts_begin_with_as_much_time_as_all_theories() {
-        assert_eq!(turns([("a", 1.0), ("b", 1.0), (MIXED, 1.0)], 70), [10, 30, 30]);
+        assert_eq!(first_shares(&["a", "b", "b", MIXED]), [1.0, 0.5, 0.5, 3.0]);
     }
 }

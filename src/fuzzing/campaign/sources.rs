@@ -13,6 +13,7 @@ pub(super) use derived::{Children, Stringbreak};
 pub(super) use generated::{Extended, Fresh, Immigrants, Probes, Seeds, Smallest, Theories};
 pub(super) use offspring::Offspring;
 
+use super::balance::Kind;
 use super::scheduler::Scheduler;
 use super::setup::Setup;
 use super::state::State;
@@ -23,10 +24,8 @@ use crate::support::random::{FuzzRng, rng_for};
 
 /// How many scripts a slot tries before it stays empty.
 const ATTEMPTS: usize = 64;
-/// How often a script of a known cause is drawn again, and the share of slots in which it is not:
-/// some new causes need the operators of a known one.
+/// How often a script of an avoided cause is drawn again.
 const REDRAWS: usize = 8;
-const UNFILTERED_ONE_IN: u32 = 8;
 /// The largest written size of offspring, or else twice that of the largest seed. Crossover and
 /// mutation can double it in each generation, and the time for printing grows with it.
 const LARGEST_OFFSPRING: u64 = 1 << 20;
@@ -34,6 +33,11 @@ const LARGEST_OFFSPRING: u64 = 1 << 20;
 pub(super) trait ScriptSource: Sync {
     /// Adds scripts in these slots. Some may stay empty.
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>);
+
+    /// `None` if its slots do not depend on what it yields.
+    fn kind(&self) -> Option<Kind> {
+        None
+    }
 
     /// If the run must compare the rewrites of its solvers for it: the share of the search's time
     /// that this may take at first.
@@ -92,15 +96,14 @@ impl Generation<'_> {
         rng_for(self.setup.config.seed, self.number, slot)
     }
 
-    /// Like [`Self::draw`], but most slots pass over the scripts that a known cause would explain.
-    /// That takes no solver time.
+    /// Like [`Self::draw`], but it passes over the scripts that an avoided cause would explain. That
+    /// takes no solver time.
     fn draw_unexplained(&mut self, slots: Range<u32>, make: impl Make) {
-        let knowledge = &self.state.knowledge;
+        let avoided = &self.state.knowledge.avoided;
         self.draw(slots, |slot, rng| {
-            let redraws = if slot.is_multiple_of(UNFILTERED_ONE_IN) { 0 } else { REDRAWS };
-            (0..redraws)
+            (0..REDRAWS)
                 .filter_map(|_| make(slot, rng))
-                .find(|it| !knowledge.explains(&it.script))
+                .find(|it| !avoided.covers(&it.script))
                 .or_else(|| make(slot, rng))
         });
     }

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use rustc_hash::FxHashSet;
 
+use super::balance::Balance;
 use super::exploration::Exploration;
 use super::feedback::{Feedback, Point, Sample, Stateful};
 use super::knowledge::Knowledge;
@@ -51,6 +52,8 @@ pub(crate) struct State {
     pub(super) small: OnceLock<Mutex<Small>>,
     /// If the run has one, it makes the fresh scripts.
     pub(super) schedule: Option<Schedule>,
+    /// The default search and its relatives have one.
+    pub(super) balance: Option<Balance>,
 }
 
 impl State {
@@ -74,6 +77,7 @@ impl State {
             next_seed: 0,
             small: OnceLock::new(),
             schedule: setup.config.is_scheduled().then(|| Schedule::new(setup)),
+            balance: setup.config.variant.takes_any_theory().then(|| Balance::new(setup.config)),
         }
     }
 
@@ -129,6 +133,16 @@ impl State {
         if let Some(schedule) = &mut self.schedule {
             schedule.note(row);
         }
+        if let Some(balance) = &mut self.balance {
+            balance.note(row);
+        }
+    }
+
+    /// Tells the sources which scripts have shown the run's causes first.
+    pub(super) fn credit(&mut self, firsts: &[u32]) {
+        let of_schedule = self.schedule.iter_mut().map(|it| &mut it.ledger);
+        let of_balance = self.balance.iter_mut().map(|it| &mut it.ledger);
+        of_schedule.chain(of_balance).for_each(|ledger| ledger.credit(firsts));
     }
 
     /// The generation to come.

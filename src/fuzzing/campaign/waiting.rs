@@ -26,6 +26,7 @@ impl<'a> Campaign<'a> {
     pub(super) fn examine(&mut self, jobs: &Jobs<'_, 'a>) -> Result<(), CampaignError> {
         // A generation that is recorded, if only a part of it, was bred without anything new.
         if self.is_next_begun() {
+            self.avoid_costly(jobs.examiner);
             return Ok(());
         }
 
@@ -34,6 +35,7 @@ impl<'a> Campaign<'a> {
             self.phase = Phase::Evaluating;
         }
         self.learn(jobs.examiner)?;
+        self.avoid_costly(jobs.examiner);
 
         self.begin_probing(jobs);
         while self.is_probing() && self.overlap() == 0 {

@@ -14,7 +14,9 @@ use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::evaluate::written::{text_for, undecided_operator};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::{RunOptions, Solver, Watching};
-use crate::solvers::solver::process::{Breakpoints, Covering, Interrupt, Limits, Pause, Run};
+use crate::solvers::solver::process::{
+    Breakpoints, Covering, Interrupt, Limits, Pause, Run, Sampling,
+};
 use crate::solvers::solver::statistics::statistics;
 
 /// What the run showed.
@@ -29,6 +31,8 @@ pub(super) struct TargetRun {
     pub(super) counters: BTreeMap<String, u64>,
     /// The breakpoints that it has hit.
     pub(super) blocks: Vec<u32>,
+    /// The stack sampler's text.
+    pub(super) samples: String,
 }
 
 impl TargetRun {
@@ -54,6 +58,8 @@ pub(super) struct Step<'a> {
     /// Whether the solver is asked for its counters.
     pub(super) counts: bool,
     pub(super) breakpoints: Option<&'a Breakpoints>,
+    /// Whether its stacks are sampled after the pause.
+    pub(super) is_sampled: bool,
 }
 
 /// Runs the target with the question for a model.
@@ -63,7 +69,7 @@ pub(super) fn run(
     step: Step<'_>,
     interrupt: &Interrupt,
 ) -> Result<TargetRun, EvaluateError> {
-    let Step { limit, most_work, pause, counts, breakpoints } = step;
+    let Step { limit, most_work, pause, counts, breakpoints, is_sampled } = step;
     let asking = asking_as(script, &target.profile.model);
     let unsupported =
         undecided_operator(script, target).map(|operator| Answer::Unsupported(operator.to_owned()));
@@ -81,15 +87,18 @@ pub(super) fn run(
                 model_holds: false,
                 counters: BTreeMap::new(),
                 blocks: Vec::new(),
+                samples: String::new(),
             });
         }
     };
     let options =
         RunOptions { model: asking.is_some(), soft_limit: most_work, ..RunOptions::default() };
     let hit = Cell::default();
+    let samples = Cell::default();
     let watching = Watching {
         pause,
         covering: breakpoints.map(|breakpoints| Covering { breakpoints, hit: &hit }),
+        sampling: is_sampled.then_some(Sampling(&samples)),
     };
     let (answer, run) = target.solve_watching(
         &text,
@@ -138,6 +147,7 @@ pub(super) fn run(
         model_holds,
         counters,
         blocks: hit.take(),
+        samples: samples.take(),
     })
 }
 

@@ -148,6 +148,8 @@ pub struct Screened {
     /// Which of the run's references the observation is of, from 0.
     pub reference: usize,
     pub(crate) behaviour: Behaviour,
+    /// The stack sampler's text, if only the target has run out of time. No log keeps it.
+    pub(crate) samples: String,
 }
 
 impl Screened {
@@ -161,13 +163,14 @@ impl Screened {
         for seconds in cpu.into_iter().chain(wall).chain([solver_seconds]) {
             *seconds = (*seconds * 1e6).round() / 1e6;
         }
-        Screened { observation, work, reference, behaviour: Behaviour::default() }
+        Screened { work, reference, ..observation.into() }
     }
 }
 
 impl From<Observation> for Screened {
     fn from(observation: Observation) -> Self {
-        Screened { observation, work: None, reference: 0, behaviour: Behaviour::default() }
+        let behaviour = Behaviour::default();
+        Screened { observation, work: None, reference: 0, behaviour, samples: String::new() }
     }
 }
 

@@ -13,7 +13,8 @@ use std::panic::RefUnwindSafe;
 pub(super) use check::fastest;
 
 use super::process::{
-    Command, Covering, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Scratch, run_pausing,
+    Command, Covering, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Sampling, Scratch,
+    run_pausing,
 };
 use crate::support::mutex::Mutex;
 
@@ -46,6 +47,7 @@ pub(super) struct Task<'a> {
 pub(crate) struct Watching<'a> {
     pub(crate) pause: Option<Pause<'a>>,
     pub(crate) covering: Option<Covering<'a>>,
+    pub(crate) sampling: Option<Sampling<'a>>,
 }
 
 impl Task<'_> {

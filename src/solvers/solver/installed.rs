@@ -287,14 +287,14 @@ impl Solver {
         interrupt: &Interrupt,
     ) -> Result<(Answer, Run, Vec<u32>), ProcessError> {
         let hit = Cell::default();
-        let watching =
-            Watching { covering: Some(Covering { breakpoints, hit: &hit }), pause: None };
+        let covering = Some(Covering { breakpoints, hit: &hit });
+        let watching = Watching { covering, ..Watching::default() };
         let (answer, run) =
             self.solve_watching(text, limits, watching, interrupt, RunOptions::default())?;
         Ok((answer, run, hit.take()))
     }
 
-    /// As [`Solver::solve_with`], with a pause or breakpoints.
+    /// As [`Solver::solve_with`], with a pause, breakpoints or samples.
     pub(crate) fn solve_watching(
         &self,
         text: &str,

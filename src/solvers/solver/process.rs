@@ -21,6 +21,7 @@ mod group;
 mod inherited;
 mod interrupt;
 mod oom;
+mod sampling;
 mod sanitizer;
 mod scratch;
 mod server;
@@ -45,6 +46,7 @@ pub use group::Following;
 use group::Group;
 pub use inherited::inherited_limits_below;
 pub use interrupt::Interrupt;
+pub(crate) use sampling::Sampling;
 pub(crate) use sanitizer::is_sanitized;
 pub use scratch::Scratch;
 pub(crate) use server::{Fork, Mode, NotServed, SCRIPT, Server};
@@ -254,6 +256,7 @@ pub(crate) fn run_pausing(
         graceful,
         first_look: FIRST_LOOK,
         pause,
+        is_sampled: false,
     };
     watch::to_its_end(watched, started, limits, interrupt)
 }

@@ -59,6 +59,8 @@ pub mod names {
     pub const TRIAGE: &str = "triage";
     /// What the triage came to, in numbers, of a run of an experiment.
     pub const TRIAGED: &str = "triaged.json";
+    /// The result of a comparison.
+    pub(crate) const COMPARISON: &str = "compare.json";
     /// The causes of all candidates of an experiment's run.
     pub(crate) const CENSUS: &str = "census.json";
     /// The triage behind that.

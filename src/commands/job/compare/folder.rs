@@ -20,7 +20,7 @@ use crate::support::note;
 use crate::support::storage::file::UNFINISHED;
 use crate::support::storage::{RunDirectory, names, read_json, version};
 
-const JSON: &str = "compare.json";
+const JSON: &str = names::COMPARISON;
 const MARKDOWN: &str = "compare.md";
 const CSV: &str = "compare.csv";
 pub(super) const TRIAGE: &str = names::TRIAGE;

@@ -15,7 +15,7 @@ use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, Stor
 use crate::defects::reports::List;
 use crate::defects::store::CountedCause;
 use crate::defects::store::import::Scope;
-use crate::experiments::task::{HuntOrder, Jobs};
+use crate::experiments::task::{HuntOrder, Jobs, Suspects};
 use crate::fuzzing::campaign::Extensions;
 use crate::fuzzing::config::RunOptions;
 use crate::smt::smtlib::script::Script;
@@ -60,7 +60,13 @@ impl Jobs for Subcommands<'_> {
         Ok(SeedFiles::list(Path::new(""), paths)?.all())
     }
 
-    fn fuzz(&self, root: &Path, settings: RunOptions, threads: NonZeroUsize) -> anyhow::Result<()> {
+    fn fuzz(
+        &self,
+        root: &Path,
+        settings: RunOptions,
+        suspects: Suspects,
+        threads: NonZeroUsize,
+    ) -> anyhow::Result<()> {
         let asked = Asked {
             options: settings,
             extensions: Extensions::default(),
@@ -69,7 +75,7 @@ impl Jobs for Subcommands<'_> {
             scope: Scope::Unrefuted,
             jobs: threads.get(),
             triages: false,
-            hunts: false,
+            hunts: suspects == Suspects::Checked,
         };
         let console = Console::new(threads.get());
         let report = if RunDirectory::is_begun(root) {

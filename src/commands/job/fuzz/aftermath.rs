@@ -60,7 +60,9 @@ pub(in crate::commands::job) fn recount(
         aftermath.wrong_answers = Some(outcome.wrong_answers() as u64);
         aftermath.other_findings = Some(outcome.other_findings() as u64);
         aftermath.alike_findings = Some(outcome.alike_findings() as u64);
-        aftermath.unjudged_suspects = Some(Unchecked::read(root)?.notable as u64);
+        let unchecked = Unchecked::read(root)?;
+        unchecked.write_places(root)?;
+        aftermath.unjudged_suspects = Some(unchecked.notable as u64);
         aftermath.hunt = Some(names::HUNT.to_owned());
     }
     summary.aftermath = aftermath;

@@ -8,22 +8,22 @@ use crate::defects::hunt::outcome::Defect;
 /// The shape of a finding's script, and what similar findings share. `earlier.json` holds it as a
 /// pair.
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
-pub(super) struct Mark(String, Option<Likeness>);
+pub(in crate::commands::job) struct Mark(String, Option<Likeness>);
 
 /// In what the solvers of two findings may differ.
 #[derive(Clone, Copy)]
-pub(super) enum Across {
+pub(in crate::commands::job) enum Across {
     Versions,
     Solvers,
 }
 
 impl Mark {
-    pub(super) fn of(finding: &Defect) -> Self {
+    pub(in crate::commands::job) fn of(finding: &Defect) -> Self {
         Mark(finding.shape.clone(), finding.likeness.clone())
     }
 
     /// Whether a finding is the marked defect.
-    pub(super) fn fits(&self, finding: &Defect, across: Across) -> bool {
+    pub(in crate::commands::job) fn fits(&self, finding: &Defect, across: Across) -> bool {
         let Mark(shape, likeness) = self;
         match (likeness, &finding.likeness, across) {
             (Some(one), Some(other), Across::Versions) => one.is_like_in_any_version(other),

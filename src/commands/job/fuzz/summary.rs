@@ -5,12 +5,15 @@ use std::time::Duration;
 
 use super::Fuzzed;
 use super::earlier::Earlier;
+use super::unchecked::{PROBABLE, Unchecked};
 use crate::defects::hunt::outcome::names::HELPERS;
 use crate::defects::reports::names::short_name;
 use crate::defects::reports::rank::{count_folded, split_folded};
 use crate::defects::results::instances_of;
 use crate::defects::store::Store;
-use crate::defects::store::views::{REPORT, causes_in, count_with_cause, withdrawn_in};
+use crate::defects::store::views::{
+    REPORT, causes_in, count_placed, count_with_cause, withdrawn_in,
+};
 use crate::fuzzing::campaign::StopReason;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::blocks::Reached;
@@ -31,6 +34,8 @@ const MOST_LISTED: usize = 20;
 #[derive(Clone, Copy)]
 struct Others {
     explained: u64,
+    /// Not examined, but with a provisional place.
+    placed: u64,
     unconfirmed: u64,
     unexamined: u64,
 }
@@ -39,6 +44,7 @@ impl Others {
     fn line(self) -> Option<String> {
         let shares = [
             (self.explained, "with a cause already found"),
+            (self.placed, "probably like an examined one"),
             (self.unconfirmed, "failed a closer check"),
             (self.unexamined, "not examined yet"),
         ];
@@ -137,12 +143,14 @@ impl Fuzzed {
         let open = records.iter().filter(|(_, it)| it.state == DefectState::Candidate);
         let examined = open.filter(|(_, it)| !it.reason.is_empty()).count() as u64;
 
-        let store = if examined > 0 { Store::read(&self.root).ok().flatten() } else { None };
-        let explained = store.map_or(0, |store| count_with_cause(&store)) as u64;
+        let store = if candidates > 0 { Store::read(&self.root).ok().flatten() } else { None };
+        let explained = store.as_ref().map_or(0, count_with_cause) as u64;
+        let placed = store.as_ref().map_or(0, count_placed) as u64;
         Others {
             explained,
+            placed,
             unconfirmed: (examined + refuted).saturating_sub(explained),
-            unexamined: candidates.saturating_sub(examined),
+            unexamined: candidates.saturating_sub(examined + placed),
         }
     }
 
@@ -213,7 +221,12 @@ impl Fuzzed {
                     .map(|name| format!("; stuck in {name}"))
                     .unwrap_or_default();
                 let scripts = counted(cause.joined.len(), "script");
-                lines.push(format!("      cause: {}{stuck}; seen in {scripts}", cause.headline()));
+                let probable = match cause.probable {
+                    0 => String::new(),
+                    count => format!(", and probably in {count} more"),
+                };
+                let headline = cause.headline();
+                lines.push(format!("      cause: {headline}{stuck}; seen in {scripts}{probable}"));
             }
             lines.push(format!(
                 "      report: {}",
@@ -260,8 +273,7 @@ impl Fuzzed {
         let others = some(other_findings)
             .map(|count| format!("{} with no solver proven wrong", counted(count, "finding")));
         let alike = some(alike_findings).map(|count| counted(count, "probable duplicate"));
-        let unjudged = some(unjudged_suspects)
-            .map(|count| format!("{} not checked", counted(count, "suspect answer")));
+        let unjudged = some(unjudged_suspects).map(|count| self.unchecked_suspects(count));
         let helpers = hunt
             .join(HELPERS)
             .is_dir()
@@ -270,6 +282,14 @@ impl Fuzzed {
         let rest = (!rest.is_empty())
             .then(|| format!("  not counted, in {}: {}", hunt.display(), rest.join(", ")));
         [found].into_iter().chain(rest).collect()
+    }
+
+    fn unchecked_suspects(&self, count: usize) -> String {
+        let unchecked = format!("{} not checked", counted(count, "suspect answer"));
+        match Unchecked::read(&self.root).map_or(0, |it| it.repeating) {
+            0 => unchecked,
+            repeating => format!("{unchecked} ({repeating} probably repeat a finding: {PROBABLE})"),
+        }
     }
 
     /// The paper's measures. A search that stops most solver runs early has no meaningful ones.
@@ -335,7 +355,7 @@ impl Fuzzed {
             return lines;
         }
 
-        if others.unexamined > 0 {
+        if others.unexamined + others.placed > 0 {
             let out = self.root.join(names::TRIAGE);
             let triage = with_profiles("triage").on([&self.root]).with_paths("--out", [out]);
             lines.push(format!("  check the slow scripts: {triage}"));

@@ -95,6 +95,10 @@ impl CheckSuspects for SuspectChecks<'_> {
         let share = Share { cpu: MOST_FOR_ONE, deadline: None, jobs: NonZeroUsize::MIN };
         let (before, after) = hunt.check(&[next], share, self, interrupt)?;
 
+        // The finding may give a place to most of the queue.
+        if after.findings != before.findings {
+            progress.sorted_at = None;
+        }
         if let Some(failures) = describe_failures(self.root, &before, &after) {
             self.console.warn(&failures);
         }
@@ -151,8 +155,8 @@ fn describe_failures(root: &Path, before: &Tally, after: &Tally) -> Option<Strin
 }
 
 pub(super) fn say_unchecked(unchecked: &Unchecked) {
-    if unchecked.notable > 0 {
-        let answers = counted(unchecked.notable, "suspect answer");
+    if unchecked.notable > unchecked.repeating {
+        let answers = counted(unchecked.notable - unchecked.repeating, "suspect answer");
         say!("hunt: {answers} not checked, because the budget was used up");
     }
 }

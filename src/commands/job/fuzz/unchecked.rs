@@ -1,56 +1,149 @@
-//! The suspects of a run that no hunt has judged, in the order in which they are worth a check.
+//! The suspects of a run that no hunt has judged: which of them have a provisional place, and in
+//! which order they are worth a check.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
+use serde::Serialize;
+
+use crate::commands::job::input::read_script;
 use crate::defects::hunt::outcome::{Outcome, names as hunt_names};
 use crate::defects::oracle::suspicion::Suspicion;
 use crate::fuzzing::record::format::SuspectRow;
 use crate::fuzzing::record::{read_suspects, suspect_path};
-use crate::support::storage::{names, read_json};
+use crate::support::storage::rendered::write_if_changed;
+use crate::support::storage::{Row, names, read_json, table};
+
+/// The table of provisional places, in the folder of a run's hunt.
+pub(super) const PROBABLE: &str = "probable.csv";
 
 pub(super) struct Unchecked {
-    /// The strongest suspicions first, and within each the first of every group.
+    /// Those without a place come first. Then the first of every group does, and the strongest
+    /// suspicion.
     pub(super) suspects: Vec<SuspectRow>,
     /// How many of them the user should be told of. Nothing speaks against an unseen model, so one
     /// script stands for its group.
     pub(super) notable: usize,
+    /// How many of the notable ones probably repeat a finding.
+    pub(super) repeating: usize,
+    placed: Vec<Placed>,
+}
+
+/// A suspect that resembles checked ones.
+#[derive(Debug, PartialEq, Serialize)]
+struct Placed {
+    id: u32,
+    /// The finding that it probably repeats; `None` if its model is probably right.
+    finding: Option<String>,
+}
+
+impl Row for Placed {
+    const COLUMNS: &'static [&'static str] = &["id", "finding"];
+}
+
+/// What a finding's suspects had in common.
+struct Lead<'a> {
+    number: &'a str,
+    suspect: &'a SuspectRow,
+    /// Those of its reduced script.
+    operators: BTreeSet<&'static str>,
+}
+
+impl Lead<'_> {
+    fn fits(&self, row: &SuspectRow) -> bool {
+        fn results(row: &SuspectRow) -> (Suspicion, &str, &str) {
+            (row.suspicion, &row.target_result, &row.reference_result)
+        }
+
+        // Most unseen models are right, whatever their operators.
+        row.suspicion != Suspicion::UnseenModel
+            && !self.operators.is_empty()
+            && results(row) == results(self.suspect)
+            && self.operators.iter().all(|name| operators_of(row).any(|it| it == *name))
+    }
 }
 
 impl Unchecked {
     /// Those of the run in `root`.
     pub(super) fn read(root: &Path) -> anyhow::Result<Self> {
-        let judged = read_outcome(root)?.tally.asked;
+        let outcome = read_outcome(root)?;
         let (checked, unchecked) = read_suspects(root)?
             .into_iter()
-            .partition::<Vec<_>, _>(|row| judged.contains_key(&name_of(root, row)));
+            .partition::<Vec<_>, _>(|row| outcome.tally.asked.contains_key(&name_of(root, row)));
 
-        Ok(Unchecked::grouped(&checked, unchecked))
+        Ok(Unchecked::placed(&checked, unchecked, &read_leads(root, &outcome, &checked)))
     }
 
     /// A suspect begins a group if it has an operator that no earlier one of its suspicion has.
-    fn grouped(checked: &[SuspectRow], unchecked: Vec<SuspectRow>) -> Self {
-        let mut seen = BTreeSet::new();
-        let mut begins_group = |row: &SuspectRow| {
-            let before = seen.len();
-            // The empty name stands for a script without operators.
-            seen.extend(operators_of(row).chain([""]).map(|name| (row.suspicion, name.to_owned())));
-            seen.len() > before
+    fn placed(checked: &[SuspectRow], unchecked: Vec<SuspectRow>, leads: &[Lead<'_>]) -> Self {
+        let tried: BTreeSet<(Suspicion, String)> = checked.iter().flat_map(features_of).collect();
+        let place = |row: &SuspectRow| {
+            let lead = leads.iter().filter(|it| it.fits(row)).max_by_key(|it| it.operators.len());
+            let is_like_checked = row.suspicion == Suspicion::UnseenModel
+                && features_of(row).all(|it| tried.contains(&it));
+            let finding = lead.map(|it| it.number.to_owned());
+            (finding.is_some() || is_like_checked).then_some(Placed { id: row.id, finding })
         };
-        for row in checked {
-            begins_group(row);
+
+        let mut seen = tried.clone();
+        let mut ordered = Vec::new();
+        let mut all =
+            Unchecked { suspects: Vec::new(), notable: 0, repeating: 0, placed: Vec::new() };
+        for row in unchecked {
+            let before = seen.len();
+            seen.extend(features_of(&row));
+            let is_first = seen.len() > before;
+            let is_unseen = row.suspicion == Suspicion::UnseenModel;
+            let placed = place(&row);
+
+            all.notable += usize::from(is_first || !is_unseen);
+            all.repeating += usize::from(placed.is_some() && !is_unseen);
+            // An unseen model gets its place from the first of its group.
+            let may_wait = placed.is_some() || (is_unseen && !is_first);
+            ordered
+                .push(((may_wait, may_wait && !is_first, row.suspicion, !is_first, row.id), row));
+            all.placed.extend(placed);
         }
 
-        let mut rows: Vec<(bool, SuspectRow)> =
-            unchecked.into_iter().map(|row| (begins_group(&row), row)).collect();
-        rows.sort_by_key(|(is_first, row)| (row.suspicion, !is_first, row.id));
-
-        let is_notable = |(is_first, row): &&(bool, SuspectRow)| {
-            *is_first || row.suspicion != Suspicion::UnseenModel
-        };
-        let notable = rows.iter().filter(is_notable).count();
-        Unchecked { suspects: rows.into_iter().map(|(_, row)| row).collect(), notable }
+        ordered.sort_by_key(|(order, _)| *order);
+        Unchecked { suspects: ordered.into_iter().map(|(_, row)| row).collect(), ..all }
     }
+
+    /// Writes the provisional places into the folder of the run's hunt.
+    pub(super) fn write_places(&self, root: &Path) -> anyhow::Result<()> {
+        let path = root.join(names::HUNT).join(PROBABLE);
+        if !self.placed.is_empty() || path.exists() {
+            write_if_changed(&path, &table::whole(&self.placed, &path)?)?;
+        }
+        Ok(())
+    }
+}
+
+/// One lead for each checked suspect that has shown a finding. A finding that cannot be read has
+/// none.
+fn read_leads<'a>(root: &Path, outcome: &'a Outcome, checked: &'a [SuspectRow]) -> Vec<Lead<'a>> {
+    let by_name: BTreeMap<String, &SuspectRow> =
+        checked.iter().map(|row| (name_of(root, row), row)).collect();
+
+    let mut leads = Vec::new();
+    for finding in outcome.defects.iter().filter(|it| !it.unfinished && !it.once) {
+        let file = finding.folder(&root.join(names::HUNT)).join(hunt_names::REDUCED);
+        let Ok((script, _)) = read_script(&file) else { continue };
+
+        let repeated = outcome.seen.iter().filter(|it| it.defect == finding.number);
+        let names = repeated.map(|it| &it.seed).chain([&finding.seed]);
+        leads.extend(names.filter_map(|name| by_name.get(name)).map(|suspect| Lead {
+            number: finding.like.as_ref().unwrap_or(&finding.number),
+            suspect,
+            operators: script.telling_operators(),
+        }));
+    }
+    leads
+}
+
+/// The empty name stands for a script without operators.
+fn features_of(row: &SuspectRow) -> impl Iterator<Item = (Suspicion, String)> {
+    operators_of(row).chain([""]).map(|name| (row.suspicion, name.to_owned()))
 }
 
 /// A class is written as `2 assertions: and*1 div*3`.
@@ -58,7 +151,7 @@ fn operators_of(row: &SuspectRow) -> impl Iterator<Item = &str> {
     row.class.split(' ').filter_map(|counted| Some(counted.rsplit_once('*')?.0))
 }
 
-pub(super) fn read_outcome(root: &Path) -> anyhow::Result<Outcome> {
+pub(in crate::commands::job) fn read_outcome(root: &Path) -> anyhow::Result<Outcome> {
     Ok(read_json(&root.join(names::HUNT).join(hunt_names::HUNT))?.unwrap_or_default())
 }
 
@@ -83,6 +176,10 @@ mod tests {
         }
     }
 
+    fn order(unchecked: &Unchecked) -> Vec<u32> {
+        unchecked.suspects.iter().map(|row| row.id).collect()
+    }
+
     #[test]
     fn a_script_with_a_new_operator_comes_first_and_every_crash_is_notable() {
         let checked = [row(1, Suspicion::UnseenModel, "=*1 div*2")];
@@ -95,9 +192,26 @@ mod tests {
             row(7, Suspicion::Crash, "mod*1"),
         ];
 
-        let Unchecked { suspects, notable } = Unchecked::grouped(&checked, unchecked);
-        let order: Vec<u32> = suspects.iter().map(|row| row.id).collect();
-        assert_eq!(order, [5, 7, 6, 3, 2, 4]);
-        assert_eq!(notable, 4);
+        let unchecked = Unchecked::placed(&checked, unchecked, &[]);
+        assert_eq!(order(&unchecked), [5, 7, 6, 3, 2, 4]);
+        assert_eq!(unchecked.notable, 4);
+        assert_eq!(unchecked.placed, [Placed { id: 2, finding: None }]);
+    }
+
+    #[test]
+    fn a_suspect_with_the_operators_of_a_finding_waits_behind_all_that_have_no_place() {
+        let checked = [row(1, Suspicion::InvalidModel, "=*1 div*2")];
+        let lead = Lead { number: "001", suspect: &checked[0], operators: ["div"].into() };
+        let unchecked = vec![
+            row(2, Suspicion::InvalidModel, "div*5"),
+            row(3, Suspicion::InvalidModel, "div*1 mod*1"),
+            row(4, Suspicion::InvalidModel, "=*2"),
+            row(5, Suspicion::Contradiction, "div*1"),
+            row(6, Suspicion::UnseenModel, "div*1"),
+        ];
+
+        let unchecked = Unchecked::placed(&checked, unchecked, &[lead]);
+        assert_eq!(order(&unchecked), [5, 4, 6, 3, 2]);
+        assert_eq!((unchecked.notable, unchecked.repeating), (5, 2));
     }
 }

@@ -18,6 +18,7 @@ use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::{Profiles, SolverSpec};
 use crate::solvers::solver::provision::{Cache, known_profiles};
 use crate::support::duration::parse_duration;
+use crate::support::note;
 
 // The arguments that the three subcommands share. A doc comment would replace their descriptions.
 #[derive(Clone, Debug, clap::Args)]
@@ -52,7 +53,12 @@ impl Suite {
             scripts_at(path)?;
             let parts = parts_at(path)?;
             ensure!(!parts.is_empty(), "{} has no run, defect or script in it", path.display());
-            files.extend(scripts_of(&parts)?);
+
+            let scripts = scripts_of(&parts)?;
+            if scripts.is_empty() {
+                note::once(&format!("{} has no confirmed defect, and so no test", path.display()));
+            }
+            files.extend(scripts);
         }
 
         let files_of_user = UsersFiles(Reader::new(solvers, self.profiles.as_deref(), interrupt));

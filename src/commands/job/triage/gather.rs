@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail, ensure};
 
-use super::{Given, TriageRequest};
+use super::{Given, TriageRequest, findings};
 use crate::commands::job::input::read as read_text;
 use crate::commands::job::known::add_known;
 use crate::commands::job::patterns::known_at;
@@ -16,7 +16,7 @@ use crate::defects::known::{self, Pattern};
 use crate::defects::oracle::queries::up_to;
 use crate::defects::results::{holds_defects, instances_with_candidates};
 use crate::defects::store::import::Scope;
-use crate::defects::store::reuse::{Begun, Inputs};
+use crate::defects::store::reuse::{Begun, Inputs, Placed};
 use crate::defects::store::views::{CLUSTERS, JSON, LIST, OF_ALL_DEFECTS};
 use crate::defects::store::{Examine, Found, Session, Store, Stored, import};
 use crate::fuzzing::config::RunConfig;
@@ -81,6 +81,23 @@ pub(super) fn runs_of_these_solvers(args: &TriageRequest) -> Vec<(&Path, RunConf
     .collect()
 }
 
+/// The runs among the inputs, if there are several of these solvers. Their triage is a merge.
+pub(super) fn merged_runs(args: &TriageRequest) -> Vec<PathBuf> {
+    let runs = runs_of_these_solvers(args);
+    if runs.len() > 1 {
+        runs.into_iter().map(|(root, _)| root.to_owned()).collect()
+    } else {
+        Vec::new()
+    }
+}
+
+/// The places of merged runs hold only under their own limit, and without further known causes.
+pub(super) fn choose_placed(args: &TriageRequest) -> Placed {
+    let runs = runs_of_these_solvers(args);
+    let holds = args.known.is_empty() && runs.iter().all(|(_, config)| config.limit == args.limit);
+    if runs.len() > 1 && holds { Placed::Counted } else { Placed::Checked }
+}
+
 /// The run whose own store this triage advances: its only input, if the result goes into that run
 /// and nothing else differs.
 pub(super) fn own_run(args: &TriageRequest) -> Option<PathBuf> {
@@ -117,16 +134,20 @@ pub(super) fn inputs(
     args: &TriageRequest,
     given: &Given,
     reader: &Reader<'_>,
+    placed: Placed,
 ) -> anyhow::Result<Inputs> {
     let instances = instances_with_candidates(&args.inputs)?;
-    let mut inputs = Inputs::default();
+    let mut inputs = Inputs::new(placed);
     for (root, config) in runs_of_these_solvers(args) {
-        inputs.add_run(import::of_run(root, &config.store_setting())?);
-        inputs.add_triage_of(root)?;
+        inputs.add_run(import::of_run(root, &config.store_setting())?)?;
     }
 
     for instance in instances {
         let (path, name) = (&instance.path, instance.name);
+        if inputs.is_counted(&path.display().to_string()) {
+            continue;
+        }
+
         let loss = given.losses.get(path);
         let limit = loss.map(|it| it.limit);
         let found = Found { name, limit, path: path.display().to_string(), ..Found::default() };
@@ -141,7 +162,9 @@ pub(super) fn inputs(
             Err(error) => inputs.add_unreadable(found, format!("{error:#}")),
         }
     }
-    if let Some(why) = inputs.lack() {
+    if let Some(why) = inputs.lack()
+        && findings::merge(&merged_runs(args))?.is_empty()
+    {
         let mut named: Vec<String> =
             args.inputs.iter().take(MOST_NAMED).map(|input| input.display().to_string()).collect();
         named.extend((args.inputs.len() > MOST_NAMED).then(|| "…".to_owned()));

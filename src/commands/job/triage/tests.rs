@@ -73,7 +73,7 @@ fn the_deadline_stops_solvers_at_once_and_what_there_is_is_written() {
     assert!(!user.is_set() && triage.stopped == Some(Stopped::Budget));
     assert_eq!((triage.defects.len(), triage.dropped.len()), (0, 3));
     let list = fs::read_to_string(args.out.join(LIST)).expect("the list");
-    assert!(list.contains("- 3 more were not tried: the budget was used up"), "{list}");
+    assert!(list.contains("- 3 more without a result: the budget was used up"), "{list}");
     let json = fs::read_to_string(args.out.join("triage.json")).expect("the list for programs");
     assert!(json.contains("\"stopped\": \"budget\""), "{json}");
 }
@@ -87,7 +87,7 @@ fn an_interrupt_of_the_user_is_told_from_a_deadline() {
     let triage =
         triaged(&args, &user, Some(Instant::now() + Duration::from_mins(10))).expect("a result");
     assert_eq!(triage.stopped, Some(Stopped::Interrupted));
-    assert!(triage.markdown().contains("- 3 more were not tried: the triage was interrupted"));
+    assert!(triage.markdown().contains("- 3 more without a result: the triage was interrupted"));
 }
 
 /// Arguments for two scripts that are slow for different reasons, and for one that is not slow.

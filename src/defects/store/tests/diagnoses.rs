@@ -13,7 +13,7 @@ use crate::defects::reports::{Diagnosis, Fold, Robustness};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::settings::{OptionChange, OptionChangeKind};
 
-fn strings_since(release: &str) -> Diagnosis {
+pub(super) fn strings_since(release: &str) -> Diagnosis {
     Diagnosis {
         last_good: "1".into(),
         first_bad: release.into(),
@@ -26,7 +26,7 @@ fn strings_since(release: &str) -> Diagnosis {
     }
 }
 
-fn signature(atom: &str, diagnosis: Diagnosis) -> Signature {
+pub(super) fn signature(atom: &str, diagnosis: Diagnosis) -> Signature {
     Signature {
         pairing: Pairing::Releases,
         diagnosis: Some(diagnosis),
@@ -192,27 +192,21 @@ fn doubtful_defects_are_counted_after_the_others_and_claim_nothing() {
 
 #[test]
 fn a_search_reduces_no_further_script_of_a_cause_while_a_new_one_waits() {
-    let searched = Searched {
-        seconds: 1e3,
-        learns: true,
-        diagnoses: true,
-        confirms: true,
-        reports: true,
-        generation: Some(9),
-    };
+    let searched =
+        Searched { seconds: 1e3, learns: true, confirms: true, reports: true, generation: Some(9) };
     let reduces_further = |store: &Store| {
         let steps = Plan::of_search(store, searched).steps;
-        [Occasion::Doubtful, Occasion::Promising, Occasion::Example, Occasion::Spare]
+        [Occasion::Doubtful, Occasion::Example, Occasion::Spare]
             .map(|occasion| steps.contains(&Step::Reduce(occasion)))
     };
 
     let mut store = of(&[]);
     add_reduced(&mut store, AT, strings_since("2"));
     add_unreduced(&mut store, NUMBER, strings_since("2"));
-    assert_eq!(reduces_further(&store), [true; 4]);
+    assert_eq!(reduces_further(&store), [true; 3]);
 
     store.add(Found { script: Stored(script(BOTH)), ..Found::default() });
-    assert_eq!(reduces_further(&store), [false; 4]);
+    assert_eq!(reduces_further(&store), [false; 3]);
 }
 
 #[test]
@@ -261,7 +255,7 @@ fn a_good_script_behind_a_lucky_witness_is_left_to_the_next_night() {
 
 /// Confirms a user's script, and then has no time for the test for luck.
 #[derive(Debug)]
-struct OutOfTime;
+pub(super) struct OutOfTime;
 
 type Asked<T> = Result<T, OracleError>;
 

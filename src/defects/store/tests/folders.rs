@@ -20,6 +20,7 @@ fn candidate(store: &Store, individual: u32, atom: &str) -> Candidate {
         text,
         search,
         origin: Origin::Input,
+        place: None,
     }
 }
 

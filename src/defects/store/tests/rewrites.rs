@@ -95,8 +95,10 @@ fn a_search_that_avoids_one_rewrite_of_regular_expressions_keeps_the_others() {
         rewrites: signature::MissingRewrites::of(["re.*".into()].into()),
         ..Signature::default()
     };
-    let without =
-        without_cause(&script("(str.in_re a (re.comp (re.* re.all)))"), &signature.key().avoided());
+    let without = masking::without_cause(
+        &script("(str.in_re a (re.comp (re.* re.all)))"),
+        &signature.key().avoided(),
+    );
     let text = empty(Path::new("")).setting().text(&without.expect("it has the operator"));
     assert!(text.contains(r#"(str.in_re a (re.comp (re.range "0" "9")))"#), "{text}");
 }

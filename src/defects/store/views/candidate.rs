@@ -10,7 +10,7 @@ use crate::defects::reports::candidate::{
     DefectRecord, DefectState, SearchResult, candidate_report, confirmation_lines, runs_table,
 };
 use crate::defects::reports::names::with_short_names;
-use crate::defects::store::{Dismissal, Entry, Folder, Store};
+use crate::defects::store::{Dismissal, Entry, Folder, Place, Store};
 
 /// A script of a run, as one of its folders shows it.
 pub(super) struct Shown<'a> {
@@ -46,7 +46,8 @@ impl<'a> Shown<'a> {
 
     pub(super) fn candidate_files(&self) -> BTreeMap<String, String> {
         let text = &self.entry.found.text;
-        let report = candidate_report(&self.record, self.search, text);
+        let place = self.entry.found.place.as_ref().and_then(Place::describe);
+        let report = candidate_report(&self.record, self.search, place.as_deref(), text);
         let report = with_short_names(&report, &[&self.record.target, &self.record.reference]);
         [(INSTANCE, text.clone()), (RUNS, self.table()), (REPORT, report)]
             .map(|(name, text)| (name.into(), text))
@@ -125,4 +126,9 @@ pub(crate) fn count_with_cause(store: &Store) -> usize {
     };
     let folders = store.folders().into_iter();
     folders.filter(|&(folder, id)| matches!(folder, Folder::Candidate(_)) && has_cause(id)).count()
+}
+
+/// How many of a run's candidates are not examined, but have a provisional place.
+pub(crate) fn count_placed(store: &Store) -> usize {
+    store.entries.iter().filter(|entry| entry.like().is_some()).count()
 }

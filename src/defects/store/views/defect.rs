@@ -17,7 +17,8 @@ use crate::defects::store::link::Link;
 use crate::defects::store::{Entry, Origin, Signature, Store};
 use crate::smt::smtlib::logic::certain_logic;
 
-pub(super) fn report(store: &Store, cause: &Cause) -> DefectReport {
+/// `probable` are the unexamined candidates that probably have the cause.
+pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> DefectReport {
     let setting = store.setting();
     let best = &store.entries[cause.best];
     let judged = best.judged.as_deref();
@@ -54,7 +55,10 @@ pub(super) fn report(store: &Store, cause: &Cause) -> DefectReport {
         members: ids.iter().map(|&id| member(store, id)).collect(),
         examples: examples.into_iter().map(|id| example(store, &store.entries[id])).collect(),
         pattern: pattern_report(store, cause, &ids),
-        cause: cause_report(store, cause, &links),
+        cause: CauseReport {
+            probable: probable.len() + count_stood_for(store, ids.iter().chain(&probable)),
+            ..cause_report(store, cause, &links)
+        },
         like: (),
         confirmed: confirmed.cloned(),
         comparison: judged.and_then(|judged| judged.comparison.clone()).or(explained.comparison),
@@ -81,7 +85,13 @@ pub(super) fn report(store: &Store, cause: &Cause) -> DefectReport {
         },
         logic: certain_logic(best.reported()),
         ids,
+        probable_ids: probable,
     }
+}
+
+/// The candidates of merged runs of which these entries have only the names.
+fn count_stood_for<'a>(store: &Store, ids: impl Iterator<Item = &'a usize>) -> usize {
+    ids.map(|&id| store.entries[id].found.stands_for.len()).sum()
 }
 
 /// The reported witness comes first. Two parts of one script count once.
@@ -142,6 +152,7 @@ fn cause_report(store: &Store, cause: &Cause, links: &[(usize, Link)]) -> CauseR
             .map(|it| it.function.clone()),
         fails_in_safe_mode: explained.and_then(|it| it.fails_in_safe_mode),
         joined: links.iter().map(|(_, link)| link.explain(&compared_key)).collect(),
+        probable: 0,
         location: best.location.as_deref().cloned(),
     }
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use super::{
-    CLUSTERS, COMMENTS, INSTANCE, ISSUE, JSON, LIST, List, REPORT, REPORT_JSON, WITNESSES,
+    CLUSTERS, COMMENTS, INSTANCE, ISSUE, JSON, LIST, List, PROBABLE, REPORT, REPORT_JSON, WITNESSES,
 };
 use crate::defects::explain::FLAME_GRAPH;
 use crate::defects::reports::CauseReport;
@@ -13,6 +13,7 @@ use crate::defects::reports::DefectReport;
 use crate::defects::reports::benchexec;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::store::event::Dismissal;
+use crate::defects::store::placing::{MOST_PROBABLE, choose_varied};
 use crate::defects::store::state::Store;
 use crate::solvers::solver::process::Limits;
 use crate::support::storage::names::{INTERNAL_ERRORS, PATTERN, REDUCED};
@@ -25,12 +26,13 @@ const MOST_UNREDUCED: usize = 200;
 pub(crate) const OF_ALL_DEFECTS: [&str; 4] =
     [ISSUE, COMMENTS, benchexec::BENCHMARK, benchexec::PROPERTY];
 /// The files that a defect may lack. One that an earlier state left is removed.
-pub(super) const OPTIONAL: [&str; 8] = [
+pub(super) const OPTIONAL: [&str; 9] = [
     PATTERN,
     ISSUE,
     benchexec::TASK,
     FLAME_GRAPH,
     WITNESSES,
+    PROBABLE,
     REPORT_JSON,
     "growth.svg",
     "growth.csv",
@@ -42,9 +44,6 @@ pub(super) fn of_defect(
     list: &List,
     defect: &DefectReport,
 ) -> BTreeMap<String, String> {
-    let setting = store.setting();
-    let ids = &defect.ids;
-
     let mut files = vec![
         (INSTANCE, defect.as_found.text.clone()),
         (REDUCED, defect.instance.clone()),
@@ -68,24 +67,38 @@ pub(super) fn of_defect(
     );
     let mut files: BTreeMap<String, String> =
         files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect();
-    // The list counts a script once, but each of its parts may have a witness.
-    let witnesses = store.grouping.cause_of(ids[0]).into_iter().flat_map(|cause| &cause.witnesses);
-    let further = witnesses.map(|(id, _)| id).filter(|id| !ids.contains(id));
-    for (place, entry) in
-        ids.iter().chain(further).map(|&id| &store.entries[id]).enumerate().skip(1)
-    {
-        if entry.reduced.is_some() || place <= MOST_UNREDUCED {
-            let stem =
-                format!("{WITNESSES}/{:.100}", internal_errors::file_name(&entry.found.name));
-            let name = Some(format!("{stem}.smt2")).filter(|name| !files.contains_key(name));
 
-            files.insert(
-                name.unwrap_or_else(|| format!("{stem}-{place}.smt2")),
-                setting.text(entry.witness()),
-            );
-        }
-    }
+    let probable = choose_varied(&defect.probable_ids, MOST_PROBABLE, &store.entries);
+    add_scripts(&mut files, WITNESSES, &choose_witnesses(store, &defect.ids), store);
+    add_scripts(&mut files, PROBABLE, &probable, store);
     files
+}
+
+/// The members after the reported one that get a file: all reduced ones, and a varied sample of
+/// the others.
+fn choose_witnesses(store: &Store, members: &[usize]) -> Vec<usize> {
+    let (mut chosen, mut unreduced): (Vec<usize>, Vec<usize>) =
+        members[1..].iter().partition(|&&id| store.entries[id].reduced.is_some());
+
+    // The list counts a script once, but each of its parts may have a witness.
+    let witnesses = store.grouping.cause_of(members[0]).into_iter().flat_map(|it| &it.witnesses);
+    chosen.extend(witnesses.map(|&(id, _)| id).filter(|id| !members.contains(id)));
+
+    if unreduced.len() > MOST_UNREDUCED {
+        unreduced = choose_varied(&unreduced, MOST_UNREDUCED, &store.entries);
+    }
+    [chosen, unreduced].concat()
+}
+
+fn add_scripts(files: &mut BTreeMap<String, String>, folder: &str, ids: &[usize], store: &Store) {
+    for (&id, number) in ids.iter().zip(1..) {
+        let entry = &store.entries[id];
+        let stem = format!("{folder}/{:.100}", internal_errors::file_name(&entry.found.name));
+        let name = Some(format!("{stem}.smt2")).filter(|name| !files.contains_key(name));
+
+        let name = name.unwrap_or_else(|| format!("{stem}-{number}.smt2"));
+        files.insert(name, store.setting().text(entry.witness()));
+    }
 }
 
 /// Writes a folder for each defect, and then the lists.

@@ -7,13 +7,14 @@ use crate::defects::explain::Location;
 use crate::defects::reports::rank::rank;
 use crate::defects::reports::{DefectReport, Dropped, List, Reason, Stopped, Target};
 use crate::defects::store::grouping::Cause;
-use crate::defects::store::{Dismissal, Entry, Store};
+use crate::defects::store::{Dismissal, Entry, Found, Store};
 
 impl List {
     /// `stopped` says why steps are left, if any are.
     pub(crate) fn of(store: &Store, stopped: Option<Stopped>) -> Self {
-        let causes = store.causes().filter(|cause| is_listed(store, cause));
-        let mut defects: Vec<_> = causes.map(|cause| report(store, cause)).collect();
+        let causes = store.grouping.causes.iter().zip(store.probable_members());
+        let listed = causes.filter(|(cause, _)| cause.known.is_none() && is_listed(store, cause));
+        let mut defects: Vec<_> = listed.map(|(cause, ids)| report(store, cause, ids)).collect();
         rank(&mut defects);
 
         // The number of a cause is settled only when it is confirmed.
@@ -23,24 +24,15 @@ impl List {
         }
         tell_apart(&mut defects);
 
-        let listed: BTreeSet<usize> =
-            defects.iter().flat_map(|it| &it.ids).map(|&id| store.whole(id)).collect();
-        let is_whole = |entry: &Entry| !entry.found.is_known() && entry.found.part_of.is_none();
-        let wholes = || store.entries.iter().enumerate().filter(|(_, entry)| is_whole(entry));
-        let dropped = |(id, entry): (usize, &Entry)| Dropped {
-            instance: entry.found.name.clone(),
-            reason: why_dropped(store, id)
-                .unwrap_or(Reason::NotTried(stopped.unwrap_or(Stopped::Budget))),
-            confirmed_by_run: entry.found.confirmed_by_run,
-        };
-
+        let wholes = store.entries.iter().filter(|it| is_whole(it));
         let setting = store.setting();
         List {
             program: env!("CARGO_PKG_VERSION"),
-            instances: wholes().count(),
+            instances: wholes.map(|it| 1 + it.found.stands_for.len()).sum(),
             withdrawn: withdrawn(store, &defects),
+            dropped: list_dropped(store, &defects, stopped.unwrap_or(Stopped::Budget)),
             defects,
-            dropped: wholes().filter(|(id, _)| !listed.contains(id)).map(dropped).collect(),
+            findings: Vec::new(),
             stopped,
             conditions: setting.conditions.clone(),
             solver_seconds: store.seconds(),
@@ -53,6 +45,51 @@ impl List {
             },
         }
     }
+}
+
+fn is_whole(entry: &Entry) -> bool {
+    !entry.found.is_known() && entry.found.part_of.is_none()
+}
+
+/// The scripts that are members of none of these defects.
+fn list_dropped(store: &Store, defects: &[DefectReport], stopped: Stopped) -> Vec<Dropped> {
+    let listed: BTreeSet<usize> =
+        defects.iter().flat_map(|it| &it.ids).map(|&id| store.whole(id)).collect();
+    let numbers: BTreeMap<usize, usize> = defects.iter().map(|it| (it.ids[0], it.number)).collect();
+
+    let reason_of_one_like = |id: usize| {
+        let examined = store.entries[id].like().unwrap_or(id);
+        let number = store.grouping.cause_of(examined).and_then(|it| numbers.get(&it.best));
+        match number {
+            Some(&number) => Reason::Probably(number),
+            None if store.entries[examined].is_new() => Reason::NotTried(stopped),
+            None => Reason::Resembles(store.entries[examined].found.name.clone()),
+        }
+    };
+
+    let mut dropped = Vec::new();
+    for (id, entry) in store.entries.iter().enumerate().filter(|(_, it)| is_whole(it)) {
+        let Found { name, confirmed_by_run, stands_for, .. } = &entry.found;
+        if !listed.contains(&id) {
+            let reason = match why_dropped(store, id) {
+                Some(reason) => reason,
+                None if entry.like().is_some() => reason_of_one_like(id),
+                None => Reason::NotTried(stopped),
+            };
+            dropped.push(Dropped {
+                instance: name.clone(),
+                reason,
+                confirmed_by_run: *confirmed_by_run,
+            });
+        }
+
+        dropped.extend(stands_for.iter().map(|name| Dropped {
+            instance: name.clone(),
+            reason: reason_of_one_like(id),
+            confirmed_by_run: false,
+        }));
+    }
+    dropped
 }
 
 /// Names a further function of each defect that is stuck in the same one as others.

@@ -9,7 +9,9 @@ use std::path::{Path, PathBuf};
 
 use super::candidate::Shown;
 use super::files::{OPTIONAL, of_defect};
-use super::{CONFIRMATION, CONFIRMED, INSTANCE, ISSUE, List, RECORD, REPORT_JSON, WITNESSES};
+use super::{
+    CONFIRMATION, CONFIRMED, INSTANCE, ISSUE, List, PROBABLE, RECORD, REPORT_JSON, WITNESSES,
+};
 use crate::defects::reports::candidate::{DefectRecord, DefectState};
 use crate::defects::store::{Candidate, Folder, Store};
 use crate::support::storage::{RecordError, names, rendered};
@@ -187,7 +189,7 @@ impl RunFolders {
                 [&OPTIONAL[..], &[names::REDUCED, CONFIRMATION, CONFIRMED]].concat()
             }
             // A former defect keeps its evidence, which the store lacks if it was imported.
-            Folder::Candidate(_) => vec![WITNESSES, REPORT_JSON, ISSUE],
+            Folder::Candidate(_) => vec![WITNESSES, PROBABLE, REPORT_JSON, ISSUE],
         };
         let fill = |path: &Path| {
             rendered::write(path, files, &optional)?;

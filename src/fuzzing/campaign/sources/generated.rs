@@ -3,8 +3,9 @@
 use std::ops::Range;
 use std::sync::MutexGuard;
 
-use super::{Bred, Generation, REDRAWS, ScriptSource};
+use super::{Bred, Generation, ScriptSource};
 use crate::defects::store::PROBE;
+use crate::fuzzing::campaign::balance::{Kind, SMALL};
 use crate::fuzzing::campaign::setup::Setup;
 use crate::fuzzing::campaign::state::State;
 use crate::smt::generator::general::parts::{LOGIC, SEEDS};
@@ -13,7 +14,7 @@ use crate::smt::operator::local::extend_leaves;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::{Individual, Origin};
 use crate::support::mutex::Mutex;
-use crate::support::random::{below, between, chance};
+use crate::support::random::{below, between};
 
 /// An extended script begins as one of the first 2^k small ones, for a k between these, and gets so
 /// many further leaves.
@@ -31,7 +32,7 @@ impl ScriptSource for Fresh {
     }
 }
 
-/// Fresh scripts, most of them without the operators of a known cause.
+/// Fresh scripts without the operators of an avoided cause.
 #[derive(Debug)]
 pub(in crate::fuzzing::campaign) struct Immigrants;
 
@@ -41,6 +42,10 @@ impl ScriptSource for Immigrants {
         generation
             .draw_unexplained(slots, |slot, rng| Some(Bred::new(slot, fresh.generate(rng), "")));
     }
+
+    fn kind(&self) -> Option<Kind> {
+        Some(Kind::Fresh)
+    }
 }
 
 fn small_scripts<'a>(setup: &Setup<'_>, state: &'a State) -> MutexGuard<'a, Small> {
@@ -49,7 +54,7 @@ fn small_scripts<'a>(setup: &Setup<'_>, state: &'a State) -> MutexGuard<'a, Smal
     small.lock()
 }
 
-/// All small scripts, the smallest first, but those with a known defect.
+/// All small scripts, the smallest first, but those with an avoided pattern.
 #[derive(Debug)]
 pub(in crate::fuzzing::campaign) struct Smallest;
 
@@ -60,8 +65,8 @@ impl ScriptSource for Smallest {
         let skipped = setup.config.screening.map_or(0, |it| usize::from(it.small_skipped));
         for (slot, place) in slots.clone().zip(skipped + (number as usize - 1) * slots.len()..) {
             let script = small.nth(place);
-            if let Some(script) = script.filter(|it| !state.knowledge.occurs_in(it)) {
-                generation.add(Bred::new(slot, script, "small"));
+            if let Some(script) = script.filter(|it| !state.knowledge.avoided.has_pattern_in(it)) {
+                generation.add(Bred::new(slot, script, SMALL));
             }
         }
     }
@@ -86,6 +91,10 @@ impl ScriptSource for Extended {
             extend_leaves(&mut script, leaves, &literals, rng)?;
             setup.fragment.admits(&script).is_ok().then(|| Bred::new(slot, script, "extended"))
         });
+    }
+
+    fn kind(&self) -> Option<Kind> {
+        Some(Kind::Fresh)
     }
 }
 
@@ -145,21 +154,17 @@ impl ScriptSource for Theories {
         let (setup, Some(schedule)) = (generation.setup, &generation.state.schedule) else {
             return;
         };
-        let knowledge = &generation.state.knowledge;
         let unfinished = generation.state.unfinished_individuals().map(|it| it.operator.as_str());
         let turns = schedule.turns(slots.len() as u32, unfinished);
 
         let first = slots.start;
-        generation.draw(first..first + turns.len() as u32, |slot, rng| {
-            let source = turns[(slot - first) as usize];
-            let (mut script, name) = schedule.script(source, setup, rng);
-            for _ in 0..REDRAWS {
-                if chance(rng, knowledge.worth(&script)) {
-                    break;
-                }
-                (script, _) = schedule.script(source, setup, rng);
-            }
+        generation.draw_unexplained(first..first + turns.len() as u32, |slot, rng| {
+            let (script, name) = schedule.script(turns[(slot - first) as usize], setup, rng);
             Some(Bred::new(slot, script, name))
         });
+    }
+
+    fn kind(&self) -> Option<Kind> {
+        Some(Kind::Fresh)
     }
 }

@@ -4,6 +4,7 @@
 use std::ops::Range;
 
 use super::{Bred, Generation, ScriptSource};
+use crate::fuzzing::campaign::balance::Kind;
 use crate::fuzzing::campaign::mutators::{self, MIXED};
 use crate::fuzzing::campaign::setup::Setup;
 use crate::fuzzing::config::Mutators;
@@ -83,6 +84,10 @@ impl ScriptSource for Offspring {
             let parents = first.into_iter().chain(second).collect();
             Some(Bred { origin, parents, ..Bred::new(slot, script, operator.unwrap_or_default()) })
         });
+    }
+
+    fn kind(&self) -> Option<Kind> {
+        Some(Kind::Offspring)
     }
 }
 

@@ -138,7 +138,7 @@ impl Forking {
         limits: &Limits,
         interrupt: &Interrupt,
     ) -> Result<Option<Run>, NotServed> {
-        let Watching { pause, covering } = task.watching;
+        let Watching { pause, covering, sampling } = task.watching;
         let kind = Kind {
             arguments: task.command.arguments.clone(),
             environment: task.command.environment.clone(),
@@ -158,6 +158,7 @@ impl Forking {
             blanks: kind.header.as_ref().and(self.warm_up).map_or(0, |warm_up| warm_up.blanks),
             pause,
             covering,
+            sampling,
         };
         server.run(fork, limits, interrupt).map(Some).inspect_err(|_| {
             let mut state = state();

@@ -24,6 +24,7 @@ use super::capture::Capture;
 use super::cgroup::Cgroup;
 use super::forked::{self, Forked, Unreaped};
 use super::group::Group;
+use super::sampling::Sampling;
 use super::spawn::{self, Child};
 use super::status::{children, cpu_clock};
 use super::watch::{LONGEST_SLEEP, Pause, Started};
@@ -86,6 +87,7 @@ pub(crate) struct Fork<'a> {
     pub(crate) pause: Option<Pause<'a>>,
     /// Only for a server that was started with these breakpoints.
     pub(crate) covering: Option<Covering<'a>>,
+    pub(crate) sampling: Option<Sampling<'a>>,
 }
 
 /// A running server. Many threads may use it at once. Dropping it ends it.
@@ -257,12 +259,16 @@ impl Server {
             // Most children end before that, and a look costs a tenth of such a run.
             first_look: LONGEST_SLEEP,
             pause: fork.pause,
+            is_sampled: fork.sampling.is_some(),
         };
         let (run, child) = child.watch(started, limits, interrupt).map_err(io::Error::other)?;
         self.waiting.lock().extend(child);
 
         if let Some(covering) = fork.covering {
             covering.collect(fork.folder);
+        }
+        if let Some(sampling) = fork.sampling {
+            sampling.collect(fork.folder);
         }
         Ok(Run { cpu_seconds: run.cpu_seconds + forking.as_secs_f64(), ..run })
     }

@@ -13,6 +13,7 @@ use nix::sys::socket::{MsgFlags, recv};
 use super::capture::Capture;
 use super::folder::Folder;
 use super::group::Group;
+use super::sampling::Ticker;
 use super::{Exit, Interrupt, Limits, Observer, ProcessError, Run, Signal, Stopped};
 
 /// How long a run sleeps at most between two looks at its CPU clocks: the overshoot of the CPU
@@ -61,6 +62,8 @@ pub(super) struct Started<'a> {
     /// When its clocks are looked at first.
     pub(super) first_look: Duration,
     pub(super) pause: Option<Pause<'a>>,
+    /// Whether it is asked for its stacks after the pause.
+    pub(super) is_sampled: bool,
 }
 
 /// Watches a run to its end, then kills and reaps all its processes. A persistent child that has
@@ -87,6 +90,8 @@ pub(super) fn to_its_end(
         started: started.at,
         stopping: None,
         pause,
+        is_sampled: started.is_sampled,
+        ticker: None,
     };
     let watched = watch.until_exit(started.first_look);
     let is_killed = watch.stopping.as_ref().is_some_and(|stopping| stopping.killed);
@@ -168,6 +173,9 @@ struct Watch<'a> {
     stopping: Option<Stopping>,
     /// Until it has come.
     pause: Option<Pause<'a>>,
+    is_sampled: bool,
+    /// From the end of the pause until the run is stopped.
+    ticker: Option<Ticker>,
 }
 
 impl Watch<'_> {
@@ -180,13 +188,21 @@ impl Watch<'_> {
         if self.wait(next_look.saturating_duration_since(Instant::now()), false)? {
             return Ok(());
         }
-        while !self.wait(next_look.saturating_duration_since(Instant::now()), true)? {
+        while !self.wait(self.time_to_sleep(next_look), true)? {
+            if let Some(ticker) = &mut self.ticker {
+                ticker.ask_if_due(self.group);
+            }
             // Output wakes us too, and says nothing about the clocks.
             if Instant::now() >= next_look || self.prints_too_much() || self.interrupt.is_set() {
                 next_look = Instant::now() + self.enforce();
             }
         }
         Ok(())
+    }
+
+    fn time_to_sleep(&self, next_look: Instant) -> Duration {
+        let waking = self.ticker.as_ref().map_or(next_look, |it| it.next.min(next_look));
+        waking.saturating_duration_since(Instant::now())
     }
 
     /// Stops the run if it has reached a limit; says how long to sleep until the next look.
@@ -226,8 +242,10 @@ impl Watch<'_> {
             self.pause.take_if(|pause| used.cpu_seconds >= pause.after_seconds)
         {
             if self.goes_on_after(pause) {
-                return Duration::try_from_secs_f64(self.limits.cpu_seconds - used.cpu_seconds)
-                    .map_or(LONGEST_SLEEP, |left| left.min(LONGEST_SLEEP));
+                let left = self.limits.cpu_seconds - used.cpu_seconds;
+                let left = Duration::try_from_secs_f64(left).unwrap_or(LONGEST_SLEEP);
+                self.ticker = self.is_sampled.then(|| Ticker::over(left));
+                return left.min(LONGEST_SLEEP);
             }
             if self.interrupt.is_set() { Stopped::Interrupted } else { Stopped::Cpu }
         } else {
@@ -276,6 +294,7 @@ impl Watch<'_> {
         };
         let (signal, grace) = gentle.unwrap_or((Signal::SIGKILL, Duration::ZERO));
 
+        self.ticker = None;
         self.group.signal(signal);
         if gentle.is_some() {
             // A paused run handles no signal.

@@ -1,0 +1,189 @@
+//! Where a search's own run of a candidate was stuck, and what the script has. Both are known
+//! without a further solver run, and say how alike two candidates are.
+
+use std::cmp::Ordering;
+use std::hash::BuildHasher;
+
+use rustc_hash::FxBuildHasher;
+use serde::{Deserialize, Serialize};
+
+use super::operators::{BASIC, applications, is_specific};
+use super::signature::Signature;
+use crate::defects::explain::{Component, Frames};
+use crate::defects::oracle::needs::Need;
+use crate::defects::oracle::theory::Theory;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::answer::Answer;
+use crate::support::markdown::code;
+
+/// The few samples of a short run do not measure a lower share, in per cent.
+const LEAST_SHARE: u8 = 10;
+/// A function with this share in two runs, such as `main`, says nothing about their likeness.
+const NEARLY_ALWAYS: u8 = 80;
+/// The weights of a script's features. A connective counts only for what a cause needs.
+const SPECIFIC_WEIGHT: u8 = 3;
+const BASIC_WEIGHT: u8 = 1;
+
+/// What the run that found a candidate shows of it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Place {
+    pub(super) gives_up: bool,
+    /// `None` without symbols, or without a telling reason for `unknown`.
+    pub(super) component: Option<Component>,
+    /// The looping function, or the reason for `unknown`.
+    pub(super) detail: Option<String>,
+    /// The share of each hot function.
+    pub(super) stacks: Profile,
+    /// The rare blocks that the run has reached. Those of changed functions count several times.
+    pub(super) rare_blocks: u64,
+}
+
+impl Place {
+    /// The place of a run that has ended with this answer.
+    pub(crate) fn of(answer: &Answer, frames: Option<&Frames>, rare_blocks: u64) -> Self {
+        let unsampled = Place { rare_blocks, ..Place::default() };
+
+        match (answer, frames) {
+            (Answer::Unknown(reason), _) => Place {
+                gives_up: true,
+                component: Component::giving_up(reason),
+                detail: Some(reason.clone()).filter(|it| !it.is_empty()),
+                ..unsampled
+            },
+            (_, Some(Frames::Named(stacks))) => Place {
+                component: Component::stuck_in(stacks),
+                detail: stacks.looping_function().map(str::to_owned),
+                stacks: Profile::of_shares(stacks.shares()),
+                ..unsampled
+            },
+            (_, Some(Frames::Stripped(stacks))) => {
+                Place { stacks: Profile::of_shares(stacks.shares()), ..unsampled }
+            }
+            (_, None) => unsampled,
+        }
+    }
+
+    /// A sentence of Markdown; `None` if the run has shown nothing.
+    pub(super) fn describe(&self) -> Option<String> {
+        let detail = code(self.detail.as_ref()?);
+        Some(match &self.component {
+            _ if self.gives_up => format!("The target gave up, with the reason {detail}."),
+            Some(Component::Other(_)) | None => format!("The target was stuck in {detail}."),
+            Some(component) => format!("The target was stuck in {component}, in {detail}."),
+        })
+    }
+}
+
+/// The operators and commands of a script.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Outline {
+    pub(super) theory: Theory,
+    pub(super) features: Profile,
+    /// Whether it has only the operators that nearly every script of its theory has.
+    is_plain: bool,
+}
+
+impl Outline {
+    pub(super) fn of(script: &Script) -> Self {
+        let mut operators: Vec<&str> = applications(script).map(|(_, name)| name).collect();
+        operators.sort_unstable();
+        operators.dedup();
+
+        let weigh = |name: &str| match name {
+            _ if is_specific(name) => SPECIFIC_WEIGHT,
+            _ if BASIC.contains(&name) => BASIC_WEIGHT,
+            _ => 0,
+        };
+        let of_operators = operators.iter().map(|name| (hash(name), weigh(name)));
+        let of_needs = Need::all_of(script).into_iter().map(|it| (hash_need(&it), SPECIFIC_WEIGHT));
+
+        Outline {
+            theory: Theory::of(script),
+            features: Profile::of(of_operators.chain(of_needs)),
+            is_plain: !operators.iter().any(|name| is_specific(name)),
+        }
+    }
+
+    /// Whether the script has all operators and commands that the cause with this key needs.
+    pub(super) fn has_all_of(&self, key: &Signature) -> bool {
+        key.operators.iter().all(|name| self.features.has(hash(name)))
+            && key.needs.iter().all(|need| self.features.has(hash_need(need)))
+    }
+
+    /// Whether that cause would explain the script, if it were slow. A basic operator such as `+`
+    /// explains only a script that has nothing else.
+    pub(super) fn is_explained_by(&self, key: &Signature) -> bool {
+        (key.theory == self.theory || !key.rewrites.is_empty())
+            && (self.is_plain || key.operators.iter().all(|name| is_specific(name)))
+            && self.has_all_of(key)
+    }
+}
+
+/// The hashes of names with a weight each, sorted. A night has too many candidates to keep names.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct Profile(Vec<(u32, u8)>);
+
+impl Profile {
+    fn of(weights: impl Iterator<Item = (u32, u8)>) -> Self {
+        let mut weights: Vec<(u32, u8)> = weights.collect();
+        weights.sort_unstable();
+        weights.shrink_to_fit();
+        Profile(weights)
+    }
+
+    fn of_shares(shares: impl IntoIterator<Item = (String, u8)>) -> Self {
+        let measured = shares.into_iter().filter(|&(_, share)| share >= LEAST_SHARE);
+        Profile::of(measured.map(|(name, share)| (hash(&name), share)))
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    fn has(&self, hash: u32) -> bool {
+        self.0.binary_search_by_key(&hash, |&(own, _)| own).is_ok()
+    }
+
+    /// The weighted Jaccard distance, from 0 to 1.
+    pub(super) fn distance_to(&self, other: &Profile) -> f32 {
+        let mut ours = &self.0[..];
+        let mut theirs = &other.0[..];
+        let mut shared = 0;
+        let mut all = 0;
+
+        while let ([(one, own), our_rest @ ..], [(another, their), their_rest @ ..]) =
+            (ours, theirs)
+        {
+            match one.cmp(another) {
+                Ordering::Less => {
+                    all += u32::from(*own);
+                    ours = our_rest;
+                }
+                Ordering::Greater => {
+                    all += u32::from(*their);
+                    theirs = their_rest;
+                }
+                Ordering::Equal => {
+                    if *own.min(their) < NEARLY_ALWAYS {
+                        shared += u32::from(*own.min(their));
+                        all += u32::from(*own.max(their));
+                    }
+                    ours = our_rest;
+                    theirs = their_rest;
+                }
+            }
+        }
+        all += ours.iter().chain(theirs).map(|&(_, weight)| u32::from(weight)).sum::<u32>();
+
+        if all == 0 { 0.0 } else { 1.0 - shared as f32 / all as f32 }
+    }
+}
+
+fn hash(name: &str) -> u32 {
+    FxBuildHasher.hash_one(name) as u32
+}
+
+fn hash_need(need: &Need) -> u32 {
+    hash(&need.to_string())
+}

@@ -1,0 +1,54 @@
+//! Provisional places on a real solver: from the ladder's samples to the merge of runs.
+
+use serde_json::Value;
+
+use crate::support::folder::{Folder, has};
+
+/// Each run has so many slow scripts, all with one cause.
+const SCRIPTS: usize = 8;
+
+/// Searches only scripts on which Z3str3 loops, and examines none. Their lengths differ by run.
+fn search(folder: &Folder, run: usize, options: &str) {
+    for number in 0..SCRIPTS {
+        let length = SCRIPTS * run + number;
+        let script = format!(
+            "(declare-const a Int)(declare-const b Int)\
+             (assert (= 1 (str.len (str.from_int a))))(assert (< {length} b))(check-sat)"
+        );
+        folder.write(&format!("seeds{run}/{number}.smt2"), script);
+    }
+
+    folder.run(&format!(
+        "fuzz --target z3str3 --reference z3seq --instrumented none --generator seeds \
+         --seeds seeds{run} --evaluations {SCRIPTS} --limit 1s --confirm-limit 1s --no-learn \
+         --no-confirm --no-triage --no-hunt --out run{run} {options}"
+    ));
+}
+
+fn count(value: &Value) -> usize {
+    value.as_array().map_or_else(|| value.as_u64().expect("a number") as usize, Vec::len)
+}
+
+#[test]
+fn a_merge_examines_one_script_of_a_place_and_the_triage_of_a_run_all() {
+    let folder = Folder::new("", &["z3str3", "z3seq"]);
+    search(&folder, 1, "");
+    search(&folder, 2, "--executor process");
+    for run in ["run1", "run2"] {
+        let report = folder.read(&format!("{run}/candidates/{SCRIPTS:03}/report.md"));
+        has(&report, &["The target was stuck in the string solver, in `"]);
+    }
+
+    let merged = folder.json("triage run1 run2 --no-explain --out merged");
+    let defect = &merged["defects"][0];
+    let probable = count(&defect["cause"]["probable"]);
+    assert_eq!((count(&merged["defects"]), &merged["stopped"]), (1, &Value::Null), "{merged:#}");
+    assert_eq!(count(&defect["members"]) + probable, count(&merged["instances"]), "{merged:#}");
+    assert!(probable > SCRIPTS, "{merged:#}");
+    has(&folder.read("merged/triage.json"), &["not tried: probably defect 001"]);
+    assert!(folder.path("merged/clusters/001/probable").is_dir());
+
+    let checked = folder.json("triage run1 --no-explain --out checked");
+    assert_eq!(count(&checked["defects"][0]["cause"]["probable"]), 0, "{checked:#}");
+    assert!(count(&checked["defects"][0]["members"]) > SCRIPTS / 2, "{checked:#}");
+}
