@@ -150,10 +150,14 @@ impl Pending<'_> {
     fn to_reduce(&self, occasion: Occasion) -> Vec<usize> {
         let store = self.store;
         let is_vague = |id: usize| self.entry(id).signature().is_some_and(Signature::is_vague);
+        let is_folded =
+            |id: usize| self.entry(id).fold().is_some() && self.entry(id).found.place.is_some();
+        let unfolded = || self.without_witness().filter(|&id| !is_folded(id));
 
         match occasion {
-            Occasion::New => self.without_witness().filter(|&id| !is_vague(id)).collect(),
-            Occasion::Vague => self.without_witness().collect(),
+            Occasion::New => unfolded().filter(|&id| !is_vague(id)).collect(),
+            Occasion::Vague => unfolded().collect(),
+            Occasion::Folded => self.without_witness().filter(|&id| is_folded(id)).collect(),
             Occasion::Doubtful => {
                 store.grouping.causes.iter().flat_map(|it| self.doubtful(it)).collect()
             }

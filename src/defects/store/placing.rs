@@ -26,12 +26,20 @@ const LEAST_DISTANCE: f32 = 0.1;
 const RARITY: f32 = 0.2;
 const HALF_RARE_BLOCKS: f32 = 20.0;
 
-/// Only the candidates of one area are compared: those that fail in one way and one component, or
-/// in one theory where the component is not known.
+/// Only the candidates of one area are compared.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Area {
-    gives_up: bool,
-    within: Result<Component, Theory>,
+pub(super) enum Area {
+    Component {
+        component: Component,
+        gives_up: bool,
+    },
+    /// The run has shown no component.
+    Theory {
+        theory: Theory,
+        gives_up: bool,
+    },
+    /// A probe is stuck in its costly context, whatever rewrite is lost.
+    Probes,
 }
 
 /// What the examined candidates say of one that is not examined.
@@ -106,9 +114,12 @@ impl Entry {
 
     pub(super) fn area(&self) -> Area {
         let place = self.found.place.as_ref();
-        Area {
-            gives_up: place.is_some_and(|it| it.gives_up),
-            within: place.and_then(|it| it.component.clone()).ok_or(self.outline.theory),
+        let gives_up = place.is_some_and(|it| it.gives_up);
+
+        match place.and_then(|it| it.component.clone()) {
+            _ if self.found.origin == Origin::Probe => Area::Probes,
+            Some(component) => Area::Component { component, gives_up },
+            None => Area::Theory { theory: self.outline.theory, gives_up },
         }
     }
 
@@ -214,12 +225,12 @@ fn fits(entry: &Entry, voter: &Entry, cause: Option<&Cause>) -> bool {
     let Some(signature) = voter.signature() else { return false };
     let key = cause.and_then(|it| it.key.as_ref());
 
-    // All probes are stuck in their costly context, so only the operator of a rewrite tells.
+    // Only the operator of a rewrite tells probes apart, and many functions rewrite one such as `=`.
     if entry.found.origin == Origin::Probe {
-        let is_exact = |key: &Signature| {
-            !key.rewrites.is_empty() && key.operators.iter().all(|name| is_specific(name))
-        };
-        return key.is_some_and(|key| is_exact(key) && entry.outline.has_all_of(key));
+        let key = signature.key();
+        return !key.rewrites.is_empty()
+            && key.operators.iter().all(|name| is_specific(name))
+            && entry.outline.has_all_of(&key);
     }
 
     // A known cause must hide no further fault in its component.
@@ -230,9 +241,7 @@ fn fits(entry: &Entry, voter: &Entry, cause: Option<&Cause>) -> bool {
     }
 
     // One change between releases shows with many operators, but a lost rewrite is stuck anywhere.
-    let covers_component = signature.diagnosis.is_some()
-        && !signature.rewrites.sufficient
-        && voter.found.origin != Origin::Probe;
+    let covers_component = signature.diagnosis.is_some() && !signature.rewrites.sufficient;
     covers_component
         || key.is_some_and(|key| entry.outline.has_all_of(key))
         || entry.outline.has_all_of(signature)

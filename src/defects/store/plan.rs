@@ -21,7 +21,7 @@ const REDUCTION_SHARE: f64 = 0.6;
 const DIAGNOSIS_SECONDS: f64 = 300.0;
 
 /// The steps of a plan, the most useful first.
-const PRIORITY: [Step; 15] = [
+const PRIORITY: [Step; 16] = [
     Step::Confirm,
     Step::Locate,
     Step::Attribute,
@@ -29,6 +29,7 @@ const PRIORITY: [Step; 15] = [
     Step::Reduce(Occasion::Vague),
     Step::Reduce(Occasion::Promising),
     Step::Check,
+    Step::Reduce(Occasion::Folded),
     Step::Reduce(Occasion::Doubtful),
     Step::Reduce(Occasion::Unfinished),
     Step::Generalise,
@@ -109,9 +110,9 @@ impl Plan {
             Step::Confirm => confirms,
             Step::Locate => true,
             Step::Generalise => generalises,
-            Step::Attribute | Step::Narrow | Step::Reduce(Occasion::New | Occasion::Promising) => {
-                reduces
-            }
+            Step::Attribute
+            | Step::Narrow
+            | Step::Reduce(Occasion::New | Occasion::Promising | Occasion::Folded) => reduces,
             Step::Check => reduces && may_check,
             Step::Reduce(Occasion::Vague) => {
                 has_searched || (is_first && reduces && seconds > longest / 3.0)
@@ -125,8 +126,11 @@ impl Plan {
             }
             Step::Reduce(Occasion::Spare) => learns && has_spare,
         };
+
+        // A run's first report waits least for the candidates without a place.
+        let most_attribution = if is_first { longest / 5.0 } else { longest };
         Plan {
-            steps: order_steps(store, longest / 5.0).into_iter().filter(is_allowed).collect(),
+            steps: order_steps(store, most_attribution).into_iter().filter(is_allowed).collect(),
             left: f64::INFINITY,
             generation: generation.unwrap_or(u32::MAX),
         }
@@ -201,7 +205,9 @@ impl Goal {
             | Step::Check
             | Step::Narrow
             | Step::Confirm
-            | Step::Reduce(Occasion::New | Occasion::Vague | Occasion::Doubtful) => true,
+            | Step::Reduce(
+                Occasion::New | Occasion::Vague | Occasion::Folded | Occasion::Doubtful,
+            ) => true,
             Step::Locate
             | Step::Generalise
             | Step::Explain

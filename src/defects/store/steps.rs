@@ -32,6 +32,8 @@ pub(crate) enum Occasion {
     New,
     /// It has none of the causes, but a search will likely find a simpler script like it.
     Vague,
+    /// It has none of the causes, but it is a search's and its defect would be folded.
+    Folded,
     /// Its attribution is doubtful, or it promises a more exact witness.
     Doubtful,
     /// Its diagnosis promises its defect a higher rank.

@@ -3,10 +3,12 @@
 use super::super::pending::Pending;
 use super::super::placing::choose_varied;
 use super::super::reuse::{Inputs, Placed};
+use super::super::steps::Occasion;
 use super::diagnoses::{OutOfTime, signature, strings_since};
 use super::*;
 use crate::defects::explain::Frames;
 use crate::defects::explain::stacks::Stacks;
+use crate::defects::reports::Fold;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
@@ -256,4 +258,16 @@ fn a_run_without_symbols_has_no_component_but_its_stacks_still_count() {
         stuck_in(SPLIT).describe().as_deref(),
         Some("The target was stuck in the string solver, in `smt::theory_seq::split`.")
     );
+}
+
+#[test]
+fn a_script_that_would_be_folded_is_reduced_after_the_checks() {
+    let mut store = of(&[]);
+    let id = find(&mut store, AT, SPLIT);
+    let diagnosed = Signature { fold: Some(Fold::Unverified), ..signature(AT, strings_since("2")) };
+    store.note(id, Fact::Diagnosed(Box::new(diagnosed)));
+    store.group();
+
+    let waiting = [Occasion::New, Occasion::Vague, Occasion::Folded];
+    assert_eq!(waiting.map(|it| next(&store, Step::Reduce(it))), [None, None, Some(id)]);
 }
