@@ -16,6 +16,8 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::answer::Answer;
 use crate::support::markdown::code;
 
+/// A run with fewer samples has reached its limit of work at once, and they show only its end.
+const LEAST_SAMPLES: u64 = 8;
 /// The few samples of a short run do not measure a lower share, in per cent.
 const LEAST_SHARE: u8 = 10;
 /// A function with this share in two runs, such as `main`, says nothing about their likeness.
@@ -51,16 +53,16 @@ impl Place {
                 detail: Some(reason.clone()).filter(|it| !it.is_empty()),
                 ..unsampled
             },
-            (_, Some(Frames::Named(stacks))) => Place {
+            (_, Some(Frames::Named(stacks))) if stacks.samples() >= LEAST_SAMPLES => Place {
                 component: Component::stuck_in(stacks),
                 detail: stacks.looping_function().map(str::to_owned),
                 stacks: Profile::of_shares(stacks.shares()),
                 ..unsampled
             },
-            (_, Some(Frames::Stripped(stacks))) => {
+            (_, Some(Frames::Stripped(stacks))) if stacks.samples() >= LEAST_SAMPLES => {
                 Place { stacks: Profile::of_shares(stacks.shares()), ..unsampled }
             }
-            (_, None) => unsampled,
+            _ => unsampled,
         }
     }
 

@@ -1,6 +1,7 @@
 //! The suspects of a run that no hunt has judged: which of them have a provisional place, and in
 //! which order they are worth a check.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
@@ -51,14 +52,11 @@ struct Lead<'a> {
 
 impl Lead<'_> {
     fn fits(&self, row: &SuspectRow) -> bool {
-        fn results(row: &SuspectRow) -> (Suspicion, &str, &str) {
-            (row.suspicion, &row.target_result, &row.reference_result)
-        }
-
         // Most unseen models are right, whatever their operators.
         row.suspicion != Suspicion::UnseenModel
             && !self.operators.is_empty()
-            && results(row) == results(self.suspect)
+            && row.suspicion == self.suspect.suspicion
+            && row.target_result == self.suspect.target_result
             && self.operators.iter().all(|name| operators_of(row).any(|it| it == *name))
     }
 }
@@ -75,7 +73,7 @@ impl Unchecked {
     }
 
     /// A suspect begins a group if it has an operator that no earlier one of its suspicion has.
-    fn placed(checked: &[SuspectRow], unchecked: Vec<SuspectRow>, leads: &[Lead<'_>]) -> Self {
+    fn placed(checked: &[SuspectRow], mut unchecked: Vec<SuspectRow>, leads: &[Lead<'_>]) -> Self {
         let tried: BTreeSet<(Suspicion, String)> = checked.iter().flat_map(features_of).collect();
         let place = |row: &SuspectRow| {
             let lead = leads.iter().filter(|it| it.fits(row)).max_by_key(|it| it.operators.len());
@@ -84,6 +82,11 @@ impl Unchecked {
             let finding = lead.map(|it| it.number.to_owned());
             (finding.is_some() || is_like_checked).then_some(Placed { id: row.id, finding })
         };
+
+        // The most unusual one gives most others a place.
+        unchecked.sort_by_cached_key(|row| {
+            Reverse(features_of(row).filter(|it| !tried.contains(it)).count())
+        });
 
         let mut seen = tried.clone();
         let mut ordered = Vec::new();
@@ -100,8 +103,7 @@ impl Unchecked {
             all.repeating += usize::from(placed.is_some() && !is_unseen);
             // An unseen model gets its place from the first of its group.
             let may_wait = placed.is_some() || (is_unseen && !is_first);
-            ordered
-                .push(((may_wait, may_wait && !is_first, row.suspicion, !is_first, row.id), row));
+            ordered.push(((may_wait, may_wait && !is_first, row.suspicion, !is_first), row));
             all.placed.extend(placed);
         }
 

@@ -18,10 +18,14 @@ const DERIVE: &str = "smt::theory_seq::derive";
 const PIVOT: &str = "smt::theory_lra::pivot";
 const ORDER: &str = "(str.< a a)";
 
-fn stuck_in(function: &str) -> Place {
+fn sample(stack: [&str; 2]) -> Stacks {
     let mut stacks = Stacks::default();
-    stacks.add(&["main".to_owned(), function.to_owned()]);
-    Place::of(&Answer::Timeout, Some(&Frames::Named(stacks)), 0)
+    (0..50).for_each(|_| stacks.add(&stack.map(str::to_owned)));
+    stacks
+}
+
+fn stuck_in(function: &str) -> Place {
+    Place::of(&Answer::Timeout, Some(&Frames::Named(sample(["main", function]))), 0)
 }
 
 /// Adds a search's candidate, on which each solver has taken a second.
@@ -248,8 +252,7 @@ fn a_merge_keeps_a_few_scripts_of_each_cause_and_all_that_have_no_place() {
 
 #[test]
 fn a_run_without_symbols_has_no_component_but_its_stacks_still_count() {
-    let mut stacks = Stacks::default();
-    stacks.add(&["4a10".to_owned(), "5b20".to_owned()]);
+    let stacks = sample(["4a10", "5b20"]);
     let place = Place::of(&Answer::Timeout, Some(&Frames::Stripped(stacks)), 0);
 
     assert_eq!((&place.component, place.describe()), (&None, None));
