@@ -155,8 +155,8 @@ fn describe_failures(root: &Path, before: &Tally, after: &Tally) -> Option<Strin
 }
 
 pub(super) fn say_unchecked(unchecked: &Unchecked) {
-    if unchecked.notable > unchecked.repeating {
-        let answers = counted(unchecked.notable - unchecked.repeating, "suspect answer");
+    if unchecked.notable > 0 {
+        let answers = counted(unchecked.notable, "suspect answer");
         say!("hunt: {answers} not checked, because the budget was used up");
     }
 }

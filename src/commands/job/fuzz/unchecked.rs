@@ -83,9 +83,11 @@ impl Unchecked {
             (finding.is_some() || is_like_checked).then_some(Placed { id: row.id, finding })
         };
 
-        // The most unusual one gives most others a place.
+        // The most unusual model gives most others a place. A large script with a real fault would
+        // only take longer to minimise.
         unchecked.sort_by_cached_key(|row| {
-            Reverse(features_of(row).filter(|it| !tried.contains(it)).count())
+            let untried = features_of(row).filter(|it| !tried.contains(it)).count();
+            Reverse(if row.suspicion == Suspicion::UnseenModel { untried } else { 0 })
         });
 
         let mut seen = tried.clone();

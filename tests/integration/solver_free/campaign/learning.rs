@@ -70,7 +70,7 @@ fn patterns(root: &Path) -> Vec<Pattern> {
 }
 
 #[test]
-fn what_is_known_is_taken_out_of_nearly_all_that_is_bred_and_a_replay_knows_it_too() {
+fn what_is_costly_is_taken_out_of_what_is_bred_and_a_replay_knows_it_too() {
     let folder = tempfile::tempdir().unwrap();
     let path = |name: &str| folder.path().join(name);
     let teacher = Teacher::default();
@@ -129,12 +129,6 @@ fn without_learning_nothing_is_learned_and_what_a_user_knows_is_taken_out_from_t
     run(&path("known"), &config(&told), &options()).unwrap();
     let evaluations = read(&path("known"), names::EVALUATIONS);
     assert!(evaluations.matches(",neutralise,").count() > 2, "{evaluations}");
-    let (glances, whole) = (
-        evaluations.matches(",timeout,1.25,").count(),
-        evaluations.matches(",timeout,5.003,").count(),
-    );
-    assert!(
-        glances > 0 && glances < whole,
-        "what still holds it is only glanced at: {glances} of {whole}"
-    );
+    assert!(evaluations.contains(",timeout,5.003,"), "other scripts have the whole limit");
+    assert!(!evaluations.contains(",timeout,1.25,"), "no script keeps it, and gets a short one");
 }
