@@ -25,6 +25,7 @@ Json = dict[str, Any]
 STORE = "defects.jsonl"
 PROBABLY = "not tried: probably defect "
 RESEMBLES = "not tried: it resembles "
+NOT_SLOW = ["not slow", "is not quick"]
 # So many scripts are drawn for each that is to be really slow.
 DRAWN_FOR_ONE = 3
 
@@ -94,7 +95,10 @@ def are_examined(store: Path, names: list[str]) -> bool:
 
 
 def hold(program: str, run: Path, wanted: int, out: Path) -> None:
-    reasons = read_reasons(read_json(run / "triage/triage.json"))
+    listed = read_json(run / "triage/triage.json")
+    reasons = read_reasons(listed)
+    # A cause that is not confirmed may get another number, so its reported script stands for it.
+    reported = {f"{it['number']:03}": it["members"][0]["name"] for it in listed["defects"]}
     placed = sorted(name for name, reason in reasons.items() if is_placed(reason))
     drawn = random.Random(100).sample(placed, min(len(placed), DRAWN_FOR_ONE * wanted))
     individuals = {read_json(run / "candidates" / name / "defect.json")["id"] for name in drawn}
@@ -121,11 +125,11 @@ def hold(program: str, run: Path, wanted: int, out: Path) -> None:
             results.setdefault(member["name"], set()).add(f"defect {defect['number']:03}")
 
     table = csv.writer(sys.stdout, lineterminator="\n")
-    slow = [name for name in drawn if results[name] != {"not slow at the whole limit"}]
+    slow = [name for name in drawn if not any(words in it for it in results[name] for words in NOT_SLOW)]
     for name in slow[:wanted]:
         reason = reasons[name]
-        is_member = reason.startswith(PROBABLY)
-        expected = {reason.removeprefix("not tried: probably ")} if is_member else results[reason.removeprefix(RESEMBLES)]
+        like = reported[reason.removeprefix(PROBABLY)] if reason.startswith(PROBABLY) else reason.removeprefix(RESEMBLES)
+        expected = results[like]
         holds = bool(expected & results[name] - {"not tried"})
         table.writerow([run.name, name, "; ".join(sorted(expected)), "; ".join(sorted(results[name])), holds])
 

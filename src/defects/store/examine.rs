@@ -234,7 +234,7 @@ impl<'a> Work<'a> {
             _ if has_no_time && examiner.may_report_whole(entry.script()) => {
                 Some(entry.postpone_reduction())
             }
-            Step::Attribute | Step::Check => return examiner.attribute(entry, self),
+            Step::Attribute | Step::Check(_) => return examiner.attribute(entry, self),
             Step::Narrow => return examiner.narrow(entry, self),
             Step::Reduce(_) => return examiner.reduce(entry, self),
             Step::Confirm => Some(Judging { entry, examiner, work: self }.confirm()?),

@@ -12,7 +12,7 @@ use super::placing::Area;
 use super::rules::may_share_cause;
 use super::signature::Signature;
 use super::state::Store;
-use super::steps::{Occasion, Step};
+use super::steps::{Doubt, Occasion, Step};
 
 /// Scripts from `--known` that are narrowed for each cause before it is confirmed. A night leaves
 /// thousands.
@@ -24,6 +24,8 @@ const MOST_WITNESSES: usize = 5;
 /// Witnesses after which none is reduced for a further example. Scripts that were reduced as new
 /// causes can join a cause, and reach [`MOST_WITNESSES`] by themselves.
 const MOST_WITNESSES_FOR_EXAMPLES: usize = 10;
+/// A cause with so many examined scripts seldom hides another.
+const ENOUGH_MEMBERS: usize = 8;
 /// Candidates are about equally unusual within one of so many grades.
 const GRADES: f32 = 10.0;
 
@@ -77,7 +79,7 @@ impl Pending<'_> {
         let mut ids = match step {
             Step::Confirm | Step::Generalise if !has_reference => Vec::new(),
             Step::Attribute => self.most_unusual(Entry::is_unplaced),
-            Step::Check => self.most_unusual(|it| it.like().is_some()),
+            Step::Check(doubt) => self.most_unusual(|it| self.doubt_of(it) == Some(doubt)),
             // It only precedes other steps: see `next_for`.
             Step::Narrow => Vec::new(),
             Step::Reduce(occasion) => self.to_reduce(occasion),
@@ -123,6 +125,16 @@ impl Pending<'_> {
     /// The reported witnesses that meet a condition.
     fn reported(&self, is_wanted: impl Fn(&Entry) -> bool) -> Vec<usize> {
         self.store.causes().map(|it| it.best).filter(|&id| is_wanted(self.entry(id))).collect()
+    }
+
+    /// `None` if the candidate has no provisional place.
+    fn doubt_of(&self, entry: &Entry) -> Option<Doubt> {
+        let like = entry.like()?;
+        let is_sure = match self.store.grouping.cause_of(like) {
+            Some(cause) => cause.witnesses.len() + cause.attributed.len() >= ENOUGH_MEMBERS,
+            None => self.entry(like).dismissed.is_some(),
+        };
+        Some(if is_sure { Doubt::Low } else { Doubt::High })
     }
 
     /// The wanted candidates that are least like the examined ones come first. Among those, it is

@@ -77,6 +77,10 @@ impl Place {
     }
 }
 
+/// An operator or command in the scripts of one theory.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Feature(Theory, u32);
+
 /// The operators and commands of a script.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outline {
@@ -105,6 +109,12 @@ impl Outline {
             features: Profile::of(of_operators.chain(of_needs)),
             is_plain: !operators.iter().any(|name| is_specific(name)),
         }
+    }
+
+    /// Those that not every script of its theory has.
+    pub(super) fn specific_features(&self) -> impl Iterator<Item = Feature> {
+        let specific = self.features.0.iter().filter(|&&(_, weight)| weight == SPECIFIC_WEIGHT);
+        specific.map(|&(hash, _)| Feature(self.theory, hash))
     }
 
     /// Whether the script has all operators and commands that the cause with this key needs.

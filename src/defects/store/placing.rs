@@ -240,9 +240,7 @@ fn fits(entry: &Entry, voter: &Entry, cause: Option<&Cause>) -> bool {
         return key.is_some_and(explains) || explains(signature);
     }
 
-    // One change between releases shows with many operators, but a lost rewrite is stuck anywhere.
-    let covers_component = signature.diagnosis.is_some() && !signature.rewrites.sufficient;
-    covers_component
+    signature.covers_component()
         || key.is_some_and(|key| entry.outline.has_all_of(key))
         || entry.outline.has_all_of(signature)
 }

@@ -3,13 +3,13 @@
 use super::entry::Entry;
 use super::examine::Examine;
 use super::state::Store;
-use super::steps::{Occasion, Step};
+use super::steps::{Doubt, Occasion, Step};
 use crate::defects::reports::expenses::Purpose;
 
 /// While a search runs, the steps that mostly repeat what is known may take this share of its
 /// solver time.
 const ROUTINE_SHARE: f64 = 0.15;
-/// Provisional places are checked while all attribution has taken less than this share of it.
+/// Doubtful places are checked while all attribution has taken less than this share of it.
 const CHECK_SHARE: f64 = 0.4;
 /// A reduction pauses after so many limits, or this share of what is left of the budget.
 /// It continues once the other causes are confirmed, so that one hard script does not keep them
@@ -21,19 +21,20 @@ const REDUCTION_SHARE: f64 = 0.6;
 const DIAGNOSIS_SECONDS: f64 = 300.0;
 
 /// The steps of a plan, the most useful first.
-const PRIORITY: [Step; 16] = [
+const PRIORITY: [Step; 17] = [
     Step::Confirm,
     Step::Locate,
     Step::Attribute,
     Step::Reduce(Occasion::New),
     Step::Reduce(Occasion::Vague),
     Step::Reduce(Occasion::Promising),
-    Step::Check,
+    Step::Check(Doubt::High),
     Step::Reduce(Occasion::Folded),
     Step::Reduce(Occasion::Doubtful),
     Step::Reduce(Occasion::Unfinished),
     Step::Generalise,
     Step::Explain,
+    Step::Check(Doubt::Low),
     Step::Reduce(Occasion::Retry),
     Step::Reduce(Occasion::Example),
     Step::Repeat,
@@ -98,8 +99,9 @@ impl Plan {
 
         let routine = ROUTINE_SHARE * seconds;
         // After the search, nothing else wants the time.
-        let may_check = generation.is_none()
-            || store.seconds_for(Purpose::Attribution) <= CHECK_SHARE * seconds;
+        let may_check = |share: f64| {
+            generation.is_none() || store.seconds_for(Purpose::Attribution) <= share * seconds
+        };
         // A search that has had the time of one reduction may have found a simpler script.
         let has_searched = if analyses { seconds > longest } else { is_first && confirms };
         // Further scripts of a cause are not reduced while one without a place waits.
@@ -113,7 +115,8 @@ impl Plan {
             Step::Attribute
             | Step::Narrow
             | Step::Reduce(Occasion::New | Occasion::Promising | Occasion::Folded) => reduces,
-            Step::Check => reduces && may_check,
+            Step::Check(Doubt::High) => reduces && may_check(CHECK_SHARE),
+            Step::Check(Doubt::Low) => reduces && may_check(ROUTINE_SHARE),
             Step::Reduce(Occasion::Vague) => {
                 has_searched || (is_first && reduces && seconds > longest / 3.0)
             }
@@ -149,8 +152,6 @@ impl Plan {
         let mut steps = order_steps(store, attribution.min(left / 4.0));
         steps.retain(|step| goal.needs(*step) && left > 0.0);
 
-        // Checks may go on for hours, and no report should wait for them.
-        steps.sort_by_key(|&step| step == Step::Check || !Goal::Reports.needs(step));
         // A confirmation that the budget will likely stop must not take the time of other steps.
         if left < store.setting().conditions.confirm_limit_seconds {
             steps.sort_by_key(|step| step.purpose() == Purpose::Confirmation);
@@ -160,7 +161,7 @@ impl Plan {
 
     /// The plan that takes all provisional places as they are.
     pub(crate) fn without_checks(mut self) -> Self {
-        self.steps.retain(|&step| step != Step::Check);
+        self.steps.retain(|&step| !matches!(step, Step::Check(_)));
         self
     }
 
@@ -202,7 +203,7 @@ impl Goal {
     fn needs(self, step: Step) -> bool {
         match step {
             Step::Attribute
-            | Step::Check
+            | Step::Check(_)
             | Step::Narrow
             | Step::Confirm
             | Step::Reduce(

@@ -165,6 +165,12 @@ impl Signature {
         if self.changes.len() == 1 && !self.is_luck { self.changes.first() } else { None }
     }
 
+    /// Whether its cause shows with many operators, as one change between releases does. A lost
+    /// rewrite needs its operator, and is stuck anywhere.
+    pub(super) fn covers_component(&self) -> bool {
+        self.diagnosis.is_some() && !self.rewrites.sufficient
+    }
+
     /// Whether the theory already says that the script has this need. Stores of format 4 have the
     /// theory, but no needs.
     pub(super) fn theory_implies(&self, need: &Need) -> bool {

@@ -9,7 +9,7 @@ pub(crate) enum Step {
     /// step.
     Attribute,
     /// Does the same for a candidate with a provisional place, which may hide a further cause.
-    Check,
+    Check(Doubt),
     /// Finds the assertions and operators that a diagnosed or known script needs.
     Narrow,
     Reduce(Occasion),
@@ -23,6 +23,14 @@ pub(crate) enum Step {
     Generalise,
     /// Tries variants, options, other versions and scaled copies of a defect.
     Explain,
+}
+
+/// How doubtful a provisional place is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Doubt {
+    /// Few scripts of its cause are examined.
+    High,
+    Low,
 }
 
 /// Why a candidate is reduced.
@@ -55,7 +63,7 @@ impl Step {
 
     pub(super) fn purpose(self) -> Purpose {
         match self {
-            Step::Attribute | Step::Check | Step::Narrow => Purpose::Attribution,
+            Step::Attribute | Step::Check(_) | Step::Narrow => Purpose::Attribution,
             Step::Reduce(_) => Purpose::Reductions,
             Step::Generalise => Purpose::Patterns,
             Step::Confirm | Step::Repeat => Purpose::Confirmation,

@@ -103,7 +103,7 @@ fn individuals(generation: &mut Generation<'_>) -> Vec<Arc<Individual>> {
 fn remove_what_is_avoided(generation: &mut Generation<'_>) {
     let Generation { setup, state, number, .. } = *generation;
     let avoided = &state.knowledge.avoided;
-    if avoided.is_empty() {
+    if avoided.removes_nothing() {
         return;
     }
 

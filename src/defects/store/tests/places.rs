@@ -3,7 +3,7 @@
 use super::super::pending::Pending;
 use super::super::placing::choose_varied;
 use super::super::reuse::{Inputs, Placed};
-use super::super::steps::Occasion;
+use super::super::steps::{Doubt, Occasion};
 use super::diagnoses::{OutOfTime, signature, strings_since};
 use super::*;
 use crate::defects::explain::Frames;
@@ -136,7 +136,10 @@ fn a_users_script_gets_no_provisional_place() {
     let id = store.add(Found { script: Stored(script(BOTH)), ..Found::default() });
     store.group();
 
-    assert_eq!((next(&store, Step::Attribute), next(&store, Step::Check)), (Some(id), None));
+    assert_eq!(
+        (next(&store, Step::Attribute), next(&store, Step::Check(Doubt::High))),
+        (Some(id), None)
+    );
 }
 
 #[test]
@@ -149,7 +152,7 @@ fn a_new_component_is_examined_first_and_the_most_unusual_member_is_checked_firs
     let elsewhere = find(&mut store, BOTH, PIVOT);
 
     assert_eq!(next(&store, Step::Attribute), Some(elsewhere));
-    assert_eq!(next(&store, Step::Check), Some(unusual));
+    assert_eq!(next(&store, Step::Check(Doubt::High)), Some(unusual));
 }
 
 proptest! {
@@ -217,20 +220,52 @@ fn a_list_counts_probable_members_apart_and_a_defect_keeps_a_sample() {
 }
 
 #[test]
-fn a_cause_is_avoided_only_while_the_scripts_with_its_operators_are_costly() {
+fn a_cause_is_avoided_only_while_its_scripts_are_costly() {
     let mut store = of(&[]);
-    add_change(&mut store, AT, SPLIT, "2");
-    for atom in [BOTH, BOTH, NUMBER, NUMBER, NUMBER] {
+    add_defect(&mut store, AT, SPLIT);
+    for atom in [BOTH, BOTH, NUMBER] {
         find(&mut store, atom, SPLIT);
     }
 
-    // Three of its scripts have `str.at`, and have taken 6 s.
+    // Three scripts have `str.at`, and have taken 6 s.
     let avoided = |searched| Avoided::default().with_costly(&store, searched);
     assert_eq!([BOTH, NUMBER].map(|atom| avoided(190.0).covers(&script(atom))), [true, false]);
-    assert!(avoided(210.0).is_empty());
+    assert!(!avoided(210.0).covers(&script(BOTH)));
 
     let without = avoided(190.0).remove_operators(&script(BOTH)).expect("it has the operator");
     assert!(Signature::of(&without).operators.iter().eq(["str.from_int"]));
+}
+
+#[test]
+fn of_a_change_between_releases_the_costliest_operators_are_avoided_first() {
+    let mut store = of(&[]);
+    add_change(&mut store, ORDER, SPLIT, "2");
+    for atom in [AT, AT, NUMBER, NUMBER, NUMBER] {
+        find(&mut store, atom, SPLIT);
+    }
+
+    // The three operators have taken 6, 4 and 2 s.
+    let avoided = |searched| {
+        let avoided = Avoided::default().with_costly(&store, searched);
+        [NUMBER, AT, ORDER].map(|atom| avoided.covers(&script(atom)))
+    };
+    assert_eq!(avoided(100.0), [true, true, false]);
+    assert_eq!(avoided(300.0), [true, false, false]);
+    assert_eq!(avoided(500.0), [false; 3]);
+}
+
+#[test]
+fn the_members_of_a_well_examined_cause_are_checked_last() {
+    let mut store = of(&[]);
+    let waiting = find(&mut store, BOTH, SPLIT);
+    add_defect(&mut store, AT, SPLIT);
+    let checked = |store: &Store| [Doubt::High, Doubt::Low].map(|it| next(store, Step::Check(it)));
+    assert_eq!(checked(&store), [Some(waiting), None]);
+
+    for _ in 0..7 {
+        add_defect(&mut store, AT, SPLIT);
+    }
+    assert_eq!(checked(&store), [None, Some(waiting)]);
 }
 
 #[test]
