@@ -3,13 +3,12 @@
 
 count RUN...                    prints a CSV row of each run's scripts, places and defects
 hold PROGRAM RUN COUNT OUT      examines provisional places, drawn by seed, until COUNT scripts are really slow
-merge PROGRAM RUN COUNT OUT     merges altered copies of the run that have COUNT candidates in all
+merge PROGRAM RUN COUNT OUT …   merges altered copies of the run with COUNT candidates in all; … are options of triage
 """
 
 import argparse
 import csv
 import json
-import os
 import random
 import shutil
 import signal
@@ -134,7 +133,13 @@ def hold(program: str, run: Path, wanted: int, out: Path) -> None:
         table.writerow([run.name, name, "; ".join(sorted(expected)), "; ".join(sorted(results[name])), holds])
 
 
-def merge(program: str, run: Path, candidates: int, out: Path) -> None:
+def read_peak_megabytes(process: int) -> int:
+    """The largest resident size of a process so far, without its solvers."""
+    lines = Path(f"/proc/{process}/status").read_text().splitlines()
+    return sum(int(line.split()[1]) for line in lines if line.startswith("VmHWM:")) // 1000
+
+
+def merge(program: str, run: Path, candidates: int, out: Path, options: list[str]) -> None:
     each = read_json(run / "triage/triage.json")["instances"]
     copies = [out / f"runs/{number:03}" for number in range(-(-candidates // each))]
 
@@ -150,18 +155,19 @@ def merge(program: str, run: Path, candidates: int, out: Path) -> None:
         copy_run(run, copy, lambda _: True, alter)
 
     began = time.monotonic()
-    command = [program, "triage", *map(str, copies), "--jobs", "2", "--out", str(out / "triage")]
-    with (out / "log").open("w") as log:
-        process = subprocess.Popen(command, stdout=log, stderr=log)
-        _, status, usage = os.wait4(process.pid, 0)
-    if status != 0:
+    command = [program, "triage", *map(str, copies), "--jobs", "2", "--out", str(out / "triage"), *options]
+    megabytes = 0
+    with (out / "log").open("w") as log, subprocess.Popen(command, stdout=log, stderr=log) as triage:
+        while triage.poll() is None:
+            megabytes = max(megabytes, read_peak_megabytes(triage.pid))
+            time.sleep(0.1)
+    if triage.returncode != 0:
         sys.exit(f"the merge has failed: see {out / 'log'}")
 
     merged = read_json(out / "triage/triage.json")
     print(
         f"{len(copies)} runs, {merged['instances']} candidates, {len(merged['defects'])} causes: "
-        f"{time.monotonic() - began:.0f} s, of which {merged['solver_seconds']:.0f} solver seconds; "
-        f"{usage.ru_maxrss / 1e3:.0f} MB"
+        f"{time.monotonic() - began:.0f} s, {merged['solver_seconds']:.0f} solver seconds, {megabytes} MB"
     )
 
 
@@ -175,6 +181,7 @@ def main() -> None:
         step.add_argument("run", type=Path)
         step.add_argument("count", type=int)
         step.add_argument("out", type=Path)
+        step.add_argument("options", nargs=argparse.REMAINDER)
     arguments = parser.parse_args()
 
     if arguments.step == "count":
@@ -182,9 +189,10 @@ def main() -> None:
         table = csv.DictWriter(sys.stdout, list(rows[0]), lineterminator="\n")
         table.writeheader()
         table.writerows(rows)
+    elif arguments.step == "hold":
+        hold(arguments.program, arguments.run, arguments.count, arguments.out)
     else:
-        measure = hold if arguments.step == "hold" else merge
-        measure(arguments.program, arguments.run, arguments.count, arguments.out)
+        merge(arguments.program, arguments.run, arguments.count, arguments.out, arguments.options)
 
 
 if __name__ == "__main__":

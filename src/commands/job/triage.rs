@@ -219,8 +219,11 @@ pub(super) fn triaged(
         let spent = reading.spent() + Duration::try_from_secs_f64(earlier).unwrap_or_default();
         let budget = args.budget.map(|budget| budget.saturating_sub(spent));
 
-        let findings = findings::merge(&gather::merged_runs(args))?;
-        let mut triaging = Triaging { args, run, session: &session, placed, findings };
+        let merged = gather::merged_runs(args);
+        let findings = findings::merge(&merged)?;
+        let unchecked_suspects = findings::count_unchecked(&merged)?;
+        let mut triaging =
+            Triaging { args, run, session: &session, placed, findings, unchecked_suspects };
         triaging.advance_all(&mut store, goal, budget, given.deadline, halt)?;
 
         let required = Plan::of_triage(&store, &session, None, goal.min(Goal::Reports));
@@ -303,6 +306,7 @@ struct Triaging<'a> {
     placed: Placed,
     /// Those of the runs that it merges.
     findings: Vec<Finding>,
+    unchecked_suspects: usize,
 }
 
 impl Triaging<'_> {
@@ -354,6 +358,7 @@ impl Triaging<'_> {
         let mut list = List::of(store, stopped);
         list.taken_over = taken_over.min(list.confirmed());
         list.findings.clone_from(&self.findings);
+        list.unchecked_suspects = self.unchecked_suspects;
         views::write_triage(store, &list, &self.args.out)?;
         for defect in &list.defects {
             if let Some(growth) = &defect.growth {

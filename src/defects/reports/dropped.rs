@@ -125,10 +125,10 @@ pub(super) fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Resul
         Some(untried.iter().filter(|it| is_such(&it.reason)).count()).filter(|&count| count > 0)
     };
     if let Some(count) = count(&|it| matches!(it, Reason::Probably(_))) {
-        writeln!(out, "- {count} not examined, each a probable member of a defect")?;
+        writeln!(out, "- {count} not examined, but probably in a defect")?;
     }
     if let Some(count) = count(&|it| matches!(it, Reason::Resembles(_))) {
-        writeln!(out, "- {count} not examined, each like a script that is in no listed defect")?;
+        writeln!(out, "- {count} not examined, but like a script that is in no listed defect")?;
     }
     for stopped in [Stopped::Interrupted, Stopped::Budget] {
         if let Some(count) = count(&|it| *it == Reason::NotTried(stopped)) {

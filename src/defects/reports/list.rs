@@ -29,8 +29,9 @@ pub(crate) struct List {
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) withdrawn: BTreeMap<u32, String>,
     /// What the hunts of merged runs have found, each once.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) findings: Vec<Finding>,
+    /// Their suspect answers that are neither checked nor probably a repetition.
+    pub(crate) unchecked_suspects: usize,
     /// Why steps are left, if any are.
     pub(crate) stopped: Option<Stopped>,
     pub(crate) conditions: Conditions,
@@ -160,6 +161,14 @@ impl List {
         }
         out += &self.folded_items();
         out += &self.findings_table();
+        if self.unchecked_suspects > 0 {
+            let _ = writeln!(
+                out,
+                "\nThe runs have not checked {}. `hunt --strategy none --seeds RUN/suspects` checks \
+                 those of a run.",
+                counted(self.unchecked_suspects, "suspect answer")
+            );
+        }
 
         out.extend(
             self.withdrawn.iter().map(|(number, why)| {

@@ -116,8 +116,8 @@ impl DefectReport {
             let scripts = counted(self.cause.probable, "further script");
             writeln!(
                 out,
-                "\nThis is probably the cause of {scripts} with the same place in the search. \
-                 Those were not examined, and the target may answer some within the limit. \
+                "\nThis is probably also the cause of {scripts}, by the search's own runs. Nothing \
+                 else has shown that, and the target may answer such a script within the limit. \
                  `probable/` has a varied sample."
             )?;
         }

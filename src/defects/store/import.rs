@@ -89,17 +89,17 @@ fn adopt_from(
 
         // Known patterns decide what is left of a script.
         let Some(id) = id else { continue };
-        if !has_known && known.iter().any(|it| it.occurs(&entry.found.script.0)) {
+        if !has_known && known.iter().any(|it| it.occurs(&store.entries[id].found.script.0)) {
             continue;
         }
         wholes.insert(their_id, id);
 
-        // A short budget leaves out commands of a file, and one of them may be the slow one.
-        let is_same_script = entry.dismissed.is_some()
-            && digest_script(&store.entries[id].found.script.0)
-                == digest_script(&entry.found.script.0);
-        // A user's script is not dismissed as luck.
-        let is_of_search = store.entries[id].found.place.is_some();
+        // A user's script is not dismissed as luck. A short budget leaves out some of its commands,
+        // and one of them may be the slow one.
+        let is_of_search = store.entries[id].found.place.is_some() && entry.found.place.is_some();
+        let digest = |entry: &Entry| digest_script(&entry.found.script.0);
+        let is_same_script = is_of_search
+            || (entry.dismissed.is_some() && digest(&store.entries[id]) == digest(entry));
         let holds = |fact: &Fact| match fact {
             Fact::Dismissed(Dismissal::Answered | Dismissal::Unfit(_)) => {
                 has_limit && is_same_script

@@ -9,7 +9,7 @@ use super::grouping::Cause;
 use super::link::Link;
 use super::operators::applications;
 use super::placing::Area;
-use super::rules::may_share_cause;
+use super::rules::{may_share_cause, share_change};
 use super::signature::Signature;
 use super::state::Store;
 use super::steps::{Doubt, Occasion, Step};
@@ -179,7 +179,7 @@ impl Pending<'_> {
             Occasion::Unfinished => self.reported(Entry::is_partly_reduced),
             Occasion::Retry => {
                 let refuted = store.causes().filter(|it| self.entry(it.best).is_refuted());
-                refuted.flat_map(Cause::unreduced_ids).collect()
+                refuted.flat_map(Cause::unreduced_ids).chain(self.without_cause()).collect()
             }
             Occasion::Example => {
                 // A reduction can change an example's symptom, so that another takes its place.
@@ -197,14 +197,32 @@ impl Pending<'_> {
         }
     }
 
-    /// The candidates that have no cause, or one whose witnesses have all failed.
-    fn without_witness(&self) -> impl Iterator<Item = usize> {
-        let has_no_cause = |&id: &usize| {
+    fn without_cause(&self) -> impl Iterator<Item = usize> {
+        self.own_ids().filter(|&id| {
             self.entry(id).has_evidence() && self.store.grouping.cause_of(id).is_none()
-        };
-        let failed = self.store.causes().filter(|cause| self.needs_witness(cause));
+        })
+    }
 
-        self.own_ids().filter(has_no_cause).chain(failed.flat_map(Cause::unreduced_ids))
+    /// The candidates that have no cause, or one whose witnesses have all failed. A search's
+    /// candidate is left to spare time if several like it were reduced to another cause: a merge of
+    /// runs may have hundreds.
+    fn without_witness(&self) -> impl Iterator<Item = usize> {
+        let witnesses = self.store.grouping.causes.iter().flat_map(Cause::witness_ids);
+        let before_other_cause = |entry: &'_ Entry| {
+            let found = entry.diagnosed.as_deref()?;
+            (!share_change(found, entry.signature()?)).then(|| found.clone())
+        };
+        let strayed: Vec<Signature> =
+            witnesses.filter_map(|id| before_other_cause(self.entry(id))).collect();
+        let is_promising = move |&id: &usize| {
+            let entry = self.entry(id);
+            let is_alike =
+                |it: &&Signature| entry.signature().is_some_and(|own| share_change(it, own));
+            entry.found.place.is_none() || strayed.iter().filter(is_alike).count() < CONFIRM_TRIES
+        };
+
+        let failed = self.store.causes().filter(|cause| self.needs_witness(cause));
+        self.without_cause().filter(is_promising).chain(failed.flat_map(Cause::unreduced_ids))
     }
 
     /// Whether all witnesses of a cause failed their confirmation, and another is worth a try.

@@ -12,7 +12,7 @@ use crate::solvers::solver::process::Interrupt;
 use crate::support::storage::{RecordError, names};
 
 /// A merge keeps the scripts of so many probable members of each cause of a run.
-const KEPT_PROBABLE: usize = 5;
+const KEPT_PROBABLE: usize = 3;
 
 /// What a triage does with the candidates to which their runs have given a provisional place.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -114,12 +114,19 @@ impl Inputs {
         self.placed == Placed::Checked || self.runs.iter().all(|it| session.has_made(it, interrupt))
     }
 
-    /// The text and script that the store of a run has for this file.
-    pub(crate) fn of_run(&self, path: &str) -> Option<(String, Stored)> {
+    /// Takes the text and script that the store of a run has for this file.
+    pub(crate) fn take_from_run(&mut self, path: &str) -> Option<(String, Stored)> {
         let &(run, id) = self.of_runs.get(path)?;
-        let found = &self.runs[run].entries[id].found;
+        let found = &mut self.runs[run].entries[id].found;
+
+        // Only the script of an older run is compared again, when its results are taken over.
+        let script = if found.place.is_some() {
+            std::mem::take(&mut found.script)
+        } else {
+            found.script.clone()
+        };
         // An imported script that could not be parsed is stored empty.
-        (!found.script.0.commands.is_empty()).then(|| (found.text.clone(), found.script.clone()))
+        (!script.0.commands.is_empty()).then(|| (found.text.clone(), script))
     }
 
     /// Adds a script. One that equals an earlier one is dismissed.

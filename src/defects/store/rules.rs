@@ -231,6 +231,13 @@ pub(super) fn may_share_cause(one: &Signature, other: &Signature) -> bool {
     }
 }
 
+/// Whether two diagnoses show one change in the solver.
+pub(super) fn share_change(one: &Signature, other: &Signature) -> bool {
+    let diagnoses = one.diagnosis.as_ref().zip(other.diagnosis.as_ref());
+    diagnoses
+        .is_some_and(|(ours, theirs)| share_cure(ours, theirs) || share_component(ours, theirs))
+}
+
 fn share_cure(one: &Diagnosis, other: &Diagnosis) -> bool {
     one.undoing_cure().is_some() && one.undoing_cure() == other.undoing_cure()
 }

@@ -12,7 +12,8 @@ use super::signature::Signature;
 use super::steps::Step;
 use crate::defects::known::Pattern;
 use crate::defects::reports::expenses::{Expense, Purpose};
-use crate::support::storage::{RecordError, json_lines, names};
+use crate::support::storage::json_lines::{self, Unsaved};
+use crate::support::storage::{RecordError, names};
 
 /// A search stops probing for a defect that it has met so often, and for a cause without a good
 /// witness after three times that.
@@ -30,7 +31,7 @@ pub(crate) struct Store {
     pub(super) placing: Placing,
     /// The bytes of whole lines in the file; 0 until a new store is saved.
     saved: u64,
-    unsaved: Vec<Event>,
+    unsaved: Unsaved,
     /// Candidates that changed since they were grouped.
     changed: Vec<usize>,
     /// The steps that this process has ended, so that none is repeated whatever came of it.
@@ -50,9 +51,12 @@ pub(crate) struct Store {
 impl Store {
     /// An empty store. When it is first saved, it replaces the one in `folder`.
     pub(crate) fn new(folder: &Path, setting: Setting) -> Self {
+        let mut unsaved = Unsaved::default();
+        unsaved.push(&Event::Setting(Box::new(setting.clone())));
+
         Store {
             root: folder.to_owned(),
-            unsaved: vec![Event::Setting(Box::new(setting.clone()))],
+            unsaved,
             setting,
             entries: Vec::new(),
             spent: Vec::new(),
@@ -81,7 +85,7 @@ impl Store {
         let mut store = match events.first() {
             None => return Ok(None),
             Some(Event::Setting(setting)) => {
-                Store { saved, unsaved: Vec::new(), ..Store::new(folder, *setting.clone()) }
+                Store { saved, unsaved: Unsaved::default(), ..Store::new(folder, *setting.clone()) }
             }
             Some(_) => return Err(damaged(1, "expected the solvers and limits")),
         };
@@ -143,7 +147,7 @@ impl Store {
     }
 
     pub(crate) fn append(&mut self, event: Event) {
-        self.unsaved.push(event.clone());
+        self.unsaved.push(&event);
         self.apply(event);
     }
 
@@ -199,9 +203,7 @@ impl Store {
     pub(crate) fn save(&mut self) -> Result<(), RecordError> {
         self.group();
         if !self.unsaved.is_empty() {
-            self.saved =
-                json_lines::append(&self.root.join(names::STORE), self.saved, &self.unsaved)?;
-            self.unsaved.clear();
+            self.saved = self.unsaved.append_to(&self.root.join(names::STORE), self.saved)?;
         }
         Ok(())
     }

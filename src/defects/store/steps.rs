@@ -48,7 +48,7 @@ pub(crate) enum Occasion {
     Promising,
     /// It is reported, and its reduction was paused or ended early.
     Unfinished,
-    /// All witnesses of its cause are refuted.
+    /// All witnesses of its cause are refuted, or those like it were reduced to other causes.
     Retry,
     /// A report shows it as a further example.
     Example,

@@ -36,25 +36,59 @@ pub(crate) fn read<T: DeserializeOwned>(
     ))
 }
 
-/// Writes values behind the first `length` bytes, and returns the new length. With a length of 0
-/// the file is replaced as a whole.
+/// Writes these values as [`Unsaved::append_to`] does.
 pub(crate) fn append<T: Serialize>(
     path: &Path,
     length: u64,
     values: &[T],
 ) -> Result<u64, RecordError> {
-    let mut bytes = Vec::new();
+    let mut unsaved = Unsaved::default();
     for value in values {
-        serde_json::to_writer(&mut bytes, value)
-            .map_err(|error| RecordError::damaged(path, error))?;
-        bytes.push(b'\n');
+        unsaved.push(value);
     }
-    bytes.extend(format!("{SAVED}\n").bytes());
+    unsaved.append_to(path, length)
+}
+
+/// Values that wait to be appended. As text they take a fraction of their memory.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Unsaved {
+    bytes: Vec<u8>,
+    /// Why a value could not be written.
+    failure: Option<String>,
+}
+
+impl Unsaved {
+    pub(crate) fn push(&mut self, value: &impl Serialize) {
+        match serde_json::to_writer(&mut self.bytes, value) {
+            Ok(()) => self.bytes.push(b'\n'),
+            Err(error) => self.failure = Some(error.to_string()),
+        }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.bytes.is_empty()
+    }
+
+    /// Writes the values behind the first `length` bytes, and returns the new length. With a length
+    /// of 0 the file is replaced as a whole. After an error the values still wait.
+    pub(crate) fn append_to(&mut self, path: &Path, length: u64) -> Result<u64, RecordError> {
+        if let Some(failure) = &self.failure {
+            return Err(RecordError::damaged(path, failure));
+        }
+
+        let of_values = self.bytes.len();
+        self.bytes.extend(format!("{SAVED}\n").bytes());
+        let written = write_from(path, length, &self.bytes);
+        written.inspect_err(|_| self.bytes.truncate(of_values))?;
+
+        Ok(length + std::mem::take(&mut self.bytes).len() as u64)
+    }
+}
+
+fn write_from(path: &Path, length: u64, bytes: &[u8]) -> Result<(), RecordError> {
     if length == 0 {
-        write_atomically(path, &bytes)?;
-    } else {
-        let mut file = AppendFile::open(path)?;
-        file.overwrite_from(length, &bytes).and_then(|()| file.sync())?;
+        return write_atomically(path, bytes);
     }
-    Ok(length + bytes.len() as u64)
+    let mut file = AppendFile::open(path)?;
+    file.overwrite_from(length, bytes).and_then(|()| file.sync())
 }

@@ -18,7 +18,7 @@ use crate::support::storage::{Row, names, read_json, table};
 /// The table of provisional places, in the folder of a run's hunt.
 pub(super) const PROBABLE: &str = "probable.csv";
 
-pub(super) struct Unchecked {
+pub(in crate::commands::job) struct Unchecked {
     /// Those without a place come first. Then the first of every group does, and the strongest
     /// suspicion.
     pub(super) suspects: Vec<SuspectRow>,
@@ -63,7 +63,7 @@ impl Lead<'_> {
 
 impl Unchecked {
     /// Those of the run in `root`.
-    pub(super) fn read(root: &Path) -> anyhow::Result<Self> {
+    pub(in crate::commands::job) fn read(root: &Path) -> anyhow::Result<Self> {
         let outcome = read_outcome(root)?;
         let (checked, unchecked) = read_suspects(root)?
             .into_iter()
@@ -111,6 +111,11 @@ impl Unchecked {
 
         ordered.sort_by_key(|(order, _)| *order);
         Unchecked { suspects: ordered.into_iter().map(|(_, row)| row).collect(), ..all }
+    }
+
+    /// How many notable ones repeat no finding.
+    pub(in crate::commands::job) fn count_open(&self) -> usize {
+        self.notable - self.repeating
     }
 
     /// Writes the provisional places into the folder of the run's hunt.

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use crate::commands::job::fuzz::mark::{Across, Mark};
-use crate::commands::job::fuzz::unchecked::read_outcome;
+use crate::commands::job::fuzz::unchecked::{Unchecked, read_outcome};
 use crate::commands::job::recorded::read_labels;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::reports::Finding;
@@ -40,4 +40,9 @@ fn summarise(group: &[(&Path, Defect)]) -> Option<Finding> {
         folder: smallest.folder(&run.join(names::HUNT)).display().to_string(),
         runs: group.chunk_by(|one, other| one.0 == other.0).count(),
     })
+}
+
+/// The suspect answers of these runs that are neither checked nor probably a repetition.
+pub(super) fn count_unchecked(runs: &[PathBuf]) -> anyhow::Result<usize> {
+    runs.iter().map(|run| Ok(Unchecked::read(run)?.count_open())).sum()
 }

@@ -142,8 +142,12 @@ pub(super) fn inputs(
         inputs.add_run(import::of_run(root, &config.store_setting())?)?;
     }
 
+    let merged = merged_runs(args);
+    let is_merge = !merged.is_empty();
     for instance in instances {
-        let (path, name) = (&instance.path, instance.name);
+        let path = &instance.path;
+        // A number alone does not say which of the merged runs has the script.
+        let name = if is_merge { path.display().to_string() } else { instance.name };
         if inputs.is_counted(&path.display().to_string()) {
             continue;
         }
@@ -157,13 +161,13 @@ pub(super) fn inputs(
             let cut = loss.and_then(|it| Some(up_to(&script, it.last_query?, |_| true)));
             anyhow::Ok((text, Stored(cut.unwrap_or(script))))
         };
-        match inputs.of_run(&found.path).map_or_else(in_file, Ok) {
+        match inputs.take_from_run(&found.path).map_or_else(in_file, Ok) {
             Ok((text, script)) => inputs.add(Found { text, script, ..found }),
             Err(error) => inputs.add_unreadable(found, format!("{error:#}")),
         }
     }
     if let Some(why) = inputs.lack()
-        && findings::merge(&merged_runs(args))?.is_empty()
+        && findings::merge(&merged)?.is_empty()
     {
         let mut named: Vec<String> =
             args.inputs.iter().take(MOST_NAMED).map(|input| input.display().to_string()).collect();

@@ -208,7 +208,7 @@ fn a_list_counts_probable_members_apart_and_a_defect_keeps_a_sample() {
 
     Not listed above:
 
-    - 2 not examined, each a probable member of a defect
+    - 2 not examined, but probably in a defect
     - 1 more without a result: the budget was used up
     "#);
     assert_eq!(list.dropped[0].reason.to_string(), "not tried: probably defect 001");
@@ -279,10 +279,10 @@ fn a_merge_keeps_a_few_scripts_of_each_cause_and_all_that_have_no_place() {
     let counted = |placed| {
         let mut inputs = Inputs::new(placed);
         inputs.add_run(run.clone()).expect("no triage to read");
-        assert!(inputs.of_run(&paths[unplaced]).is_some());
+        assert!(inputs.take_from_run(&paths[unplaced]).is_some());
         probable.iter().filter(|&&id| inputs.is_counted(&paths[id])).count()
     };
-    assert_eq!([Placed::Checked, Placed::Counted].map(counted), [0, 15]);
+    assert_eq!([Placed::Checked, Placed::Counted].map(counted), [0, 17]);
 }
 
 #[test]
@@ -308,4 +308,21 @@ fn a_script_that_would_be_folded_is_reduced_after_the_checks() {
 
     let waiting = [Occasion::New, Occasion::Vague, Occasion::Folded];
     assert_eq!(waiting.map(|it| next(&store, Step::Reduce(it))), [None, None, Some(id)]);
+}
+
+#[test]
+fn after_three_reductions_to_another_change_the_scripts_like_them_are_left_to_spare_time() {
+    let mut store = of(&[]);
+    let diagnosed = || Fact::Diagnosed(Box::new(signature(BOTH, strings_since("3"))));
+    let waiting = find(&mut store, BOTH, SPLIT);
+    store.note(waiting, diagnosed());
+
+    let reduced_next = [AT, NUMBER, ORDER].map(|atom| {
+        let id = add_change(&mut store, atom, SPLIT, "2");
+        store.note(id, diagnosed());
+        store.group();
+        next(&store, Step::Reduce(Occasion::New))
+    });
+    assert_eq!(reduced_next, [Some(waiting), Some(waiting), None]);
+    assert_eq!(next(&store, Step::Reduce(Occasion::Retry)), Some(waiting));
 }

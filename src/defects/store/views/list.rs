@@ -33,6 +33,7 @@ impl List {
             dropped: list_dropped(store, &defects, stopped.unwrap_or(Stopped::Budget)),
             defects,
             findings: Vec::new(),
+            unchecked_suspects: 0,
             stopped,
             conditions: setting.conditions.clone(),
             solver_seconds: store.seconds(),
