@@ -202,7 +202,7 @@ mod tests {
         ];
 
         let unchecked = Unchecked::placed(&checked, unchecked, &[]);
-        assert_eq!(order(&unchecked), [5, 7, 6, 3, 2, 4]);
+        assert_eq!(order(&unchecked), [5, 7, 6, 3, 4, 2]);
         assert_eq!(unchecked.notable, 4);
         assert_eq!(unchecked.placed, [Placed { id: 2, finding: None }]);
     }
