@@ -128,7 +128,8 @@ def hold(program: str, run: Path, wanted: int, out: Path) -> None:
     for name in slow[:wanted]:
         reason = reasons[name]
         like = reported[reason.removeprefix(PROBABLY)] if reason.startswith(PROBABLY) else reason.removeprefix(RESEMBLES)
-        expected = results[like]
+        # That script may have a second cause.
+        expected = results[like] & {reason.removeprefix("not tried: probably ")} or results[like]
         holds = bool(expected & results[name] - {"not tried"})
         table.writerow([run.name, name, "; ".join(sorted(expected)), "; ".join(sorted(results[name])), holds])
 
