@@ -20,6 +20,7 @@ pub(crate) mod names;
 pub(crate) mod rank;
 pub mod severity;
 mod symptom;
+mod unreduced;
 
 pub use candidate::{DefectRecord, DefectState};
 pub(crate) use cause::{CauseReport, Certainty, Culprit, Joined, Onset};
@@ -30,3 +31,4 @@ pub(crate) use dropped::{Dropped, Reason};
 pub use list::{Conditions, Stopped};
 pub(crate) use list::{Finding, List, Target};
 pub(crate) use rank::Fold;
+pub(crate) use unreduced::UnreducedCause;

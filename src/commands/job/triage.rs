@@ -13,11 +13,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use self::findings::Hunts;
+use self::gather::Runs;
 use crate::commands::job::fuzz::aftermath::recount;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
 use crate::defects::oracle::judge::{Judge, RunLog};
-use crate::defects::reports::{Finding, Stopped};
+use crate::defects::reports::Stopped;
 use crate::defects::store::reuse::{Inputs, Placed};
 use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
 use crate::defects::store::{
@@ -183,14 +185,22 @@ pub(super) fn triaged(
         let reader =
             Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), halt)
                 .with_judge(Judge::new(&reading).with_log(&*given.log));
-        let read_inputs = |placed| gather::inputs(args, given, &reader, placed);
+        let runs = Runs::among_inputs(args);
+        let hunts = Hunts::merge(&runs.merged())?;
+        let read_inputs = |placed| {
+            let inputs = gather::inputs(args, &runs, given, &reader, placed)?;
+            if hunts.findings.is_empty() {
+                gather::require_scripts(args, &inputs)?;
+            }
+            anyhow::Ok(inputs)
+        };
 
-        let inputs = run.is_none().then(|| read_inputs(gather::choose_placed(args))).transpose()?;
+        let inputs = run.is_none().then(|| read_inputs(runs.choose_placed(args))).transpose()?;
         // What cannot be written must show now, not after runs.
         fs::create_dir_all(&args.out)
             .map_err(|source| NotWritten { path: args.out.clone(), source })?;
 
-        let mut session = solvers::session(args, gather::known_patterns(args)?, halt)?;
+        let mut session = solvers::session(args, gather::known_patterns(args, &runs)?, halt)?;
         session.log = Arc::clone(&given.log);
         let _alone = RunDirectory::claim(&args.out)?;
 
@@ -219,15 +229,11 @@ pub(super) fn triaged(
         let spent = reading.spent() + Duration::try_from_secs_f64(earlier).unwrap_or_default();
         let budget = args.budget.map(|budget| budget.saturating_sub(spent));
 
-        let merged = gather::merged_runs(args);
-        let findings = findings::merge(&merged)?;
-        let unchecked_suspects = findings::count_unchecked(&merged)?;
-        let mut triaging =
-            Triaging { args, run, session: &session, placed, findings, unchecked_suspects };
+        let mut triaging = Triaging { args, run, session: &session, placed, hunts };
         triaging.advance_all(&mut store, goal, budget, given.deadline, halt)?;
 
         let required = Plan::of_triage(&store, &session, None, goal.min(Goal::Reports));
-        let required = if placed == Placed::Counted { required.without_checks() } else { required };
+        let required = required.for_inputs(placed, &store);
         let is_cut = has_untimed_commands || store.is_pending(&session, &required);
         let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
         let list = triaging.write(&mut store, is_cut.then_some(stopped), taken_over)?;
@@ -292,7 +298,7 @@ fn store_of_run(
     // A triage with other options may have used this folder. From now on it is a view of the run's
     // store.
     if let Some(earlier) = Store::read(out)? {
-        import::adopt(&mut store, &[earlier], &[]);
+        import::adopt(&mut store, vec![earlier], &[]);
         store.save()?;
         gather::set_aside(out)?;
     }
@@ -305,8 +311,7 @@ struct Triaging<'a> {
     session: &'a Session,
     placed: Placed,
     /// Those of the runs that it merges.
-    findings: Vec<Finding>,
-    unchecked_suspects: usize,
+    hunts: Hunts,
 }
 
 impl Triaging<'_> {
@@ -329,8 +334,7 @@ impl Triaging<'_> {
             let in_budget = budget.map(|budget| budget.saturating_sub(halt.spent()).as_secs_f64());
             let left = in_time.into_iter().chain(in_budget).reduce(f64::min);
 
-            let plan = Plan::of_triage(store, session, left, goal);
-            if placed == Placed::Counted { plan.without_checks() } else { plan }
+            Plan::of_triage(store, session, left, goal).for_inputs(placed, store)
         };
 
         let mut on_end = |store: &mut Store, Ended { step, id, result }| {
@@ -357,8 +361,8 @@ impl Triaging<'_> {
         }
         let mut list = List::of(store, stopped);
         list.taken_over = taken_over.min(list.confirmed());
-        list.findings.clone_from(&self.findings);
-        list.unchecked_suspects = self.unchecked_suspects;
+        list.findings.clone_from(&self.hunts.findings);
+        list.unchecked_suspects = self.hunts.unchecked_suspects;
         views::write_triage(store, &list, &self.args.out)?;
         for defect in &list.defects {
             if let Some(growth) = &defect.growth {

@@ -327,6 +327,11 @@ impl Outcome {
 }
 
 impl Defect {
+    /// Whether it proves one of the solvers with these labels wrong.
+    pub(crate) fn accuses_one_of(&self, labels: &[String]) -> bool {
+        self.kind.is_wrong() && self.solvers.iter().any(|it| labels.contains(it))
+    }
+
     /// Its folder, of the hunt in `folder`.
     pub fn folder(&self, folder: &Path) -> PathBuf {
         folder.join(names::FINDINGS).join(&self.number)

@@ -28,6 +28,8 @@ pub(crate) enum Reason {
     Probably(usize),
     /// It was not examined, and has the place of the instance of this name, which is in no defect.
     Resembles(String),
+    /// It was examined, but no script of its cause is reduced.
+    Unreduced,
     /// It is the same script as the instance of this name.
     SameAs(String),
     Answered,
@@ -49,13 +51,19 @@ pub(crate) enum Reason {
 impl Reason {
     /// Whether no step has settled it.
     pub(crate) fn is_open(&self) -> bool {
-        matches!(self, Reason::NotTried(_) | Reason::Probably(_) | Reason::Resembles(_))
+        matches!(
+            self,
+            Reason::NotTried(_) | Reason::Probably(_) | Reason::Resembles(_) | Reason::Unreduced
+        )
     }
 
     /// The words under which instances with this reason are counted.
     fn kind(&self) -> &'static str {
         match self {
-            Reason::NotTried(_) | Reason::Probably(_) | Reason::Resembles(_) => "not tried",
+            Reason::NotTried(_)
+            | Reason::Probably(_)
+            | Reason::Resembles(_)
+            | Reason::Unreduced => "not tried",
             Reason::SameAs(_) => "the same as another",
             Reason::Answered => "not slow at the whole limit",
             Reason::Luck => "luck",
@@ -75,6 +83,7 @@ impl fmt::Display for Reason {
             Reason::NotTried(stopped) => write!(f, "{kind}: {}", stopped.told()),
             Reason::Probably(number) => write!(f, "{kind}: probably defect {number:03}"),
             Reason::Resembles(other) => write!(f, "{kind}: it resembles {other}"),
+            Reason::Unreduced => write!(f, "{kind}: its cause is not reduced yet"),
             Reason::SameAs(other) => write!(f, "the same as {other}"),
             Reason::Answered => f.write_str(kind),
             Reason::Luck => {
@@ -124,6 +133,12 @@ pub(super) fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Resul
     let count = |is_such: &dyn Fn(&Reason) -> bool| {
         Some(untried.iter().filter(|it| is_such(&it.reason)).count()).filter(|&count| count > 0)
     };
+    if let Some(count) = count(&|it| *it == Reason::Unreduced) {
+        writeln!(
+            out,
+            "- {count} with a cause that is not reduced yet: see the end of `triage.md`"
+        )?;
+    }
     if let Some(count) = count(&|it| matches!(it, Reason::Probably(_))) {
         writeln!(out, "- {count} not examined, but probably in a defect")?;
     }

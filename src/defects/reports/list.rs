@@ -10,6 +10,7 @@ use super::dropped::{Dropped, write_dropped};
 use super::expenses::{Expense, told};
 use super::rank::{count_folded, split_folded};
 use super::severity::{Class, Severity};
+use super::unreduced::{UnreducedCause, describe_unreduced};
 use crate::defects::oracle::machine::Machine;
 use crate::smt::smtlib::printer::assertions_in_brief;
 use crate::support::markdown::{Table, cell, code, plain, plain_cell};
@@ -25,6 +26,8 @@ pub(crate) struct List {
     pub(crate) defects: Vec<DefectReport>,
     /// The instances that are in none of them.
     pub(crate) dropped: Vec<Dropped>,
+    /// The causes of some of those. The folded ones come last, and the larger ones first.
+    pub(crate) unreduced: Vec<UnreducedCause>,
     /// Why each defect that had a number is no longer listed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) withdrawn: BTreeMap<u32, String>,
@@ -141,7 +144,7 @@ impl List {
                 "\n<details><summary>{count} ranked last</summary>\n\n{table}\n</details>\n"
             );
         }
-        out
+        out + &describe_unreduced(&self.unreduced)
     }
 
     /// One item of Markdown for each reason for which defects are folded away.

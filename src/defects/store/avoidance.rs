@@ -32,7 +32,7 @@ impl Avoided {
     pub(crate) fn with_costly(mut self, store: &Store, searched_seconds: f64) -> Self {
         let allowed = SHARE * searched_seconds;
 
-        for (cause, probable) in store.grouping.causes.iter().zip(store.probable_members()) {
+        for (cause, probable) in store.met_causes() {
             let ids = cause.members().map(|(id, _)| store.whole(id)).chain(probable);
             let mut scripts: Vec<&Entry> = ids.map(|id| &store.entries[id]).collect();
             if cause.key.as_ref().is_some_and(Signature::covers_component) {

@@ -64,7 +64,7 @@ impl Store {
 
     /// The first step of the plan that can begin, and its candidate.
     fn choose_step(&self, examiner: &dyn Examine, plan: &Plan) -> Option<(Step, usize)> {
-        let pending = Pending { store: self, examiner, generation: plan.generation };
+        let pending = Pending { store: self, examiner, plan };
         plan.steps.iter().find_map(|&step| pending.next_for(step))
     }
 

@@ -191,6 +191,11 @@ impl Found {
         !matches!(self.origin, Origin::Input | Origin::Probe)
     }
 
+    /// Whether it is one of the scripts that the list counts: neither known nor a part.
+    pub(super) fn is_instance(&self) -> bool {
+        !self.is_known() && self.part_of.is_none()
+    }
+
     /// A part of the candidate with the id `whole`.
     pub(super) fn part(&self, whole: usize, script: Stored) -> Found {
         Found { script, part_of: Some(whole), place: None, stands_for: Vec::new(), ..self.clone() }

@@ -148,9 +148,15 @@ impl Grouping {
         self.cause_of.get(&id).map(|&index| &self.causes[index])
     }
 
-    /// The position of a candidate's cause among the causes.
-    pub(super) fn position_of(&self, id: usize) -> Option<usize> {
-        self.cause_of.get(&id).copied()
+    /// Each cause with the unexamined candidates that probably have it.
+    pub(super) fn with_probable(&self, entries: &[Entry]) -> Vec<(&Cause, Vec<usize>)> {
+        let mut causes: Vec<_> = self.causes.iter().map(|cause| (cause, Vec::new())).collect();
+        for (id, entry) in entries.iter().enumerate() {
+            if let Some(&position) = entry.like().and_then(|like| self.cause_of.get(&like)) {
+                causes[position].1.push(id);
+            }
+        }
+        causes
     }
 
     /// Takes in new facts about these candidates. Only a fact about a witness or a member can
@@ -182,6 +188,19 @@ impl Grouping {
             (is_newly_diagnosed, runs_several_changes, vagueness, entry.tokens, id)
         });
 
+        Grouping::of_sorted(witnesses, entries)
+    }
+
+    /// Groups candidates that have evidence but no cause, as if they were reduced.
+    pub(super) fn of_unreduced(mut ids: Vec<usize>, entries: &[Entry]) -> Self {
+        ids.sort_by_key(|&id| {
+            let entry = &entries[id];
+            (entry.signature().map(Signature::vagueness), entry.tokens, id)
+        });
+        Grouping::of_sorted(ids, entries)
+    }
+
+    fn of_sorted(witnesses: Vec<usize>, entries: &[Entry]) -> Self {
         let mut grouping = Grouping::default();
         for id in witnesses {
             let (index, link) = grouping.nearest(&entries[id], entries).unwrap_or_else(|| {

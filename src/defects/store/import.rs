@@ -1,5 +1,6 @@
 //! What a store takes in: the facts of another store, and what older releases kept only in folders.
 
+use std::borrow::Borrow;
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::Path;
 
@@ -36,24 +37,27 @@ pub(crate) fn completed(
 
 /// Copies what the `others` found out about the same scripts, as far as it holds under our limits.
 /// The caller has checked that the solvers have the same names. `known` are our known patterns.
-pub(crate) fn adopt(store: &mut Store, others: &[Store], known: &[Pattern]) {
-    let is_open = |it: &Entry| it.is_new() && !it.found.is_known() && it.found.part_of.is_none();
+/// Each store that is passed by value is freed after its turn.
+pub(crate) fn adopt(store: &mut Store, others: Vec<impl Borrow<Store>>, known: &[Pattern]) {
+    let is_open = |it: &Entry| it.is_new() && it.found.is_instance();
     let open = store.entries.iter().enumerate().filter(|(_, it)| is_open(it));
     let by_text: HashMap<String, usize> =
         open.map(|(id, entry)| (entry.found.text.clone(), id)).collect();
 
     // Runs can disagree on a script. The first that has confirmed it counts, or else the first.
-    let all = others.iter().flat_map(|other| &other.entries);
-    let confirmed: HashSet<&String> =
-        all.filter(|it| it.is_confirmed()).map(|it| &it.found.text).collect();
+    let find_confirmed = |other: &Store| -> HashSet<usize> {
+        let confirmed = other.entries.iter().filter(|it| it.is_confirmed());
+        confirmed.filter_map(|it| by_text.get(&it.found.text).copied()).collect()
+    };
+    let confirmed: HashSet<usize> =
+        others.iter().flat_map(|other| find_confirmed(other.borrow())).collect();
 
     for other in others {
-        let own: HashSet<&String> =
-            other.entries.iter().filter(|it| it.is_confirmed()).map(|it| &it.found.text).collect();
+        let own = find_confirmed(other.borrow());
         let find = |text: &String| {
-            by_text.get(text).copied().filter(|_| own.contains(text) || !confirmed.contains(text))
+            by_text.get(text).copied().filter(|id| own.contains(id) || !confirmed.contains(id))
         };
-        adopt_from(store, other, &find, known);
+        adopt_from(store, other.borrow(), &find, known);
     }
 }
 
@@ -168,7 +172,7 @@ pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path, scope: S
 /// of a reported cause it has only a sample, or each night would pass on more.
 pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
     let mut covered = HashSet::new();
-    for (cause, probable) in store.grouping.causes.iter().zip(store.probable_members()) {
+    for (cause, probable) in store.grouping.with_probable(&store.entries) {
         if is_reported(store, cause.best) {
             let sample = choose_varied(&probable, MOST_PROBABLE, &store.entries);
             covered.extend(probable.into_iter().filter(|id| !sample.contains(id)));
@@ -192,7 +196,7 @@ pub(crate) fn unreduced_beside(store: &Store, witnesses: &[&Script]) -> Vec<Scri
     let is_named = |id: usize| hashes.contains(&canonical_hash(store.entries[id].script()));
 
     let mut ids = Vec::new();
-    for (cause, probable) in store.grouping.causes.iter().zip(store.probable_members()) {
+    for (cause, probable) in store.grouping.with_probable(&store.entries) {
         if cause.witness_ids().any(is_named) {
             ids.extend(cause.unreduced_ids());
             ids.extend(choose_varied(&probable, MOST_PROBABLE, &store.entries));

@@ -4,11 +4,13 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::entry::Entry;
+use super::event::Origin;
 use super::examine::Examine;
 use super::grouping::Cause;
 use super::link::Link;
 use super::operators::applications;
 use super::placing::Area;
+use super::plan::Plan;
 use super::rules::{may_share_cause, share_change};
 use super::signature::Signature;
 use super::state::Store;
@@ -32,8 +34,7 @@ const GRADES: f32 = 10.0;
 pub(super) struct Pending<'a> {
     pub(super) store: &'a Store,
     pub(super) examiner: &'a dyn Examine,
-    /// Only candidates before this generation are examined.
-    pub(super) generation: u32,
+    pub(super) plan: &'a Plan,
 }
 
 impl Pending<'_> {
@@ -97,6 +98,9 @@ impl Pending<'_> {
             Step::Explain => self.reported(|it| it.is_confirmed() && examiner.can_explain_more(it)),
         };
         ids.retain(|&id| self.is_open(step, id));
+        if self.plan.postpones_for_folded(step) {
+            ids.retain(|&id| store.expected_fold(id).is_none());
+        }
 
         match step {
             Step::Reduce(Occasion::Unfinished | Occasion::Example | Occasion::Spare) => {}
@@ -134,7 +138,13 @@ impl Pending<'_> {
             Some(cause) => cause.witnesses.len() + cause.attributed.len() >= ENOUGH_MEMBERS,
             None => self.entry(like).dismissed.is_some(),
         };
-        Some(if is_sure { Doubt::Low } else { Doubt::High })
+        // A probe was built for the rewrite that gives it its place.
+        Some(if is_sure || self.is_late_probe(entry) { Doubt::Low } else { Doubt::High })
+    }
+
+    /// Between releases, most defects of probes are folded, so all other scripts come first.
+    fn is_late_probe(&self, entry: &Entry) -> bool {
+        entry.found.origin == Origin::Probe && self.examiner.diagnoses()
     }
 
     /// The wanted candidates that are least like the examined ones come first. Among those, it is
@@ -142,7 +152,7 @@ impl Pending<'_> {
     fn most_unusual(&self, is_wanted: impl Fn(&Entry) -> bool) -> Vec<usize> {
         let is_due = |entry: &Entry| {
             is_wanted(entry)
-                && entry.search.as_ref().is_none_or(|it| it.generation < self.generation)
+                && entry.search.as_ref().is_none_or(|it| it.generation < self.plan.generation)
         };
         let mut ids: Vec<usize> = self.own_ids().filter(|&id| is_due(self.entry(id))).collect();
 
@@ -154,7 +164,8 @@ impl Pending<'_> {
         ids.sort_by_cached_key(|&id| {
             let entry = self.entry(id);
             let grade = (GRADES * entry.unusualness()) as u8;
-            (Reverse(grade), Reverse(waiting[&entry.area()]), entry.tokens)
+            let in_area = waiting[&entry.area()];
+            (self.is_late_probe(entry), Reverse(grade), Reverse(in_area), entry.tokens)
         });
         ids
     }
@@ -162,8 +173,7 @@ impl Pending<'_> {
     fn to_reduce(&self, occasion: Occasion) -> Vec<usize> {
         let store = self.store;
         let is_vague = |id: usize| self.entry(id).signature().is_some_and(Signature::is_vague);
-        let is_folded =
-            |id: usize| self.entry(id).fold().is_some() && self.entry(id).found.place.is_some();
+        let is_folded = |id: usize| store.expected_fold(id).is_some();
         let unfolded = || self.without_witness().filter(|&id| !is_folded(id));
 
         match occasion {
@@ -179,7 +189,7 @@ impl Pending<'_> {
             Occasion::Unfinished => self.reported(Entry::is_partly_reduced),
             Occasion::Retry => {
                 let refuted = store.causes().filter(|it| self.entry(it.best).is_refuted());
-                refuted.flat_map(Cause::unreduced_ids).chain(self.without_cause()).collect()
+                refuted.flat_map(Cause::unreduced_ids).chain(store.without_cause()).collect()
             }
             Occasion::Example => {
                 // A reduction can change an example's symptom, so that another takes its place.
@@ -197,32 +207,25 @@ impl Pending<'_> {
         }
     }
 
-    fn without_cause(&self) -> impl Iterator<Item = usize> {
-        self.own_ids().filter(|&id| {
-            self.entry(id).has_evidence() && self.store.grouping.cause_of(id).is_none()
-        })
-    }
-
     /// The candidates that have no cause, or one whose witnesses have all failed. A search's
     /// candidate is left to spare time if several like it were reduced to another cause: a merge of
     /// runs may have hundreds.
     fn without_witness(&self) -> impl Iterator<Item = usize> {
         let witnesses = self.store.grouping.causes.iter().flat_map(Cause::witness_ids);
-        let before_other_cause = |entry: &'_ Entry| {
-            let found = entry.diagnosed.as_deref()?;
-            (!share_change(found, entry.signature()?)).then(|| found.clone())
+        let before_other_cause = |id: usize| {
+            let found = self.entry(id).diagnosed.as_deref()?;
+            (!share_change(found, self.entry(id).signature()?)).then_some(found)
         };
-        let strayed: Vec<Signature> =
-            witnesses.filter_map(|id| before_other_cause(self.entry(id))).collect();
+        let strayed: Vec<&Signature> = witnesses.filter_map(before_other_cause).collect();
         let is_promising = move |&id: &usize| {
             let entry = self.entry(id);
-            let is_alike =
-                |it: &&Signature| entry.signature().is_some_and(|own| share_change(it, own));
-            entry.found.place.is_none() || strayed.iter().filter(is_alike).count() < CONFIRM_TRIES
+            let is_alike = |it| entry.signature().is_some_and(|own| share_change(it, own));
+            entry.found.place.is_none()
+                || strayed.iter().filter(|it| is_alike(it)).count() < CONFIRM_TRIES
         };
 
         let failed = self.store.causes().filter(|cause| self.needs_witness(cause));
-        self.without_cause().filter(is_promising).chain(failed.flat_map(Cause::unreduced_ids))
+        self.store.without_cause().filter(is_promising).chain(failed.flat_map(Cause::unreduced_ids))
     }
 
     /// Whether all witnesses of a cause failed their confirmation, and another is worth a try.

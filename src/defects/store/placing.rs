@@ -137,8 +137,7 @@ impl Entry {
 
     fn may_vote(&self) -> bool {
         !self.is_new()
-            && !self.found.is_known()
-            && self.found.part_of.is_none()
+            && self.found.is_instance()
             && !matches!(self.dismissed, Some(Dismissal::SameAs(_)))
     }
 

@@ -2,15 +2,16 @@
 
 use super::entry::Entry;
 use super::examine::Examine;
+use super::reuse::Placed;
 use super::state::Store;
 use super::steps::{Doubt, Occasion, Step};
 use crate::defects::reports::expenses::Purpose;
 
-/// While a search runs, the steps that mostly repeat what is known may take this share of its
-/// solver time.
+/// While a search runs, the steps that mostly repeat what is known, or that lead to a folded
+/// defect, may take this share of its solver time.
 const ROUTINE_SHARE: f64 = 0.15;
 /// Doubtful places are checked while all attribution has taken less than this share of it.
-const CHECK_SHARE: f64 = 0.4;
+const CHECK_SHARE: f64 = 0.6;
 /// A reduction pauses after so many limits, or this share of what is left of the budget.
 /// It continues once the other causes are confirmed, so that one hard script does not keep them
 /// waiting.
@@ -99,8 +100,8 @@ impl Plan {
 
         let routine = ROUTINE_SHARE * seconds;
         // After the search, nothing else wants the time.
-        let may_check = |share: f64| {
-            generation.is_none() || store.seconds_for(Purpose::Attribution) <= share * seconds
+        let has_time = |purpose: Purpose, share: f64| {
+            generation.is_none() || store.seconds_for(purpose) <= share * seconds
         };
         // A search that has had the time of one reduction may have found a simpler script.
         let has_searched = if analyses { seconds > longest } else { is_first && confirms };
@@ -112,11 +113,14 @@ impl Plan {
             Step::Confirm => confirms,
             Step::Locate => true,
             Step::Generalise => generalises,
-            Step::Attribute
-            | Step::Narrow
-            | Step::Reduce(Occasion::New | Occasion::Promising | Occasion::Folded) => reduces,
-            Step::Check(Doubt::High) => reduces && may_check(CHECK_SHARE),
-            Step::Check(Doubt::Low) => reduces && may_check(ROUTINE_SHARE),
+            Step::Attribute | Step::Narrow | Step::Reduce(Occasion::New | Occasion::Promising) => {
+                reduces
+            }
+            Step::Reduce(Occasion::Folded) => {
+                reduces && (has_no_defect(store) || has_time(Purpose::Reductions, ROUTINE_SHARE))
+            }
+            Step::Check(Doubt::High) => reduces && has_time(Purpose::Attribution, CHECK_SHARE),
+            Step::Check(Doubt::Low) => reduces && has_time(Purpose::Attribution, ROUTINE_SHARE),
             Step::Reduce(Occasion::Vague) => {
                 has_searched || (is_first && reduces && seconds > longest / 3.0)
             }
@@ -159,10 +163,28 @@ impl Plan {
         Plan { steps, left, generation: u32::MAX }
     }
 
-    /// The plan that takes all provisional places as they are.
-    pub(crate) fn without_checks(mut self) -> Self {
-        self.steps.retain(|&step| !matches!(step, Step::Check(_)));
+    /// A merge leaves to its runs what has a place in the list already: the probable members, and
+    /// the unreduced causes that would be folded.
+    pub(crate) fn for_inputs(mut self, placed: Placed, store: &Store) -> Self {
+        self.steps.retain(|step| match (placed, step) {
+            (Placed::Counted, Step::Check(_)) => false,
+            (Placed::Counted, Step::Reduce(Occasion::Folded)) => has_no_defect(store),
+            _ => true,
+        });
         self
+    }
+
+    /// Only the steps that give a candidate a place, or lead to a new defect that is not folded.
+    pub(crate) fn only_urgent(mut self) -> Self {
+        self.steps.retain(|&step| step.makes_defect() || step == Step::Attribute);
+        self
+    }
+
+    /// Whether a folded defect must wait for this step. Its report is improved only while there is
+    /// time for further folded ones.
+    pub(super) fn postpones_for_folded(&self, step: Step) -> bool {
+        matches!(step, Step::Reduce(Occasion::Unfinished) | Step::Explain)
+            && !self.steps.contains(&Step::Reduce(Occasion::Folded))
     }
 
     /// CPU seconds after which a step pauses, if it can. It leaves enough for a confirmation,
@@ -225,14 +247,14 @@ impl Goal {
 fn order_steps(store: &Store, most_attribution: f64) -> Vec<Step> {
     let mut steps = PRIORITY.to_vec();
     if store.attribution_seconds > most_attribution {
-        steps.sort_by_key(|step| {
-            !matches!(
-                step,
-                Step::Confirm | Step::Locate | Step::Reduce(Occasion::New | Occasion::Vague)
-            )
-        });
+        steps.sort_by_key(|step| !step.makes_defect());
     }
     steps
+}
+
+/// Any defect is better than an empty list, even a folded one.
+fn has_no_defect(store: &Store) -> bool {
+    store.defects().next().is_none()
 }
 
 fn longest_reduction(store: &Store) -> f64 {

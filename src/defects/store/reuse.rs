@@ -2,7 +2,7 @@
 //! about them.
 
 use std::collections::{HashMap, HashSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use super::placing::choose_varied;
 use super::views::JSON;
@@ -67,7 +67,7 @@ impl Inputs {
             if is_triaged { Store::read(&run.root.join(names::TRIAGE))? } else { None };
 
         if self.placed == Placed::Counted {
-            import::adopt(&mut run, triage.as_slice(), &[]);
+            import::adopt(&mut run, Vec::from_iter(&triage), &[]);
             run.group();
             self.count_placed(&mut run);
             triage.iter_mut().for_each(forget_unexamined);
@@ -77,6 +77,7 @@ impl Inputs {
             self.of_runs
                 .insert(run.entries[id].found.path.clone(), (self.runs.len(), run.whole(id)));
         }
+        run.entries.shrink_to_fit();
         self.runs.push(run);
         self.triages.extend(triage);
         Ok(())
@@ -178,10 +179,12 @@ impl Inputs {
         interrupt: &Interrupt,
     ) -> Result<Begun, RecordError> {
         self.runs.retain(|run| session.has_made(run, interrupt));
+        let of_defects: HashSet<PathBuf> =
+            self.runs.iter().map(|run| run.root.join(names::DEFECTS)).collect();
+
         for (mut found, dismissal) in self.scripts {
-            let has_confirmed =
-                |run: &Store| Path::new(&found.path).starts_with(run.root.join(names::DEFECTS));
-            found.confirmed_by_run = self.runs.iter().any(has_confirmed);
+            found.confirmed_by_run =
+                Path::new(&found.path).ancestors().any(|it| of_defects.contains(it));
             let id = store.add(found);
             if let Some(why) = dismissal {
                 store.note(id, Fact::Dismissed(why));
@@ -194,7 +197,7 @@ impl Inputs {
             Some(earlier) if earlier.has_request_of(&store) => {
                 return Ok(Begun { store: earlier, loses_defects: false });
             }
-            Some(earlier) => import::adopt(&mut store, &[earlier], &session.known),
+            Some(earlier) => import::adopt(&mut store, vec![earlier], &session.known),
             // The list in a run is a view of the run's store, which has more.
             None if store.root.with_file_name(names::STORE).is_file() => {}
             None if !store.root.join(JSON).is_file() => {}
@@ -210,7 +213,7 @@ impl Inputs {
         // A triage has gone further than its run, so it comes first.
         self.triages.retain(|triage| session.has_made(triage, interrupt));
         self.triages.append(&mut self.runs);
-        import::adopt(&mut store, &self.triages, &session.known);
+        import::adopt(&mut store, self.triages, &session.known);
         store.group();
         Ok(Begun { loses_defects: count_results(&store) < earlier_results, store })
     }

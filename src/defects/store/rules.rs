@@ -213,7 +213,7 @@ pub(super) fn is_same_across_runs(one: &Signature, other: &Signature) -> bool {
         && ours.component.is_some()
         && theirs.component.is_some()
     {
-        return share_cure(ours, theirs) || share_component(ours, theirs);
+        return share_change(one, other);
     }
 
     let need_the_same =
@@ -223,9 +223,9 @@ pub(super) fn is_same_across_runs(one: &Signature, other: &Signature) -> bool {
 
 /// Whether the reduction of one unreduced candidate may attribute the other.
 pub(super) fn may_share_cause(one: &Signature, other: &Signature) -> bool {
-    match one.diagnosis.as_ref().zip(other.diagnosis.as_ref()) {
-        Some((ours, theirs)) if ours.component.is_some() => {
-            share_cure(ours, theirs) || share_component(ours, theirs) || share_rewrite(one, other)
+    match (&one.diagnosis, &other.diagnosis) {
+        (Some(ours), Some(_)) if ours.component.is_some() => {
+            share_change(one, other) || share_rewrite(one, other)
         }
         _ => !one.operators.is_disjoint(&other.operators),
     }

@@ -2,15 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
 use super::candidates::Folder;
 use super::entry::Entry;
-use super::event::{Dismissal, Event, Fact, Found, Setting};
+use super::event::{Dismissal, Event, Fact, Found, Origin, Setting};
 use super::grouping::{Cause, Grouping};
 use super::placing::Placing;
 use super::signature::Signature;
 use super::steps::Step;
 use crate::defects::known::Pattern;
+use crate::defects::reports::Fold;
 use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::support::storage::json_lines::{self, Unsaved};
 use crate::support::storage::{RecordError, names};
@@ -28,6 +30,7 @@ pub(crate) struct Store {
     pub(super) entries: Vec<Entry>,
     spent: Vec<Expense>,
     pub(super) grouping: Grouping,
+    unreduced: OnceLock<Grouping>,
     pub(super) placing: Placing,
     /// The bytes of whole lines in the file; 0 until a new store is saved.
     saved: u64,
@@ -61,6 +64,7 @@ impl Store {
             entries: Vec::new(),
             spent: Vec::new(),
             grouping: Grouping::default(),
+            unreduced: OnceLock::new(),
             placing: Placing::default(),
             saved: 0,
             changed: Vec::new(),
@@ -184,6 +188,9 @@ impl Store {
         let changed = std::mem::take(&mut self.changed);
         self.grouping.update(&self.entries, &changed);
         self.placing.update(&mut self.entries, &changed, &self.grouping);
+        if !changed.is_empty() {
+            self.unreduced.take();
+        }
 
         let unnumbered: Vec<usize> =
             self.defects().filter(|it| it.number.is_none()).map(|it| it.best).collect();
@@ -257,7 +264,7 @@ impl Store {
     /// For each new cause that is not refuted, the individual that showed it first.
     pub(crate) fn first_individuals(&self) -> impl Iterator<Item = u32> {
         let standing = self.causes().filter(|it| !self.entries[it.best].is_refuted());
-        standing.filter_map(|cause| {
+        standing.chain(&self.unreduced().causes).filter_map(|cause| {
             cause
                 .members()
                 .filter_map(|(id, _)| Some(self.entries[id].found.individual.as_ref()?.0))
@@ -275,15 +282,41 @@ impl Store {
         self.defects().map(of).collect()
     }
 
-    /// For each of the grouping's causes, the unexamined candidates that probably have it.
-    pub(super) fn probable_members(&self) -> Vec<Vec<usize>> {
-        let mut members = vec![Vec::new(); self.grouping.causes.len()];
-        for (id, entry) in self.entries.iter().enumerate() {
-            if let Some(cause) = entry.like().and_then(|like| self.grouping.position_of(like)) {
-                members[cause].push(id);
-            }
-        }
-        members
+    /// The causes of which a search's candidates are examined, but none is reduced yet.
+    pub(super) fn unreduced(&self) -> &Grouping {
+        self.unreduced.get_or_init(|| {
+            let waits = |&id: &usize| {
+                let entry = &self.entries[id];
+                self.is_of_search(id) && entry.signature().is_some() && entry.dismissed.is_none()
+            };
+            Grouping::of_unreduced(self.without_cause().filter(waits).collect(), &self.entries)
+        })
+    }
+
+    /// The candidates whose evidence fits no witness.
+    pub(super) fn without_cause(&self) -> impl Iterator<Item = usize> {
+        (0..self.entries.len()).filter(|&id| {
+            let entry = &self.entries[id];
+            entry.has_evidence() && !entry.found.is_known() && self.grouping.cause_of(id).is_none()
+        })
+    }
+
+    fn is_of_search(&self, id: usize) -> bool {
+        self.entries[self.whole(id)].found.place.is_some()
+    }
+
+    /// Why the defect of a search's candidate will likely be folded. Between builds a probe has no
+    /// diagnosis, and counts as any script: it is the quickest way to their few changes.
+    pub(super) fn expected_fold(&self, id: usize) -> Option<Fold> {
+        let entry = &self.entries[id];
+        let is_probe = entry.found.origin == Origin::Probe && entry.diagnosis().is_some();
+        entry.fold().or(is_probe.then_some(Fold::Probe)).filter(|_| self.is_of_search(id))
+    }
+
+    /// All causes that the search has met, reduced or not, each with its probable members.
+    pub(super) fn met_causes(&self) -> impl Iterator<Item = (&Cause, Vec<usize>)> {
+        let groupings = [&self.grouping, self.unreduced()];
+        groupings.into_iter().flat_map(|it| it.with_probable(&self.entries))
     }
 
     /// The causes that a search need not probe for again.
@@ -297,8 +330,7 @@ impl Store {
             cause.known.is_some() || cause.members().count() + probable.len() >= often(cause)
         };
 
-        let causes = self.grouping.causes.iter().zip(self.probable_members());
-        causes.filter(is_settled).filter_map(|(cause, _)| cause.key.as_ref())
+        self.met_causes().filter(is_settled).filter_map(|(cause, _)| cause.key.as_ref())
     }
 
     pub(crate) fn patterns(&self) -> Vec<Pattern> {

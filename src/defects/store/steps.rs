@@ -61,6 +61,11 @@ impl Step {
         matches!(self, Step::Reduce(_) | Step::Narrow)
     }
 
+    /// Whether it lies on the way from an examined candidate to a new row of the list.
+    pub(super) fn makes_defect(self) -> bool {
+        matches!(self, Step::Reduce(Occasion::New | Occasion::Vague) | Step::Confirm | Step::Locate)
+    }
+
     pub(super) fn purpose(self) -> Purpose {
         match self {
             Step::Attribute | Step::Check(_) | Step::Narrow => Purpose::Attribution,

@@ -8,7 +8,7 @@ mod list;
 mod run;
 
 pub(crate) use crate::defects::reports::List;
-pub(crate) use candidate::{count_placed, count_with_cause};
+pub(crate) use candidate::{count_placed, count_unreduced, count_with_cause};
 pub(crate) use files::{OF_ALL_DEFECTS, causes_in, pages, withdrawn_in, write_triage};
 
 pub(crate) use run::{RunFolders, Tally};

@@ -4,7 +4,8 @@ use super::jobs::{Finished, Jobs};
 use super::run::Campaign;
 use crate::support::pool::Priority;
 
-/// Most suspects turn out to be right, so their checks get only this share of the search's time.
+/// Most suspects turn out to be right, so their checks get only this share of the search's time,
+/// or of the steps' if those have taken more.
 const SHARE: f64 = 0.1;
 
 impl<'a> Campaign<'a> {
@@ -20,11 +21,13 @@ impl<'a> Campaign<'a> {
 
     /// Whether a suspect waits, and more than so many seconds of the share are unused.
     fn is_check_owed(&self, seconds: f64, jobs: &Jobs<'_, '_>) -> bool {
+        let allowed = SHARE * self.searched_seconds().max(self.store.seconds());
+
         jobs.examiner.suspects.is_some()
             && !jobs.search_halt.is_set()
             && !self.checks.is_running
             && self.recorder.suspect_count() > self.checks.all_checked_at
-            && SHARE * self.searched_seconds() - self.checks.seconds > seconds
+            && allowed - self.checks.seconds > seconds
     }
 
     pub(super) fn begin_check(&mut self, jobs: &Jobs<'_, 'a>) {

@@ -1,4 +1,5 @@
-//! The run examines its candidates and suspects beside the search, on at most half of its jobs.
+//! The run examines its candidates and suspects beside the search, on half of its jobs. While new
+//! causes wait, they get the other half too.
 
 use std::time::{Duration, Instant};
 
@@ -12,8 +13,8 @@ use crate::support::pool::Priority;
 
 /// Bringing `candidates/` up to date takes a pass over all of them, so it is done only so often.
 const FOLDER_INTERVAL: Duration = Duration::from_secs(2);
-/// A single job may examine for so many times as long as it searches. Only the steps that lead to
-/// new defects ever want that much.
+/// The search gives up its last job only while the examination has taken at most so many times its
+/// own time. Only the steps that lead to new defects ever want that much.
 const TURN_FACTOR: f64 = 3.0;
 
 impl From<store::Error> for CampaignError {
@@ -61,7 +62,8 @@ impl<'a> Campaign<'a> {
     pub(super) fn begin_examinations(&mut self, jobs: &Jobs<'_, 'a>) -> Result<(), CampaignError> {
         let is_paced = jobs.examiner.pace == Pace::BetweenGenerations;
         let must_wait = is_paced && self.phase == Phase::Evaluating;
-        if must_wait || jobs.halt.is_set() || self.free_jobs(jobs) == 0 {
+        let has_job = self.free_jobs(jobs) > 0 || self.lendable_jobs(jobs) > 0;
+        if must_wait || jobs.halt.is_set() || !has_job {
             return Ok(());
         }
 
@@ -69,7 +71,8 @@ impl<'a> Campaign<'a> {
             self.begin_check(jobs);
         }
         if let Some(plan) = self.plan(jobs) {
-            self.begin_steps(&plan, jobs)?;
+            self.begin_steps(&plan, self.free_jobs(jobs), jobs)?;
+            self.begin_steps(&plan.only_urgent(), self.lendable_jobs(jobs), jobs)?;
         }
         if self.free_jobs(jobs) > 0 && self.is_check_due(jobs) {
             self.begin_check(jobs);
@@ -79,7 +82,12 @@ impl<'a> Campaign<'a> {
 
     /// Whether a step or a check runs.
     pub(super) fn is_examining(&self) -> bool {
-        self.store.busy_jobs() > 0 || self.checks.is_running
+        self.busy_jobs() > 0
+    }
+
+    /// The jobs that steps and checks have taken.
+    fn busy_jobs(&self) -> usize {
+        self.store.busy_jobs() + usize::from(self.checks.is_running)
     }
 
     fn free_jobs(&self, jobs: &Jobs<'_, '_>) -> usize {
@@ -90,7 +98,18 @@ impl<'a> Campaign<'a> {
             _ if self.is_turn_of_examination(jobs.examiner) => jobs.count,
             _ => 0,
         };
-        allowed.saturating_sub(self.store.busy_jobs() + usize::from(self.checks.is_running))
+        allowed.saturating_sub(self.busy_jobs())
+    }
+
+    /// The search's own jobs that urgent steps may take. Until a search has learned the causes that
+    /// wait, it would mostly find those again.
+    fn lendable_jobs(&self, jobs: &Jobs<'_, '_>) -> usize {
+        let lends = jobs.examiner.learns && self.has_searched_enough();
+        if lends { jobs.count.saturating_sub(self.busy_jobs()) } else { 0 }
+    }
+
+    fn has_searched_enough(&self) -> bool {
+        self.store.seconds() + self.checks.seconds <= TURN_FACTOR * self.searched_seconds()
     }
 
     /// A run's first result does not wait for its turn.
@@ -98,8 +117,7 @@ impl<'a> Campaign<'a> {
         let is_result = |entry: &Entry| {
             if examiner.confirms { entry.judged.is_some() } else { entry.reduced.is_some() }
         };
-        self.store.seconds() + self.checks.seconds <= TURN_FACTOR * self.searched_seconds()
-            || !self.store.entries().iter().any(is_result)
+        self.has_searched_enough() || !self.store.entries().iter().any(is_result)
     }
 
     /// The steps that may begin now; `None` if the run wants none.
@@ -132,8 +150,12 @@ impl<'a> Campaign<'a> {
         (has_time && is_wanted).then(|| Plan::of_search(store, searched))
     }
 
-    fn begin_steps(&mut self, plan: &Plan, jobs: &Jobs<'_, 'a>) -> Result<(), CampaignError> {
-        let free = self.free_jobs(jobs);
+    fn begin_steps(
+        &mut self,
+        plan: &Plan,
+        free: usize,
+        jobs: &Jobs<'_, 'a>,
+    ) -> Result<(), CampaignError> {
         let tasks = self.store.begin_tasks(jobs.examiner.solvers, plan, free);
 
         if !tasks.is_empty() {

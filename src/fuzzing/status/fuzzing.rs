@@ -5,7 +5,7 @@ use std::path::Path;
 use super::{Fuzzing, Kind, Newest, Phase, Standing, newest, since, written};
 use crate::fuzzing::record::format::{DefectState, GenerationRow, Summary};
 use crate::fuzzing::record::{read_config, read_defects, read_lessons, read_summary};
-use crate::support::storage::{RecordError, names, read_rows};
+use crate::support::storage::{RecordError, names, read_json, read_rows};
 
 /// Over so many generations the growth of coverage is told.
 const RECENT: usize = 10;
@@ -29,7 +29,7 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
         reference: config.reference.clone(),
         variant: config.variant.name().to_owned(),
         seed: config.seed,
-        confirmed: count(DefectState::Confirmed),
+        confirmed: count(DefectState::Confirmed).max(count_triaged(folder)?),
         candidates: count(DefectState::Candidate),
         refuted: count(DefectState::Refuted),
         patterns: read_lessons(folder)?.iter().filter(|lesson| lesson.pattern.is_some()).count()
@@ -63,6 +63,16 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
         kind: Kind::Fuzz(told),
         newest,
     })
+}
+
+/// The defects that an experiment has confirmed after the search. They are not in `defects/`.
+fn count_triaged(folder: &Path) -> Result<u64, RecordError> {
+    #[derive(serde::Deserialize)]
+    struct Triaged {
+        distinct: u64,
+    }
+
+    Ok(read_json::<Triaged>(&folder.join(names::TRIAGED))?.map_or(0, |it| it.distinct))
 }
 
 /// Elapsed seconds: what the summary says, or between the run's first file and its last sign of

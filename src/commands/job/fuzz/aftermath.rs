@@ -50,17 +50,15 @@ pub(in crate::commands::job) fn recount(
     let (mut wrong, mut unreduced) = (0, 0);
     if let Some(outcome) = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))? {
         // The hunt of an older run has findings about helper solvers among the others.
-        let is_own = |defect: &&Defect| {
-            defect.kind.is_wrong() && defect.solvers.iter().any(|it| solvers.contains(it))
-        };
-        let own: Vec<&Defect> = outcome.defects.iter().filter(is_own).collect();
+        let own: Vec<&Defect> =
+            outcome.defects.iter().filter(|it| it.accuses_one_of(&solvers)).collect();
         wrong = own.iter().filter(|it| !earlier.has_finding(it)).count();
         unreduced = own.iter().filter(|it| news::is_unreduced(it)).count();
         new = news::findings(&run.path(names::HUNT), &own, pair, &earlier);
         aftermath.wrong_answers = Some(outcome.wrong_answers() as u64);
         aftermath.other_findings = Some(outcome.other_findings() as u64);
         aftermath.alike_findings = Some(outcome.alike_findings() as u64);
-        let unchecked = Unchecked::read(root)?;
+        let unchecked = Unchecked::after(root, &outcome)?;
         unchecked.write_places(root)?;
         aftermath.unjudged_suspects = Some(unchecked.notable as u64);
         aftermath.hunt = Some(names::HUNT.to_owned());

@@ -8,7 +8,7 @@ use crate::defects::hunt::outcome::Defect;
 /// The shape of a finding's script, and what similar findings share. `earlier.json` holds it as a
 /// pair.
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
-pub(in crate::commands::job) struct Mark(String, Option<Likeness>);
+pub(super) struct Mark(String, Option<Likeness>);
 
 /// In what the solvers of two findings may differ.
 #[derive(Clone, Copy)]
@@ -18,12 +18,12 @@ pub(in crate::commands::job) enum Across {
 }
 
 impl Mark {
-    pub(in crate::commands::job) fn of(finding: &Defect) -> Self {
+    pub(super) fn of(finding: &Defect) -> Self {
         Mark(finding.shape.clone(), finding.likeness.clone())
     }
 
     /// Whether a finding is the marked defect.
-    pub(in crate::commands::job) fn fits(&self, finding: &Defect, across: Across) -> bool {
+    pub(super) fn fits(&self, finding: &Defect, across: Across) -> bool {
         let Mark(shape, likeness) = self;
         match (likeness, &finding.likeness, across) {
             (Some(one), Some(other), Across::Versions) => one.is_like_in_any_version(other),
@@ -32,6 +32,23 @@ impl Mark {
             _ => !shape.is_empty() && *shape == finding.shape,
         }
     }
+}
+
+/// Groups the items whose findings are one defect, and keeps their order.
+pub(in crate::commands::job) fn group_alike<T>(
+    items: impl IntoIterator<Item = T>,
+    finding_of: impl Fn(&T) -> &Defect,
+    across: Across,
+) -> Vec<Vec<T>> {
+    let mut groups: Vec<Vec<T>> = Vec::new();
+    for item in items {
+        let mark = Mark::of(finding_of(&item));
+        match groups.iter_mut().find(|group| mark.fits(finding_of(&group[0]), across)) {
+            Some(group) => group.push(item),
+            None => groups.push(vec![item]),
+        }
+    }
+    groups
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 
 use super::earlier::Earlier;
-use super::mark::{Across, Mark};
+use super::mark::{Across, group_alike};
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
 use crate::defects::oracle::comparison::Comparison;
@@ -111,14 +111,8 @@ pub(super) fn findings(
     pair: Pair<'_>,
     earlier: &Earlier,
 ) -> Vec<New> {
-    let mut groups: Vec<Vec<&Defect>> = Vec::new();
-    for &finding in found.iter().filter(|it| !is_unreduced(it) && !earlier.has_settled(it)) {
-        let mark = Mark::of(finding);
-        match groups.iter_mut().find(|group| mark.fits(group[0], Across::Solvers)) {
-            Some(group) => group.push(finding),
-            None => groups.push(vec![finding]),
-        }
-    }
+    let open = found.iter().copied().filter(|it| !is_unreduced(it) && !earlier.has_settled(it));
+    let mut groups = group_alike(open, |finding| finding, Across::Solvers);
     groups.sort_by_key(|group| group[0].kind == Kind::Crash);
     let new = |group: &Vec<&Defect>| {
         let is_in = |finding: &Defect, solver: &str| finding.solvers.iter().any(|it| it == solver);

@@ -12,7 +12,7 @@ use crate::defects::reports::rank::{count_folded, split_folded};
 use crate::defects::results::instances_of;
 use crate::defects::store::Store;
 use crate::defects::store::views::{
-    REPORT, causes_in, count_placed, count_with_cause, withdrawn_in,
+    REPORT, causes_in, count_placed, count_unreduced, count_with_cause, withdrawn_in,
 };
 use crate::fuzzing::campaign::StopReason;
 use crate::fuzzing::config::RunConfig;
@@ -34,6 +34,7 @@ const MOST_LISTED: usize = 20;
 #[derive(Clone, Copy)]
 struct Others {
     explained: u64,
+    unreduced: u64,
     /// Not examined, but with a provisional place.
     placed: u64,
     unconfirmed: u64,
@@ -44,6 +45,7 @@ impl Others {
     fn line(self) -> Option<String> {
         let shares = [
             (self.explained, "with a cause already found"),
+            (self.unreduced, "with a cause that is not reduced yet"),
             (self.placed, "probably like an examined one"),
             (self.unconfirmed, "failed a closer check"),
             (self.unexamined, "not examined yet"),
@@ -145,12 +147,14 @@ impl Fuzzed {
 
         let store = if candidates > 0 { Store::read(&self.root).ok().flatten() } else { None };
         let explained = store.as_ref().map_or(0, count_with_cause) as u64;
+        let unreduced = store.as_ref().map_or(0, count_unreduced) as u64;
         let placed = store.as_ref().map_or(0, count_placed) as u64;
         Others {
             explained,
+            unreduced,
             placed,
             unconfirmed: (examined + refuted).saturating_sub(explained),
-            unexamined: candidates.saturating_sub(examined + placed),
+            unexamined: candidates.saturating_sub(examined + unreduced + placed),
         }
     }
 
@@ -355,7 +359,7 @@ impl Fuzzed {
             return lines;
         }
 
-        if others.unexamined + others.placed > 0 {
+        if others.unexamined + others.unreduced + others.placed > 0 {
             let out = self.root.join(names::TRIAGE);
             let triage = with_profiles("triage").on([&self.root]).with_paths("--out", [out]);
             lines.push(format!("  check the slow scripts: {triage}"));

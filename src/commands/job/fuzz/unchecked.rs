@@ -63,34 +63,50 @@ impl Lead<'_> {
 
 impl Unchecked {
     /// Those of the run in `root`.
-    pub(in crate::commands::job) fn read(root: &Path) -> anyhow::Result<Self> {
-        let outcome = read_outcome(root)?;
+    pub(super) fn read(root: &Path) -> anyhow::Result<Self> {
+        Unchecked::after(root, &read_outcome(root)?)
+    }
+
+    /// Those that the run's hunt with this outcome has left.
+    pub(in crate::commands::job) fn after(root: &Path, outcome: &Outcome) -> anyhow::Result<Self> {
         let (checked, unchecked) = read_suspects(root)?
             .into_iter()
             .partition::<Vec<_>, _>(|row| outcome.tally.asked.contains_key(&name_of(root, row)));
 
-        Ok(Unchecked::placed(&checked, unchecked, &read_leads(root, &outcome, &checked)))
+        Ok(Unchecked::placed(&checked, unchecked, &read_leads(root, outcome, &checked)))
     }
 
     /// A suspect begins a group if it has an operator that no earlier one of its suspicion has.
     fn placed(checked: &[SuspectRow], mut unchecked: Vec<SuspectRow>, leads: &[Lead<'_>]) -> Self {
-        let tried: BTreeSet<(Suspicion, String)> = checked.iter().flat_map(features_of).collect();
+        let tried = count_features(checked.iter());
         let place = |row: &SuspectRow| {
             let lead = leads.iter().filter(|it| it.fits(row)).max_by_key(|it| it.operators.len());
             let is_like_checked = row.suspicion == Suspicion::UnseenModel
-                && features_of(row).all(|it| tried.contains(&it));
+                && features_of(row).all(|it| tried.contains_key(&it));
             let finding = lead.map(|it| it.number.to_owned());
             (finding.is_some() || is_like_checked).then_some(Placed { id: row.id, finding })
         };
 
-        // The most unusual model gives most others a place. A large script with a real fault would
-        // only take longer to minimise.
+        // A checked script may have had an operator, and yet have failed for another one.
+        let is_open_fault =
+            |row: &&SuspectRow| row.suspicion != Suspicion::UnseenModel && place(row).is_none();
+        let unexplained = count_features(unchecked.iter().filter(is_open_fault));
+        let mut seen: BTreeSet<Feature> =
+            tried.keys().filter(|it| !unexplained.contains_key(it)).cloned().collect();
+
+        // The suspect that will give most others a place comes first. That is the most unusual
+        // model, or the fault whose operators are all frequent and seldom checked.
         unchecked.sort_by_cached_key(|row| {
-            let untried = features_of(row).filter(|it| !tried.contains(it)).count();
-            Reverse(if row.suspicion == Suspicion::UnseenModel { untried } else { 0 })
+            let per_check = |it| Some(unexplained.get(&it)? / (1 + tried.get(&it).unwrap_or(&0)));
+            Reverse(match row.suspicion {
+                _ if place(row).is_some() => None,
+                Suspicion::UnseenModel => {
+                    Some(features_of(row).filter(|it| !tried.contains_key(it)).count())
+                }
+                _ => features_of(row).filter_map(per_check).min(),
+            })
         });
 
-        let mut seen = tried.clone();
         let mut ordered = Vec::new();
         let mut all =
             Unchecked { suspects: Vec::new(), notable: 0, repeating: 0, placed: Vec::new() };
@@ -150,8 +166,20 @@ fn read_leads<'a>(root: &Path, outcome: &'a Outcome, checked: &'a [SuspectRow]) 
     leads
 }
 
+/// An operator in the scripts of one suspicion.
+type Feature = (Suspicion, String);
+
+/// How many of these suspects have each feature.
+fn count_features<'a>(rows: impl Iterator<Item = &'a SuspectRow>) -> BTreeMap<Feature, usize> {
+    let mut counts = BTreeMap::new();
+    for feature in rows.flat_map(features_of) {
+        *counts.entry(feature).or_default() += 1;
+    }
+    counts
+}
+
 /// The empty name stands for a script without operators.
-fn features_of(row: &SuspectRow) -> impl Iterator<Item = (Suspicion, String)> {
+fn features_of(row: &SuspectRow) -> impl Iterator<Item = Feature> {
     operators_of(row).chain([""]).map(|name| (row.suspicion, name.to_owned()))
 }
 
@@ -205,6 +233,17 @@ mod tests {
         assert_eq!(order(&unchecked), [5, 7, 6, 3, 4, 2]);
         assert_eq!(unchecked.notable, 4);
         assert_eq!(unchecked.placed, [Placed { id: 2, finding: None }]);
+    }
+
+    #[test]
+    fn a_frequent_fault_comes_first_although_a_checked_script_had_its_operator() {
+        let checked = [row(1, Suspicion::InvalidModel, "div*1 mod*1")];
+        let lead = Lead { number: "001", suspect: &checked[0], operators: ["div"].into() };
+        let scripts = ["abs*1", "-*1 mod*1", "mod*1", "mod*2", "+*1 mod*3", "div*2"];
+        let unchecked = (2..).zip(scripts).map(|(id, it)| row(id, Suspicion::InvalidModel, it));
+
+        let unchecked = Unchecked::placed(&checked, unchecked.collect(), &[lead]);
+        assert_eq!(order(&unchecked), [4, 2, 3, 6, 5, 7]);
     }
 
     #[test]

@@ -1,35 +1,40 @@
 //! The wrong answers, invalid models and crashes of merged runs, each once.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use crate::commands::job::fuzz::mark::{Across, Mark};
+use crate::commands::job::fuzz::mark::{Across, group_alike};
 use crate::commands::job::fuzz::unchecked::{Unchecked, read_outcome};
 use crate::commands::job::recorded::read_labels;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::reports::Finding;
 use crate::support::storage::names;
 
-/// What the hunts of these runs have found in their targets and references, the most frequent
-/// first.
-pub(super) fn merge(runs: &[PathBuf]) -> anyhow::Result<Vec<Finding>> {
-    let mut groups: Vec<Vec<(&Path, Defect)>> = Vec::new();
-    for run in runs {
-        let solvers = read_labels(run)?;
-        let is_own =
-            |it: &Defect| it.kind.is_wrong() && it.solvers.iter().any(|it| solvers.contains(it));
+/// What the hunts of merged runs have come to.
+pub(super) struct Hunts {
+    /// Those about the runs' targets and references, the most frequent first.
+    pub(super) findings: Vec<Finding>,
+    /// The suspect answers that are neither checked nor probably a repetition.
+    pub(super) unchecked_suspects: usize,
+}
 
-        for finding in read_outcome(run)?.defects.into_iter().filter(is_own) {
-            let mark = Mark::of(&finding);
-            match groups.iter_mut().find(|group| mark.fits(&group[0].1, Across::Versions)) {
-                Some(group) => group.push((run, finding)),
-                None => groups.push(vec![(run, finding)]),
-            }
+impl Hunts {
+    pub(super) fn merge(runs: &[&Path]) -> anyhow::Result<Self> {
+        let mut found = Vec::new();
+        let mut unchecked_suspects = 0;
+        for &run in runs {
+            let outcome = read_outcome(run)?;
+            unchecked_suspects += Unchecked::after(run, &outcome)?.count_open();
+
+            let solvers = read_labels(run)?;
+            let own = outcome.defects.into_iter().filter(|it| it.accuses_one_of(&solvers));
+            found.extend(own.map(|finding| (run, finding)));
         }
-    }
 
-    let mut findings: Vec<Finding> = groups.iter().filter_map(|it| summarise(it)).collect();
-    findings.sort_by_key(|it| std::cmp::Reverse(it.runs));
-    Ok(findings)
+        let groups = group_alike(found, |(_, finding)| finding, Across::Versions);
+        let mut findings: Vec<Finding> = groups.iter().filter_map(|it| summarise(it)).collect();
+        findings.sort_by_key(|it| std::cmp::Reverse(it.runs));
+        Ok(Hunts { findings, unchecked_suspects })
+    }
 }
 
 /// The findings of a group come in the order of their runs.
@@ -40,9 +45,4 @@ fn summarise(group: &[(&Path, Defect)]) -> Option<Finding> {
         folder: smallest.folder(&run.join(names::HUNT)).display().to_string(),
         runs: group.chunk_by(|one, other| one.0 == other.0).count(),
     })
-}
-
-/// The suspect answers of these runs that are neither checked nor probably a repetition.
-pub(super) fn count_unchecked(runs: &[PathBuf]) -> anyhow::Result<usize> {
-    runs.iter().map(|run| Ok(Unchecked::read(run)?.count_open())).sum()
 }

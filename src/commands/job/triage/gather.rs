@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail, ensure};
 
-use super::{Given, TriageRequest, findings};
+use super::{Given, TriageRequest};
 use crate::commands::job::input::read as read_text;
 use crate::commands::job::known::add_known;
 use crate::commands::job::patterns::known_at;
@@ -69,41 +69,46 @@ pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
 
 /// The runs among the inputs that had the same target and reference, and a limit that is no
 /// shorter.
-pub(super) fn runs_of_these_solvers(args: &TriageRequest) -> Vec<(&Path, RunConfig)> {
-    let same =
-        |named: &str, spec: &SolverSpec| SolverSpec::parse(named).is_ok_and(|named| named == *spec);
-    let runs = args.inputs.iter().filter_map(|root| Some((root.as_path(), recorded(root).ok()?.0)));
-    runs.filter(|(_, config)| {
-        same(&config.target, &args.target)
-            && same(&config.reference, &args.reference)
-            && config.limit >= args.limit
-    })
-    .collect()
-}
+pub(super) struct Runs<'a>(pub(super) Vec<(&'a Path, RunConfig)>);
 
-/// The runs among the inputs, if there are several of these solvers. Their triage is a merge.
-pub(super) fn merged_runs(args: &TriageRequest) -> Vec<PathBuf> {
-    let runs = runs_of_these_solvers(args);
-    if runs.len() > 1 {
-        runs.into_iter().map(|(root, _)| root.to_owned()).collect()
-    } else {
-        Vec::new()
+impl<'a> Runs<'a> {
+    pub(super) fn among_inputs(args: &'a TriageRequest) -> Self {
+        let is_same =
+            |named: &str, spec: &SolverSpec| SolverSpec::parse(named).is_ok_and(|it| it == *spec);
+        let fits = |config: &RunConfig| {
+            is_same(&config.target, &args.target)
+                && is_same(&config.reference, &args.reference)
+                && config.limit >= args.limit
+        };
+
+        let runs = args.inputs.iter().filter_map(|it| Some((it.as_path(), recorded(it).ok()?.0)));
+        Runs(runs.filter(|(_, config)| fits(config)).collect())
     }
-}
 
-/// The places of merged runs hold only under their own limit, and without further known causes.
-pub(super) fn choose_placed(args: &TriageRequest) -> Placed {
-    let runs = runs_of_these_solvers(args);
-    let holds = args.known.is_empty() && runs.iter().all(|(_, config)| config.limit == args.limit);
-    if runs.len() > 1 && holds { Placed::Counted } else { Placed::Checked }
+    /// The triage of several runs is a merge.
+    fn are_merged(&self) -> bool {
+        self.0.len() > 1
+    }
+
+    pub(super) fn merged(&self) -> Vec<&'a Path> {
+        self.0.iter().map(|&(root, _)| root).filter(|_| self.are_merged()).collect()
+    }
+
+    /// The places of merged runs hold only under their own limit, and without further known causes.
+    pub(super) fn choose_placed(&self, args: &TriageRequest) -> Placed {
+        let holds = args.known.is_empty() && self.0.iter().all(|(_, it)| it.limit == args.limit);
+        if self.are_merged() && holds { Placed::Counted } else { Placed::Checked }
+    }
 }
 
 /// The run whose own store this triage advances: its only input, if the result goes into that run
 /// and nothing else differs.
 pub(super) fn own_run(args: &TriageRequest) -> Option<PathBuf> {
-    let (run, config) = runs_of_these_solvers(args)
-        .pop()
-        .filter(|_| args.inputs.len() == 1 && args.known.is_empty())?;
+    if args.inputs.len() != 1 || !args.known.is_empty() {
+        return None;
+    }
+
+    let (run, config) = Runs::among_inputs(args).0.pop()?;
     let has_limits = config.limit == args.limit && args.confirm_limit == Some(config.confirm.limit);
     (has_limits && args.out.ends_with(names::TRIAGE) && is_same(&args.out.with_file_name("."), run))
         .then(|| run.to_owned())
@@ -111,16 +116,19 @@ pub(super) fn own_run(args: &TriageRequest) -> Option<PathBuf> {
 
 /// The patterns of `--known`, and those that every input got from `fuzz --known`. What only one run
 /// was told may be the defects of another input.
-pub(super) fn known_patterns(args: &TriageRequest) -> anyhow::Result<Vec<Pattern>> {
+pub(super) fn known_patterns(
+    args: &TriageRequest,
+    runs: &Runs<'_>,
+) -> anyhow::Result<Vec<Pattern>> {
     let mut patterns = Vec::new();
     for path in &args.known {
         patterns.extend(known_at(path, Scope::Unrefuted)?.patterns);
     }
-    let told: Vec<_> = runs_of_these_solvers(args).into_iter().map(|(_, it)| it.known).collect();
+    let told: Vec<_> = runs.0.iter().map(|(_, it)| &it.known).collect();
     let is_shared = |text: &&String| {
         told.len() == args.inputs.len() && told.iter().all(|each| each.contains(text))
     };
-    for text in told.first().into_iter().flatten().filter(is_shared) {
+    for text in told.first().copied().into_iter().flatten().filter(is_shared) {
         patterns.extend(
             known::read(text, names::CONFIG)
                 .context("a known pattern of the run cannot be read")?,
@@ -132,29 +140,29 @@ pub(super) fn known_patterns(args: &TriageRequest) -> anyhow::Result<Vec<Pattern
 /// The scripts at the inputs. Those of a run with the same solvers come from its store.
 pub(super) fn inputs(
     args: &TriageRequest,
+    runs: &Runs<'_>,
     given: &Given,
     reader: &Reader<'_>,
     placed: Placed,
 ) -> anyhow::Result<Inputs> {
     let instances = instances_with_candidates(&args.inputs)?;
     let mut inputs = Inputs::new(placed);
-    for (root, config) in runs_of_these_solvers(args) {
+    for (root, config) in &runs.0 {
         inputs.add_run(import::of_run(root, &config.store_setting())?)?;
     }
 
-    let merged = merged_runs(args);
-    let is_merge = !merged.is_empty();
     for instance in instances {
         let path = &instance.path;
-        // A number alone does not say which of the merged runs has the script.
-        let name = if is_merge { path.display().to_string() } else { instance.name };
-        if inputs.is_counted(&path.display().to_string()) {
+        let shown = path.display().to_string();
+        if inputs.is_counted(&shown) {
             continue;
         }
 
+        // A number alone does not say which of the merged runs has the script.
+        let name = if runs.are_merged() { shown.clone() } else { instance.name };
         let loss = given.losses.get(path);
         let limit = loss.map(|it| it.limit);
-        let found = Found { name, limit, path: path.display().to_string(), ..Found::default() };
+        let found = Found { name, limit, path: shown, ..Found::default() };
         let in_file = || {
             let text = read_text(path)?;
             let script = reader.slow_part(path, &text, limit.unwrap_or(args.limit))?;
@@ -166,15 +174,17 @@ pub(super) fn inputs(
             Err(error) => inputs.add_unreadable(found, format!("{error:#}")),
         }
     }
-    if let Some(why) = inputs.lack()
-        && findings::merge(&merged)?.is_empty()
-    {
-        let mut named: Vec<String> =
-            args.inputs.iter().take(MOST_NAMED).map(|input| input.display().to_string()).collect();
-        named.extend((args.inputs.len() > MOST_NAMED).then(|| "…".to_owned()));
-        bail!("there are no scripts to triage in {}: {why}", named.join(", "));
-    }
     Ok(inputs)
+}
+
+/// Refuses inputs that have no script to examine.
+pub(super) fn require_scripts(args: &TriageRequest, inputs: &Inputs) -> anyhow::Result<()> {
+    let Some(why) = inputs.lack() else { return Ok(()) };
+
+    let mut named: Vec<String> =
+        args.inputs.iter().take(MOST_NAMED).map(|input| input.display().to_string()).collect();
+    named.extend((args.inputs.len() > MOST_NAMED).then(|| "…".to_owned()));
+    bail!("there are no scripts to triage in {}: {why}", named.join(", "))
 }
 
 /// The store with which the triage begins. An earlier triage with more defects is moved aside.

@@ -1,7 +1,7 @@
 //! Finds the solvers of a triage.
 
 use super::TriageRequest;
-use super::gather::runs_of_these_solvers;
+use super::gather::Runs;
 use crate::commands::job::solvers::{further_references, open_explainer, provers, verifiers};
 use crate::defects::known::Pattern;
 use crate::defects::oracle::performance::ConfirmSettings;
@@ -39,7 +39,7 @@ pub(super) fn session(
     let (target, reference) = (working(&args.target)?, working(&args.reference)?);
     // The candidates of a run may be quick for one of its further references alone.
     let mut names = Vec::new();
-    for (run, _) in runs_of_these_solvers(args) {
+    for (run, _) in Runs::among_inputs(args).0 {
         let mut of_run = read_config(run)?.further_references;
         of_run.retain(|name| !names.contains(name));
         names.extend(of_run);

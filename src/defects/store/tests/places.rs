@@ -77,7 +77,8 @@ fn dismiss(store: &mut Store, atom: &str, function: &str, why: Dismissal) -> usi
 }
 
 fn next(store: &Store, step: Step) -> Option<usize> {
-    let pending = Pending { store, examiner: &OutOfTime, generation: u32::MAX };
+    let plan = &Plan::of_triage(store, &OutOfTime, None, Goal::Evidence);
+    let pending = Pending { store, examiner: &OutOfTime, plan };
     pending.next_for(step).map(|(_, id)| id)
 }
 

@@ -55,10 +55,7 @@ pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> Defe
         members: ids.iter().map(|&id| member(store, id)).collect(),
         examples: examples.into_iter().map(|id| example(store, &store.entries[id])).collect(),
         pattern: pattern_report(store, cause, &ids),
-        cause: CauseReport {
-            probable: probable.len() + count_stood_for(store, ids.iter().chain(&probable)),
-            ..cause_report(store, cause, &links)
-        },
+        cause: cause_report(store, cause, &links, &probable),
         like: (),
         confirmed: confirmed.cloned(),
         comparison: judged.and_then(|judged| judged.comparison.clone()).or(explained.comparison),
@@ -89,9 +86,10 @@ pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> Defe
     }
 }
 
-/// The candidates of merged runs of which these entries have only the names.
-fn count_stood_for<'a>(store: &Store, ids: impl Iterator<Item = &'a usize>) -> usize {
-    ids.map(|&id| store.entries[id].found.stands_for.len()).sum()
+/// The `probable` members of a cause, and those of merged runs of which the store has only names.
+pub(super) fn count_probable(store: &Store, cause: &Cause, probable: &[usize]) -> usize {
+    let ids = cause.members().map(|(id, _)| id).chain(probable.iter().copied());
+    probable.len() + ids.map(|id| store.entries[id].found.stands_for.len()).sum::<usize>()
 }
 
 /// The reported witness comes first. Two parts of one script count once.
@@ -105,7 +103,12 @@ fn listed_members(store: &Store, cause: &Cause) -> Vec<(usize, Link)> {
 }
 
 /// Its claims are about the best witness, which need not be the one that began the cause.
-fn cause_report(store: &Store, cause: &Cause, links: &[(usize, Link)]) -> CauseReport {
+fn cause_report(
+    store: &Store,
+    cause: &Cause,
+    links: &[(usize, Link)],
+    probable: &[usize],
+) -> CauseReport {
     let best = &store.entries[cause.best];
     let explained = best.explained.as_deref();
     let key = cause.reported_key(&store.entries).unwrap_or_default();
@@ -152,7 +155,7 @@ fn cause_report(store: &Store, cause: &Cause, links: &[(usize, Link)]) -> CauseR
             .map(|it| it.function.clone()),
         fails_in_safe_mode: explained.and_then(|it| it.fails_in_safe_mode),
         joined: links.iter().map(|(_, link)| link.explain(&compared_key)).collect(),
-        probable: 0,
+        probable: count_probable(store, cause, probable),
         location: best.location.as_deref().cloned(),
     }
 }

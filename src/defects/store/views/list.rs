@@ -1,18 +1,21 @@
 //! Makes the list of defects from the store.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::defect::report;
+use super::defect::{count_probable, report};
 use crate::defects::explain::Location;
 use crate::defects::reports::rank::rank;
-use crate::defects::reports::{DefectReport, Dropped, List, Reason, Stopped, Target};
+use crate::defects::reports::{
+    DefectReport, Dropped, List, Reason, Stopped, Target, UnreducedCause,
+};
 use crate::defects::store::grouping::Cause;
-use crate::defects::store::{Dismissal, Entry, Found, Store};
+use crate::defects::store::{Dismissal, Found, Store};
 
 impl List {
     /// `stopped` says why steps are left, if any are.
     pub(crate) fn of(store: &Store, stopped: Option<Stopped>) -> Self {
-        let causes = store.grouping.causes.iter().zip(store.probable_members());
+        let causes = store.grouping.with_probable(&store.entries).into_iter();
         let listed = causes.filter(|(cause, _)| cause.known.is_none() && is_listed(store, cause));
         let mut defects: Vec<_> = listed.map(|(cause, ids)| report(store, cause, ids)).collect();
         rank(&mut defects);
@@ -24,7 +27,7 @@ impl List {
         }
         tell_apart(&mut defects);
 
-        let wholes = store.entries.iter().filter(|it| is_whole(it));
+        let wholes = store.entries.iter().filter(|it| it.found.is_instance());
         let setting = store.setting();
         List {
             program: env!("CARGO_PKG_VERSION"),
@@ -32,6 +35,7 @@ impl List {
             withdrawn: withdrawn(store, &defects),
             dropped: list_dropped(store, &defects, stopped.unwrap_or(Stopped::Budget)),
             defects,
+            unreduced: list_unreduced(store),
             findings: Vec::new(),
             unchecked_suspects: 0,
             stopped,
@@ -48,8 +52,26 @@ impl List {
     }
 }
 
-fn is_whole(entry: &Entry) -> bool {
-    !entry.found.is_known() && entry.found.part_of.is_none()
+fn list_unreduced(store: &Store) -> Vec<UnreducedCause> {
+    let describe = |(cause, probable): (&Cause, Vec<usize>)| {
+        // One script that would not be folded is enough for the defect.
+        let best =
+            cause.witness_ids().min_by_key(|&id| (store.expected_fold(id), id != cause.best))?;
+        let wholes: BTreeSet<usize> = cause.witness_ids().map(|id| store.whole(id)).collect();
+
+        Some(UnreducedCause {
+            summary: store.entries[best].signature()?.headline(),
+            folded: store.expected_fold(best),
+            members: wholes.iter().map(|&id| store.entries[id].found.name.clone()).collect(),
+            probable: count_probable(store, cause, &probable),
+            example: store.entries[best].found.path.clone(),
+        })
+    };
+
+    let causes = store.unreduced().with_probable(&store.entries);
+    let mut listed: Vec<UnreducedCause> = causes.into_iter().filter_map(describe).collect();
+    listed.sort_by_key(|it| (it.folded, Reverse(it.members.len() + it.probable)));
+    listed
 }
 
 /// The scripts that are members of none of these defects.
@@ -69,12 +91,13 @@ fn list_dropped(store: &Store, defects: &[DefectReport], stopped: Stopped) -> Ve
     };
 
     let mut dropped = Vec::new();
-    for (id, entry) in store.entries.iter().enumerate().filter(|(_, it)| is_whole(it)) {
+    for (id, entry) in store.entries.iter().enumerate().filter(|(_, it)| it.found.is_instance()) {
         let Found { name, confirmed_by_run, stands_for, .. } = &entry.found;
         if !listed.contains(&id) {
             let reason = match why_dropped(store, id) {
                 Some(reason) => reason,
                 None if entry.like().is_some() => reason_of_one_like(id),
+                None if store.unreduced().cause_of(id).is_some() => Reason::Unreduced,
                 None => Reason::NotTried(stopped),
             };
             dropped.push(Dropped {
