@@ -15,6 +15,7 @@ mod dispatch;
 mod entry;
 mod event;
 mod examine;
+mod folding;
 mod grouping;
 pub(crate) mod import;
 pub(crate) mod reuse;

@@ -37,6 +37,9 @@ use crate::support::offer::Offer;
 use crate::support::stderr::{progress, say};
 use crate::support::storage::{RunDirectory, names, version};
 
+/// The list of a large merge takes seconds to write, so that gets one part in so many of the time.
+const WRITING_ONE_IN: u32 = 10;
+
 /// What a triage is asked for.
 #[derive(Clone, Debug)]
 pub struct TriageRequest {
@@ -337,13 +340,16 @@ impl Triaging<'_> {
             Plan::of_triage(store, session, left, goal).for_inputs(placed, store)
         };
 
+        let mut next_write = began;
         let mut on_end = |store: &mut Store, Ended { step, id, result }| {
             if let Some(result) = result {
                 progress!("{}: {result}", store.entries()[id].found.name);
             }
             // If the program is killed now, this is what it leaves.
-            if step == Step::Locate {
+            let now = Instant::now();
+            if step == Step::Locate && (placed == Placed::Checked || now >= next_write) {
                 self.write(store, Some(Stopped::Interrupted), 0)?;
+                next_write = now + WRITING_ONE_IN * now.elapsed();
             }
             Ok(())
         };

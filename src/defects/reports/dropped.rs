@@ -83,7 +83,7 @@ impl fmt::Display for Reason {
             Reason::NotTried(stopped) => write!(f, "{kind}: {}", stopped.told()),
             Reason::Probably(number) => write!(f, "{kind}: probably defect {number:03}"),
             Reason::Resembles(other) => write!(f, "{kind}: it resembles {other}"),
-            Reason::Unreduced => write!(f, "{kind}: its cause is not reduced yet"),
+            Reason::Unreduced => write!(f, "{kind} further: its cause is not reduced yet"),
             Reason::SameAs(other) => write!(f, "the same as {other}"),
             Reason::Answered => f.write_str(kind),
             Reason::Luck => {

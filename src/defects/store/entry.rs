@@ -116,6 +116,12 @@ impl Entry {
         self.signature()?.fold
     }
 
+    /// How well solvers support the script that its report shows.
+    pub(super) fn support(&self) -> Support {
+        let measured = self.signature().map_or(Support::Standard, |it| it.support);
+        measured.max(Support::of(self.reported()))
+    }
+
     /// Whether its diagnosis shows nothing that would keep it from failing a night.
     pub(super) fn promises_regression(&self) -> bool {
         self.diagnosis().is_some() && self.fold().is_none()

@@ -15,6 +15,7 @@ use super::rules::{may_share_cause, share_change};
 use super::signature::Signature;
 use super::state::Store;
 use super::steps::{Doubt, Occasion, Step};
+use crate::defects::reports::Fold;
 
 /// Scripts from `--known` that are narrowed for each cause before it is confirmed. A night leaves
 /// thousands.
@@ -98,9 +99,6 @@ impl Pending<'_> {
             Step::Explain => self.reported(|it| it.is_confirmed() && examiner.can_explain_more(it)),
         };
         ids.retain(|&id| self.is_open(step, id));
-        if self.plan.postpones_for_folded(step) {
-            ids.retain(|&id| store.expected_fold(id).is_none());
-        }
 
         match step {
             Step::Reduce(Occasion::Unfinished | Occasion::Example | Occasion::Spare) => {}
@@ -134,7 +132,7 @@ impl Pending<'_> {
     /// `None` if the candidate has no provisional place.
     fn doubt_of(&self, entry: &Entry) -> Option<Doubt> {
         let like = entry.like()?;
-        let is_sure = match self.store.grouping.cause_of(like) {
+        let is_sure = match self.store.met_cause_of(like) {
             Some(cause) => cause.witnesses.len() + cause.attributed.len() >= ENOUGH_MEMBERS,
             None => self.entry(like).dismissed.is_some(),
         };
@@ -173,7 +171,10 @@ impl Pending<'_> {
     fn to_reduce(&self, occasion: Occasion) -> Vec<usize> {
         let store = self.store;
         let is_vague = |id: usize| self.entry(id).signature().is_some_and(Signature::is_vague);
-        let is_folded = |id: usize| store.expected_fold(id).is_some();
+        let has_sure_defect = store.has_sure_defect();
+        let is_folded = |id: usize| {
+            store.expected_fold(id).is_some_and(|fold| fold != Fold::Probe || has_sure_defect)
+        };
         let unfolded = || self.without_witness().filter(|&id| !is_folded(id));
 
         match occasion {
@@ -186,7 +187,13 @@ impl Pending<'_> {
             Occasion::Promising => {
                 store.defects().flat_map(|it| it.better_examples(&store.entries)).collect()
             }
-            Occasion::Unfinished => self.reported(Entry::is_partly_reduced),
+            Occasion::Unfinished => {
+                let is_due = |cause: &&Cause| {
+                    self.entry(cause.best).is_partly_reduced()
+                        && (self.plan.reduces_folded() || store.fold_of(cause).is_none())
+                };
+                store.causes().filter(is_due).map(|it| it.best).collect()
+            }
             Occasion::Retry => {
                 let refuted = store.causes().filter(|it| self.entry(it.best).is_refuted());
                 refuted.flat_map(Cause::unreduced_ids).chain(store.without_cause()).collect()

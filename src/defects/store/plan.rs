@@ -117,7 +117,8 @@ impl Plan {
                 reduces
             }
             Step::Reduce(Occasion::Folded) => {
-                reduces && (has_no_defect(store) || has_time(Purpose::Reductions, ROUTINE_SHARE))
+                reduces
+                    && (!store.has_sure_defect() || has_time(Purpose::Reductions, ROUTINE_SHARE))
             }
             Step::Check(Doubt::High) => reduces && has_time(Purpose::Attribution, CHECK_SHARE),
             Step::Check(Doubt::Low) => reduces && has_time(Purpose::Attribution, ROUTINE_SHARE),
@@ -164,27 +165,24 @@ impl Plan {
     }
 
     /// A merge leaves to its runs what has a place in the list already: the probable members, and
-    /// the unreduced causes that would be folded.
+    /// the reductions for folded defects.
     pub(crate) fn for_inputs(mut self, placed: Placed, store: &Store) -> Self {
         self.steps.retain(|step| match (placed, step) {
             (Placed::Counted, Step::Check(_)) => false,
-            (Placed::Counted, Step::Reduce(Occasion::Folded)) => has_no_defect(store),
+            (Placed::Counted, Step::Reduce(Occasion::Folded)) => !store.has_sure_defect(),
             _ => true,
         });
         self
     }
 
-    /// Only the steps that give a candidate a place, or lead to a new defect that is not folded.
+    /// Only the steps that give a candidate a place, or lead to a new defect.
     pub(crate) fn only_urgent(mut self) -> Self {
         self.steps.retain(|&step| step.makes_defect() || step == Step::Attribute);
         self
     }
 
-    /// Whether a folded defect must wait for this step. Its report is improved only while there is
-    /// time for further folded ones.
-    pub(super) fn postpones_for_folded(&self, step: Step) -> bool {
-        matches!(step, Step::Reduce(Occasion::Unfinished) | Step::Explain)
-            && !self.steps.contains(&Step::Reduce(Occasion::Folded))
+    pub(super) fn reduces_folded(&self) -> bool {
+        self.steps.contains(&Step::Reduce(Occasion::Folded))
     }
 
     /// CPU seconds after which a step pauses, if it can. It leaves enough for a confirmation,
@@ -250,11 +248,6 @@ fn order_steps(store: &Store, most_attribution: f64) -> Vec<Step> {
         steps.sort_by_key(|step| !step.makes_defect());
     }
     steps
-}
-
-/// Any defect is better than an empty list, even a folded one.
-fn has_no_defect(store: &Store) -> bool {
-    store.defects().next().is_none()
 }
 
 fn longest_reduction(store: &Store) -> f64 {

@@ -13,6 +13,9 @@ use crate::support::storage::{RecordError, names};
 
 /// A merge keeps the scripts of so many probable members of each cause of a run.
 const KEPT_PROBABLE: usize = 3;
+/// It keeps the stack samples of so many runs. They are a store's largest facts, and a report needs
+/// only those of one witness, which a short run gives again.
+const RUNS_WITH_STACKS: usize = 16;
 
 /// What a triage does with the candidates to which their runs have given a provisional place.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -71,6 +74,10 @@ impl Inputs {
             run.group();
             self.count_placed(&mut run);
             triage.iter_mut().for_each(forget_unexamined);
+
+            if self.runs.len() >= RUNS_WITH_STACKS {
+                run.entries.iter_mut().for_each(|entry| entry.location = None);
+            }
         }
 
         for id in run.folders().into_values() {
@@ -85,11 +92,10 @@ impl Inputs {
 
     /// Leaves only a name of each candidate with a provisional place, but for a varied sample.
     fn count_placed(&mut self, run: &mut Store) {
-        // A script that waits for its reduction stands for a cause too.
         let mut by_cause = HashMap::<usize, Vec<usize>>::new();
         for (id, entry) in run.entries.iter().enumerate() {
             if let Some(like) = entry.like().filter(|&it| run.entries[it].dismissed.is_none()) {
-                let cause = run.grouping.cause_of(like).map_or(like, |it| it.best);
+                let cause = run.met_cause_of(like).map_or(like, |it| it.best);
                 by_cause.entry(cause).or_default().push(id);
             }
         }

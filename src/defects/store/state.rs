@@ -6,13 +6,12 @@ use std::sync::OnceLock;
 
 use super::candidates::Folder;
 use super::entry::Entry;
-use super::event::{Dismissal, Event, Fact, Found, Origin, Setting};
+use super::event::{Dismissal, Event, Fact, Found, Setting};
 use super::grouping::{Cause, Grouping};
 use super::placing::Placing;
 use super::signature::Signature;
 use super::steps::Step;
 use crate::defects::known::Pattern;
-use crate::defects::reports::Fold;
 use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::support::storage::json_lines::{self, Unsaved};
 use crate::support::storage::{RecordError, names};
@@ -264,7 +263,10 @@ impl Store {
     /// For each new cause that is not refuted, the individual that showed it first.
     pub(crate) fn first_individuals(&self) -> impl Iterator<Item = u32> {
         let standing = self.causes().filter(|it| !self.entries[it.best].is_refuted());
-        standing.chain(&self.unreduced().causes).filter_map(|cause| {
+        let promising =
+            self.unreduced().causes.iter().filter(|it| self.expected_fold(it.best).is_none());
+
+        standing.chain(promising).filter_map(|cause| {
             cause
                 .members()
                 .filter_map(|(id, _)| Some(self.entries[id].found.individual.as_ref()?.0))
@@ -293,6 +295,11 @@ impl Store {
         })
     }
 
+    /// The cause of an examined candidate, reduced or not.
+    pub(super) fn met_cause_of(&self, id: usize) -> Option<&Cause> {
+        self.grouping.cause_of(id).or_else(|| self.unreduced().cause_of(id))
+    }
+
     /// The candidates whose evidence fits no witness.
     pub(super) fn without_cause(&self) -> impl Iterator<Item = usize> {
         (0..self.entries.len()).filter(|&id| {
@@ -301,16 +308,8 @@ impl Store {
         })
     }
 
-    fn is_of_search(&self, id: usize) -> bool {
+    pub(super) fn is_of_search(&self, id: usize) -> bool {
         self.entries[self.whole(id)].found.place.is_some()
-    }
-
-    /// Why the defect of a search's candidate will likely be folded. Between builds a probe has no
-    /// diagnosis, and counts as any script: it is the quickest way to their few changes.
-    pub(super) fn expected_fold(&self, id: usize) -> Option<Fold> {
-        let entry = &self.entries[id];
-        let is_probe = entry.found.origin == Origin::Probe && entry.diagnosis().is_some();
-        entry.fold().or(is_probe.then_some(Fold::Probe)).filter(|_| self.is_of_search(id))
     }
 
     /// All causes that the search has met, reduced or not, each with its probable members.
@@ -327,7 +326,11 @@ impl Store {
             if is_exact && self.entries[cause.best].is_confirmed() { OFTEN } else { 3 * OFTEN }
         };
         let is_settled = move |(cause, probable): &(&Cause, Vec<usize>)| {
-            cause.known.is_some() || cause.members().count() + probable.len() >= often(cause)
+            // An unreduced script has operators that its cause does not need.
+            let has_key = self.entries[cause.best].is_witness()
+                || cause.key.iter().any(|key| !key.rewrites.is_empty());
+            let is_frequent = cause.members().count() + probable.len() >= often(cause);
+            cause.known.is_some() || (has_key && is_frequent)
         };
 
         self.met_causes().filter(is_settled).filter_map(|(cause, _)| cause.key.as_ref())

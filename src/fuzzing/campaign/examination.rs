@@ -1,5 +1,5 @@
-//! The run examines its candidates and suspects beside the search, on half of its jobs. While new
-//! causes wait, they get the other half too.
+//! The run examines its candidates and suspects beside the search, on half of its jobs. Candidates
+//! without a place and new causes get the other half too.
 
 use std::time::{Duration, Instant};
 

@@ -69,7 +69,9 @@ pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
 
 /// The runs among the inputs that had the same target and reference, and a limit that is no
 /// shorter.
-pub(super) struct Runs<'a>(pub(super) Vec<(&'a Path, RunConfig)>);
+pub(super) struct Runs<'a> {
+    pub(super) configs: Vec<(&'a Path, RunConfig)>,
+}
 
 impl<'a> Runs<'a> {
     pub(super) fn among_inputs(args: &'a TriageRequest) -> Self {
@@ -82,21 +84,23 @@ impl<'a> Runs<'a> {
         };
 
         let runs = args.inputs.iter().filter_map(|it| Some((it.as_path(), recorded(it).ok()?.0)));
-        Runs(runs.filter(|(_, config)| fits(config)).collect())
+        Runs { configs: runs.filter(|(_, config)| fits(config)).collect() }
     }
 
     /// The triage of several runs is a merge.
     fn are_merged(&self) -> bool {
-        self.0.len() > 1
+        self.configs.len() > 1
     }
 
     pub(super) fn merged(&self) -> Vec<&'a Path> {
-        self.0.iter().map(|&(root, _)| root).filter(|_| self.are_merged()).collect()
+        let roots = self.configs.iter().map(|&(root, _)| root);
+        if self.are_merged() { roots.collect() } else { Vec::new() }
     }
 
     /// The places of merged runs hold only under their own limit, and without further known causes.
     pub(super) fn choose_placed(&self, args: &TriageRequest) -> Placed {
-        let holds = args.known.is_empty() && self.0.iter().all(|(_, it)| it.limit == args.limit);
+        let holds =
+            args.known.is_empty() && self.configs.iter().all(|(_, it)| it.limit == args.limit);
         if self.are_merged() && holds { Placed::Counted } else { Placed::Checked }
     }
 }
@@ -108,7 +112,7 @@ pub(super) fn own_run(args: &TriageRequest) -> Option<PathBuf> {
         return None;
     }
 
-    let (run, config) = Runs::among_inputs(args).0.pop()?;
+    let (run, config) = Runs::among_inputs(args).configs.pop()?;
     let has_limits = config.limit == args.limit && args.confirm_limit == Some(config.confirm.limit);
     (has_limits && args.out.ends_with(names::TRIAGE) && is_same(&args.out.with_file_name("."), run))
         .then(|| run.to_owned())
@@ -124,7 +128,7 @@ pub(super) fn known_patterns(
     for path in &args.known {
         patterns.extend(known_at(path, Scope::Unrefuted)?.patterns);
     }
-    let told: Vec<_> = runs.0.iter().map(|(_, it)| &it.known).collect();
+    let told: Vec<_> = runs.configs.iter().map(|(_, it)| &it.known).collect();
     let is_shared = |text: &&String| {
         told.len() == args.inputs.len() && told.iter().all(|each| each.contains(text))
     };
@@ -147,7 +151,7 @@ pub(super) fn inputs(
 ) -> anyhow::Result<Inputs> {
     let instances = instances_with_candidates(&args.inputs)?;
     let mut inputs = Inputs::new(placed);
-    for (root, config) in &runs.0 {
+    for (root, config) in &runs.configs {
         inputs.add_run(import::of_run(root, &config.store_setting())?)?;
     }
 

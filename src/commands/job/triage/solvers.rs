@@ -39,7 +39,7 @@ pub(super) fn session(
     let (target, reference) = (working(&args.target)?, working(&args.reference)?);
     // The candidates of a run may be quick for one of its further references alone.
     let mut names = Vec::new();
-    for (run, _) in Runs::among_inputs(args).0 {
+    for (run, _) in Runs::among_inputs(args).configs {
         let mut of_run = read_config(run)?.further_references;
         of_run.retain(|name| !names.contains(name));
         names.extend(of_run);

@@ -133,7 +133,7 @@ pub(crate) fn count_placed(store: &Store) -> usize {
     store.entries.iter().filter(|entry| entry.like().is_some()).count()
 }
 
-/// How many of them are examined, and have a cause that is not reduced yet.
+/// How many of a run's candidates are examined, and have a cause that is not reduced yet.
 pub(crate) fn count_unreduced(store: &Store) -> usize {
     let is_waiting = |&id: &usize| store.unreduced().cause_of(id).is_some();
     store.folders().into_values().filter(is_waiting).count()

@@ -7,14 +7,13 @@ use crate::defects::matrix::Matrix;
 use crate::defects::oracle::caveats::Caveat;
 use crate::defects::oracle::evidence::Instance;
 use crate::defects::oracle::performance::Confirmed;
-use crate::defects::oracle::support::Support;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::evidence::title;
 use crate::defects::reports::severity::Severity;
-use crate::defects::reports::{CauseReport, DefectReport, Example, Fold, Member, PatternReport};
+use crate::defects::reports::{CauseReport, DefectReport, Example, Member, PatternReport};
 use crate::defects::store::grouping::Cause;
 use crate::defects::store::link::Link;
-use crate::defects::store::{Entry, Origin, Signature, Store};
+use crate::defects::store::{Entry, Signature, Store};
 use crate::smt::smtlib::logic::certain_logic;
 
 /// `probable` are the unexamined candidates that probably have the cause.
@@ -116,12 +115,6 @@ fn cause_report(
     // If a larger form is reported, the script as it was found is nearer to that.
     let as_found = best.diagnosed.as_deref().filter(|_| measured.is_none());
 
-    let support = best.signature().map_or(Support::Standard, |it| it.support);
-    let support = support.max(Support::of(best.reported()));
-    let is_probe = best.is_confirmed() && is_only_probed(store, cause);
-    let folded =
-        best.judged.as_ref().and_then(|it| it.fold(support)).or(is_probe.then_some(Fold::Probe));
-
     let mut caveats: Vec<String> =
         Caveat::all_of(best.reported()).iter().map(Caveat::to_string).collect();
     if best.is_partly_reduced() {
@@ -139,9 +132,9 @@ fn cause_report(
         needs: key.needs,
         known_limit: key.known_limit,
         theory: key.theory,
-        support,
+        support: best.support(),
         rank: 0,
-        folded,
+        folded: store.fold_of(cause),
         diagnosis: measured.or(as_found).and_then(|it| it.diagnosis.clone()),
         onset: measured.and_then(|it| it.onset.clone()),
         onset_as_found: as_found.and_then(|it| it.onset.clone()),
@@ -158,14 +151,6 @@ fn cause_report(
         probable: count_probable(store, cause, probable),
         location: best.location.as_deref().cloned(),
     }
-}
-
-/// Whether all scripts of a lost rewrite are probes, and the reduced one still needs operators of
-/// the probe's context.
-fn is_only_probed(store: &Store, cause: &Cause) -> bool {
-    let needs_context = |it: &Signature| !it.operators.is_subset(&it.key().operators);
-    cause.members().all(|(id, _)| store.entries[id].found.origin == Origin::Probe)
-        && store.entries[cause.best].signature().is_some_and(needs_context)
 }
 
 /// The learned pattern that the cause's best witness has, and how many of these members have it.
