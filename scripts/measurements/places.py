@@ -24,6 +24,7 @@ Json = dict[str, Any]
 STORE = "defects.jsonl"
 PROBABLY = "not tried: probably defect "
 RESEMBLES = "not tried: it resembles "
+UNREDUCED = "not tried further"
 NOT_SLOW = ["not slow", "is not quick"]
 # So many scripts are drawn for each that is to be really slow.
 DRAWN_FOR_ONE = 3
@@ -58,7 +59,7 @@ def count(run: Path) -> Json:
         "run": run.name,
         "scripts": read_json(run / "summary.json")["evaluations"],
         "candidates": triage["instances"],
-        "without_place": sum(not is_placed(it) for it in untried),
+        "without_place": sum(not is_placed(it) and not it.startswith(UNREDUCED) for it in untried),
         "suspects": suspects,
         "suspects_without_place": suspects - checked - len(read_rows(run / "hunt/probable.csv")),
         "defects": len(confirmed),
@@ -119,6 +120,9 @@ def hold(program: str, run: Path, wanted: int, out: Path) -> None:
 
     examined = read_json(out / "triage/triage.json")
     results = {name: {reason.split(":")[0]} for name, reason in read_reasons(examined).items()}
+    for number, cause in enumerate(examined["unreduced"]):
+        for name in cause["members"]:
+            results.setdefault(name, set()).add(f"unreduced cause {number}")
     for defect in examined["defects"]:
         for member in defect["members"]:
             results.setdefault(member["name"], set()).add(f"defect {defect['number']:03}")
@@ -130,7 +134,7 @@ def hold(program: str, run: Path, wanted: int, out: Path) -> None:
         like = reported[reason.removeprefix(PROBABLY)] if reason.startswith(PROBABLY) else reason.removeprefix(RESEMBLES)
         # That script may have a second cause.
         expected = results[like] & {reason.removeprefix("not tried: probably ")} or results[like]
-        holds = bool(expected & results[name] - {"not tried"})
+        holds = bool(expected & results[name] - {"not tried", UNREDUCED})
         table.writerow([run.name, name, "; ".join(sorted(expected)), "; ".join(sorted(results[name])), holds])
 
 

@@ -22,6 +22,12 @@ fn run_again(folder: &Path, arm: &str) -> Command {
     command
 }
 
+fn status_of(run: &Path) -> serde_json::Value {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+    let output = command.args(["status", "--json"]).arg(run).output().expect("it starts");
+    serde_json::from_slice(&output.stdout).expect("JSON")
+}
+
 /// Whether the triage of an arm has stored what a step cost.
 fn keeps_a_cost(home: &Path) -> bool {
     let store = |arm: &str| {
@@ -60,6 +66,7 @@ fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
         let triaged = Triaged::read(&root).expect("a record").expect("a triage that is over");
         // The run and the confirmation at the end may go on: three runs of both, ten seeds.
         assert!(triaged.solver_seconds < triaged.allowed_seconds + 6.0, "{triaged:?}");
+        assert_eq!(status_of(&root)["confirmed"], triaged.distinct);
         let discovery = Discovery::read(&root).expect("what was found when");
         assert_eq!(discovery.found.len(), triaged.distinct, "{discovery:?}");
         assert!(

@@ -48,7 +48,29 @@ fn a_merge_examines_one_script_of_a_place_and_the_triage_of_a_run_all() {
     has(&folder.read("merged/triage.json"), &["not tried: probably defect 001"]);
     assert!(folder.path("merged/clusters/001/probable").is_dir());
 
+    let again = folder.json("triage run1 run2 --no-explain --out merged");
+    assert_eq!((&again["stopped"], &again["dropped"]), (&Value::Null, &merged["dropped"]));
+
     let checked = folder.json("triage run1 --no-explain --out checked");
     assert_eq!(count(&checked["defects"][0]["cause"]["probable"]), 0, "{checked:#}");
     assert!(count(&checked["defects"][0]["members"]) > SCRIPTS / 2, "{checked:#}");
+}
+
+#[test]
+fn a_merge_lists_once_the_wrong_answer_that_two_runs_have_found() {
+    let folder = Folder::new("", &["z3str3", "z3seq"]);
+    // Z3str3 4.8.10 calls it satisfiable.
+    let script = "(declare-const t String)(assert (str.< t t))(check-sat)";
+    folder.write("seeds/order.smt2", script);
+    for run in ["run1", "run2"] {
+        folder.run(&format!(
+            "fuzz --target z3str3 --reference z3seq --instrumented none --generator seeds \
+             --seeds seeds --evaluations 1 --limit 1s --out {run}"
+        ));
+    }
+
+    let merged = folder.json("triage run1 run2 --out merged");
+    assert_eq!(count(&merged["findings"]), 1, "{merged:#}");
+    assert_eq!(count(&merged["unchecked_suspects"]), 0, "{merged:#}");
+    has(&folder.read("merged/triage.md"), &["| 2 | run1/hunt/findings/001 |"]);
 }

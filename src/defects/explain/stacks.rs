@@ -214,17 +214,38 @@ fn is_generic(function: &str) -> bool {
         || function.starts_with('_')
 }
 
-/// The weighted Jaccard index of two profiles, from 0 to 1. Functions that are nearly always on
-/// both stacks, such as `main`, are left out. `None` if one profile is missing.
+/// How alike two profiles are, from 0 to 1; `None` if one is missing.
 pub(crate) fn likeness(one: &Shares, other: &Shares) -> Option<f64> {
-    let (mut shared, mut all) = (0.0, 0.0);
+    let mut jaccard = Jaccard::default();
     for name in one.keys().chain(other.keys()).collect::<BTreeSet<_>>() {
-        let [a, b] = [one, other].map(|shares| f64::from(shares.get(name).copied().unwrap_or(0)));
-        if a.min(b) < 80.0 {
-            (shared, all) = (shared + a.min(b), all + a.max(b));
+        let share_in = |shares: &Shares| shares.get(name).copied().unwrap_or(0);
+        jaccard.add(share_in(one), share_in(other));
+    }
+    (!one.is_empty() && !other.is_empty()).then(|| jaccard.index())
+}
+
+/// The sums for the weighted Jaccard index of two profiles.
+#[derive(Default)]
+pub(crate) struct Jaccard {
+    shared: u32,
+    all: u32,
+}
+
+impl Jaccard {
+    /// A function with this share in both, such as `main`, says nothing about their likeness.
+    const NEARLY_ALWAYS: u8 = 80;
+
+    /// Counts the weights that one name has in the two.
+    pub(crate) fn add(&mut self, one: u8, other: u8) {
+        if one.min(other) < Self::NEARLY_ALWAYS {
+            self.shared += u32::from(one.min(other));
+            self.all += u32::from(one.max(other));
         }
     }
-    (!one.is_empty() && !other.is_empty()).then(|| if all > 0.0 { shared / all } else { 1.0 })
+
+    pub(crate) fn index(&self) -> f64 {
+        if self.all == 0 { 1.0 } else { f64::from(self.shared) / f64::from(self.all) }
+    }
 }
 
 #[cfg(test)]

@@ -1,7 +1,6 @@
 //! Where a search's own run of a candidate was stuck, and what the script has. Both are known
 //! without a further solver run, and say how alike two candidates are.
 
-use std::cmp::Ordering;
 use std::hash::BuildHasher;
 
 use rustc_hash::FxBuildHasher;
@@ -9,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::operators::{BASIC, applications, is_specific};
 use super::signature::Signature;
+use crate::defects::explain::stacks::Jaccard;
 use crate::defects::explain::{Component, Frames};
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::theory::Theory;
@@ -20,8 +20,6 @@ use crate::support::markdown::code;
 const LEAST_SAMPLES: u64 = 8;
 /// The few samples of a short run do not measure a lower share, in per cent.
 const LEAST_SHARE: u8 = 10;
-/// A function with this share in two runs, such as `main`, says nothing about their likeness.
-const NEARLY_ALWAYS: u8 = 80;
 /// The weights of a script's features. A connective counts only for what a cause needs.
 const SPECIFIC_WEIGHT: u8 = 3;
 const BASIC_WEIGHT: u8 = 1;
@@ -159,36 +157,20 @@ impl Profile {
 
     /// The weighted Jaccard distance, from 0 to 1.
     pub(super) fn distance_to(&self, other: &Profile) -> f32 {
-        let mut ours = &self.0[..];
-        let mut theirs = &other.0[..];
-        let mut shared = 0;
-        let mut all = 0;
+        let mut jaccard = Jaccard::default();
+        let mut theirs = other.0.iter().peekable();
 
-        while let ([(one, own), our_rest @ ..], [(another, their), their_rest @ ..]) =
-            (ours, theirs)
-        {
-            match one.cmp(another) {
-                Ordering::Less => {
-                    all += u32::from(*own);
-                    ours = our_rest;
-                }
-                Ordering::Greater => {
-                    all += u32::from(*their);
-                    theirs = their_rest;
-                }
-                Ordering::Equal => {
-                    if *own.min(their) < NEARLY_ALWAYS {
-                        shared += u32::from(*own.min(their));
-                        all += u32::from(*own.max(their));
-                    }
-                    ours = our_rest;
-                    theirs = their_rest;
-                }
+        for &(hash, own) in &self.0 {
+            while let Some(&(_, weight)) = theirs.next_if(|it| it.0 < hash) {
+                jaccard.add(0, weight);
             }
+            jaccard.add(own, theirs.next_if(|it| it.0 == hash).map_or(0, |it| it.1));
         }
-        all += ours.iter().chain(theirs).map(|&(_, weight)| u32::from(weight)).sum::<u32>();
+        for &(_, weight) in theirs {
+            jaccard.add(0, weight);
+        }
 
-        if all == 0 { 0.0 } else { 1.0 - shared as f32 / all as f32 }
+        1.0 - jaccard.index() as f32
     }
 }
 

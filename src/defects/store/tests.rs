@@ -21,6 +21,7 @@ mod diagnoses;
 mod folders;
 mod places;
 mod rewrites;
+mod unreduced;
 
 pub(super) const AT: &str = r#"(= (str.at a n) "x")"#;
 pub(super) const NUMBER: &str = "(= (str.from_int n) a)";

@@ -1,20 +1,21 @@
 //! Where runs and hunts stand, on one page.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::ensure;
 use serde::Serialize;
 
 use super::{Fuzzing, Hunting, Kind, Newest, Phase, Standing, find};
-use crate::defects::store::views::causes_in;
+use crate::defects::reports::CauseReport;
+use crate::defects::store::views::{CLUSTERS, causes_in};
 use crate::defects::store::{OfRun, across_runs};
 use crate::fuzzing::record::read_environment;
 use crate::fuzzing::search::Variant;
 use crate::support::duration::format_duration;
 use crate::support::number::{counted, tallied};
 use crate::support::offer::Offer;
-use crate::support::storage::names::DEFECTS;
+use crate::support::storage::names::{DEFECTS, TRIAGE, TRIAGED};
 
 /// Columns that a line may have: a terminal's 80.
 const WIDTH: usize = 80;
@@ -50,6 +51,15 @@ pub fn page_of(folders: &[PathBuf], json: bool) -> anyhow::Result<String> {
         + "\n")
 }
 
+/// An experiment's run has its `confirmed` defects only in its triage, under the lowest numbers.
+fn read_causes(run: &Path, confirmed: u64) -> Vec<CauseReport> {
+    let mut causes = causes_in(&run.join(DEFECTS));
+    if causes.is_empty() && run.join(TRIAGED).is_file() {
+        causes = causes_in(&run.join(TRIAGE).join(CLUSTERS));
+    }
+    causes.into_values().take(confirmed as usize).collect()
+}
+
 /// Confirmed performance defects with each cause once, and findings of hunts, over all.
 fn found_in(standings: &[Standing]) -> (u64, u64) {
     let counts = standings.iter().map(|standing| match &standing.kind {
@@ -59,8 +69,8 @@ fn found_in(standings: &[Standing]) -> (u64, u64) {
     let (confirmed, findings) = counts.fold((0, 0), |all, one| (all.0 + one.0, all.1 + one.1));
     let mut defects = Vec::new();
     for Standing { folder: run, kind, .. } in standings {
-        if let Kind::Fuzz(Fuzzing { target, .. }) = kind {
-            defects.extend(causes_in(&run.join(DEFECTS)).values().map(|it| OfRun {
+        if let Kind::Fuzz(Fuzzing { target, confirmed, .. }) = kind {
+            defects.extend(read_causes(run, *confirmed).iter().map(|it| OfRun {
                 run,
                 target,
                 key: Some(it.into()),

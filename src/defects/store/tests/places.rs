@@ -8,14 +8,13 @@ use super::diagnoses::{OutOfTime, signature, strings_since};
 use super::*;
 use crate::defects::explain::Frames;
 use crate::defects::explain::stacks::Stacks;
-use crate::defects::reports::Fold;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
 
-const SPLIT: &str = "smt::theory_seq::split";
+pub(super) const SPLIT: &str = "smt::theory_seq::split";
 const DERIVE: &str = "smt::theory_seq::derive";
-const PIVOT: &str = "smt::theory_lra::pivot";
+pub(super) const PIVOT: &str = "smt::theory_lra::pivot";
 const ORDER: &str = "(str.< a a)";
 
 fn sample(stack: [&str; 2]) -> Stacks {
@@ -29,7 +28,7 @@ fn stuck_in(function: &str) -> Place {
 }
 
 /// Adds a search's candidate, on which each solver has taken a second.
-fn find(store: &mut Store, atom: &str, function: &str) -> usize {
+pub(super) fn find(store: &mut Store, atom: &str, function: &str) -> usize {
     let run = || SearchRun::of("", &Timed::new(Answer::Timeout, 1.0));
     let candidate = Candidate {
         individual: (store.entries.len() as u32, String::new()),
@@ -60,7 +59,7 @@ fn add_defect(store: &mut Store, atom: &str, function: &str) -> usize {
 }
 
 /// Adds a confirmed defect of the string solver that begins with this release.
-fn add_change(store: &mut Store, atom: &str, function: &str, release: &str) -> usize {
+pub(super) fn add_change(store: &mut Store, atom: &str, function: &str, release: &str) -> usize {
     let id = find(store, atom, function);
     let mut reduced = Reduced::imported(script(atom));
     reduced.form.signature = Some(signature(atom, strings_since(release)));
@@ -76,7 +75,7 @@ fn dismiss(store: &mut Store, atom: &str, function: &str, why: Dismissal) -> usi
     id
 }
 
-fn next(store: &Store, step: Step) -> Option<usize> {
+pub(super) fn next(store: &Store, step: Step) -> Option<usize> {
     let plan = &Plan::of_triage(store, &OutOfTime, None, Goal::Evidence);
     let pending = Pending { store, examiner: &OutOfTime, plan };
     pending.next_for(step).map(|(_, id)| id)
@@ -297,18 +296,6 @@ fn a_run_without_symbols_has_no_component_but_its_stacks_still_count() {
         stuck_in(SPLIT).describe().as_deref(),
         Some("The target was stuck in the string solver, in `smt::theory_seq::split`.")
     );
-}
-
-#[test]
-fn a_script_that_would_be_folded_is_reduced_after_the_checks() {
-    let mut store = of(&[]);
-    let id = find(&mut store, AT, SPLIT);
-    let diagnosed = Signature { fold: Some(Fold::Unverified), ..signature(AT, strings_since("2")) };
-    store.note(id, Fact::Diagnosed(Box::new(diagnosed)));
-    store.group();
-
-    let waiting = [Occasion::New, Occasion::Vague, Occasion::Folded];
-    assert_eq!(waiting.map(|it| next(&store, Step::Reduce(it))), [None, None, Some(id)]);
 }
 
 #[test]

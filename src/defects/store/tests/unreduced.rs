@@ -1,0 +1,119 @@
+//! Causes that wait for their first reduction: their order, their cost and their rows in the list.
+
+use super::super::reuse::Placed;
+use super::super::steps::{Doubt, Occasion};
+use super::diagnoses::{OutOfTime, signature, strings_since};
+use super::places::{PIVOT, SPLIT, add_change, find, next};
+use super::*;
+use crate::defects::reduce::property::Spent;
+use crate::defects::reports::Fold;
+use crate::defects::reports::expenses::{Expense, Purpose};
+
+/// Adds a candidate that fails since this release.
+fn diagnose(store: &mut Store, atom: &str, release: &str, fold: Option<Fold>) -> usize {
+    let id = find(store, atom, SPLIT);
+    let diagnosed = Signature { fold, ..signature(atom, strings_since(release)) };
+    store.note(id, Fact::Diagnosed(Box::new(diagnosed)));
+    store.group();
+    id
+}
+
+fn plan_search(store: &Store, seconds: f64) -> Plan {
+    let searched =
+        Searched { seconds, learns: true, confirms: true, reports: true, generation: Some(9) };
+    Plan::of_search(store, searched)
+}
+
+fn next_reductions(store: &Store) -> [Option<usize>; 2] {
+    [Occasion::New, Occasion::Folded].map(|it| next(store, Step::Reduce(it)))
+}
+
+#[test]
+fn the_list_has_a_row_for_each_and_the_folded_ones_come_last() {
+    let mut store = of(&[]);
+    diagnose(&mut store, NUMBER, "3", Some(Fold::Unverified));
+    diagnose(&mut store, AT, "2", Some(Fold::Luck));
+    diagnose(&mut store, BOTH, "2", None);
+    find(&mut store, BOTH, SPLIT);
+
+    insta::assert_snapshot!(List::of(&store, None).markdown(), @r"
+    # No distinct defect in 4 instances
+
+
+    Not listed above:
+
+    - 3 with a cause that is not reduced yet: see the end of `triage.md`
+    - 1 not examined, but like a script that is in no listed defect
+
+    <details><summary>2 possible causes not reduced yet</summary>
+
+    Only short runs have shown them. `triage RUN --out RUN/triage` reduces and confirms those of a run.
+
+    | possible cause | likely ranked last, because | instances | probable | example |
+    | --- | --- | ---: | ---: | --- |
+    | the string solver (1 → 2): `str.at` and `str.from_int` | - | 2 | 1 | candidates/003/instance.smt2 |
+    | the string solver (1 → 3): `str.from_int` | nobody has verified the reference's answer | 1 | 0 | candidates/001/instance.smt2 |
+
+    </details>
+    ");
+
+    add_change(&mut store, AT, SPLIT, "2");
+    let left = List::of(&store, None).unreduced;
+    assert_eq!(left.iter().flat_map(|it| &it.members).collect::<Vec<_>>(), ["001"]);
+}
+
+#[test]
+fn a_script_that_would_be_folded_takes_no_job_of_the_search() {
+    let mut store = of(&[]);
+    let is_urgent =
+        |store: &Store| store.is_pending(&OutOfTime, &plan_search(store, 100.0).only_urgent());
+
+    let folded = diagnose(&mut store, AT, "2", Some(Fold::Unverified));
+    assert_eq!(next_reductions(&store), [None, Some(folded)]);
+    assert!(!is_urgent(&store));
+
+    diagnose(&mut store, NUMBER, "3", None);
+    assert!(is_urgent(&store));
+}
+
+#[test]
+fn a_probe_waits_only_when_another_defect_fails_the_night() {
+    let mut store = of(&[]);
+    let probe = diagnose(&mut store, AT, "2", None);
+    store.entries[probe].found.origin = Origin::Probe;
+    assert_eq!(next_reductions(&store), [Some(probe), None]);
+
+    add_change(&mut store, NUMBER, PIVOT, "3");
+    assert_eq!(next_reductions(&store), [None, Some(probe)]);
+}
+
+#[test]
+fn beside_a_sure_defect_the_folded_ones_get_a_share_of_a_search_and_nothing_of_a_merge() {
+    let mut store = of(&[]);
+    let spent = Spent { solver_seconds: 30.0, ..Spent::default() };
+    store.append(Event::Spent(Expense { purpose: Purpose::Reductions, spent }));
+    let allowed = |store: &Store| {
+        let triage = Plan::of_triage(store, &OutOfTime, None, Goal::Reports);
+        let merge = triage.clone().for_inputs(Placed::Counted, store);
+        [plan_search(store, 190.0), plan_search(store, 210.0), merge, triage]
+            .map(|plan| plan.reduces_folded())
+    };
+    assert_eq!(allowed(&store), [true; 4]);
+
+    add_change(&mut store, NUMBER, PIVOT, "3");
+    assert_eq!(allowed(&store), [false, true, false, true]);
+}
+
+#[test]
+fn a_frequent_one_is_avoided_and_its_members_are_checked_last() {
+    let mut store = of(&[]);
+    for _ in 0..8 {
+        diagnose(&mut store, AT, "2", Some(Fold::Experimental));
+    }
+    let probable = find(&mut store, AT, SPLIT);
+
+    let checked = [Doubt::High, Doubt::Low].map(|it| next(&store, Step::Check(it)));
+    assert_eq!(checked, [None, Some(probable)]);
+    assert!(Avoided::default().with_costly(&store, 100.0).covers(&script(AT)));
+    assert_eq!(store.first_individuals().count(), 0, "a folded cause earns its source no time");
+}
