@@ -94,13 +94,21 @@ def are_examined(store: Path, names: list[str]) -> bool:
     return {entries[it["fact"][0]] for it in events if "fact" in it} >= set(names)
 
 
+def restore_places(store: Path, names: list[str]) -> None:
+    events = [json.loads(line) for line in store.read_text().splitlines()]
+    for event in events:
+        if "found" in event and event["found"]["name"] in names:
+            event["found"]["place"] = {}
+    store.write_text("".join(json.dumps(it) + "\n" for it in events))
+
+
 def hold(program: str, run: Path, wanted: int, out: Path) -> None:
     listed = read_json(run / "triage/triage.json")
     reasons = read_reasons(listed)
     # A cause that is not confirmed may get another number, so its reported script stands for it.
     reported = {f"{it['number']:03}": it["members"][0]["name"] for it in listed["defects"]}
     placed = sorted(name for name, reason in reasons.items() if is_placed(reason))
-    drawn = random.Random(100).sample(placed, min(len(placed), DRAWN_FOR_ONE * wanted))
+    drawn = random.Random(101).sample(placed, min(len(placed), DRAWN_FOR_ONE * wanted))
     individuals = {read_json(run / "candidates" / name / "defect.json")["id"] for name in drawn}
 
     def forget_place(candidate: Json) -> None:
@@ -117,6 +125,10 @@ def hold(program: str, run: Path, wanted: int, out: Path) -> None:
         while triage.poll() is None and not are_examined(out / "triage" / STORE, drawn):
             time.sleep(2)
         triage.send_signal(signal.SIGINT)
+
+    # Only a search's scripts are grouped while they are unreduced, and a place marks them as such.
+    restore_places(out / "triage" / STORE, drawn)
+    subprocess.run([*command, "--budget", "1ms"], capture_output=True, check=True)
 
     examined = read_json(out / "triage/triage.json")
     results = {name: {reason.split(":")[0]} for name, reason in read_reasons(examined).items()}

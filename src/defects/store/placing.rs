@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::entry::Entry;
 use super::event::{Dismissal, Origin};
 use super::grouping::{Cause, Grouping};
-use super::operators::is_specific;
+use super::operators::{is_predicate, is_specific};
 use super::signature::Signature;
 use crate::defects::explain::Component;
 use crate::defects::oracle::theory::Theory;
@@ -202,6 +202,14 @@ fn vote(
             Some((_, votes, _)) => *votes += weight,
             None => tally.push((outcome, weight, id)),
         }
+    }
+
+    // As in the grouping, a cause's predicate may only hold the function that is at fault.
+    let key_of = |id| grouping.cause_of(id)?.key.as_ref().filter(|it| it.diagnosis.is_none());
+    let mut operators =
+        tally.iter().filter_map(|&(.., id)| key_of(id)).flat_map(|it| &it.operators);
+    if operators.any(|name| is_specific(name) && !is_predicate(name)) {
+        tally.retain(|&(.., id)| key_of(id).is_none_or(Signature::has_function));
     }
 
     let Some((.., winner)) = tally.into_iter().max_by(|one, other| one.1.total_cmp(&other.1))

@@ -164,11 +164,11 @@ impl Plan {
         Plan { steps, left, generation: u32::MAX }
     }
 
-    /// A merge leaves to its runs what has a place in the list already: the probable members, and
-    /// the reductions for folded defects.
+    /// A merge leaves to its runs what has a place in the list already: the probable members, the
+    /// causes that would be folded, and the paused reductions, whose time has no bound.
     pub(crate) fn for_inputs(mut self, placed: Placed, store: &Store) -> Self {
         self.steps.retain(|step| match (placed, step) {
-            (Placed::Counted, Step::Check(_)) => false,
+            (Placed::Counted, Step::Check(_) | Step::Reduce(Occasion::Unfinished)) => false,
             (Placed::Counted, Step::Reduce(Occasion::Folded)) => !store.has_sure_defect(),
             _ => true,
         });

@@ -94,6 +94,16 @@ fn a_candidate_needs_the_component_and_the_operators_of_a_cause() {
 }
 
 #[test]
+fn the_cause_of_a_function_wins_over_a_nearer_one_of_a_predicate() {
+    let mut store = of(&[]);
+    let of_predicate = add_defect(&mut store, ORDER, SPLIT);
+    let of_function = add_defect(&mut store, NUMBER, DERIVE);
+
+    let found = [ORDER, "(str.< a (str.from_int n))"].map(|atom| find(&mut store, atom, SPLIT));
+    assert_eq!(found.map(|id| store.entries[id].like()), [Some(of_predicate), Some(of_function)]);
+}
+
+#[test]
 fn a_change_between_releases_covers_its_component_and_the_stacks_choose_among_changes() {
     let mut store = of(&[]);
     let early = find(&mut store, ORDER, DERIVE);

@@ -117,3 +117,14 @@ fn a_frequent_one_is_avoided_and_its_members_are_checked_last() {
     assert!(Avoided::default().with_costly(&store, 100.0).covers(&script(AT)));
     assert_eq!(store.first_individuals().count(), 0, "a folded cause earns its source no time");
 }
+
+#[test]
+fn a_merge_continues_no_paused_reduction() {
+    let store = of(&[AT]);
+    let continues = |placed| {
+        let plan = Plan::of_triage(&store, &OutOfTime, None, Goal::Reports);
+        plan.for_inputs(placed, &store).steps.contains(&Step::Reduce(Occasion::Unfinished))
+    };
+
+    assert_eq!([Placed::Checked, Placed::Counted].map(continues), [true, false]);
+}
