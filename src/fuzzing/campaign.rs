@@ -60,7 +60,7 @@ pub use monitor::{Doing, Monitor, Progress, Quiet};
 pub use result::Report;
 pub(crate) use run::Campaign;
 pub use setup::CompareTraces;
-pub(crate) use setup::{CheckSuspects, Examiner, Pace, Setup, Source};
+pub(crate) use setup::{Among, CheckSuspects, Examiner, Pace, Setup, Source};
 pub(crate) use state::State;
 pub use statistics::hypervolume_of;
 pub use stopping::StopReason;

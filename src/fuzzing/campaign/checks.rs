@@ -2,11 +2,14 @@
 
 use super::jobs::{Finished, Jobs};
 use super::run::Campaign;
+use super::setup::Among;
 use crate::support::pool::Priority;
 
 /// Most suspects turn out to be right, so their checks get only this share of the search's time,
 /// or of the steps' if those have taken more.
 const SHARE: f64 = 0.1;
+/// Up to this share, those without a place are still checked.
+const SHARE_OF_UNPLACED: f64 = 0.3;
 
 impl<'a> Campaign<'a> {
     /// Whether a check may take a job that no step wants.
@@ -21,29 +24,40 @@ impl<'a> Campaign<'a> {
 
     /// Whether a suspect waits, and more than so many seconds of the share are unused.
     fn is_check_owed(&self, seconds: f64, jobs: &Jobs<'_, '_>) -> bool {
-        let allowed = SHARE * self.searched_seconds().max(self.store.seconds());
+        let count = self.recorder.suspect_count();
+        let share = if count > self.checks.all_placed_at { SHARE_OF_UNPLACED } else { SHARE };
 
         jobs.examiner.suspects.is_some()
             && !jobs.search_halt.is_set()
             && !self.checks.is_running
-            && self.recorder.suspect_count() > self.checks.all_checked_at
-            && allowed - self.checks.seconds > seconds
+            && count > self.checks.all_checked_at
+            && self.unused_seconds(share) > seconds
+    }
+
+    fn unused_seconds(&self, share: f64) -> f64 {
+        share * self.searched_seconds().max(self.store.seconds()) - self.checks.seconds
     }
 
     pub(super) fn begin_check(&mut self, jobs: &Jobs<'_, 'a>) {
         let Some(suspects) = jobs.examiner.suspects else { return };
         let halt = jobs.halt.clone();
+        let among = if self.unused_seconds(SHARE) > 0.0 { Among::All } else { Among::Unplaced };
 
         self.checks.is_running = true;
         self.checks.begun_at = self.recorder.suspect_count();
-        jobs.pool.submit(Priority::Urgent, move |_| Finished::Suspect(suspects.check_next(&halt)));
+        jobs.pool.submit(Priority::Urgent, move |_| {
+            Finished::Suspect(among, suspects.check_next(among, &halt))
+        });
     }
 
     /// An error ends the checks, but not the search.
-    pub(super) fn finish_check(&mut self, checked: anyhow::Result<Option<f64>>) {
+    pub(super) fn finish_check(&mut self, among: Among, checked: anyhow::Result<Option<f64>>) {
         self.checks.is_running = false;
         match checked {
             Ok(Some(seconds)) => self.checks.seconds += seconds,
+            Ok(None) if among == Among::Unplaced => {
+                self.checks.all_placed_at = self.checks.begun_at
+            }
             Ok(None) => self.checks.all_checked_at = self.checks.begun_at,
             Err(error) => {
                 self.checks.all_checked_at = usize::MAX;

@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use super::error::CampaignError;
 use super::monitor::{Doing, Monitor};
-use super::setup::{Examiner, Setup, Source};
+use super::setup::{Among, Examiner, Setup, Source};
 use crate::defects::oracle::{OracleError, no_thread};
 use crate::defects::reports::expenses::Expense;
 use crate::defects::store::{self, Prober};
@@ -41,7 +41,7 @@ pub(super) enum Finished {
     /// With the number under which the monitor knows its candidate.
     Step(store::Outcome, u32),
     /// The CPU seconds of the check; `None` if no suspect was waiting.
-    Suspect(anyhow::Result<Option<f64>>),
+    Suspect(Among, anyhow::Result<Option<f64>>),
 }
 
 pub(super) struct Probed {

@@ -73,6 +73,8 @@ pub(super) struct Checks {
     pub(super) begun_at: usize,
     /// How many it had when a check last found none waiting.
     pub(super) all_checked_at: usize,
+    /// The same for those without a place.
+    pub(super) all_placed_at: usize,
 }
 
 impl<'a> Campaign<'a> {

@@ -62,11 +62,19 @@ pub(crate) enum Pace {
 
 /// Finds out whether a solver is wrong on the suspects that the run has recorded.
 pub(crate) trait CheckSuspects: Sync {
-    /// Checks one, and returns the CPU seconds that this took; `None` if none is unchecked.
-    fn check_next(&self, interrupt: &Interrupt) -> anyhow::Result<Option<f64>>;
+    /// Checks one, and returns the CPU seconds that this took; `None` if none waits.
+    fn check_next(&self, among: Among, interrupt: &Interrupt) -> anyhow::Result<Option<f64>>;
 
     /// CPU seconds of all the run's checks so far.
     fn seconds_spent(&self) -> f64;
+}
+
+/// The unchecked suspects that a check may take.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Among {
+    All,
+    /// Those without a provisional place.
+    Unplaced,
 }
 
 /// A way to compare two traces: symmetric, from 0 to 1.

@@ -17,7 +17,7 @@ impl<'a> Campaign<'a> {
             Finished::Run => return Ok(()),
             Finished::Probing(probed) => return self.finish_probing(probed),
             Finished::Step(outcome, number) => self.finish_step(outcome, number, jobs.examiner)?,
-            Finished::Suspect(checked) => self.finish_check(checked),
+            Finished::Suspect(among, checked) => self.finish_check(among, checked),
         }
         self.begin_examinations(jobs)
     }

@@ -22,7 +22,7 @@ use crate::defects::oracle::model::remove_printing;
 use crate::defects::oracle::model_search;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::shape::shape;
-use crate::fuzzing::campaign::CheckSuspects;
+use crate::fuzzing::campaign::{Among, CheckSuspects};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::SuspectRow;
 use crate::fuzzing::record::suspect_path;
@@ -57,6 +57,8 @@ struct Progress<'a> {
     /// It is opened for the first check.
     hunt: Option<RunsHunt<'a>>,
     queue: VecDeque<SuspectRow>,
+    /// Those of the queue that need a check to get a place.
+    urgent: BTreeSet<u32>,
     sorted_at: Option<Instant>,
     /// The suspects that this process has tried. The hunt does not list one that it cannot ask
     /// about.
@@ -64,14 +66,20 @@ struct Progress<'a> {
 }
 
 impl Progress<'_> {
-    fn take_next(&mut self, root: &Path) -> anyhow::Result<Option<SuspectRow>> {
-        if self.queue.is_empty() || self.sorted_at.is_none_or(|it| it.elapsed() > QUEUE_LIFETIME) {
-            self.queue = Unchecked::read(root)?.suspects.into();
+    fn has_next(&self, among: Among) -> bool {
+        self.queue.front().is_some_and(|row| among == Among::All || self.urgent.contains(&row.id))
+    }
+
+    fn take_next(&mut self, among: Among, root: &Path) -> anyhow::Result<Option<SuspectRow>> {
+        if !self.has_next(among) || self.sorted_at.is_none_or(|it| it.elapsed() > QUEUE_LIFETIME) {
+            let unchecked = Unchecked::read(root)?;
+            self.queue = unchecked.suspects.into();
+            self.urgent = unchecked.urgent;
             self.queue.retain(|row| !self.tried.contains(&row.id));
             self.sorted_at = Some(Instant::now());
         }
 
-        let next = self.queue.pop_front();
+        let next = if self.has_next(among) { self.queue.pop_front() } else { None };
         self.tried.extend(next.as_ref().map(|row| row.id));
         Ok(next)
     }
@@ -84,9 +92,9 @@ impl<'a> SuspectChecks<'a> {
 }
 
 impl CheckSuspects for SuspectChecks<'_> {
-    fn check_next(&self, interrupt: &Interrupt) -> anyhow::Result<Option<f64>> {
+    fn check_next(&self, among: Among, interrupt: &Interrupt) -> anyhow::Result<Option<f64>> {
         let mut progress = self.progress.lock();
-        let Some(next) = progress.take_next(self.root)? else { return Ok(None) };
+        let Some(next) = progress.take_next(among, self.root)? else { return Ok(None) };
 
         let hunt = match &mut progress.hunt {
             Some(hunt) => hunt,

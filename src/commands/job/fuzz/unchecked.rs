@@ -18,10 +18,13 @@ use crate::support::storage::{Row, names, read_json, table};
 /// The table of provisional places, in the folder of a run's hunt.
 pub(super) const PROBABLE: &str = "probable.csv";
 
+#[derive(Default)]
 pub(in crate::commands::job) struct Unchecked {
     /// Those without a place come first. Then the first of every group does, and the strongest
     /// suspicion.
     pub(super) suspects: Vec<SuspectRow>,
+    /// The ids of the first ones, whose checks give all a place.
+    pub(super) urgent: BTreeSet<u32>,
     /// How many of them the user should be told of. Nothing speaks against an unseen model, so one
     /// script stands for its group.
     pub(super) notable: usize,
@@ -108,8 +111,7 @@ impl Unchecked {
         });
 
         let mut ordered = Vec::new();
-        let mut all =
-            Unchecked { suspects: Vec::new(), notable: 0, repeating: 0, placed: Vec::new() };
+        let mut all = Unchecked::default();
         for row in unchecked {
             let before = seen.len();
             seen.extend(features_of(&row));
@@ -121,6 +123,7 @@ impl Unchecked {
             all.repeating += usize::from(placed.is_some() && !is_unseen);
             // An unseen model gets its place from the first of its group.
             let may_wait = placed.is_some() || (is_unseen && !is_first);
+            all.urgent.extend((!may_wait).then_some(row.id));
             ordered.push(((may_wait, may_wait && !is_first, row.suspicion, !is_first), row));
             all.placed.extend(placed);
         }
@@ -231,6 +234,7 @@ mod tests {
 
         let unchecked = Unchecked::placed(&checked, unchecked, &[]);
         assert_eq!(order(&unchecked), [5, 7, 6, 3, 4, 2]);
+        assert_eq!(unchecked.urgent, [3, 5, 6, 7].into());
         assert_eq!(unchecked.notable, 4);
         assert_eq!(unchecked.placed, [Placed { id: 2, finding: None }]);
     }
