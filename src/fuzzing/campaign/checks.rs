@@ -56,7 +56,7 @@ impl<'a> Campaign<'a> {
         match checked {
             Ok(Some(seconds)) => self.checks.seconds += seconds,
             Ok(None) if among == Among::Unplaced => {
-                self.checks.all_placed_at = self.checks.begun_at
+                self.checks.all_placed_at = self.checks.begun_at;
             }
             Ok(None) => self.checks.all_checked_at = self.checks.begun_at,
             Err(error) => {

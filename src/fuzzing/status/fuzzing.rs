@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use super::{Fuzzing, Kind, Newest, Phase, Standing, newest, since, written};
+use crate::defects::hunt::outcome::{Outcome, names as hunt_names};
 use crate::fuzzing::record::format::{DefectState, GenerationRow, Summary};
 use crate::fuzzing::record::{read_config, read_defects, read_lessons, read_summary};
 use crate::support::storage::{RecordError, names, read_json, read_rows};
@@ -24,17 +25,20 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
         let small = defect.folder.join(names::REDUCED);
         if small.is_file() { small } else { defect.folder.join("instance.smt2") }
     }));
+
+    let only_triaged = count_triaged(folder)?.saturating_sub(count(DefectState::Confirmed));
+    let summarised = summary.as_ref().and_then(|summary| summary.aftermath.wrong_answers);
     let mut told = Fuzzing {
         target: config.target.clone(),
         reference: config.reference.clone(),
         variant: config.variant.name().to_owned(),
         seed: config.seed,
-        confirmed: count(DefectState::Confirmed).max(count_triaged(folder)?),
-        candidates: count(DefectState::Candidate),
+        confirmed: count(DefectState::Confirmed) + only_triaged,
+        candidates: count(DefectState::Candidate).saturating_sub(only_triaged),
         refuted: count(DefectState::Refuted),
         patterns: read_lessons(folder)?.iter().filter(|lesson| lesson.pattern.is_some()).count()
             as u64,
-        wrong_answers: summary.as_ref().and_then(|summary| summary.aftermath.wrong_answers),
+        wrong_answers: summarised.or_else(|| count_wrong_answers(folder)),
         ..Fuzzing::default()
     };
     if let Some(last) = generations.last() {
@@ -73,6 +77,12 @@ fn count_triaged(folder: &Path) -> Result<u64, RecordError> {
     }
 
     Ok(read_json::<Triaged>(&folder.join(names::TRIAGED))?.map_or(0, |it| it.distinct))
+}
+
+/// Those of the run's hunt. No summary has them while the run goes on, or in an experiment.
+fn count_wrong_answers(folder: &Path) -> Option<u64> {
+    let outcome: Outcome = read_json(&folder.join(names::HUNT).join(hunt_names::HUNT)).ok()??;
+    Some(outcome.wrong_answers() as u64)
 }
 
 /// Elapsed seconds: what the summary says, or between the run's first file and its last sign of
