@@ -189,8 +189,9 @@ impl Pending<'_> {
             }
             Occasion::Unfinished => {
                 let is_due = |cause: &&Cause| {
-                    self.entry(cause.best).is_partly_reduced()
-                        && (self.plan.reduces_folded() || store.fold_of(cause).is_none())
+                    let best = self.entry(cause.best);
+                    let fold = store.fold_of(cause).or(best.fold());
+                    best.is_partly_reduced() && (self.plan.reduces_folded() || fold.is_none())
                 };
                 store.causes().filter(is_due).map(|it| it.best).collect()
             }

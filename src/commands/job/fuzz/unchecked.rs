@@ -17,6 +17,9 @@ use crate::support::storage::{Row, names, read_json, table};
 
 /// The table of provisional places, in the folder of a run's hunt.
 pub(super) const PROBABLE: &str = "probable.csv";
+/// A finding without operators says little of a script, so it gives places only after so many
+/// suspects have shown it.
+const QUORUM: usize = 3;
 
 #[derive(Default)]
 pub(in crate::commands::job) struct Unchecked {
@@ -57,7 +60,7 @@ impl Lead<'_> {
     fn fits(&self, row: &SuspectRow) -> bool {
         // Most unseen models are right, whatever their operators.
         row.suspicion != Suspicion::UnseenModel
-            && !self.operators.is_empty()
+            && (!self.operators.is_empty() || row.reference_result == self.suspect.reference_result)
             && row.suspicion == self.suspect.suspicion
             && row.target_result == self.suspect.target_result
             && self.operators.iter().all(|name| operators_of(row).any(|it| it == *name))
@@ -159,11 +162,16 @@ fn read_leads<'a>(root: &Path, outcome: &'a Outcome, checked: &'a [SuspectRow]) 
         let Ok((script, _)) = read_script(&file) else { continue };
 
         let repeated = outcome.seen.iter().filter(|it| it.defect == finding.number);
-        let names = repeated.map(|it| &it.seed).chain([&finding.seed]);
-        leads.extend(names.filter_map(|name| by_name.get(name)).map(|suspect| Lead {
+        let names: BTreeSet<&String> = repeated.map(|it| &it.seed).chain([&finding.seed]).collect();
+        let operators = script.telling_operators();
+        if operators.is_empty() && names.len() < QUORUM {
+            continue;
+        }
+
+        leads.extend(names.into_iter().filter_map(|name| by_name.get(name)).map(|suspect| Lead {
             number: finding.like.as_ref().unwrap_or(&finding.number),
             suspect,
-            operators: script.telling_operators(),
+            operators: operators.clone(),
         }));
     }
     leads
@@ -237,6 +245,18 @@ mod tests {
         assert_eq!(unchecked.urgent, [3, 5, 6, 7].into());
         assert_eq!(unchecked.notable, 4);
         assert_eq!(unchecked.placed, [Placed { id: 2, finding: None }]);
+    }
+
+    #[test]
+    fn a_finding_without_operators_needs_the_results_of_both_solvers() {
+        let crash =
+            |id| SuspectRow { reference_result: "crash".into(), ..row(id, Suspicion::Crash, "") };
+        let checked = [crash(1)];
+        let lead = Lead { number: "001", suspect: &checked[0], operators: BTreeSet::new() };
+
+        let unchecked = vec![crash(2), row(3, Suspicion::Crash, "")];
+        let placed = Unchecked::placed(&checked, unchecked, &[lead]).placed;
+        assert_eq!(placed, [Placed { id: 2, finding: Some("001".into()) }]);
     }
 
     #[test]
