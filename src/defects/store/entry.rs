@@ -160,6 +160,13 @@ impl Entry {
         self.is_narrowed() || self.diagnosed.is_some()
     }
 
+    /// Whether another store's entry for the same script has more to tell: anything, or a reduction
+    /// that has gone further.
+    pub(super) fn is_behind(&self, other: &Entry) -> bool {
+        let progress = |it: &Entry| it.reduced.as_ref().map(|_| !it.is_partly_reduced());
+        self.is_new() || (self.dismissed.is_none() && progress(self) < progress(other))
+    }
+
     /// Whether no step has touched it.
     pub(super) fn is_new(&self) -> bool {
         !self.has_evidence() && self.dismissed.is_none()

@@ -36,6 +36,11 @@ impl Store {
     /// Whether a defect is beyond doubt. Until then no step is postponed for a fold, because it may
     /// find the one regression that fails a night.
     pub(super) fn has_sure_defect(&self) -> bool {
-        self.defects().any(|cause| matches!(self.fold_of(cause), None | Some(Fold::Probe)))
+        let reference = &self.setting().conditions.reference;
+        self.defects().any(|cause| {
+            let confirmed = self.entries[cause.best].confirmation();
+            confirmed.is_none_or(|it| it.reference == *reference)
+                && matches!(self.fold_of(cause), None | Some(Fold::Probe))
+        })
     }
 }

@@ -39,7 +39,7 @@ pub(crate) fn completed(
 /// The caller has checked that the solvers have the same names. `known` are our known patterns.
 /// Each store that is passed by value is freed after its turn.
 pub(crate) fn adopt(store: &mut Store, others: Vec<impl Borrow<Store>>, known: &[Pattern]) {
-    let is_open = |it: &Entry| it.is_new() && it.found.is_instance();
+    let is_open = |it: &Entry| it.dismissed.is_none() && it.found.is_instance();
     let open = store.entries.iter().enumerate().filter(|(_, it)| is_open(it));
     let by_text: HashMap<String, usize> =
         open.map(|(id, entry)| (entry.found.text.clone(), id)).collect();
@@ -85,7 +85,7 @@ fn adopt_from(
         other.entries.iter().enumerate().filter(|(_, entry)| !entry.found.is_known())
     {
         let id = match entry.found.part_of {
-            None => find(&entry.found.text).filter(|&id| store.entries[id].is_new()),
+            None => find(&entry.found.text).filter(|&id| store.entries[id].is_behind(entry)),
             Some(whole) => wholes.get(&whole).map(|&whole| {
                 store.add(store.entries[whole].found.part(whole, entry.found.script.clone()))
             }),
@@ -96,7 +96,10 @@ fn adopt_from(
         if !has_known && known.iter().any(|it| it.occurs(&store.entries[id].found.script.0)) {
             continue;
         }
-        wholes.insert(their_id, id);
+        // An entry that was examined has its parts already.
+        if store.entries[id].is_new() {
+            wholes.insert(their_id, id);
+        }
 
         // A user's script is not dismissed as luck. A short budget leaves out some of its commands,
         // and one of them may be the slow one.

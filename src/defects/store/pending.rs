@@ -11,6 +11,7 @@ use super::link::Link;
 use super::operators::applications;
 use super::placing::Area;
 use super::plan::Plan;
+use super::reuse::Placed;
 use super::rules::{may_share_cause, share_change};
 use super::signature::Signature;
 use super::state::Store;
@@ -140,9 +141,12 @@ impl Pending<'_> {
         Some(if is_sure || self.is_late_probe(entry) { Doubt::Low } else { Doubt::High })
     }
 
-    /// Between releases, most defects of probes are folded, so all other scripts come first.
+    /// Between releases, most defects of probes are folded. So once a night has failed, all other
+    /// scripts come first.
     fn is_late_probe(&self, entry: &Entry) -> bool {
-        entry.found.origin == Origin::Probe && self.examiner.diagnoses()
+        entry.found.origin == Origin::Probe
+            && self.examiner.diagnoses()
+            && self.store.has_sure_defect()
     }
 
     /// The wanted candidates that are least like the examined ones come first. Among those, it is
@@ -191,7 +195,12 @@ impl Pending<'_> {
                 let is_due = |cause: &&Cause| {
                     let best = self.entry(cause.best);
                     let fold = store.fold_of(cause).or(best.fold());
-                    best.is_partly_reduced() && (self.plan.reduces_folded() || fold.is_none())
+                    let is_left_to_run =
+                        self.plan.placed == Placed::Counted && store.is_of_search(cause.best);
+
+                    best.is_partly_reduced()
+                        && !is_left_to_run
+                        && (self.plan.reduces_folded() || fold.is_none())
                 };
                 store.causes().filter(is_due).map(|it| it.best).collect()
             }

@@ -52,6 +52,7 @@ pub(crate) struct Plan {
     /// Candidates of this generation and later ones wait. A store has such after a power cut has
     /// shortened the run's log.
     pub(super) generation: u32,
+    pub(super) placed: Placed,
 }
 
 /// Where a run stands.
@@ -141,6 +142,7 @@ impl Plan {
             steps: order_steps(store, most_attribution).into_iter().filter(is_allowed).collect(),
             left: f64::INFINITY,
             generation: generation.unwrap_or(u32::MAX),
+            placed: Placed::Checked,
         }
     }
 
@@ -161,18 +163,18 @@ impl Plan {
         if left < store.setting().conditions.confirm_limit_seconds {
             steps.sort_by_key(|step| step.purpose() == Purpose::Confirmation);
         }
-        Plan { steps, left, generation: u32::MAX }
+        Plan { steps, left, generation: u32::MAX, placed: Placed::Checked }
     }
 
     /// A merge leaves to its runs what has a place in the list already: the probable members, the
     /// causes that would be folded, and the paused reductions, whose time has no bound.
     pub(crate) fn for_inputs(mut self, placed: Placed, store: &Store) -> Self {
         self.steps.retain(|step| match (placed, step) {
-            (Placed::Counted, Step::Check(_) | Step::Reduce(Occasion::Unfinished)) => false,
+            (Placed::Counted, Step::Check(_)) => false,
             (Placed::Counted, Step::Reduce(Occasion::Folded)) => !store.has_sure_defect(),
             _ => true,
         });
-        self
+        Plan { placed, ..self }
     }
 
     /// Only the steps that give a candidate a place, or lead to a new defect.

@@ -201,7 +201,11 @@ impl Inputs {
         match earlier {
             Some(earlier) if !session.has_made(&earlier, interrupt) => {}
             Some(earlier) if earlier.has_request_of(&store) => {
-                return Ok(Begun { store: earlier, loses_defects: false });
+                if self.placed == Placed::Checked {
+                    return Ok(Begun { store: earlier, loses_defects: false });
+                }
+                // A triage of one run may have reduced what the last merge left to it.
+                store = earlier;
             }
             Some(earlier) => import::adopt(&mut store, vec![earlier], &session.known),
             // The list in a run is a view of the run's store, which has more.

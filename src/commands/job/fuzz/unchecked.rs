@@ -120,7 +120,9 @@ impl Unchecked {
             seen.extend(features_of(&row));
             let is_first = seen.len() > before;
             let is_unseen = row.suspicion == Suspicion::UnseenModel;
-            let placed = place(&row);
+            // A finding without operators must not hide a fault of an operator that no check had.
+            let is_explained = leads.iter().any(|it| it.fits(&row) && !it.operators.is_empty());
+            let placed = place(&row).filter(|_| is_unseen || is_explained || !is_first);
 
             all.notable += usize::from(is_first || !is_unseen);
             all.repeating += usize::from(placed.is_some() && !is_unseen);
@@ -254,9 +256,12 @@ mod tests {
         let checked = [crash(1)];
         let lead = Lead { number: "001", suspect: &checked[0], operators: BTreeSet::new() };
 
-        let unchecked = vec![crash(2), row(3, Suspicion::Crash, "")];
-        let placed = Unchecked::placed(&checked, unchecked, &[lead]).placed;
-        assert_eq!(placed, [Placed { id: 2, finding: Some("001".into()) }]);
+        let with_new_operator = SuspectRow { class: "1 assertions: div*1".into(), ..crash(4) };
+        let unchecked = vec![crash(2), row(3, Suspicion::Crash, ""), with_new_operator];
+
+        let unchecked = Unchecked::placed(&checked, unchecked, &[lead]);
+        assert_eq!(unchecked.placed, [Placed { id: 2, finding: Some("001".into()) }]);
+        assert_eq!(unchecked.urgent, [3, 4].into());
     }
 
     #[test]

@@ -119,12 +119,34 @@ fn a_frequent_one_is_avoided_and_its_members_are_checked_last() {
 }
 
 #[test]
-fn a_merge_continues_no_paused_reduction() {
-    let store = of(&[AT]);
-    let continues = |placed| {
-        let plan = Plan::of_triage(&store, &OutOfTime, None, Goal::Reports);
-        plan.for_inputs(placed, &store).steps.contains(&Step::Reduce(Occasion::Unfinished))
+fn a_merge_continues_the_paused_reduction_of_a_users_script_but_not_of_a_runs() {
+    let mut store = of(&[]);
+    let continues = |store: &Store, placed| {
+        let plan = Plan::of_triage(store, &OutOfTime, None, Goal::Reports);
+        let mut plan = plan.for_inputs(placed, store);
+        plan.steps.retain(|&it| it == Step::Reduce(Occasion::Unfinished));
+        store.is_pending(&OutOfTime, &plan)
     };
 
-    assert_eq!([Placed::Checked, Placed::Counted].map(continues), [true, false]);
+    let id = find(&mut store, AT, SPLIT);
+    let paused = Reduced { unfinished: true, ..Reduced::imported(script(AT)) };
+    store.note(id, Fact::Reduced(Box::new(paused)));
+    store.group();
+    assert_eq!([Placed::Checked, Placed::Counted].map(|it| continues(&store, it)), [true, false]);
+
+    witness(&mut store, NUMBER, |it| it.unfinished = true);
+    assert!(continues(&store, Placed::Counted));
+}
+
+#[test]
+fn a_second_merge_takes_over_what_a_run_has_reduced_since() {
+    let mut run = of(&[]);
+    let id = diagnose(&mut run, AT, "2", Some(Fold::Unverified));
+    let mut merge = run.clone();
+    run.note(id, Fact::Reduced(Box::new(Reduced::imported(script(AT)))));
+    confirm(&mut run, id);
+
+    import::adopt(&mut merge, vec![run], &[]);
+    merge.group();
+    assert_eq!((merge.defects().count(), merge.entries.len()), (1, 1));
 }
