@@ -6,3 +6,4 @@ pub(crate) mod text; // a file as people save it → its text
 pub mod semantics; // the values of terms under a model
 pub mod generator; // fresh scripts
 pub mod operator; // crossover and mutation
+pub(crate) mod template; // small scripts that grow to any size

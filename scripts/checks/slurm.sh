@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A Slurm cluster of virtual nodes on this one machine, to try `experiment run --engine slurm`. Everything is in one folder; it uses
-# no systemd, no cgroups, and free ports of the loopback interface. It installs nothing, and runs as whoever starts it.
+# no systemd, no cgroups, and free ports. Its daemons talk over loopback and demand its own key, but listen on all interfaces.
+# It installs nothing, and runs as whoever starts it.
 #
 #   scripts/checks/slurm.sh start DIR [NODES]   starts it (2 nodes of one core each), and prints the line that makes Slurm's
 #                                        commands use it: eval "$(scripts/checks/slurm.sh start DIR)"

@@ -1,13 +1,16 @@
 //! The solvers of a run as its source of evaluations: by the ladder of limits, if it has one.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
+use crate::defects::growth::{self, CountedGrowth, Patience};
 use crate::defects::oracle::candidate::is_quick;
 use crate::defects::oracle::performance::ConfirmSettings;
 use crate::defects::oracle::prover::Prover;
-use crate::defects::store::{Examine, Session, Solvers};
+use crate::defects::reduce::property::Meter;
+use crate::defects::store::{self, Examine, Session, Solvers};
 use crate::fuzzing::blocks;
-use crate::fuzzing::campaign::{CheckSuspects, Examiner, Pace, Source};
+use crate::fuzzing::campaign::{CheckSuspects, Examiner, Pace, ScreenTemplates, Source};
 use crate::fuzzing::config::{RunConfig, Screening};
 use crate::fuzzing::screen::{Account, Comparing, Ladder, Rungs};
 use crate::fuzzing::search::reach::CodeMap;
@@ -15,6 +18,7 @@ use crate::fuzzing::vocabulary::Answers;
 use crate::smt::generator::general::{General, parts};
 use crate::smt::generator::{Generator, Swarm, logic_of};
 use crate::smt::smtlib::script::Script;
+use crate::smt::template::Template;
 use crate::solvers::evaluate::individual::{Individual, Observation, Screened};
 use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::evaluate::{Evaluate, EvaluateError, Evaluator, Instrumented, Observe};
@@ -287,6 +291,7 @@ impl Bench {
             confirms: config.confirm.enabled,
             reports: self.session.explainer.is_some(),
             suspects,
+            templates: Some(self),
             pace: Pace::BesideSearch,
         };
         let is_plain = self.screening.is_none() && !self.evaluator.frugal && !self.traces_names;
@@ -344,5 +349,31 @@ impl Evaluate for Bench {
                 error => EvaluateError::Unusable(error),
             }
         })
+    }
+}
+
+impl ScreenTemplates for Bench {
+    fn screen_template(
+        &self,
+        template: &Template,
+        counted: &BTreeSet<u32>,
+        meter: &Meter,
+        interrupt: &Interrupt,
+    ) -> Result<growth::Screening, store::Error> {
+        let growth = CountedGrowth::measure(template, &self.evaluator.observe, meter, interrupt)?;
+        if growth.as_ref().is_some_and(|it| it.functions.is_empty()) {
+            return Ok(growth::Screening::default());
+        }
+
+        let CountedGrowth { functions, lead } = growth.unwrap_or_default();
+        let patience = if functions.iter().all(|it| counted.contains(it)) {
+            Patience::WhileFallingBehind
+        } else {
+            Patience::WhileReferenceIsQuick
+        };
+
+        let timer = self.session.timer_with_fork_servers(meter, interrupt);
+        let timed = growth::screen(template, patience, &timer)?;
+        Ok(growth::Screening { difference: timed.difference + lead, counted: functions, ..timed })
     }
 }

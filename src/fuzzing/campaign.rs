@@ -32,6 +32,7 @@ mod mutators;
 mod sources;
 mod preset;
 pub(crate) mod breeding;
+mod templates;
 pub(crate) mod restore;
 // Then come the running campaign and the steps of its loop.
 mod run;
@@ -43,6 +44,7 @@ mod suspects;
 mod refusals;
 mod learning;
 mod probing;
+mod growth;
 mod checks;
 mod examination;
 mod waiting;
@@ -60,10 +62,11 @@ pub use monitor::{Doing, Monitor, Progress, Quiet};
 pub use result::Report;
 pub(crate) use run::Campaign;
 pub use setup::CompareTraces;
-pub(crate) use setup::{Among, CheckSuspects, Examiner, Pace, Setup, Source};
+pub(crate) use setup::{Among, CheckSuspects, Examiner, Pace, ScreenTemplates, Setup, Source};
 pub(crate) use state::State;
 pub use statistics::hypervolume_of;
 pub use stopping::StopReason;
+pub(crate) use templates::Templates;
 pub use usage::Usage;
 
 use crate::fuzzing::record::ScriptLog;
@@ -76,6 +79,7 @@ impl<'a> Campaign<'a> {
     /// [`CampaignError`], which is never a solver's failure; what was recorded before stays.
     pub(crate) fn run(mut self) -> Result<Report, CampaignError> {
         self.open_store()?;
+        self.read_templates()?;
 
         let setup = self.setup;
         let searched = match setup.source {
@@ -87,7 +91,11 @@ impl<'a> Campaign<'a> {
                 self.prepare_examination(examiner)?;
                 let deadline = self.clock.deadline(self.budget());
                 Jobs::with(&setup, evaluate, examiner, deadline, |jobs| {
-                    let reason = self.search(Some(jobs))?;
+                    let reason = if setup.config.searches_only_templates() {
+                        self.search_only_templates(jobs)?
+                    } else {
+                        self.search(Some(jobs))?
+                    };
                     self.examine_rest(reason, jobs)?;
                     Ok(reason)
                 })

@@ -241,6 +241,11 @@ impl RunConfig {
              stringfuzz or random"
         );
         ensure!(
+            !self.searches_only_templates() || matches!(variant, Variant::Work | Variant::Fresh),
+            "--generator growth needs the variant work, or fresh for random templates: leave out \
+             --variant {variant}"
+        );
+        ensure!(
             generator != parts::SEEDS || self.seeds.is_some(),
             "--generator seeds needs --seeds"
         );
@@ -291,6 +296,15 @@ impl RunConfig {
         self.screening.is_some_and(|it| it.scheduled)
     }
 
+    /// Whether it searches templates beside its scripts.
+    pub(crate) fn searches_templates(&self) -> bool {
+        self.variant == Variant::Work && self.confirm.enabled
+    }
+
+    pub(crate) fn searches_only_templates(&self) -> bool {
+        self.generator == parts::GROWTH
+    }
+
     /// Whether a generation may be bred before the one before it is over.
     pub(crate) fn overlaps_generations(&self) -> bool {
         self.screening.is_some() && self.variant.screens()
@@ -304,7 +318,8 @@ impl RunConfig {
     /// Whether it measures block coverage, if the target allows that.
     pub(crate) fn wants_blocks(&self) -> bool {
         let counts = self.variant.design().scripts == Scripts::Unguided(Blocks::Counted);
-        self.variant.is_guided() || (counts && parts::is_scheduled(&self.generator))
+        let wants = self.variant.is_guided() || (counts && parts::is_scheduled(&self.generator));
+        wants && !self.searches_only_templates()
     }
 
     /// The calibrated limits of the ladder, if the run has one.

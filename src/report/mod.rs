@@ -21,6 +21,7 @@ pub use error::ReportError;
 use crate::defects::compare::Compared;
 use crate::defects::explain::Growth;
 use crate::defects::matrix::Matrix;
+use crate::defects::reports::growth::GrowthReport;
 use crate::support::storage::{RecordError, write_atomically};
 use figure::Figure;
 use figure::png;
@@ -116,7 +117,19 @@ pub fn growth_figure(growth: &Growth) -> Figure {
 /// # Errors
 /// [`ReportError::Record`] if a file cannot be written.
 pub fn write_growth(growth: &Growth, out: &Path) -> Result<(), ReportError> {
-    let figure = growth_figure(growth);
+    write_growth_figure(&growth_figure(growth), out)
+}
+
+/// The same for a defect that grows with size, with the names of its target and reference.
+pub(crate) fn write_growth_of_template(
+    growth: &GrowthReport,
+    solvers: [&str; 2],
+    out: &Path,
+) -> Result<(), ReportError> {
+    write_growth_figure(&plots::growth::figure_of_template(growth, solvers), out)
+}
+
+fn write_growth_figure(figure: &Figure, out: &Path) -> Result<(), ReportError> {
     std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
     write_atomically(&out.join("growth.csv"), &figure.data.csv())?;
     if let Ok(drawing) = &figure.drawing {

@@ -29,6 +29,7 @@ mod fuzzsmt_experiment;
 mod fuzzsmt_real;
 mod general_real;
 mod ground_terms;
+mod growth;
 mod guard;
 mod hostile_names;
 mod hostile_solver;

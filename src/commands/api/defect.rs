@@ -32,7 +32,7 @@ pub(super) fn defects_in(root: &Path, folder: &str) -> anyhow::Result<Vec<Defect
                 .reported_key(store.entries())
                 .map(|key| key.to_string())
                 .unwrap_or_default(),
-            script: store.entries()[cause.best].reported().clone(),
+            script: store.entries()[cause.best].failing().into_owned(),
             report: root.join(folder).join(format!("{number:03}")).join(REPORT),
         })
         .collect();

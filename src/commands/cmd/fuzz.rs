@@ -114,8 +114,8 @@ pub(crate) struct Arguments {
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub(crate) variant: Option<Variant>,
     /// The scripts to generate: strings, a logic such as qf-bv, or all for every theory.
-    /// `generate --help` describes the names; a search also adds other scripts of the logic, and
-    /// seeds only mutates --seeds [default: strings]
+    /// `generate --help` describes the names; a search also adds other scripts of the logic. seeds
+    /// only mutates --seeds, and growth searches only scripts that grow [default: strings]
     #[arg(long, value_name = "NAME", value_parser = generators(), help_heading = SEARCH)]
     pub(crate) generator: Option<String>,
     /// Also mutate this script, or those below this folder. - is standard input

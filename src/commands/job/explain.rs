@@ -1,6 +1,7 @@
 //! An explanation: why one script is slow for the target, in a solver developer's terms.
 
 mod premise;
+mod template;
 
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
@@ -16,6 +17,8 @@ use crate::defects::oracle::all_commands::with_only;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::reduce::property::Meter;
+use crate::defects::reports::explanation::where_time_goes;
+use crate::defects::reports::growth::{GrowthReport, PROGRAM};
 use crate::report;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
@@ -81,6 +84,8 @@ pub(crate) struct Explained {
     location: Location,
     against: Option<Contrast>,
     quantifiers: Option<Instantiations>,
+    /// Of a script that is slow by its size.
+    template: Option<GrowthReport>,
 }
 
 impl Explained {
@@ -89,12 +94,30 @@ impl Explained {
             self.against.as_ref().map(Contrast::markdown),
             self.quantifiers.as_ref().map(Instantiations::markdown),
         ];
-        let sections = further.into_iter().flatten().chain([self.explanation.markdown()]);
+        let Explanation { where_time_goes: place, growth } = &self.explanation;
+        let of_template = |template: &GrowthReport| {
+            let law = template.markdown(&growth.target, &growth.reference);
+            format!("{}\n## How it grows\n\n{law}", where_time_goes(place))
+        };
+        let last = self.template.as_ref().map_or_else(|| self.explanation.markdown(), of_template);
+
+        let sections = further.into_iter().flatten().chain([last]);
         sections.fold(self.location.markdown(has_graph), |all, section| format!("{all}\n{section}"))
     }
 
     fn write(&self, folder: &Path) -> anyhow::Result<()> {
-        report::write_growth(&self.explanation.growth, folder)?;
+        let growth = &self.explanation.growth;
+        if let Some(template) = &self.template {
+            report::write_growth_of_template(
+                template,
+                [&growth.target, &growth.reference],
+                folder,
+            )?;
+            write_atomically(&folder.join(PROGRAM), template.python.as_bytes())?;
+        } else {
+            report::write_growth(growth, folder)?;
+        }
+
         if let Some(graph) = self.location.flame_graph() {
             write_atomically(&folder.join(FLAME_GRAPH), graph.as_bytes())?;
         }
@@ -109,6 +132,7 @@ impl Explained {
             "stuck": self.location.json(),
             "against": self.against,
             "quantifiers": self.quantifiers,
+            "template": self.template,
         });
         Ok(serde_json::to_string_pretty(&json)? + "\n")
     }
@@ -181,12 +205,22 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let quantifiers =
         Instantiations::of(&script, relative.as_ref(), &target, fit(args.limit), interrupt)?;
 
-    explainer.scaled.all = left();
-    let pool = crate::support::threads::thread_pool(args.jobs.get())?;
-    let growth = explainer.growth(&script, &prover, &reference, &pool, judge)?;
+    let solvers = [&target, reference.solver()];
+    let meter = Meter::default();
+    let budget = left();
+    let growing = template::find(&script, solvers, args.limit, budget, &meter, interrupt)?;
+    let growth = if let Some(growing) = &growing {
+        template::to_growth(growing, solvers, args.limit)
+    } else {
+        let spent = Duration::from_secs_f64(meter.spent().solver_seconds);
+        explainer.scaled.all = budget.saturating_sub(spent);
+        let pool = crate::support::threads::thread_pool(args.jobs.get())?;
+        explainer.growth(&script, &prover, &reference, &pool, judge)?
+    };
 
     let explanation = Explanation { where_time_goes, growth };
-    let explained = Explained { explanation, location, against, quantifiers };
+    let template = growing.and_then(|it| GrowthReport::of(&it, target.profile.dialect));
+    let explained = Explained { explanation, location, against, quantifiers, template };
     args.out.iter().try_for_each(|folder| explained.write(folder))?;
     Ok(explained)
 }

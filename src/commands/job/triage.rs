@@ -19,7 +19,7 @@ use crate::commands::job::fuzz::aftermath::recount;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
 use crate::defects::oracle::judge::{Judge, RunLog};
-use crate::defects::reports::Stopped;
+use crate::defects::reports::{DefectReport, Stopped};
 use crate::defects::store::reuse::{Inputs, Placed};
 use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
 use crate::defects::store::{
@@ -371,14 +371,28 @@ impl Triaging<'_> {
         list.unchecked_suspects = self.hunts.unchecked_suspects;
         views::write_triage(store, &list, &self.args.out)?;
         for defect in &list.defects {
-            if let Some(growth) = &defect.growth {
-                report::write_growth(
-                    growth,
-                    &self.args.out.join(format!("{CLUSTERS}/{:03}", defect.number)),
-                )?;
-            }
+            self.plot_growth(defect)?;
         }
         Ok(list)
+    }
+
+    fn plot_growth(&self, defect: &DefectReport) -> anyhow::Result<()> {
+        let name = format!("{:03}", defect.number);
+        let cluster = self.args.out.join(CLUSTERS).join(&name);
+        if let Some(growth) = &defect.growth {
+            report::write_growth(growth, &cluster)?;
+        }
+
+        if let Some((growth, confirmed)) =
+            defect.cause.growth.as_ref().zip(defect.confirmed.as_ref())
+        {
+            let of_run = self.run.iter().map(|run| run.root().join(names::DEFECTS).join(&name));
+            for folder in of_run.chain([cluster]).filter(|it| it.is_dir()) {
+                let solvers = [&*confirmed.target, &confirmed.reference];
+                report::write_growth_of_template(growth, solvers, &folder)?;
+            }
+        }
+        Ok(())
     }
 }
 

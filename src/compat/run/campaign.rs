@@ -126,6 +126,7 @@ impl Setup<'_> {
                     confirms: confirm.is_some(),
                     reports: false,
                     suspects: None,
+                    templates: None,
                     pace: Pace::BetweenGenerations,
                 };
                 engine::Source::Solvers { evaluate, separately: None, examiner }

@@ -68,17 +68,17 @@ pub enum Law {
 }
 
 /// A line through points: `y = intercept + slope·x`.
-struct Line {
+pub(crate) struct Line {
     intercept: f64,
-    slope: f64,
+    pub(crate) slope: f64,
     /// Standard error of the slope.
     error: f64,
     residual: f64,
-    r_squared: f64,
+    pub(crate) r_squared: f64,
 }
 
 /// The least-squares line; `None` if all x are the same.
-fn line(points: &[(f64, f64)]) -> Option<Line> {
+pub(crate) fn line(points: &[(f64, f64)]) -> Option<Line> {
     let count = points.len() as f64;
     let (sum_x, sum_y) =
         points.iter().fold((0.0, 0.0), |sum, point| (sum.0 + point.0, sum.1 + point.1));

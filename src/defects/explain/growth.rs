@@ -85,6 +85,15 @@ pub struct Along {
     pub law: Law,
 }
 
+impl Along {
+    /// The sizes of a template, of which the first shows how long the target takes to start.
+    pub(crate) fn of_template(dimension: Dimension, points: Vec<Point>) -> Self {
+        let seconds = |point: Option<&Point>| point.map_or(0.0, |it| it.target.seconds);
+        let law = law_of(&points, seconds(points.first()), seconds(points.last()));
+        Along { dimension, points, budget_ended: false, law }
+    }
+}
+
 /// Growth along every dimension that the instance has.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Growth {

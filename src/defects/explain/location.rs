@@ -42,6 +42,9 @@ pub(crate) struct Location {
     /// to.
     #[serde(default)]
     pub(crate) rewrites: Vec<[String; 3]>,
+    /// The function whose cost grows with the script's size. It stands for the looping one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) growing: Option<String>,
 }
 
 impl Location {
@@ -90,10 +93,15 @@ impl Location {
             counters: counters.growing,
             ignored_limit: counters.ignored_limit,
             rewrites: Vec::new(),
+            growing: None,
         }
     }
 
     pub(crate) fn function(&self) -> Option<&str> {
+        self.growing.as_deref().or_else(|| self.looping_function())
+    }
+
+    fn looping_function(&self) -> Option<&str> {
         let stacks =
             self.stacks.as_ref().ok().filter(|stacks| stacks.samples() >= LEAST_SAMPLES)?;
         // A solver's start takes as long in the reference.
@@ -233,6 +241,7 @@ mod tests {
             counters: Vec::new(),
             ignored_limit: None,
             rewrites: Vec::new(),
+            growing: None,
         }
     }
 
@@ -259,6 +268,7 @@ mod tests {
             counters: vec![Counter { name: "splits".into(), values: [3, 40] }],
             ignored_limit: None,
             rewrites: Vec::new(),
+            growing: None,
         };
         assert_eq!(location.function(), Some("split"));
         insta::assert_snapshot!(location.markdown(true), @r"

@@ -15,7 +15,7 @@ pub(crate) mod explainer;
 mod location;
 mod sampler;
 pub(crate) mod stacks;
-mod fit;
+pub(crate) mod fit;
 mod hot;
 mod names;
 mod quantifiers;

@@ -72,7 +72,7 @@ impl Stacks {
     }
 
     /// Each stack by the names of its functions, with its share of the samples.
-    pub(super) fn named(&self) -> impl Iterator<Item = (Vec<&str>, f64)> {
+    pub(crate) fn named(&self) -> impl Iterator<Item = (Vec<&str>, f64)> {
         let (all, name) = (self.samples().max(1) as f64, |&index: &usize| {
             self.functions.get(index).map(String::as_str)
         });
@@ -197,7 +197,7 @@ pub(super) fn theory_of(function: &str) -> Option<&str> {
 }
 
 /// Containers, allocation and the bookkeeping of terms, which are hot whatever is slow.
-fn is_generic(function: &str) -> bool {
+pub(crate) fn is_generic(function: &str) -> bool {
     let words = [
         "std::",
         "vector<",

@@ -7,8 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::test::{self, Test};
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::reports::Fold;
-use crate::defects::store::{Dismissal, Fact, Origin, Session, Signature, Store};
-use crate::smt::smtlib::script::Script;
+use crate::defects::store::{Dismissal, Entry, Fact, Origin, Session, Signature, Store};
 use crate::solvers::solver::process::Interrupt;
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -66,16 +65,18 @@ pub(crate) fn recheck(
             .unwrap_or_default();
         let (was_fixed, checks) = before.get(&name).map_or((false, 0), |it| (it.fixed, it.checks));
         let mut failing = None;
-        for script in ids.iter().map(|&id| store.entries()[id].script()) {
-            if !passes(script, was_fixed, session, interrupt)? {
-                failing = Some(store.setting().text(script));
+        for entry in ids.iter().map(|&id| &store.entries()[id]) {
+            if !passes(entry, was_fixed, session, interrupt)? {
+                failing = Some(store.setting().text(&entry.failing()));
                 break;
             }
         }
         let (fixed, returned) = (failing.is_none(), was_fixed && failing.is_some());
         let script = failing.filter(|_| returned).unwrap_or_default();
         let by_luck = ids.iter().try_fold(returned, |by_luck, &id| {
-            anyhow::Ok(by_luck && session.may_be_luck(store.entries()[id].script(), interrupt)?)
+            let entry = &store.entries()[id];
+            let may_be_luck = by_luck && entry.growing().is_none();
+            anyhow::Ok(may_be_luck && session.may_be_luck(entry.script(), interrupt)?)
         })?;
         let folded = ids.iter().map(|&id| store.entries()[id].fold()).min().flatten();
         for id in ids.into_iter().filter(|_| fixed) {
@@ -92,12 +93,15 @@ pub(crate) fn recheck(
 /// Whether the target passes a witness. In doubt a defect keeps its state, so that noise or a wrong
 /// reference fails no run.
 fn passes(
-    script: &Script,
+    entry: &Entry,
     was_fixed: bool,
     session: &Session,
     interrupt: &Interrupt,
 ) -> anyhow::Result<bool> {
-    let limit = if was_fixed { session.limit() } else { session.short_limit() };
+    let script = &*entry.failing();
+    let usual = if was_fixed { session.limit() } else { session.short_limit() };
+    let limit = session.test_limit_of(entry).unwrap_or(usual);
+
     let mut test = Test {
         script: script.clone(),
         expected: vec![None; script.queries().count()],

@@ -53,7 +53,7 @@ pub enum Verification {
 const NOBODY: &str = "nobody";
 
 impl Verification {
-    pub(super) fn nobody() -> Self {
+    pub(crate) fn nobody() -> Self {
         Verification::Agreed { by: NOBODY.to_owned() }
     }
 

@@ -5,6 +5,7 @@ use std::fmt::{self, Write};
 
 use serde::{Deserialize, Serialize};
 
+use super::growth::GrowthReport;
 use super::{Diagnosis, Fold};
 use crate::defects::explain::Location;
 use crate::defects::oracle::needs::Need;
@@ -50,6 +51,9 @@ pub(crate) struct CauseReport {
     pub(crate) changed_function: Option<String>,
     /// The function in which the target loops.
     pub(crate) function: Option<String>,
+    /// The law of a defect that grows with size.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) growth: Option<GrowthReport>,
     /// Where it spends more time than the other defects that are stuck in that function.
     pub(crate) own_function: Option<String>,
     /// Whether the target fails in its safe mode too, if it has one and was tried in it.
@@ -115,6 +119,7 @@ impl CauseReport {
                     "The target may lack something else as well"
                 }
             ),
+            () if self.growth.is_some() => format!("The defect is {summary}."),
             () => format!("The failure needs {summary}."),
         };
         if let Some(change) = self.diagnosis.as_ref().and_then(Diagnosis::describe_cure) {

@@ -153,6 +153,7 @@ impl DefectReport {
             _ if self.is_unstable_in_both() => "unstable in both",
             (None, _) if self.confirmed_by_run => "by the run",
             (None, None) => "not tried",
+            _ if self.kind == Some(Symptom::Growth) => Symptom::Growth.name_class().unwrap_or(""),
             (confirmed, _) => self.severity.label_by(confirmed.as_ref()),
         }
     }

@@ -26,6 +26,14 @@ pub(crate) fn markdown(confirmed: &Confirmed, inputs: &Inputs, cause: Option<&st
     out
 }
 
+/// The sections on the commands, their runs and the answer.
+pub(super) fn runs(confirmed: &Confirmed, inputs: &Inputs) -> String {
+    let mut out = String::new();
+    // A string cannot fail to be written to.
+    let _ = Sections { confirmed, inputs }.write_evidence(&mut out);
+    out
+}
+
 struct Sections<'a> {
     confirmed: &'a Confirmed,
     inputs: &'a Inputs,
@@ -35,10 +43,14 @@ impl Sections<'_> {
     fn write(&self, out: &mut String, cause: Option<&str>) -> std::fmt::Result {
         self.write_instances(out)?;
         cause.iter().try_for_each(|cause| writeln!(out, "{cause}"))?;
+        self.write_evidence(out)?;
+        self.write_profile(out)
+    }
+
+    fn write_evidence(&self, out: &mut String) -> std::fmt::Result {
         self.write_commands(out)?;
         self.write_runs(out)?;
-        self.write_verification(out)?;
-        self.write_profile(out)
+        self.write_verification(out)
     }
 
     fn write_instances(&self, out: &mut String) -> std::fmt::Result {

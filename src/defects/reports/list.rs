@@ -167,8 +167,9 @@ impl List {
         if self.unchecked_suspects > 0 {
             let _ = writeln!(
                 out,
-                "\nThe runs have not checked {}. `hunt --strategy none --seeds RUN/suspects \
-                 --solver TARGET --solver REFERENCE --out DIR` checks those of a run.",
+                "\nThe runs have not checked {}. `mulstringfuzz hunt --strategy none --seeds \
+                 RUN/suspects --solver TARGET --solver REFERENCE --out DIR` checks those of a run, \
+                 and has a list of its own.",
                 counted(self.unchecked_suspects, "suspect answer")
             );
         }

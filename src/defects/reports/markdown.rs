@@ -24,6 +24,16 @@ impl DefectReport {
     pub(crate) fn markdown(&self) -> String {
         let cause = self.cause.markdown();
         let mut out = match (&self.evidence, &self.confirmed) {
+            (Some(Evidence::Inputs(inputs)), Some(confirmed))
+                if let Some(growth) = &self.cause.growth =>
+            {
+                format!(
+                    "# {}\n\n{}\n`reduced.smt2` is that script, and `growth.svg` plots the times.\n\n{cause}\n{}",
+                    plain(&self.title),
+                    growth.markdown(&confirmed.target, &confirmed.reference),
+                    evidence::runs(confirmed, inputs).trim_end()
+                ) + "\n"
+            }
             (Some(Evidence::Inputs(inputs)), Some(confirmed)) => {
                 evidence::markdown(confirmed, inputs, Some(&cause))
             }

@@ -18,6 +18,8 @@ use crate::support::number::counted;
 pub(crate) enum Fold {
     /// A rewrite is lost, but only our own costly context makes that slow.
     Probe,
+    /// The time grows in the SAT search.
+    Search,
     Unverified,
     Luck,
     Experimental,
@@ -50,6 +52,7 @@ impl Fold {
             Fold::Probe => {
                 "the lost rewrite is slow only in a costly context that the fuzzer built"
             }
+            Fold::Search => "the time grows in the SAT search, as it does on any hard problem",
             Fold::Unverified => "nobody has verified the reference's answer",
             Fold::Luck => "the difference may be luck",
             Fold::Experimental => "the script uses an experimental or unsupported feature",
@@ -91,6 +94,7 @@ pub(crate) fn rank(defects: &mut [DefectReport]) {
             it.cause.folded,
             it.cause.known_limit,
             Reverse(it.severity.class),
+            it.cause.growth.as_ref().is_some_and(|it| it.law.is_jump()),
             it.cause.support,
             Reverse(it.severity.other_versions),
             Reverse(it.severity.members + it.cause.probable),

@@ -45,6 +45,7 @@ impl Symptom {
             Symptom::NoAnswer | Symptom::Slower => "is slow",
             Symptom::GivesUp => "gives up",
             Symptom::Memory => "takes much memory",
+            Symptom::Growth => "is slow on larger scripts",
         }
     }
 
@@ -64,6 +65,7 @@ impl Symptom {
             Symptom::NoAnswer | Symptom::GivesUp => None,
             Symptom::Slower => Some("slower"),
             Symptom::Memory => Some("memory"),
+            Symptom::Growth => Some("growth"),
         }
     }
 }
@@ -84,7 +86,7 @@ impl Words {
     pub(super) fn of(confirmed: &Confirmed, instance: &str) -> Self {
         let runs = confirmed.target_runs();
         match confirmed.symptom() {
-            Symptom::NoAnswer => {
+            Symptom::NoAnswer | Symptom::Growth => {
                 let fails = words_for_stuck(confirmed, instance);
                 let time =
                     format!("{} s of CPU time", confirmed.settings.confirm_limit.as_secs_f64());

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use super::rules::is_same_across_runs;
 use super::signature::Signature;
+use crate::defects::growth::Growing;
 use crate::defects::reports::CauseReport;
 
 /// What is compared of a defect.
@@ -24,6 +25,10 @@ impl From<&CauseReport> for Signature {
             theory: cause.theory,
             // The component of a script that only lacks a rewrite says nothing.
             diagnosis: if cause.sufficient { None } else { cause.diagnosis.clone() },
+            growing: cause
+                .growth
+                .as_ref()
+                .map(|it| Growing::in_function(it.function.as_deref()).into()),
             ..Signature::default()
         }
     }

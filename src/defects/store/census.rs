@@ -99,7 +99,7 @@ fn count_causes(
         }
         Ok(CountedCause {
             name: cause.key.clone().unwrap_or_default().to_string().replace('`', ""),
-            witness: store.setting().text(store.entries[cause.best].reported()),
+            witness: store.setting().text(&store.entries[cause.best].failing()),
             individuals: scripts.iter().flat_map(|it| &it.individual).map(|(id, _)| *id).collect(),
         })
     };

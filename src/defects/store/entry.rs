@@ -1,13 +1,16 @@
 //! All that the store knows of one candidate.
 
+use std::borrow::Cow;
+
 use super::candidates::Folder;
 use super::event::{
-    Dismissal, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Stored,
+    Dismissal, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Setting, Stored,
 };
 use super::place::Outline;
 use super::placing::Placement;
 use super::signature::Signature;
 use crate::defects::explain::Location;
+use crate::defects::growth::Growing;
 use crate::defects::known::{self, Pattern};
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::performance::{Confirmed, RunRow};
@@ -94,9 +97,29 @@ impl Entry {
         self.judged.as_ref().map_or_else(|| self.script(), |judged| &judged.script.0)
     }
 
-    /// The script of its file among the witnesses of a defect.
-    pub(crate) fn witness(&self) -> &Script {
-        if self.reduced.is_some() { self.reported() } else { &self.found.script.0 }
+    /// `None` unless it is slow by its size.
+    pub(crate) fn growing(&self) -> Option<&Growing> {
+        self.signature()?.growing.as_deref()
+    }
+
+    /// The reported script at the size at which the target fails.
+    pub(crate) fn failing(&self) -> Cow<'_, Script> {
+        self.growing().map_or(Cow::Borrowed(self.reported()), |it| Cow::Owned(it.script()))
+    }
+
+    /// The text of its file in the folder of a defect.
+    pub(crate) fn witness_text(&self, setting: &Setting) -> String {
+        match self.growing() {
+            _ if self.reduced.is_none() => setting.text(&self.found.script.0),
+            Some(growing) => growing.text(setting.dialect),
+            None => setting.text(self.reported()),
+        }
+    }
+
+    /// Why its defect is folded, by its confirmation.
+    pub(super) fn confirmed_fold(&self, support: Support) -> Option<Fold> {
+        let is_hard = self.growing().is_some_and(|it| it.function.is_sat_search());
+        self.judged.as_ref()?.fold(support).or(is_hard.then_some(Fold::Search))
     }
 
     /// Whether its report shows its smallest form, which its signature describes.
@@ -244,6 +267,7 @@ impl Entry {
 
     /// A pattern and a confirmation know better than the short runs behind a witness's signature.
     fn refine_signature(&mut self) {
+        let fold = self.signature().and_then(|it| self.confirmed_fold(it.support));
         let Some(signature) = self.reduced.as_mut().and_then(|it| it.form.signature.as_mut())
         else {
             return;
@@ -255,7 +279,7 @@ impl Entry {
         let Some(judged) = &self.judged else { return };
         signature.is_luck = judged.is_luck() && !signature.changes.is_empty();
         if judged.evidence().is_some() {
-            signature.fold = judged.fold(signature.support);
+            signature.fold = fold;
         }
     }
 }

@@ -12,6 +12,7 @@ use super::signature::Signature;
 use crate::defects::explain::stacks::Shares;
 use crate::defects::explain::variants::Variant;
 use crate::defects::explain::{Growth, Location, WhereTime};
+use crate::defects::growth::Growing;
 use crate::defects::known::{self, Trial};
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::Comparison;
@@ -156,6 +157,8 @@ pub(crate) enum Origin {
     Input,
     /// A search has put a lost rewrite into a costly context.
     Probe,
+    /// A search has grown a template to this size.
+    Template,
     /// A file that `--known` names.
     KnownScript,
     /// A numbered defect of a run that `--known` names.
@@ -188,7 +191,7 @@ fn with_origin<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Box<Found>,
 impl Found {
     /// Whether it comes from `--known`. Its cause is then not reported.
     pub(crate) fn is_known(&self) -> bool {
-        !matches!(self.origin, Origin::Input | Origin::Probe)
+        !matches!(self.origin, Origin::Input | Origin::Probe | Origin::Template)
     }
 
     /// Whether it is one of the scripts that the list counts: neither known nor a part.
@@ -259,6 +262,13 @@ pub(crate) struct Form {
     pub(crate) script: Stored,
     /// `None` if nobody tested what it needs.
     pub(crate) signature: Option<Signature>,
+}
+
+impl Form {
+    pub(crate) fn of_template(growing: Growing) -> Self {
+        let script = Stored(growing.template.example());
+        Form { script, signature: Some(Signature::of_template(growing)) }
+    }
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

@@ -33,7 +33,7 @@ pub(crate) enum Error {
 }
 
 impl Error {
-    pub(super) fn is_interrupt(&self) -> bool {
+    pub(crate) fn is_interrupt(&self) -> bool {
         matches!(
             self,
             Error::Oracle(OracleError::Interrupted) | Error::Evaluate(EvaluateError::Interrupted)
@@ -153,6 +153,16 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         Ok(false)
     }
 
+    /// Does a step on a candidate that is slow by its size.
+    fn examine_growth(
+        &self,
+        _step: Step,
+        _entry: &Entry,
+        _work: &Work<'_>,
+    ) -> Result<Option<Fact>, Error> {
+        Ok(None)
+    }
+
     /// The stacks in a stack sampler's text.
     fn read_samples(&self, _samples: &str) -> Option<Frames> {
         None
@@ -231,6 +241,7 @@ impl<'a> Work<'a> {
         let has_no_time = is_first_reduction && self.most_seconds <= 0.0;
 
         let fact = match step {
+            _ if entry.growing().is_some() => examiner.examine_growth(step, entry, self)?,
             _ if has_no_time && examiner.may_report_whole(entry.script()) => {
                 Some(entry.postpone_reduction())
             }

@@ -13,7 +13,7 @@ impl Store {
         let best = &self.entries[cause.best];
         let is_probe = best.is_confirmed() && self.is_only_probed(cause);
 
-        best.judged.as_ref()?.fold(best.support()).or(is_probe.then_some(Fold::Probe))
+        best.confirmed_fold(best.support()).or(is_probe.then_some(Fold::Probe))
     }
 
     /// Whether all scripts of a lost rewrite are probes, and the reduced one still needs operators

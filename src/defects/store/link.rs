@@ -30,6 +30,8 @@ pub(super) enum Link {
     /// It runs the same changed function as a witness, and neither runs another.
     Change,
     Rewrite,
+    /// The cost of the same function grows with its size.
+    Growth,
     /// It equals a witness up to names and literals.
     Shape,
     /// It fails from the same commit on as a witness.
@@ -46,6 +48,7 @@ impl Link {
         let because = match self {
             Link::First => "the others are compared with it".into(),
             Link::Culprit => "it has the same first bad commit".into(),
+            Link::Growth => "the cost of the same function grows with its size".into(),
             Link::Shape => "it equals a witness up to names and literals".into(),
             Link::Rewrite => {
                 let rewrites = list_operators(key.naming_operators(), None);
@@ -73,6 +76,7 @@ impl Link {
             | Link::Shape
             | Link::Rewrite
             | Link::Change
+            | Link::Growth
             | Link::Cure => Certainty::High,
             Link::Component | Link::KnownLimit | Link::Pattern | Link::Operators(Some(ALIKE..)) => {
                 Certainty::Medium

@@ -138,6 +138,7 @@ impl Entry {
     fn may_vote(&self) -> bool {
         !self.is_new()
             && self.found.is_instance()
+            && self.found.origin != Origin::Template
             && !matches!(self.dismissed, Some(Dismissal::SameAs(_)))
     }
 

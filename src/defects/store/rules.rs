@@ -11,8 +11,9 @@ use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Diagnosis;
 
 /// The strongest evidence comes first.
-const RULES: [fn(&Pair<'_>) -> Ruling; 11] = [
+const RULES: [fn(&Pair<'_>) -> Ruling; 12] = [
     by_commit,
+    by_growth,
     by_shape,
     by_fold,
     by_changed_function,
@@ -84,6 +85,27 @@ fn by_commit(pair: &Pair<'_>) -> Ruling {
         Some(true) => Ruling::Same(Link::Culprit),
         Some(false) => Ruling::Different,
         None => Ruling::Unknown,
+    }
+}
+
+fn by_growth(pair: &Pair<'_>) -> Ruling {
+    match pair.signatures().and_then(|(key, signature)| grow_alike(key, signature)) {
+        Some(true) => Ruling::Same(Link::Growth),
+        Some(false) => Ruling::Different,
+        None => Ruling::Unknown,
+    }
+}
+
+/// Whether the cost of one function grows in both; `None` if neither grows. Without symbols, the
+/// operators stand in for the function.
+fn grow_alike(one: &Signature, other: &Signature) -> Option<bool> {
+    match (&one.growing, &other.growing) {
+        (None, None) => None,
+        (Some(ours), Some(theirs)) => Some(
+            ours.function.is_same_as(&theirs.function)
+                && (ours.function.name.is_some() || one.operators == other.operators),
+        ),
+        _ => Some(false),
     }
 }
 
@@ -208,6 +230,9 @@ fn by_operators(pair: &Pair<'_>) -> Ruling {
 
 /// Whether the defects of two runs are one cause. Only their reports are at hand.
 pub(super) fn is_same_across_runs(one: &Signature, other: &Signature) -> bool {
+    if let Some(is_same) = grow_alike(one, other) {
+        return is_same;
+    }
     if let Some((ours, theirs)) = one.diagnosis.as_ref().zip(other.diagnosis.as_ref())
         && begin_in_one_build(ours, theirs)
         && ours.component.is_some()
@@ -224,6 +249,7 @@ pub(super) fn is_same_across_runs(one: &Signature, other: &Signature) -> bool {
 /// Whether the reduction of one unreduced candidate may attribute the other.
 pub(super) fn may_share_cause(one: &Signature, other: &Signature) -> bool {
     match (&one.diagnosis, &other.diagnosis) {
+        _ if let Some(is_same) = grow_alike(one, other) => is_same,
         (Some(ours), Some(_)) if ours.component.is_some() => {
             share_change(one, other) || share_rewrite(one, other)
         }

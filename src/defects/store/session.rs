@@ -4,6 +4,7 @@
 mod access;
 mod confirmation;
 mod explanation;
+mod growth;
 pub(crate) mod widening;
 
 use std::hash::BuildHasher;
@@ -19,6 +20,7 @@ use super::examine::{Depth, Error, Examine, Runs, Work};
 use super::probes::Rewrite;
 use super::signature::Pairing;
 use super::state::Store;
+use super::steps::Step;
 use crate::defects::explain::explainer::Explainer;
 use crate::defects::explain::{Frames, Sampler, WhereTime};
 use crate::defects::known::Pattern;
@@ -169,7 +171,9 @@ impl Session {
         );
         let judge = Judge::new(interrupt).with_log(&*self.log);
         let is_answered = |best: usize| {
-            let run = judge.run(&self.target, store.entries[best].reported(), limit);
+            let entry = &store.entries[best];
+            let limit = self.test_limit_of(entry).map_or(limit, |it| it.min(limit));
+            let run = judge.run(&self.target, &entry.failing(), limit);
             run.is_ok_and(|run| run.is_solved())
         };
 
@@ -247,13 +251,19 @@ impl Examine for Session {
     }
 
     fn attribute(&self, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {
-        let finding = self.analysis_of(entry, work).attribute(entry)?;
+        let finding = match self.recognise_growth(entry, work)? {
+            Some(fact) => fact.into(),
+            None => self.analysis_of(entry, work).attribute(entry)?,
+        };
         work.note(finding);
         Ok(())
     }
 
     fn narrow(&self, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {
-        let finding = self.analysis_of(entry, work).narrow(entry)?;
+        let finding = match self.recognise_growth(entry, work)? {
+            Some(fact) => fact.into(),
+            None => self.analysis_of(entry, work).narrow(entry)?,
+        };
         work.note(finding);
         Ok(())
     }
@@ -323,6 +333,15 @@ impl Examine for Session {
         self.analysis(work).target_answers(script, self.short_limit())
     }
 
+    fn examine_growth(
+        &self,
+        step: Step,
+        entry: &Entry,
+        work: &Work<'_>,
+    ) -> Result<Option<Fact>, Error> {
+        Ok(self.do_step_on_template(step, entry, work)?)
+    }
+
     fn read_samples(&self, samples: &str) -> Option<Frames> {
         self.sampler.read(samples)
     }
@@ -332,6 +351,9 @@ impl Examine for Session {
     }
 
     fn can_explain_more(&self, entry: &Entry) -> bool {
+        if entry.growing().is_some() {
+            return false;
+        }
         let Some(Explained { versions, growth, where_time_goes, .. }) = entry.explained.as_deref()
         else {
             return true;

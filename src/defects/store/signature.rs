@@ -12,6 +12,7 @@ use super::operators::{
     operator_of_rewrite,
 };
 use crate::defects::explain::Change;
+use crate::defects::growth::Growing;
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::Support;
@@ -60,6 +61,10 @@ pub(crate) struct Signature {
     pub(crate) fold: Option<Fold>,
     /// Whether the script needs a wide multiplication or division.
     pub(crate) known_limit: bool,
+    /// The template of a script that is slow by its size. The script of the form is then only its
+    /// small example.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) growing: Option<Box<Growing>>,
 }
 
 /// What the target and the reference are to each other.
@@ -140,6 +145,18 @@ impl Signature {
         }
     }
 
+    pub(super) fn of_template(growing: Growing) -> Self {
+        let example = growing.template.example();
+        Signature {
+            symptom: Symptom::Growth,
+            support: Support::of(&example),
+            fold: growing.function.is_sat_search().then_some(Fold::Search),
+            known_limit: false,
+            growing: Some(Box::new(growing)),
+            ..Signature::of(&example)
+        }
+    }
+
     /// The signature of the cause that this witness stands for.
     pub(crate) fn key(&self) -> Self {
         let operators = self.naming_operators().iter().map(|it| operator_of_rewrite(it).to_owned());
@@ -191,6 +208,7 @@ impl Signature {
     /// more than its missing rewrite.
     pub(super) fn is_vague(&self) -> bool {
         let is_exact = self.known_limit
+            || self.growing.is_some()
             || self.rewrites.sufficient
             || self.only_change().is_some()
             || self.diagnosis.is_some();

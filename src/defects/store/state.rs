@@ -312,10 +312,12 @@ impl Store {
         self.entries[self.whole(id)].found.place.is_some()
     }
 
-    /// All causes that the search has met, reduced or not, each with its probable members.
+    /// The causes that the search has met in scripts of a fixed size, reduced or not, each with its
+    /// probable members.
     pub(super) fn met_causes(&self) -> impl Iterator<Item = (&Cause, Vec<usize>)> {
         let groupings = [&self.grouping, self.unreduced()];
-        groupings.into_iter().flat_map(|it| it.with_probable(&self.entries))
+        let all = groupings.into_iter().flat_map(|it| it.with_probable(&self.entries));
+        all.filter(|(cause, _)| self.entries[cause.best].growing().is_none())
     }
 
     /// The causes that a search need not probe for again.

@@ -220,9 +220,7 @@ impl<'a> Campaign<'a> {
     fn is_spent(&self, batch: &Batch) -> bool {
         let charged = || batch.evaluated.values().map(|(known, _)| self.charge(known)).sum::<f64>();
         let budget = self.setup.config.stop.solver_budget;
-        budget.is_some_and(|budget| {
-            self.state.totals.charged_seconds + charged() >= budget.as_secs_f64()
-        })
+        budget.is_some_and(|budget| self.charged_seconds() + charged() >= budget.as_secs_f64())
     }
 
     /// Records an evaluation, and saves its script if that is a candidate. `samples` is the stack

@@ -7,10 +7,12 @@ use std::time::Instant;
 use super::error::CampaignError;
 use super::monitor::{Doing, Monitor};
 use super::setup::{Among, Examiner, Setup, Source};
+use crate::defects::growth::Screening;
 use crate::defects::oracle::{OracleError, no_thread};
 use crate::defects::reports::expenses::Expense;
 use crate::defects::store::{self, Prober};
 use crate::smt::smtlib::script::Script;
+use crate::smt::template::Template;
 use crate::solvers::evaluate::individual::{Individual, IndividualId, Screened};
 use crate::solvers::evaluate::separate::{Role, SeparateRuns};
 use crate::solvers::evaluate::{Evaluate, EvaluateError, Evaluator};
@@ -38,6 +40,8 @@ pub(super) enum Finished {
     /// One run of an evaluation that has further ones.
     Run,
     Probing(Probed),
+    /// By its slot in its generation.
+    Template(usize, Box<ScreenedTemplate>),
     /// With the number under which the monitor knows its candidate.
     Step(store::Outcome, u32),
     /// The CPU seconds of the check; `None` if no suspect was waiting.
@@ -48,6 +52,14 @@ pub(super) struct Probed {
     pub(super) prober: Prober,
     pub(super) probes: Result<Vec<Script>, OracleError>,
     pub(super) expense: Expense,
+}
+
+pub(super) struct ScreenedTemplate {
+    pub(super) template: Template,
+    pub(super) family: u64,
+    pub(super) screening: Result<Screening, store::Error>,
+    /// CPU seconds of solvers.
+    pub(super) seconds: f64,
 }
 
 pub(super) struct Jobs<'p, 'a> {

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use super::error::CampaignError;
 use super::run::Campaign;
 use super::setup::{Examiner, Source};
+use crate::defects::store::Origin;
 use crate::fuzzing::record::{Lesson, read_lessons};
 
 /// Time without a new witness gets a line when it reaches this share of all, so that a night has
@@ -60,7 +61,7 @@ impl Campaign<'_> {
             .map(|lesson| (lesson.id, lesson.core.clone(), lesson.pattern.clone()))
             .collect();
         let (mut lessons, mut last) = (Vec::new(), 0);
-        for entry in store.entries() {
+        for entry in store.entries().iter().filter(|it| it.found.origin != Origin::Template) {
             let Some((id, _)) = entry.found.individual else { continue };
             let learned = entry.pattern.as_ref().map(|(learned, _)| learned);
             let pattern = learned.map(|learned| learned.text.clone());

@@ -27,9 +27,7 @@ impl Campaign<'_> {
             front: self.state.population.iter().filter(|member| member.rank == 0).count() as u64,
             best_t_score: members.fold(0.0, f64::max),
             solver_left: stop.solver_budget.map(|budget| {
-                budget.saturating_sub(Duration::from_secs_f64(
-                    self.state.totals.charged_seconds.max(0.0),
-                ))
+                budget.saturating_sub(Duration::from_secs_f64(self.charged_seconds().max(0.0)))
             }),
             generations: stop.generations,
             ..Progress::default()
@@ -42,7 +40,8 @@ impl Campaign<'_> {
         Usage {
             elapsed: Duration::from_secs_f64(spent.wall_seconds.max(0.0)),
             all: spent.core_seconds,
-            searching: self.state.totals.solver_seconds - self.state.knowledge.seconds,
+            searching: self.state.totals.solver_seconds - self.state.knowledge.seconds
+                + self.templates.solver_seconds,
             examining: self.store.seconds(),
             checking: self.checks.seconds,
         }
@@ -53,7 +52,7 @@ impl Campaign<'_> {
     pub(super) fn advanced(&self, earlier: Progress, spent: Spent) -> Progress {
         let elapsed = Duration::from_secs_f64(spent.wall_seconds.max(0.0));
         Progress {
-            evaluations: self.state.totals.evaluations,
+            evaluations: self.state.totals.evaluations + self.templates.tried,
             invalid: self.state.totals.invalid,
             timeouts: self.state.totals.timeouts,
             solver_share: (spent.core_seconds > 0.0)

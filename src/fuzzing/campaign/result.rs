@@ -118,7 +118,7 @@ impl Campaign<'_> {
             solver_core_seconds: spent.solver_seconds,
             total_core_seconds: spent.core_seconds,
             solver_share: per(spent.solver_seconds, spent.core_seconds),
-            charged_seconds: totals.charged_seconds,
+            charged_seconds: self.charged_seconds(),
             learned_patterns: self.learned_patterns(),
             internal_errors: self.recorder.internal_errors(),
             afterwards_seconds,

@@ -4,12 +4,13 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use super::clock::Clock;
-use super::jobs::Evaluation;
+use super::jobs::{Evaluation, ScreenedTemplate};
 use super::monitor::Progress;
 use super::population::Known;
 use super::preset::Preset;
 use super::setup::Setup;
 use super::state::State;
+use super::templates::Templates;
 use crate::defects::store::views::RunFolders;
 use crate::defects::store::{Prober, Store};
 use crate::fuzzing::record::{ObservationLog, Recorder, ScriptLog};
@@ -33,6 +34,9 @@ pub(crate) struct Campaign<'a> {
     /// `None` while a job has it.
     pub(super) prober: Option<Prober>,
     pub(super) checks: Checks,
+    pub(super) templates: Templates,
+    /// The slots of the generation of templates that the jobs have, with the results so far.
+    pub(super) screened: Vec<Option<ScreenedTemplate>>,
     /// The progress as it was last worked out in full.
     pub(super) shown: Progress,
     /// The evaluations with a run of the reference since its answers were last checked.
@@ -97,6 +101,8 @@ impl<'a> Campaign<'a> {
             phase: Phase::Evaluating,
             prober: Some(Prober::default()),
             checks: Checks::default(),
+            templates: Templates::default(),
+            screened: Vec::new(),
             shown: Progress::default(),
             asked_of_reference: Vec::new(),
             store: Store::new(root, setup.config.store_setting()),
@@ -131,9 +137,21 @@ impl<'a> Campaign<'a> {
         (self.setup.pool.current_num_threads() - 1).min(self.state.next_generation() as usize)
     }
 
-    /// CPU seconds of the evaluations of all finished generations.
+    /// CPU seconds that count towards a budget of solver time.
+    pub(super) fn charged_seconds(&self) -> f64 {
+        // Without scripts there are no lessons, which would have the time of the store's steps.
+        let others = if self.setup.config.searches_only_templates() {
+            self.store.learning_seconds()
+        } else {
+            self.state.totals.charged_seconds
+        };
+        others + self.templates.solver_seconds
+    }
+
+    /// CPU seconds of the evaluations of all finished generations, of scripts and of templates.
     pub(super) fn searched_seconds(&self) -> f64 {
         self.state.totals.charged_seconds - self.state.knowledge.seconds
+            + self.templates.solver_seconds
     }
 
     /// CPU seconds that the search pays for an evaluation: with a ladder, those of every step.

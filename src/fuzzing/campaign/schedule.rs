@@ -4,7 +4,7 @@ use super::ledger::Ledger;
 use super::setup::Setup;
 use super::triviality::{has_idle_formula, is_easy_to_guess};
 use crate::fuzzing::record::format::EvaluationRow;
-use crate::smt::generator::general::parts::{ALL, MIXED};
+use crate::smt::generator::general::parts::{ALL, GROWTH, MIXED};
 use crate::smt::generator::{Generator, STRINGS, Swarm, logic_of};
 use crate::smt::operator::declarations::drop_unused;
 use crate::smt::operator::objectives::with_defined_objectives;
@@ -54,7 +54,7 @@ impl Schedule {
         let families = setup.general.families.iter().enumerate();
         let mut all: Vec<_> =
             families.map(|(place, it)| (it.name, it.theory, Maker::Family(place))).collect();
-        if generator == ALL {
+        if [ALL, GROWTH].contains(&generator) {
             let has = |name| {
                 table().canonical(name).is_some_and(|op| setup.fragment.operators.contains(op))
             };

@@ -1,8 +1,12 @@
 //! What a campaign is given.
 
+use std::collections::BTreeSet;
+
 use super::extensions::Extensions;
 use super::monitor::Monitor;
-use crate::defects::store::Examine;
+use crate::defects::growth::Screening;
+use crate::defects::reduce::property::Meter;
+use crate::defects::store::{self, Examine};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::LineTable;
 use crate::fuzzing::record::{ObservationLog, Recorder};
@@ -12,6 +16,7 @@ use crate::smt::generator::{Generator, Grammar};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::script::Script;
+use crate::smt::template::Template;
 use crate::solvers::evaluate::{Evaluate, Evaluator};
 use crate::solvers::solver::process::{Breakpoints, Interrupt};
 use crate::solvers::trace::Trace;
@@ -49,6 +54,7 @@ pub(crate) struct Examiner<'a> {
     /// Whether it also completes the reports of its defects, as a triage does.
     pub(crate) reports: bool,
     pub(crate) suspects: Option<&'a dyn CheckSuspects>,
+    pub(crate) templates: Option<&'a dyn ScreenTemplates>,
     pub(crate) pace: Pace,
 }
 
@@ -67,6 +73,18 @@ pub(crate) trait CheckSuspects: Sync {
 
     /// CPU seconds of all the run's checks so far.
     fn seconds_spent(&self) -> f64;
+}
+
+/// Runs the solvers on templates.
+pub(crate) trait ScreenTemplates: Sync {
+    /// `counted` are the functions whose counts have grown on earlier templates.
+    fn screen_template(
+        &self,
+        template: &Template,
+        counted: &BTreeSet<u32>,
+        meter: &Meter,
+        interrupt: &Interrupt,
+    ) -> Result<Screening, store::Error>;
 }
 
 /// The unchecked suspects that a check may take.

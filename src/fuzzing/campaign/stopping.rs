@@ -59,7 +59,11 @@ impl Campaign<'_> {
     pub(super) fn reason_to_stop(&self) -> Option<StopReason> {
         let stop = &self.setup.config.stop;
         let reached = |limit: Option<u64>, value: u64| limit.is_some_and(|limit| value >= limit);
-        let next = self.state.next_generation();
+        let (next, evaluations) = if self.setup.config.searches_only_templates() {
+            (self.templates.generation, self.templates.tried)
+        } else {
+            (self.state.next_generation(), self.state.totals.evaluations)
+        };
         if let Source::Replay(log) = self.setup.source {
             return (!log.goes_on_with(next)).then_some(StopReason::Replayed);
         }
@@ -71,7 +75,7 @@ impl Campaign<'_> {
             Some(StopReason::Interrupted)
         } else if next > 0 && reached(stop.generations.map(u64::from), u64::from(next - 1)) {
             Some(StopReason::Generations)
-        } else if reached(stop.evaluations, self.state.totals.evaluations) {
+        } else if reached(stop.evaluations, evaluations) {
             Some(StopReason::Evaluations)
         } else if self.clock.is_past(self.budget()) || self.has_spent(stop.solver_budget) {
             Some(StopReason::Budget)
@@ -89,6 +93,6 @@ impl Campaign<'_> {
 
     /// Whether the evaluations so far have cost the budget of solver time.
     fn has_spent(&self, budget: Option<Duration>) -> bool {
-        budget.is_some_and(|budget| self.state.totals.charged_seconds >= budget.as_secs_f64())
+        budget.is_some_and(|budget| self.charged_seconds() >= budget.as_secs_f64())
     }
 }

@@ -16,6 +16,7 @@ impl<'a> Campaign<'a> {
             }
             Finished::Run => return Ok(()),
             Finished::Probing(probed) => return self.finish_probing(probed),
+            Finished::Template(slot, screened) => self.finish_template(slot, *screened)?,
             Finished::Step(outcome, number) => self.finish_step(outcome, number, jobs.examiner)?,
             Finished::Suspect(among, checked) => self.finish_check(among, checked),
         }
@@ -38,10 +39,34 @@ impl<'a> Campaign<'a> {
         self.avoid_costly(jobs.examiner);
 
         self.begin_probing(jobs);
-        while self.is_probing() && self.overlap() == 0 {
+        if !self.is_screening_templates() && self.are_templates_due(jobs) {
+            self.begin_templates(jobs);
+        }
+        while (self.is_probing() || self.is_screening_templates()) && self.overlap() == 0 {
             self.take_result(jobs)?;
         }
         self.begin_examinations(jobs)
+    }
+
+    /// The loop of a run that has no scripts of a fixed size.
+    pub(super) fn search_only_templates(
+        &mut self,
+        jobs: &Jobs<'_, 'a>,
+    ) -> Result<StopReason, CampaignError> {
+        loop {
+            if let Some(reason) = self.reason_to_stop() {
+                return Ok(reason);
+            }
+
+            self.begin_examinations(jobs)?;
+            if !self.begin_templates(jobs) {
+                return Ok(StopReason::Exhausted);
+            }
+            while self.is_screening_templates() {
+                self.take_result(jobs)?;
+            }
+            self.setup.monitor.standing(&self.progress());
+        }
     }
 
     /// After the last generation, all jobs confirm what the budget allows.
@@ -71,7 +96,7 @@ impl<'a> Campaign<'a> {
         self.phase = phase;
         self.begin_examinations(jobs)?;
 
-        while self.is_examining() || self.is_probing() {
+        while self.is_examining() || self.is_probing() || self.is_screening_templates() {
             self.take_result(jobs)?;
         }
         Ok(())

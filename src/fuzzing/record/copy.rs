@@ -35,10 +35,10 @@ pub(crate) fn copy_search(from: &Path, to: &RunDirectory) -> Result<(), RecordEr
     replace(&OF_THE_SEARCH, from, to)
 }
 
-/// The same for the defect store and its folders alone. A replay runs no solver, so it takes over
-/// what became of the candidates.
+/// The same for the defect store, its folders and the templates alone. A replay runs no solver, so
+/// it takes over what became of those.
 pub(crate) fn copy_candidates(from: &Path, to: &RunDirectory) -> Result<(), RecordError> {
-    replace(&[names::STORE, names::CANDIDATES, names::DEFECTS], from, to)
+    replace(&[names::STORE, names::CANDIDATES, names::DEFECTS, names::TEMPLATES], from, to)
 }
 
 fn replace(names: &[&str], from: &Path, to: &RunDirectory) -> Result<(), RecordError> {

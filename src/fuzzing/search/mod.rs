@@ -14,6 +14,7 @@ mod objectives;
 pub(crate) mod reach;
 pub(crate) mod niches;
 pub mod single_objective;
+pub(crate) mod templates;
 mod variant;
 
 pub(crate) use objectives::dominates;

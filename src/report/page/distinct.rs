@@ -15,6 +15,8 @@ use crate::defects::store::views::{ISSUE, REPORT};
 use crate::report::causes::{self, Reported};
 use crate::report::escape::{escape, prose};
 use crate::report::figure::scale::grouped;
+use crate::report::figure::svg::{self, Styles};
+use crate::report::plots::growth::figure_of_template;
 use crate::report::releases::Releases;
 use crate::report::study::{Distinct, Study};
 use crate::support::number::counted;
@@ -96,8 +98,9 @@ fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &
     };
     let summary = defect.cause.map(|it| format!(": {}", prose(&it.headline()))).unwrap_or_default();
     let _ = write!(out, "<article><h3>{}{summary}</h3>", name(defect));
-    copyable(out, "smt", &smt::highlight(defect.script));
+    write_script(out, defect);
     let _ = write!(out, "<p>{}</p>", facts(cause).join(" "));
+    write_growth(out, defect);
     if defect.triaged.is_none_or(Distinct::is_confirmed) {
         write_releases(out, &Releases::of(defect), study);
     }
@@ -110,7 +113,7 @@ fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &
         );
         for other in others {
             let _ = write!(out, "<p>Defect {}:</p>", name(other));
-            copyable(out, "smt", &smt::highlight(other.script));
+            write_script(out, other);
             write_links(out, other, page);
         }
         out.push_str("</details>");
@@ -119,6 +122,24 @@ fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &
         write_as_found(out, triaged);
     }
     out.push_str("</article>\n");
+}
+
+/// A defect that grows with size shows its small example.
+fn write_script(out: &mut String, defect: &Reported<'_>) {
+    let growth = defect.cause.and_then(|it| it.growth.as_ref());
+    copyable(out, "smt", &smt::highlight(growth.map_or(defect.script, |it| &it.example)));
+}
+
+fn write_growth(out: &mut String, defect: &Reported<'_>) {
+    let Some(growth) = defect.cause.and_then(|it| it.growth.as_ref()) else { return };
+    let description = &defect.run.description;
+    let figure = figure_of_template(growth, [&description.target, &description.reference]);
+
+    if let Ok(drawing) = &figure.drawing {
+        // The ids within a page must differ.
+        let name = format!("growth-{}", out.len());
+        *out += &svg::write(drawing, &name, figure.title, &figure.caption, Styles::OfThePage);
+    }
 }
 
 /// Sentences in HTML.

@@ -7,6 +7,8 @@ use crate::smt::smtlib::lexer::{Lexer, TokenKind};
 const WIDTH: usize = 96;
 /// Nesting beyond this is not laid out.
 const DEEPEST: usize = 200;
+/// Of a longer script, a page shows only the beginning. One that grows with size may have megabytes.
+const MOST_BYTES: usize = 20_000;
 
 /// An expression: a token, or a list of them.
 enum Expression<'a> {
@@ -17,6 +19,11 @@ enum Expression<'a> {
 /// The script as HTML for a `<pre>`: each command on a line of its own, long ones broken and
 /// indented, words marked up by what they are. Text that is no script is only escaped.
 pub(super) fn highlight(text: &str) -> String {
+    if text.len() > MOST_BYTES {
+        let beginning = escape(&text[..text.floor_char_boundary(MOST_BYTES / 10)]);
+        return format!("{beginning}\n; … the file has {} bytes in all\n", text.len());
+    }
+
     let Some(commands) = parse(text) else { return escape(text).into_owned() };
     let mut out = String::with_capacity(3 * text.len());
     for command in &commands {

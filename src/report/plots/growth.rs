@@ -2,6 +2,7 @@
 
 use super::{LEAST, marker_entry};
 use crate::defects::explain::growth::{Along, Growth, Measured, Point};
+use crate::defects::reports::growth::GrowthReport;
 use crate::defects::reports::names::with_short_names;
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::chart::{Axis, Chart, LETTER};
@@ -38,7 +39,34 @@ pub(in crate::report) fn figure(growth: &Growth) -> Figure {
         } else {
             Ok(draw(growth, &panels))
         },
-        data: data(growth),
+        data: data(
+            growth
+                .dimensions
+                .iter()
+                .flat_map(|along| along.points.iter().map(|point| (along.dimension.name(), point))),
+        ),
+    }
+}
+
+/// The figure of a defect that grows with size. `solvers` are its target and its reference.
+pub(in crate::report) fn figure_of_template(growth: &GrowthReport, solvers: [&str; 2]) -> Figure {
+    let [target, reference] = solvers.map(|name| with_short_names(name, &solvers));
+    let points: Vec<Point> = growth.sizes.iter().map(|it| it.relative_to(growth.size)).collect();
+
+    let canvas = Canvas::new(PANEL.0, PANEL.1);
+    let axis = format!("n, {}", growth.measure);
+    let panel = Panel { axis: &axis, points: &points, solvers: [&target, &reference], limit: None };
+    draw_panel(canvas.part((0.0, 0.0), PANEL), &panel);
+
+    Figure {
+        name: "growth",
+        title: "Growth of time with size",
+        caption: format!(
+            "CPU time of {target} and {reference} on one template; the dashed line marks \
+             reduced.smt2. Open symbols ran out of time or memory."
+        ),
+        drawing: Ok(canvas.finish()),
+        data: data(points.iter().map(|it| ("template", it))),
     }
 }
 
@@ -57,7 +85,13 @@ fn draw(growth: &Growth, panels: &[&Along]) -> Drawing {
             Align::Middle,
             Ink::Text,
         );
-        draw_panel(canvas.part((at.0, at.1 + TITLE), PANEL), growth, along);
+        let panel = Panel {
+            axis: along.dimension.title(),
+            points: &along.points,
+            solvers: [&growth.target, &growth.reference],
+            limit: Some(growth.limit_seconds),
+        };
+        draw_panel(canvas.part((at.0, at.1 + TITLE), PANEL), &panel);
     }
     canvas.finish()
 }
@@ -65,37 +99,48 @@ fn draw(growth: &Growth, panels: &[&Along]) -> Drawing {
 /// One solver's run of a point.
 type RunOf = fn(&Point) -> &Measured;
 
-fn draw_panel(canvas: Canvas, growth: &Growth, along: &Along) {
+/// Both solvers' times along one dimension.
+struct Panel<'a> {
+    axis: &'a str,
+    points: &'a [Point],
+    /// The target and the reference.
+    solvers: [&'a str; 2],
+    /// The CPU seconds of each run, if all had the same.
+    limit: Option<f64>,
+}
+
+fn draw_panel(canvas: Canvas, panel: &Panel<'_>) {
+    let &Panel { axis, points, solvers: [target, reference], limit } = panel;
     let solvers: [(&str, RunOf); 2] =
-        [(&growth.target, |point| &point.target), (&growth.reference, |point| &point.reference)];
-    let positive = along.points.iter().map(|point| point.size).filter(|size| *size > 0.0);
+        [(target, |point| &point.target), (reference, |point| &point.reference)];
+    let positive = points.iter().map(|point| point.size).filter(|size| *size > 0.0);
     let smallest = positive.fold(f64::INFINITY, f64::min);
     // A place for size 0, which a logarithmic axis does not have.
     let edge = if smallest.is_finite() { smallest / 2.0 } else { 1.0 };
     let x_of = |point: &Point| if point.size > 0.0 { point.size } else { edge };
     let seconds_of = |measured: &Measured| measured.seconds.max(LEAST);
-    let times = along
-        .points
-        .iter()
-        .flat_map(|point| [seconds_of(&point.target), seconds_of(&point.reference)]);
-    let x = Axis::new(along.dimension.title(), Scale::logarithmic(along.points.iter().map(x_of)));
+    let times =
+        points.iter().flat_map(|point| [seconds_of(&point.target), seconds_of(&point.reference)]);
+    let x = Axis::new(axis, Scale::logarithmic(points.iter().map(x_of)));
     // Room above the limit, for the label of the dashed line.
-    let y =
-        Axis::new("CPU time [s]", Scale::logarithmic(times.chain([2.0 * growth.limit_seconds])));
+    let top = 2.0 * limit.unwrap_or_else(|| times.clone().fold(LEAST, f64::max));
+    let y = Axis::new("CPU time [s]", Scale::logarithmic(times.chain([top])));
     let legend = solvers.iter().enumerate().map(|(number, (name, _))| marker_entry(number, name));
     let (low, high) = (x.scale.low, x.scale.high);
     let chart = Chart::on(canvas, &x, &y, &legend.collect::<Vec<_>>());
-    let limit = [(low, growth.limit_seconds), (high, growth.limit_seconds)];
-    chart.line(&limit, Stroke::solid(Ink::Muted, 1.0).dashed(Some((1.5, 3.0))));
-    if let Some(itself) = along.points.iter().find(|point| point.factor == 1.0) {
+    if let Some(limit) = limit {
+        let dotted = Stroke::solid(Ink::Muted, 1.0).dashed(Some((1.5, 3.0)));
+        chart.line(&[(low, limit), (high, limit)], dotted);
+    }
+    if let Some(itself) = points.iter().find(|point| point.factor == 1.0) {
         chart.vertical(x_of(itself), "the instance");
     }
     for (number, (name, measured)) in solvers.iter().enumerate() {
         let (shape, ink) = (Shape::of_series(number), Ink::Series(number));
         let line: Vec<(f64, f64)> =
-            along.points.iter().map(|point| (x_of(point), seconds_of(measured(point)))).collect();
+            points.iter().map(|point| (x_of(point), seconds_of(measured(point)))).collect();
         chart.line(&line, Stroke::solid(ink, 1.6).dashed(dash(number)));
-        for (point, at) in along.points.iter().zip(&line) {
+        for (point, at) in points.iter().zip(&line) {
             let run = measured(point);
             let bound = if run.ran_out { "more than " } else { "" };
             if point.size == 0.0 {
@@ -122,10 +167,10 @@ fn draw_panel(canvas: Canvas, growth: &Growth, along: &Along) {
     }
 }
 
-fn data(growth: &Growth) -> Data {
-    let dimensions = growth.dimensions.iter();
-    Columns::of(dimensions.flat_map(|along| along.points.iter().map(move |it| (along, it))))
-        .store("dimension", |(along, _)| along.dimension.name())
+/// Each point comes with the name of its dimension.
+fn data<'a>(points: impl Iterator<Item = (&'static str, &'a Point)>) -> Data {
+    Columns::of(points)
+        .store("dimension", |(name, _)| name)
         .store("factor", |(_, it)| it.factor)
         .store("size", |(_, it)| it.size)
         .store("target_result", |(_, it)| &it.target.result)

@@ -55,12 +55,17 @@ pub fn first_assertion(text: &str) -> &str {
 }
 
 /// The assertions of a printed script on one line: the first, and as many more as fit into 100
-/// bytes. `…` stands for the rest, also of a first one that has over 300 characters.
+/// bytes. `…` stands for the rest, also of a first one that has over 300 characters. A script
+/// without any shows its last definition.
 pub fn assertions_in_brief(text: &str) -> String {
     const MOST_BYTES: usize = 100;
     const MOST_OF_FIRST: usize = 300;
 
-    let first = first_assertion(text);
+    // A solver may be slow on definitions that no assertion uses.
+    let is_definition =
+        |line: &&str| line.starts_with("(define-") || line.starts_with("(declare-d");
+    let first = assertion_lines(text).next().or_else(|| text.lines().rfind(is_definition));
+    let first = first.unwrap_or_default();
     if let Some((end, _)) = first.char_indices().nth(MOST_OF_FIRST) {
         return format!("{}…", &first[..end]);
     }

@@ -75,6 +75,7 @@ pub mod names {
     pub(crate) const CHANGED: &str = "changed.csv";
     /// A simple script for each block that was reached.
     pub(crate) const CORPUS: &str = "corpus.json";
+    pub(crate) const TEMPLATES: &str = "templates.json";
     /// What `report` and scripts read.
     pub const SUMMARY: &str = "summary.json";
     /// What a replay needs.

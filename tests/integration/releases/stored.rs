@@ -85,7 +85,7 @@ impl Left {
             found(self) >= before && self.contents(&format!("{run}/defects")) == defects,
             "{run}"
         );
-        assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 6\n");
+        assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 7\n");
         self.assert_replays(run, &format!("{}-resumed", run.replace('/', "-")));
     }
 
@@ -514,7 +514,7 @@ fn an_experiment_has_the_tables_that_it_had() {
 fn a_newer_format_is_refused_and_left_as_it_is() {
     let left = Left::by(super::RELEASES[1]);
     for folder in ["default", "hunt", "triage", "searches"] {
-        fs::write(left.path(folder).join("format"), "mulstringfuzz 7\n").expect("writable");
+        fs::write(left.path(folder).join("format"), "mulstringfuzz 8\n").expect("writable");
     }
     let before = left.contents("");
     for words in [
@@ -538,7 +538,7 @@ fn a_newer_format_is_refused_and_left_as_it_is() {
         let refused = left.run(words);
         let said = String::from_utf8_lossy(&refused.stderr);
         assert!(
-            refused.status.code() == Some(2) && said.contains("it has format 7"),
+            refused.status.code() == Some(2) && said.contains("it has format 8"),
             "{words}: {said}"
         );
     }

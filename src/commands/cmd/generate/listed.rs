@@ -30,6 +30,7 @@ fn layered_command(preset: &Preset) -> Command {
 fn general_names() -> impl Iterator<Item = &'static str> {
     parts::generator_names()
         .into_iter()
+        .filter(|&name| name != parts::GROWTH)
         .filter(|name| !parts::of(name).is_empty() && Preset::named(name).is_none())
 }
 

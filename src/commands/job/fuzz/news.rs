@@ -54,7 +54,9 @@ impl Report {
     fn why_no_regression(&self, pair: Pair<'_>) -> Option<&'static str> {
         let confirmed = self.confirmed.as_ref()?;
         let support = self.cause.as_ref().map_or(Support::Standard, |it| it.support);
-        if let Some(fold) = Fold::of_confirmed(confirmed, self.comparison.as_ref(), support) {
+        let is_hard = self.cause.as_ref().is_some_and(|it| it.folded == Some(Fold::Search));
+        let fold = Fold::of_confirmed(confirmed, self.comparison.as_ref(), support);
+        if let Some(fold) = fold.or(is_hard.then_some(Fold::Search)) {
             return Some(fold.reason());
         }
 

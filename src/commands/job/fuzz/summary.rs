@@ -14,7 +14,7 @@ use crate::defects::store::Store;
 use crate::defects::store::views::{
     REPORT, causes_in, count_placed, count_unreduced, count_with_cause, withdrawn_in,
 };
-use crate::fuzzing::campaign::StopReason;
+use crate::fuzzing::campaign::{StopReason, Templates};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::{Aftermath, DefectState, EvaluationRow, Summary};
@@ -25,7 +25,7 @@ use crate::smt::smtlib::printer::assertions_in_brief;
 use crate::solvers::solver::installed::is_same_file;
 use crate::support::number::counted;
 use crate::support::offer::Offer;
-use crate::support::storage::{each_row, names};
+use crate::support::storage::{each_row, names, read_json};
 
 /// Distinct defects that are listed one by one.
 const MOST_LISTED: usize = 20;
@@ -111,17 +111,25 @@ impl Fuzzed {
                 source.display()
             );
         }
-        format!("tried {scripts} in {wall_seconds:.0} s; stopped by: {stop_reason}")
+
+        let templates: Templates =
+            read_json(&self.root.join(names::TEMPLATES)).ok().flatten().unwrap_or_default();
+        let tried = match (*evaluations, templates.tried as usize) {
+            (_, 0) => scripts,
+            (0, count) => counted(count, "template"),
+            (_, count) => format!("{scripts} and {}", counted(count, "template")),
+        };
+        format!("tried {tried} in {wall_seconds:.0} s; stopped by: {stop_reason}")
     }
 
     /// Scripts in a second, busy cores, and where their time went.
     fn speed(&self) -> Option<String> {
         let cores = self.usage.busy_cores().filter(|_| self.replayed.is_none())?;
         let rate = self.summary.evaluations_per_minute / 60.0;
-        Some(format!(
-            "speed: {rate:.1} scripts a second, {cores}: {}",
-            self.usage.shares().join(", ")
-        ))
+        let scripts =
+            (self.summary.evaluations > 0).then(|| format!("{rate:.1} scripts a second, "));
+        let shares = self.usage.shares().join(", ");
+        Some(format!("speed: {}{cores}: {shares}", scripts.unwrap_or_default()))
     }
 
     fn defects(&self) -> String {
@@ -215,8 +223,12 @@ impl Fuzzed {
 
         let mut lines = Vec::new();
         for defect in defects.iter().take(MOST_LISTED) {
-            let assertions =
-                assertions_in_brief(&std::fs::read_to_string(defect.best()).unwrap_or_default());
+            let assertions = match cause_of(&defect.name).and_then(|it| it.growth.as_ref()) {
+                Some(growth) => assertions_in_brief(&growth.example),
+                None => {
+                    assertions_in_brief(&std::fs::read_to_string(defect.best()).unwrap_or_default())
+                }
+            };
             lines.push(format!("  {} {assertions}", defect.name));
             if let Some(cause) = cause_of(&defect.name) {
                 let stuck = cause

@@ -23,6 +23,8 @@ pub(crate) enum Symptom {
     GivesUp,
     /// It takes much more memory than the reference.
     Memory,
+    /// Its time grows faster with the script's size. Only a series of sizes shows that.
+    Growth,
 }
 
 impl Symptom {
@@ -60,7 +62,7 @@ impl Symptom {
         limit: Duration,
     ) -> bool {
         match self {
-            Symptom::NoAnswer | Symptom::Slower => ran_out(target, limit),
+            Symptom::NoAnswer | Symptom::Slower | Symptom::Growth => ran_out(target, limit),
             Symptom::GivesUp => target.answer.gives_up(),
             Symptom::Memory => {
                 let usual = reference.map_or(0, |run| run.peak_memory_bytes);
@@ -74,7 +76,7 @@ impl Symptom {
     pub(crate) fn is_of_time(self) -> bool {
         match self {
             Symptom::NoAnswer | Symptom::Slower => true,
-            Symptom::GivesUp | Symptom::Memory => false,
+            Symptom::GivesUp | Symptom::Memory | Symptom::Growth => false,
         }
     }
 
@@ -82,14 +84,14 @@ impl Symptom {
     pub(crate) fn ends_early(self) -> bool {
         match self {
             Symptom::GivesUp => true,
-            Symptom::NoAnswer | Symptom::Slower | Symptom::Memory => false,
+            Symptom::NoAnswer | Symptom::Slower | Symptom::Memory | Symptom::Growth => false,
         }
     }
 
     /// Whether short runs miss it. It then gets no diagnosis, no seeds and no test for luck.
     pub(crate) fn needs_whole_limit(self) -> bool {
         match self {
-            Symptom::Memory => true,
+            Symptom::Memory | Symptom::Growth => true,
             Symptom::NoAnswer | Symptom::Slower | Symptom::GivesUp => false,
         }
     }

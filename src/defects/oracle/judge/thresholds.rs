@@ -20,6 +20,9 @@ const TRIAL_FACTOR: f64 = 4.0;
 /// A reduced script must fail for so many times the time that its confirmation asks for.
 const MARGIN_FACTOR: f64 = 1.2;
 
+/// A time that grows with the size is a defect only once it has passed this.
+const SHORTEST_GROWTH: Duration = Duration::from_secs(1);
+
 /// A short run gets the limit divided by this.
 const SHORT_SHARE: u32 = 4;
 pub(crate) const SHORTEST_RUN: Duration = Duration::from_millis(125);
@@ -116,6 +119,20 @@ impl Thresholds {
     pub(crate) fn reduction_limit(self, reference_seconds: f64) -> Duration {
         let slower = if self.is_users() { slower_than(reference_seconds) } else { Duration::ZERO };
         slower.min(self.confirm_limit).max(self.limit).mul_f64(MARGIN_FACTOR)
+    }
+
+    /// A time that grows too fast must pass this at some size.
+    pub(crate) fn growth_limit(self, reference_seconds: f64) -> Duration {
+        SHORTEST_GROWTH.max(if self.is_users() {
+            slower_than(reference_seconds)
+        } else {
+            whole_milliseconds(f64::from(REFERENCE_SHARE) * reference_seconds)
+        })
+    }
+
+    /// The reference must answer that size within this time.
+    pub(crate) fn growth_reference_limit(self) -> Duration {
+        self.reference_limit().max(SHORTEST_GROWTH / 2)
     }
 
     /// A time that the reference keeps despite noise, and a slower target does not.

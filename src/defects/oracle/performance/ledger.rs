@@ -78,6 +78,18 @@ impl RunRow {
         "peak_memory_bytes",
     ];
 
+    pub(crate) fn of(step: Step, prover: &dyn Prover, seed: Option<u32>, run: Run) -> Self {
+        RunRow {
+            step,
+            solver: prover.name().to_owned(),
+            version: prover.version().to_owned(),
+            command: run.command,
+            seed,
+            limit_seconds: run.limit.as_secs_f64(),
+            timed: run.timed,
+        }
+    }
+
     /// The row of `runs.csv`, in the order of [`RunRow::COLUMNS`].
     pub fn record(&self) -> [String; 10] {
         [
@@ -163,15 +175,7 @@ impl<'a> Ledger<'a> {
     }
 
     fn enter(&self, step: Step, prover: &dyn Prover, seed: Option<u32>, run: Run) -> RunRow {
-        let row = RunRow {
-            step,
-            solver: prover.name().to_owned(),
-            version: prover.version().to_owned(),
-            command: run.command,
-            seed,
-            limit_seconds: run.limit.as_secs_f64(),
-            timed: run.timed,
-        };
+        let row = RunRow::of(step, prover, seed, run);
         (self.on_run)(&row);
         self.runs.lock().insert(step, row.clone());
         row

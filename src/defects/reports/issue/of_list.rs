@@ -22,6 +22,8 @@ impl List {
         let location = defect.cause.function.as_ref().and(defect.cause.location.as_ref());
         let ignored = || Some(format!("\n{}\n", defect.cause.location.as_ref()?.ignored_limit()?));
         let stuck = location.map(|it| format!("\n#{}", it.markdown(false))).or_else(ignored);
+        // The text on growth names its function, and is to fit one screen.
+        let stuck = stuck.filter(|_| defect.cause.growth.is_none());
         Some(self.text(defect)?.markdown + &stuck.unwrap_or_default())
     }
 
@@ -97,11 +99,15 @@ impl List {
             }
             _ => String::new(),
         };
-        let markdown = issue.markdown(&history)
-            + &spelling
-            + "\n### Cause\n\n"
-            + &defect.cause.explanation()
-            + &defect.examples_section("###");
+        let markdown = match &defect.cause.growth {
+            Some(growth) => issue.markdown_of_growth(growth, &history) + &spelling,
+            None => format!(
+                "{}{spelling}\n### Cause\n\n{}{}",
+                issue.markdown(&history),
+                defect.cause.explanation(),
+                defect.examples_section("###")
+            ),
+        };
 
         let is_bisected = defect.cause.culprit.is_some()
             && defect.comparison.as_ref().is_none_or(|it| !it.may_be_luck());

@@ -5,8 +5,11 @@ use std::fmt::{self, Write};
 
 use super::Issue;
 use super::regression::History;
+use crate::defects::oracle::performance::Confirmed;
+use crate::defects::reports::growth::GrowthReport;
 use crate::solvers::solver::installed::SAFE_MODE;
 use crate::solvers::solver::profile::{Profiles, SolverSpec, Source};
+use crate::support::markdown::plain;
 
 const FUZZING_CVC5: &str = "https://github.com/cvc5/cvc5/wiki/Fuzzing-cvc5";
 
@@ -21,6 +24,26 @@ impl Issue<'_> {
             self.plainly(&mut out, history)
         };
         out
+    }
+
+    /// The text on a defect that grows with size. It fits one screen, and suits every tracker.
+    pub(super) fn markdown_of_growth(&self, growth: &GrowthReport, history: &History) -> String {
+        let Confirmed { target, reference, .. } = self.confirmed;
+        let origin = match self.family {
+            "cvc5" if self.is_fuzzed => {
+                format!("\nA fuzzer found this ([guidelines]({FUZZING_CVC5})).\n")
+            }
+            _ => String::new(),
+        };
+
+        format!(
+            "{}\n\n{}\n- Command: {}\n- Version: {}\n- System: {}\n\n{history}\n{origin}",
+            plain(self.title),
+            growth.markdown(target, reference),
+            self.command(),
+            self.version(),
+            self.machine
+        )
     }
 
     /// By the list of cvc5's template.

@@ -20,6 +20,10 @@ impl Signature {
         witness: Option<&Signature>,
         script: &Script,
     ) -> String {
+        if let Some(growing) = witness.and_then(|it| it.growing.as_ref()) {
+            return growing.describe();
+        }
+
         let mut details: Vec<String> = unusual_features(script).into_iter().map(code).collect();
         // A missing rewrite is named by the outer term, which hides an open range inside it.
         let has_open_range = |it: &Signature| it.operators.contains(OPEN_RANGE);
@@ -35,6 +39,10 @@ impl Signature {
     }
 
     fn describe(&self, script: Option<&Script>) -> String {
+        if let Some(growing) = &self.growing {
+            return growing.describe();
+        }
+
         let names_theory = !self.known_limit && self.rewrites.is_empty();
         let needs = self.needs.iter().filter(|it| !(names_theory && self.theory_implies(it)));
         let needs = needs.map(Need::to_string).collect::<Vec<_>>().join(" and ");

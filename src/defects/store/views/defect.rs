@@ -6,9 +6,10 @@ use crate::defects::explain::Location;
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::caveats::Caveat;
 use crate::defects::oracle::evidence::Instance;
-use crate::defects::oracle::performance::Confirmed;
+use crate::defects::oracle::judge::Symptom;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::evidence::title;
+use crate::defects::reports::growth::{self, GrowthReport};
 use crate::defects::reports::severity::Severity;
 use crate::defects::reports::{CauseReport, DefectReport, Example, Member, PatternReport};
 use crate::defects::store::grouping::Cause;
@@ -33,6 +34,7 @@ pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> Defe
     let instance = setting.text(best.reported());
     let has_reference = setting.conditions.has_reference();
     let title = match confirmed {
+        Some(confirmed) if let Some(growing) = best.growing() => growth::title(confirmed, growing),
         Some(confirmed) => title(confirmed, &instance),
         None if !has_reference => {
             format!("{} {}", setting.conditions.target, best.symptom().describe())
@@ -60,7 +62,7 @@ pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> Defe
         comparison: judged.and_then(|judged| judged.comparison.clone()).or(explained.comparison),
         is_fuzzed: store.entries[store.whole(cause.best)].found.individual.is_some(),
         has_reference,
-        kind: confirmed.map(Confirmed::symptom),
+        kind: confirmed.map(|it| best.growing().map_or(it.symptom(), |_| Symptom::Growth)),
         answer_verified: confirmed.map(|it| it.verification.is_verified()),
         not_confirmed: judged.and_then(|judged| judged.refusal()).cloned(),
         confirmed_by_run,
@@ -140,7 +142,11 @@ fn cause_report(
         onset_as_found: as_found.and_then(|it| it.onset.clone()),
         cures: explained.map(|it| it.cures.clone()).unwrap_or_default(),
         culprit: links.iter().find_map(|&(id, _)| store.entries[id].culprit.clone()),
-        function: best.location.as_deref().and_then(Location::function).map(str::to_owned),
+        function: match best.growing() {
+            Some(growing) => growing.function.name.clone(),
+            None => best.location.as_deref().and_then(Location::function).map(str::to_owned),
+        },
+        growth: best.growing().and_then(|it| GrowthReport::of(it, store.setting().dialect)),
         own_function: None,
         changed_function: best
             .signature()

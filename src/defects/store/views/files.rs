@@ -11,6 +11,7 @@ use crate::defects::explain::FLAME_GRAPH;
 use crate::defects::reports::CauseReport;
 use crate::defects::reports::DefectReport;
 use crate::defects::reports::benchexec;
+use crate::defects::reports::growth::PROGRAM;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::store::event::Dismissal;
 use crate::defects::store::placing::{MOST_PROBABLE, choose_varied};
@@ -26,8 +27,9 @@ const MOST_UNREDUCED: usize = 200;
 pub(crate) const OF_ALL_DEFECTS: [&str; 4] =
     [ISSUE, COMMENTS, benchexec::BENCHMARK, benchexec::PROPERTY];
 /// The files that a defect may lack. One that an earlier state left is removed.
-pub(super) const OPTIONAL: [&str; 9] = [
+pub(super) const OPTIONAL: [&str; 10] = [
     PATTERN,
+    PROGRAM,
     ISSUE,
     benchexec::TASK,
     FLAME_GRAPH,
@@ -46,10 +48,11 @@ pub(super) fn of_defect(
 ) -> BTreeMap<String, String> {
     let mut files = vec![
         (INSTANCE, defect.as_found.text.clone()),
-        (REDUCED, defect.instance.clone()),
+        (REDUCED, reduced_text(store, defect)),
         (REPORT, short(store, &defect.markdown())),
         (REPORT_JSON, serde_json::to_string_pretty(defect).unwrap_or_default()),
     ];
+    files.extend(defect.cause.growth.as_ref().map(|it| (PROGRAM, it.python.clone())));
     files.extend(defect.pattern.as_ref().map(|pattern| (PATTERN, pattern.text.clone())));
     files.extend(
         defect
@@ -72,6 +75,13 @@ pub(super) fn of_defect(
     add_scripts(&mut files, WITNESSES, &choose_witnesses(store, &defect.ids), store);
     add_scripts(&mut files, PROBABLE, &probable, store);
     files
+}
+
+/// The text of `reduced.smt2`, on which the target fails. The report of a template has only its
+/// small example.
+pub(super) fn reduced_text(store: &Store, defect: &DefectReport) -> String {
+    let growing = store.entries[defect.ids[0]].growing();
+    growing.map_or_else(|| defect.instance.clone(), |it| it.text(store.setting().dialect))
 }
 
 /// The members after the reported one that get a file: all reduced ones, and a varied sample of
@@ -97,7 +107,7 @@ fn add_scripts(files: &mut BTreeMap<String, String>, folder: &str, ids: &[usize]
         let name = Some(format!("{stem}.smt2")).filter(|name| !files.contains_key(name));
 
         let name = name.unwrap_or_else(|| format!("{stem}-{number}.smt2"));
-        files.insert(name, store.setting().text(entry.witness()));
+        files.insert(name, entry.witness_text(store.setting()));
     }
 }
 

@@ -8,12 +8,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::candidate::Shown;
-use super::files::{OPTIONAL, of_defect};
+use super::files::{OPTIONAL, of_defect, reduced_text};
 use super::{
     CONFIRMATION, CONFIRMED, INSTANCE, ISSUE, List, PROBABLE, RECORD, REPORT_JSON, WITNESSES,
 };
 use crate::defects::reports::candidate::{DefectRecord, DefectState};
-use crate::defects::store::{Candidate, Folder, Store};
+use crate::defects::store::{Candidate, Fact, Folder, Form, Store};
 use crate::support::storage::{RecordError, names, rendered};
 
 /// Where a folder lies while it is made or removed.
@@ -76,6 +76,22 @@ impl RunFolders {
         candidate: Candidate,
     ) -> Result<(), RecordError> {
         let Some(id) = store.add_candidate(candidate) else { return Ok(()) };
+        self.save_new(store, id)
+    }
+
+    /// The same for a candidate whose smaller form the search knows.
+    pub(crate) fn add_narrowed(
+        &mut self,
+        store: &mut Store,
+        candidate: Candidate,
+        form: Form,
+    ) -> Result<(), RecordError> {
+        let Some(id) = store.add_candidate(candidate) else { return Ok(()) };
+        store.note(id, Fact::Narrowed(Box::new(form)));
+        self.save_new(store, id)
+    }
+
+    fn save_new(&mut self, store: &mut Store, id: usize) -> Result<(), RecordError> {
         store.save()?;
         store.entries[id].folder.map_or(Ok(()), |folder| self.write_candidate(store, id, folder))
     }
@@ -153,7 +169,7 @@ impl RunFolders {
             && !(is_imported && self.has_file(folder, INSTANCE, &entry.found.text))
         {
             let mut files = of_defect(store, list, defect);
-            files.extend(shown.defect_files(defect.instance.clone()));
+            files.extend(shown.defect_files(reduced_text(store, defect)));
             self.write_folder(store, id, &files, &shown.record)?;
         }
         self.written.insert(folder, shown.record);

@@ -8,6 +8,8 @@ use crate::smt::smtlib::fragment::Fragment;
 /// The generator of all parts, and that which only mutates the user's seeds.
 pub(crate) const ALL: &str = "all";
 pub(crate) const SEEDS: &str = "seeds";
+/// The generator with which a search has only templates, of the scripts of all parts.
+pub(crate) const GROWTH: &str = "growth";
 /// The part that has everything.
 pub(crate) const MIXED: &str = "mixed";
 /// The logic without limits.
@@ -68,7 +70,7 @@ pub(crate) fn limits_of(logic: &str, fragment: &Fragment) -> Option<Fragment> {
 
 /// The names of all generators that a search can have.
 pub(crate) fn generator_names() -> Vec<&'static str> {
-    let mut all: Vec<&str> = names().chain([PAPER, ALL, SEEDS]).collect();
+    let mut all: Vec<&str> = names().chain([PAPER, ALL, SEEDS, GROWTH]).collect();
     for name in PARTS.iter().flat_map(|part| [part.theory, part.name]) {
         if !all.contains(&name) {
             all.push(name);
@@ -81,7 +83,7 @@ pub(crate) fn generator_names() -> Vec<&'static str> {
 
 /// The parts that a generator's name selects.
 pub(crate) fn of(generator: &str) -> Vec<&'static Part> {
-    PARTS.iter().filter(|part| [ALL, part.name, part.theory].contains(&generator)).collect()
+    PARTS.iter().filter(|part| [ALL, GROWTH, part.name, part.theory].contains(&generator)).collect()
 }
 
 /// Whether a schedule makes the fresh scripts of this generator.

@@ -1,0 +1,69 @@
+//! The template of a script that is slow by its size. It stands in for the scaled copies.
+
+use std::time::Duration;
+
+use crate::defects::explain::{Along, Dimension, Growth, Sampler};
+use crate::defects::growth::{Demand, Growing, SolverTimer, recognise};
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::judge::{Source, Thresholds};
+use crate::defects::reduce::property::Meter;
+use crate::smt::smtlib::script::Script;
+use crate::smt::template::Measure;
+use crate::solvers::solver::installed::Solver;
+use crate::solvers::solver::process::Interrupt;
+
+/// Finds the template and reduces it, as far as `budget` of CPU time allows.
+pub(super) fn find(
+    script: &Script,
+    solvers: [&Solver; 2],
+    limit: Duration,
+    budget: Duration,
+    meter: &Meter,
+    interrupt: &Interrupt,
+) -> Result<Option<Growing>, OracleError> {
+    let paying = &interrupt.with_budget(Some(budget));
+    let sampler = &Sampler::default();
+    let timer = SolverTimer { solvers, sampled: solvers[0], sampler, meter, interrupt: paying };
+    let demand = Demand(Thresholds { source: Source::User, limit, confirm_limit: 2 * limit });
+
+    let mut best = None;
+    let mut search = || {
+        best = recognise(script, demand, &timer)?;
+        let Some(found) = &best else { return Ok(()) };
+
+        // The reduced template must be timed again, which takes about as long as the first time.
+        let timing = paying.spent();
+        let is_over = || paying.spent() + timing >= budget;
+        if let Ok(reduced) = found.reduce_and_measure(demand, &timer, &is_over)? {
+            best = Some(reduced);
+        }
+        Ok(())
+    };
+
+    match search() {
+        Err(OracleError::Interrupted) if !interrupt.is_set() => Ok(best),
+        ended => ended.map(|()| best),
+    }
+}
+
+/// The released form of a template's times. It has no dimension for a depth or for commands.
+pub(super) fn to_growth(growing: &Growing, solvers: [&Solver; 2], limit: Duration) -> Growth {
+    let dimension = match growing.template.measure() {
+        Measure::Assertions => Some(Dimension::Assertions),
+        Measure::Arguments => Some(Dimension::Arguments),
+        Measure::Length => Some(Dimension::StringLengths),
+        Measure::Width => Some(Dimension::Widths),
+        Measure::Numeral => Some(Dimension::Integers),
+        _ => None,
+    };
+    let sizes = growing.series.iter().flat_map(|it| &it.points);
+    let points: Vec<_> = sizes.map(|it| it.relative_to(growing.size)).collect();
+
+    Growth {
+        target: solvers[0].label(),
+        reference: solvers[1].label(),
+        limit_seconds: limit.as_secs_f64(),
+        trivial_seconds: points.first().map_or(0.0, |it| it.target.seconds),
+        dimensions: dimension.map(|it| Along::of_template(it, points)).into_iter().collect(),
+    }
+}

@@ -1,0 +1,33 @@
+//! Defects that grow with size: the target's time on a [`Template`] grows faster than the
+//! reference's.
+//!
+//! A search [screens](screen) templates in fork servers, and a user's script is
+//! [recognised](recognise) as one size of a template. Both give a [`Growing`], which is then
+//! reduced and measured as a [`Series`] of new processes.
+
+// A module uses only those above it.
+mod timer;
+mod law;
+mod series;
+mod function;
+mod growing;
+mod counts;
+mod screening;
+mod recognition;
+mod reduction;
+
+pub(crate) use counts::CountedGrowth;
+pub(crate) use growing::Growing;
+pub(crate) use law::Law;
+pub(crate) use recognition::recognise;
+pub(crate) use screening::{Patience, Screening, Slow, screen};
+pub(crate) use series::{Demand, Point, Series};
+pub(crate) use timer::SolverTimer;
+
+#[cfg(doc)]
+use crate::smt::template::Template;
+
+type Result<T> = std::result::Result<T, crate::defects::oracle::OracleError>;
+
+#[cfg(test)]
+mod tests;

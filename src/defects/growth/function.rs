@@ -1,0 +1,114 @@
+//! The function whose cost grows. One fix is one function, whatever rules and theories show it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use crate::defects::explain::stacks::{Stacks, is_generic};
+
+/// With fewer samples, shares are mostly chance.
+const LEAST_SAMPLES: u64 = 30;
+/// The function has this share of a slow run.
+const MOST: f64 = 0.5;
+/// In a second run it still has this share. With one share for both, noise would split defects.
+const MUCH: f64 = 0.35;
+
+/// Parts of the names of further containers and numbers, which only do what a caller asks for.
+const CONTAINERS: [&str; 18] = [
+    "NodeValue",
+    "NodeTemplate",
+    "TypeNode::",
+    "::attr::",
+    "context::CD",
+    "obj_map<",
+    "obj_ref<",
+    "obj_mark<",
+    "ast_mark",
+    "ref_vector",
+    "buffer<",
+    "heap<",
+    "table2map<",
+    "for_each_",
+    "rational::",
+    "Rational::",
+    "Integer::",
+    "mpn_",
+];
+/// Parts of the names of the SAT search and its callers. A hard problem spends its time there.
+const SEARCH: [&str; 17] = [
+    "sat::",
+    "Minisat::",
+    "CaDiCaL::",
+    "conflict_resolution::",
+    "smt::context::bcp",
+    "smt::context::bounded_search",
+    "smt::context::check",
+    "smt::context::decide",
+    "smt::context::final_check",
+    "smt::context::propagate",
+    "smt::context::resolve_conflict",
+    "smt::context::search",
+    "::Theory::check",
+    "BVSolverBitblast::postCheck",
+    "TheoryEngine::check",
+    "TheoryEngine::propagate",
+    "::checkSat",
+];
+
+/// Where a slow run spends its time.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Function {
+    /// The innermost function that has most of the time; `None` without symbols.
+    pub(crate) name: Option<String>,
+    /// Those that have much of it.
+    hot: BTreeSet<String>,
+}
+
+impl Function {
+    pub(crate) fn named(name: Option<String>) -> Self {
+        Function { name, hot: BTreeSet::new() }
+    }
+
+    /// A deep recursion cuts the outer end of a stack off, so this measures from the inner end.
+    pub(super) fn of(stacks: &Stacks) -> Self {
+        if stacks.samples() < LEAST_SAMPLES {
+            return Function::default();
+        }
+
+        // The share of each function, and the sum of its distances from the innermost one.
+        let mut sums = BTreeMap::<&str, (f64, f64)>::new();
+        for (stack, share) in stacks.named() {
+            for (name, distance) in stack.into_iter().rev().zip(0_u32..) {
+                let (all, distances) = sums.entry(name).or_default();
+                *all += share;
+                *distances += share * f64::from(distance);
+            }
+        }
+        sums.retain(|name, (share, _)| *share >= MUCH && !is_container(name));
+
+        let with_most = sums.iter().filter(|(_, (share, _))| *share >= MOST);
+        let distances = with_most.map(|(name, (share, distances))| (distances / share, *name));
+        let innermost = distances.min_by(|one, other| one.0.total_cmp(&other.0));
+        Function {
+            name: innermost.map(|(_, name)| name.to_owned()),
+            hot: sums.into_keys().map(str::to_owned).collect(),
+        }
+    }
+
+    /// Whether the other run also spends much of its time in this function.
+    pub(super) fn is_hot_in(&self, other: &Function) -> bool {
+        self.name == other.name || self.name.as_ref().is_some_and(|it| other.hot.contains(it))
+    }
+
+    pub(crate) fn is_same_as(&self, other: &Function) -> bool {
+        self.is_hot_in(other) && other.is_hot_in(self)
+    }
+
+    pub(crate) fn is_sat_search(&self) -> bool {
+        self.name.as_ref().is_some_and(|name| SEARCH.iter().any(|part| name.contains(part)))
+    }
+}
+
+fn is_container(function: &str) -> bool {
+    is_generic(function) || CONTAINERS.iter().any(|part| function.contains(part))
+}

@@ -1,0 +1,109 @@
+//! What is known of a template on which the target is slow.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::Result;
+use super::function::Function;
+use super::series::{Demand, Series};
+use super::timer::{Instance, Timer};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::script::Script;
+use crate::smt::template::Template;
+
+/// A sampled run gets this many CPU seconds, or so many times the reference's. The part that grows
+/// then has most of it.
+const SHORTEST_SAMPLE: f64 = 0.2;
+const SAMPLE_FACTOR: f64 = 3.0;
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Growing {
+    pub(crate) template: Template,
+    /// A size at which the target is slow.
+    pub(crate) size: u32,
+    /// The reference's CPU seconds at that size.
+    pub(crate) reference_seconds: f64,
+    pub(crate) function: Function,
+    /// `None` until new processes have timed this template.
+    pub(crate) series: Option<Series>,
+}
+
+impl Growing {
+    /// What a report says of one, as far as the grouping needs it.
+    pub(crate) fn in_function(name: Option<&str>) -> Self {
+        Growing { function: Function::named(name.map(str::to_owned)), ..Growing::default() }
+    }
+
+    pub(super) fn instance(&self) -> Instance<'_> {
+        Instance { template: &self.template, size: self.size }
+    }
+
+    /// The script on which the target is slow.
+    pub(crate) fn script(&self) -> Script {
+        self.template.script(self.size).unwrap_or_default()
+    }
+
+    /// The same as a solver of this dialect reads it.
+    pub(crate) fn text(&self, dialect: Dialect) -> String {
+        if self.is_spelled_alike_in(dialect) {
+            self.template.text(self.size).unwrap_or_default()
+        } else {
+            self.script().to_text(dialect).unwrap_or_default()
+        }
+    }
+
+    pub(crate) fn is_spelled_alike_in(&self, dialect: Dialect) -> bool {
+        let example = self.template.example();
+        example.to_text(dialect).ok() == example.to_text(Dialect::SmtLib26).ok()
+    }
+
+    /// CPU seconds that the target uses up on the script, mostly in its function.
+    pub(super) fn sample_limit(&self) -> f64 {
+        SHORTEST_SAMPLE.max(SAMPLE_FACTOR * self.reference_seconds)
+    }
+
+    /// The same for a report, in which the solver's start must not count.
+    pub(crate) fn long_sample_limit(&self) -> f64 {
+        self.sample_limit() + 2.0 * SHORTEST_SAMPLE
+    }
+
+    /// The limit of a regression test, which the target fails and the reference passes.
+    pub(crate) fn test_limit(&self, demand: Demand) -> Duration {
+        let limit = match self.series {
+            Some(_) => demand.limit(self.reference_seconds),
+            None => self.sample_limit(),
+        };
+        Duration::from_secs_f64(limit)
+    }
+
+    /// Times the template, and moves on to the size at which the target is slowest. The inner error
+    /// says why it shows no defect.
+    pub(crate) fn measure(
+        mut self,
+        demand: Demand,
+        timer: &dyn Timer,
+    ) -> Result<std::result::Result<Growing, String>> {
+        let series = match Series::measure(&self.template, demand, timer)? {
+            Ok(series) => series,
+            Err(why) => return Ok(Err(why)),
+        };
+        if let Some(last) = series.last() {
+            self.size = last.size;
+            self.reference_seconds = last.reference.seconds;
+        }
+
+        let function = Function::of(&timer.sample(self.instance(), self.long_sample_limit())?.1);
+        Ok(Ok(Growing { series: Some(series), function, ..self }))
+    }
+
+    /// What a list says of it, such as "time that grows as n^2.1 with the number of assertions".
+    pub(crate) fn describe(&self) -> String {
+        let size = self.template.measure();
+        match self.series.as_ref().map(|it| it.law) {
+            Some(law) if law.is_jump() => format!("time that {law}, where n is {size}"),
+            Some(law) => format!("time that {law} with {size}"),
+            None => format!("time that grows with {size}"),
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! Recognises a large script as one size of a template on which the target's time grows too fast.
+
+use super::Result;
+use super::function::Function;
+use super::growing::Growing;
+use super::series::Demand;
+use super::timer::{Instance, Role, Timer};
+use crate::defects::oracle::judge::thresholds::still_slower_than;
+use crate::smt::smtlib::script::Script;
+use crate::smt::template::{EXAMPLE_SIZE, Template};
+
+/// CPU seconds in which the target must answer the smallest size. Otherwise size is not the cause.
+const SMALL_LIMIT: f64 = 0.2;
+
+/// `None` if nothing in the script repeats, or it is slow for another reason. A script that is slow
+/// in the SAT search gets an ordinary reduction, because it may only be hard or unlucky.
+pub(crate) fn recognise(
+    script: &Script,
+    demand: Demand,
+    timer: &dyn Timer,
+) -> Result<Option<Growing>> {
+    for (template, size) in Template::find_in(script) {
+        let slow = look_at(template, size, demand, timer)?;
+        let Some(growing) = slow.filter(|it| !it.function.is_sat_search()) else { continue };
+
+        match growing.measure(demand, timer)? {
+            Ok(measured) => return Ok(Some(measured)),
+            Err(why) => tracing::info!(size, why, "a template of the script shows no growth"),
+        }
+    }
+    Ok(None)
+}
+
+/// The template, if the target is quick on its example and slower than the reference at this size.
+fn look_at(
+    template: Template,
+    size: u32,
+    demand: Demand,
+    timer: &dyn Timer,
+) -> Result<Option<Growing>> {
+    if !is_quick_when_small(&template, timer)? {
+        return Ok(None);
+    }
+
+    let instance = Instance { template: &template, size };
+    let reference = timer.time(Role::Reference, instance, demand.reference_limit())?;
+    if !reference.solved {
+        return Ok(None);
+    }
+
+    let slower = still_slower_than(reference.seconds).as_secs_f64();
+    let (target, stacks) = timer.sample(instance, 2.0 * slower)?;
+    Ok((target.seconds >= slower).then(|| Growing {
+        template,
+        size,
+        reference_seconds: reference.seconds,
+        function: Function::of(&stacks),
+        series: None,
+    }))
+}
+
+pub(super) fn is_quick_when_small(template: &Template, timer: &dyn Timer) -> Result<bool> {
+    let example = Instance { template, size: EXAMPLE_SIZE };
+    Ok(timer.time(Role::Target, example, SMALL_LIMIT)?.solved)
+}

@@ -1,0 +1,70 @@
+//! Reduces a template while the target stays slow in the same function.
+
+use super::Result;
+use super::function::Function;
+use super::growing::Growing;
+use super::recognition::is_quick_when_small;
+use super::series::Demand;
+use super::timer::{Instance, Role, Timer};
+use crate::smt::template::Template;
+
+/// The reference may take this share of the target's time on a simpler template.
+const REFERENCE_SHARE: f64 = 0.5;
+
+impl Growing {
+    /// A reduction has only short runs, so if its result shows no defect, the template is timed as
+    /// it was. The inner error says why that shows none either.
+    pub(crate) fn reduce_and_measure(
+        &self,
+        demand: Demand,
+        timer: &dyn Timer,
+        is_over: &dyn Fn() -> bool,
+    ) -> Result<std::result::Result<Growing, String>> {
+        let measure = |it: Growing| match it.series {
+            Some(_) => Ok(Ok(it)),
+            None => it.measure(demand, timer),
+        };
+
+        let reduced = self.reduce(timer, is_over)?;
+        let is_changed = reduced != *self;
+        match measure(reduced)? {
+            Err(_) if is_changed => measure(self.clone()),
+            measured => Ok(measured),
+        }
+    }
+
+    /// The simplest template that was found before `is_over`, at the same size.
+    pub(super) fn reduce(&self, timer: &dyn Timer, is_over: &dyn Fn() -> bool) -> Result<Growing> {
+        let mut best = self.clone();
+        // An edit that has failed mostly fails again after other edits, so each is tried once.
+        let mut failed = Vec::new();
+
+        'simpler: loop {
+            for template in best.template.simpler() {
+                let edit = best.template.describe_edit(&template);
+                if is_over() {
+                    return Ok(best);
+                } else if failed.contains(&edit) {
+                    continue;
+                } else if self.holds_for(&template, timer)? {
+                    best = Growing { template, series: None, ..best };
+                    continue 'simpler;
+                }
+                failed.push(edit);
+            }
+            return Ok(best);
+        }
+    }
+
+    /// The checks that most edits fail come first.
+    fn holds_for(&self, template: &Template, timer: &dyn Timer) -> Result<bool> {
+        let instance = Instance { template, size: self.size };
+        let limit = self.sample_limit();
+        let (target, stacks) = timer.sample(instance, limit)?;
+
+        Ok(target.ran_out
+            && self.function.is_hot_in(&Function::of(&stacks))
+            && timer.time(Role::Reference, instance, REFERENCE_SHARE * limit)?.solved
+            && is_quick_when_small(template, timer)?)
+    }
+}

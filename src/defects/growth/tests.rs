@@ -1,0 +1,141 @@
+//! The judgements, on times that follow a formula. `tests/integration/growth.rs` has real solvers.
+
+use std::time::Duration;
+
+use super::function::Function;
+use super::timer::{Instance, Role, Timer};
+use super::*;
+use crate::defects::explain::Measured;
+use crate::defects::explain::stacks::Stacks;
+use crate::defects::oracle::judge::{Source, Thresholds};
+use crate::smt::smtlib::script::Script;
+use crate::smt::template::Template;
+
+const START: f64 = 0.01;
+const DEMAND: Demand = Demand(Thresholds {
+    source: Source::Search,
+    limit: Duration::from_secs(5),
+    confirm_limit: Duration::from_secs(20),
+});
+
+/// The seconds of the target and of the reference at each size. Without `abs`, the target is as
+/// quick as the reference.
+struct Formulas([fn(f64) -> f64; 2]);
+
+impl Timer for Formulas {
+    fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
+        let text = instance.template.text(instance.size);
+        let role = if text.iter().any(|it| it.contains("abs")) { role } else { Role::Reference };
+        let seconds = START + self.0[role as usize](instance.size.into());
+
+        let ran_out = text.is_some() && seconds > limit;
+        let solved = text.is_some() && !ran_out;
+        let result = if solved { "sat" } else { "timeout" }.to_owned();
+        Ok(Measured { result, seconds: seconds.min(limit), ran_out, solved })
+    }
+
+    fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+        Ok((self.time(Role::Target, instance, limit)?, sample(&[("main;lookup", 50)])))
+    }
+}
+
+fn sample(folded: &[(&str, u32)]) -> Stacks {
+    let mut stacks = Stacks::default();
+    for &(stack, count) in folded {
+        let names: Vec<String> = stack.split(';').map(str::to_owned).collect();
+        (0..count).for_each(|_| stacks.add(&names));
+    }
+    stacks
+}
+
+fn script(size: u32) -> Script {
+    let line = |index| format!("(assert (or (= (abs x) (+ y {index})) (< y 0)))");
+    let assertions: String = (0..size).map(line).collect();
+    Script::read(&format!("(declare-const x Int)(declare-const y Int){assertions}(check-sat)"))
+}
+
+fn template() -> Template {
+    Template::find_in(&script(20)).remove(0).0
+}
+
+fn linear(size: f64) -> f64 {
+    1e-5 * size
+}
+
+fn quadratic(size: f64) -> f64 {
+    linear(size) + 1e-6 * size * size
+}
+
+fn judge(target: fn(f64) -> f64, reference: fn(f64) -> f64) -> String {
+    let series = Series::measure(&template(), DEMAND, &Formulas([target, reference]));
+    series.expect("no error").map_or_else(|why| why, |it| it.law.to_string())
+}
+
+#[test]
+fn a_series_tells_polynomials_exponentials_and_jumps_apart() {
+    assert_eq!(judge(quadratic, linear), "grows as n^2.0");
+    assert_eq!(judge(|n| 1e-7 * n.powi(3), linear), "grows as n^3.0");
+    assert_eq!(judge(|n| 1e-6 * n.exp2(), linear), "grows as 2.0^n");
+    assert_eq!(judge(|n| 1e-7 * 3_f64.powf(n), linear), "grows as 3.0^n");
+    assert_eq!(judge(|n| if n < 23.0 { 0.0 } else { 9.0 }, linear), "jumps at n = 23");
+}
+
+#[test]
+fn a_constant_factor_a_shared_law_and_a_small_difference_are_no_defects() {
+    assert!(judge(|n| 500.0 * linear(n), linear).contains("hardly faster"));
+    assert!(judge(|n| 18.0 * quadratic(n), quadratic).contains("hardly faster"));
+    assert!(judge(|n| 4.0 * quadratic(n), quadratic).contains("no size has"));
+    assert!(judge(|_| 9.0, linear).contains("smallest sizes"));
+}
+
+#[test]
+fn screening_follows_a_target_only_while_it_falls_behind() {
+    let look = |target| {
+        let timer = Formulas([target, linear]);
+        screen(&template(), Patience::WhileFallingBehind, &timer).expect("no error")
+    };
+
+    let slow = look(quadratic).slow.expect("a slow size").growing;
+    assert_eq!((slow.size, slow.function.name.as_deref()), (768, Some("lookup")));
+
+    let slower = look(|n| 20.0 * linear(n));
+    assert!(slower.slow.is_none() && slower.difference > 1.0, "{slower:?}");
+    assert_eq!(look(linear).difference, 0.0);
+}
+
+#[test]
+fn patience_finds_growth_with_a_small_constant() {
+    let timer = Formulas([|n| linear(n) + 1e-13 * n.powi(3), linear]);
+    let is_slow =
+        |patience| screen(&template(), patience, &timer).expect("no error").slow.is_some();
+
+    let both = [Patience::WhileFallingBehind, Patience::WhileReferenceIsQuick];
+    assert_eq!(both.map(is_slow), [false, true]);
+}
+
+#[test]
+fn a_users_script_is_recognised_and_reduced_to_what_is_slow() {
+    let timer = Formulas([quadratic, linear]);
+    let recognised = |size| recognise(&script(size), DEMAND, &timer).expect("no error");
+    assert_eq!(recognised(100), None, "the target is not slower at that size");
+
+    let growing = recognised(1000).expect("growth");
+    assert_eq!(growing.describe(), "time that grows as n^2.0 with the number of assertions");
+
+    let reduced = growing.reduce(&timer, &|| false).expect("no error");
+    let text = reduced.template.text(1).expect("a text");
+    assert!(text.contains("(abs x)") && !text.contains("or") && !text.contains('+'), "{text}");
+}
+
+#[test]
+fn the_function_is_the_innermost_with_most_of_the_time_that_is_no_container() {
+    let of = |folded: &[(&str, u32)]| Function::of(&sample(folded));
+
+    let below = of(&[("main;merge;insert;std::sort", 56), ("main;merge", 44)]);
+    let above = of(&[("main;merge;insert", 44), ("main;merge", 56)]);
+    assert_eq!([&below, &above].map(|it| it.name.as_deref()), [Some("insert"), Some("merge")]);
+    assert!(below.is_same_as(&above));
+    assert!(!below.is_same_as(&of(&[("main;split;insert", 20), ("main;split", 80)])));
+
+    assert!(of(&[("main;sat::solver::propagate", 50)]).is_sat_search() && !below.is_sat_search());
+}

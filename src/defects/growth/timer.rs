@@ -1,0 +1,104 @@
+//! Runs a solver on one size of a template.
+
+use std::time::Duration;
+
+use super::Result;
+use crate::defects::explain::stacks::Stacks;
+use crate::defects::explain::{Measured, Sampler};
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::judge::meter::Meter;
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::template::Template;
+use crate::solvers::evaluate::individual::Timed;
+use crate::solvers::evaluate::runtime::ran_out;
+use crate::solvers::evaluate::written::text_for;
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::installed::{RunOptions, Solver};
+use crate::solvers::solver::process::{Interrupt, Limits};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Role {
+    Target,
+    Reference,
+}
+
+/// One size of a template.
+#[derive(Clone, Copy)]
+pub(crate) struct Instance<'a> {
+    pub(super) template: &'a Template,
+    pub(super) size: u32,
+}
+
+/// Limits are CPU seconds. A script that is too large is `unsupported`.
+pub(crate) trait Timer {
+    fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured>;
+
+    /// Runs the target in a new process. Its stacks are empty if it cannot be sampled.
+    fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)>;
+}
+
+pub(crate) struct SolverTimer<'a> {
+    /// The target and the reference, with or without fork servers.
+    pub(crate) solvers: [&'a Solver; 2],
+    /// The target without a fork server.
+    pub(crate) sampled: &'a Solver,
+    pub(crate) sampler: &'a Sampler,
+    pub(crate) meter: &'a Meter,
+    pub(crate) interrupt: &'a Interrupt,
+}
+
+impl SolverTimer<'_> {
+    fn run(&self, solver: &Solver, instance: Instance<'_>, limit: f64) -> Result<Measured> {
+        let Some(text) = write_for(solver, instance) else {
+            return Ok(measure(&Timed::new(Answer::Unsupported(String::new()), 0.0), limit));
+        };
+
+        let incremental = instance.template.example().is_incremental();
+        let options = RunOptions { incremental, ..RunOptions::default() };
+        let (answer, run) =
+            solver.solve_with(&text, &Limits::cpu(limit), self.interrupt, options)?;
+        if answer == Answer::Interrupted {
+            return Err(OracleError::Interrupted);
+        }
+
+        self.meter.charge(run.cpu_seconds);
+        Ok(measure(&Timed::of(answer, &run), limit))
+    }
+}
+
+impl Timer for SolverTimer<'_> {
+    fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
+        self.run(self.solvers[role as usize], instance, limit)
+    }
+
+    fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+        if let Some(text) = write_for(self.sampled, instance) {
+            let duration = Duration::from_secs_f64(limit);
+            let sampled =
+                self.sampler.sample(self.sampled, &text, duration, self.meter, self.interrupt)?;
+            if let Some(run) = sampled.run {
+                return Ok((measure(&run, limit), sampled.stacks.unwrap_or_default()));
+            }
+        }
+        Ok((self.run(self.sampled, instance, limit)?, Stacks::default()))
+    }
+}
+
+/// Most solvers read the template's own text. That saves parsing and printing megabytes.
+fn write_for(solver: &Solver, Instance { template, size }: Instance<'_>) -> Option<String> {
+    let example = template.example();
+    if text_for(&example, solver).ok()? == example.to_text(Dialect::SmtLib26).ok()? {
+        template.text(size)
+    } else {
+        text_for(&template.script(size)?, solver).ok()
+    }
+}
+
+fn measure(timed: &Timed, limit: f64) -> Measured {
+    Measured {
+        result: timed.answer.name().to_owned(),
+        seconds: timed.cpu_seconds,
+        ran_out: ran_out(timed, Duration::from_secs_f64(limit)),
+        solved: timed.answer.is_solved(),
+    }
+}

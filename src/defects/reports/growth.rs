@@ -1,0 +1,119 @@
+//! What a report and an issue say of a defect that grows with size.
+
+use std::fmt::Write;
+
+use serde::{Deserialize, Serialize};
+
+use super::evidence::seconds;
+use crate::defects::explain::Measured;
+use crate::defects::growth::{Growing, Law, Point};
+use crate::defects::oracle::performance::Confirmed;
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::template::EXAMPLE_SIZE;
+use crate::support::markdown::{Table, code, fenced, plain, plain_cell};
+
+/// The program in a defect's folder that prints its script at any size.
+pub(crate) const PROGRAM: &str = "grow.py";
+/// A table shows the smallest size, and so many of the largest.
+const MOST_ROWS: usize = 7;
+
+/// The fields are the keys of `cause.growth` in `report.json`.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct GrowthReport {
+    pub(crate) law: Law,
+    /// What the size n is, in words.
+    pub(crate) measure: String,
+    /// The function whose cost grows.
+    pub(crate) function: Option<String>,
+    /// The size of `reduced.smt2`.
+    pub(crate) size: u32,
+    pub(crate) sizes: Vec<Point>,
+    /// The script at a small size, as the target reads it.
+    pub(crate) example: String,
+    pub(crate) python: String,
+    /// The target's dialect, if it does not read what that program prints.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    dialect: Option<String>,
+}
+
+impl GrowthReport {
+    /// `None` until the template is timed.
+    pub(crate) fn of(growing: &Growing, dialect: Dialect) -> Option<Self> {
+        let series = growing.series.as_ref()?;
+        let example = Growing { size: EXAMPLE_SIZE, ..growing.clone() };
+
+        Some(GrowthReport {
+            law: series.law,
+            measure: growing.template.measure().to_string(),
+            function: growing.function.name.clone(),
+            size: growing.size,
+            sizes: series.points.clone(),
+            example: example.text(dialect),
+            python: growing.template.python(),
+            dialect: (!growing.is_spelled_alike_in(dialect)).then(|| dialect.name().to_owned()),
+        })
+    }
+
+    /// The law, the example, the table of sizes and the program.
+    pub(crate) fn markdown(&self, target: &str, reference: &str) -> String {
+        let GrowthReport { law, measure, size, .. } = self;
+        let words = match law {
+            Law::Polynomial { .. } => "",
+            Law::Exponential { .. } => " That is exponential.",
+            Law::Jump { .. } => " It follows no law.",
+        };
+
+        let mut out =
+            format!("The CPU time of {} {law}, where n is {measure}.{words}", plain(target));
+        if let Some(function) = &self.function {
+            let _ = write!(out, " Most of it is spent in {}.", code(function));
+        }
+        let _ = write!(
+            out,
+            " This is the script for n = {EXAMPLE_SIZE}:\n\n{}\n{}\n\
+             `python3 {PROGRAM} {size} > instance.smt2` writes a slow one:\n\n{}",
+            fenced("smt2", self.example.trim_end()),
+            self.table(target, reference),
+            fenced("python", self.python.trim_end())
+        );
+        if let Some(dialect) = &self.dialect {
+            let _ = writeln!(
+                out,
+                "\nThe program prints SMT-LIB 2.6. `mulstringfuzz convert --dialect {dialect}` spells \
+                 that for this target."
+            );
+        }
+        out
+    }
+
+    fn table(&self, target: &str, reference: &str) -> String {
+        let skipped = self.sizes.len().saturating_sub(MOST_ROWS).max(1);
+        let rows = self.sizes.iter().take(1).chain(self.sizes.iter().skip(skipped));
+
+        Table::of(rows)
+            .right("n", |it| it.size)
+            .right("bytes", |it| it.bytes)
+            .right(&plain_cell(target), |it| describe_run(&it.target))
+            .right(&plain_cell(reference), |it| describe_run(&it.reference))
+            .left("answer", |it| it.reference.result.clone())
+            .to_string()
+    }
+}
+
+fn describe_run(run: &Measured) -> String {
+    format!("{}{}", if run.ran_out { "> " } else { "" }, seconds(run.seconds))
+}
+
+/// One line that says how the target's time grows.
+pub(crate) fn title(confirmed: &Confirmed, growing: &Growing) -> String {
+    format!(
+        "{} takes {}: over {} at n = {}, where {} says {} in {}",
+        confirmed.target,
+        growing.describe(),
+        seconds(confirmed.settings.confirm_limit.as_secs_f64()),
+        growing.size,
+        confirmed.reference,
+        confirmed.answer.name(),
+        seconds(confirmed.reference_seconds())
+    )
+}

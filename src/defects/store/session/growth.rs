@@ -1,0 +1,205 @@
+//! The steps on a candidate that is slow by its size. They work on its template.
+
+use std::cell::Cell;
+use std::time::Duration;
+
+use super::Session;
+use crate::defects::explain::Location;
+use crate::defects::growth::{Demand, Growing, Series, SolverTimer, recognise};
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::candidate::Failing;
+use crate::defects::oracle::judge::Source;
+use crate::defects::oracle::performance::{
+    self, ConfirmSettings, Confirmed, NotConfirmed, Reason, RunRow, Verdict,
+};
+use crate::defects::oracle::profile::SeedProfile;
+use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::verification::Verification;
+use crate::defects::reduce::property::Meter;
+use crate::defects::reports::Evidence;
+use crate::defects::store::analysis::SolverAccess;
+use crate::defects::store::entry::Entry;
+use crate::defects::store::event::{Dismissal, Fact, Form, Judgement, Origin, Reduced, Stored};
+use crate::defects::store::examine::{Examine, Work};
+use crate::defects::store::steps::Step;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::runtime::ran_out;
+use crate::solvers::solver::process::Interrupt;
+
+type Result<T> = std::result::Result<T, OracleError>;
+
+impl Session {
+    fn timer<'a>(&'a self, meter: &'a Meter, interrupt: &'a Interrupt) -> SolverTimer<'a> {
+        let target = self.target.solver();
+        let solvers = [target, self.references.first().unwrap_or(target)];
+        SolverTimer { solvers, sampled: target, sampler: &self.sampler, meter, interrupt }
+    }
+
+    pub(crate) fn timer_with_fork_servers<'a>(
+        &'a self,
+        meter: &'a Meter,
+        interrupt: &'a Interrupt,
+    ) -> SolverTimer<'a> {
+        let target = self.target.screening(interrupt).solver();
+        let solvers = [target, self.references.screening(interrupt).first().unwrap_or(target)];
+        SolverTimer { solvers, ..self.timer(meter, interrupt) }
+    }
+
+    /// The limit at which the target fails on a candidate, if that is slow by its size.
+    pub(crate) fn test_limit_of(&self, entry: &Entry) -> Option<Duration> {
+        // A user's thresholds are the lower ones, so they hold for the defects of a search too.
+        Some(entry.growing()?.test_limit(Demand(self.limits.thresholds(Source::User))))
+    }
+
+    /// The narrowed form of a new candidate, if its size makes it slow. A search's other scripts
+    /// are small.
+    pub(super) fn recognise_growth(&self, entry: &Entry, work: &Work<'_>) -> Result<Option<Fact>> {
+        let found = &entry.found;
+        let is_small = found.origin != Origin::Template
+            && (found.individual.is_some() || found.place.is_some());
+        if is_small || !entry.is_new() || !self.setting.conditions.has_reference() {
+            return Ok(None);
+        }
+
+        let timer = self.timer(&work.meter, work.interrupt);
+        let growing = recognise(&found.script.0, Demand(self.thresholds(work)), &timer)?;
+        Ok(growing.map(|it| Fact::Narrowed(Box::new(Form::of_template(it)))))
+    }
+
+    pub(super) fn do_step_on_template(
+        &self,
+        step: Step,
+        entry: &Entry,
+        work: &Work<'_>,
+    ) -> Result<Option<Fact>> {
+        let Some(growing) = entry.growing() else { return Ok(None) };
+
+        Ok(match step {
+            Step::Reduce(_) => Some(self.reduce_template(growing, work)?),
+            Step::Confirm => Some(Fact::Judged(self.confirm_growth(growing, 1, work)?)),
+            // A doubtful repetition leaves the first confirmation standing.
+            Step::Repeat => Some(self.confirm_growth(growing, self.limits.runs, work)?)
+                .filter(|it| it.evidence().is_some())
+                .map(Fact::Judged),
+            Step::Locate => Some(Fact::Located(Box::new(self.locate_growth(growing, work)?))),
+            Step::Generalise => Some(Fact::Generalised(None)),
+            Step::Attribute | Step::Check(_) | Step::Narrow | Step::Explain => None,
+        })
+    }
+
+    fn reduce_template(&self, growing: &Growing, work: &Work<'_>) -> Result<Fact> {
+        let timer = self.timer(&work.meter, work.interrupt);
+        let was_stopped = Cell::new(false);
+        let is_over = || {
+            was_stopped.set(work.is_over());
+            was_stopped.get()
+        };
+
+        let measured =
+            growing.reduce_and_measure(Demand(self.thresholds(work)), &timer, &is_over)?;
+        let unfinished = was_stopped.get();
+        Ok(match measured {
+            Ok(growing) => {
+                let form = Form::of_template(growing);
+                Fact::Reduced(Box::new(Reduced { form, unfinished, ..Reduced::default() }))
+            }
+            Err(why) => Fact::Dismissed(Dismissal::Unfit(why)),
+        })
+    }
+
+    /// Repeats the runs of the series' last size.
+    fn confirm_growth(
+        &self,
+        growing: &Growing,
+        runs: u32,
+        work: &Work<'_>,
+    ) -> Result<Box<Judgement>> {
+        let script = growing.script();
+        let example = growing.template.example();
+        let verdict = self.run_last_size(&script, growing.series.as_ref(), runs, work)?;
+
+        let mut report = Evidence::default();
+        let mut comparison = None;
+        if let Verdict::Confirmed(confirmed) = &verdict {
+            report = self.evidence(&example, confirmed);
+            // A law over several sizes is no luck, but a jump may be.
+            if growing.series.iter().any(|it| it.law.is_jump()) {
+                comparison = self.compare(&script, confirmed, work)?;
+            }
+        }
+
+        let script = Stored(example);
+        Ok(Box::new(Judgement { script, verdict: Some(verdict), report, comparison }))
+    }
+
+    fn run_last_size(
+        &self,
+        script: &Script,
+        series: Option<&Series>,
+        count: u32,
+        work: &Work<'_>,
+    ) -> Result<Verdict> {
+        let thresholds = self.thresholds(work);
+        let run = |step, prover: &dyn Prover, limit| {
+            let run = self.judge(work).without_log().run(prover, script, limit)?;
+            Ok::<_, OracleError>(RunRow::of(step, prover, None, run))
+        };
+        let refuse = |reason, runs| {
+            let refusal = NotConfirmed { reason, runs, contradictions: Vec::new() };
+            Ok(Verdict::NotConfirmed(Box::new(refusal)))
+        };
+
+        // The series has found this size within the limit, so noise gets a margin.
+        let quick = 2 * thresholds.growth_reference_limit();
+        let mut runs = vec![run(performance::Step::Reference(0), self.reference(), quick)?];
+        let answer = runs[0].timed.answer.clone();
+        if !answer.is_solved() {
+            return refuse(Reason::ReferenceNotQuick(answer), runs);
+        }
+
+        let limit = thresholds.growth_limit(runs[0].timed.cpu_seconds);
+        for number in 0..count {
+            let row = run(performance::Step::Confirm(number), &self.target, limit)?;
+            let ending = (!ran_out(&row.timed, limit)).then(|| row.timed.answer.clone());
+            runs.push(row);
+            if let Some(ending) = ending {
+                return refuse(Reason::TargetEnds(ending), runs);
+            }
+        }
+
+        let target = self.target.name();
+        let verification = match series {
+            Some(series) if series.has_target_said(answer.name()) => {
+                Verification::Agreed { by: format!("{target} at smaller sizes") }
+            }
+            _ => Verification::nobody(),
+        };
+        Ok(Verdict::Confirmed(Box::new(Confirmed {
+            target: target.to_owned(),
+            reference: self.reference().name().to_owned(),
+            failing: Failing::Slow,
+            answer,
+            verification,
+            profile: SeedProfile::of([], limit),
+            settings: ConfirmSettings {
+                runs: count,
+                seeds: 0,
+                ..ConfirmSettings::new(limit, limit)
+            },
+            runs,
+            contradictions: Vec::new(),
+        })))
+    }
+
+    fn locate_growth(&self, growing: &Growing, work: &Work<'_>) -> Result<Location> {
+        let Work { meter, interrupt, .. } = work;
+        let [target, reference] = self.timer(meter, interrupt).solvers;
+        let limit = Duration::from_secs_f64(growing.long_sample_limit());
+
+        let script = growing.script();
+        let mut location =
+            Location::of(&script, target, reference, &self.sampler, limit, meter, interrupt)?;
+        location.growing.clone_from(&growing.function.name);
+        Ok(location)
+    }
+}

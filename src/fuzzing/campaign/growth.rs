@@ -1,0 +1,165 @@
+//! Searches templates beside the scripts, one generation at a time, and gives the slow ones to the
+//! defect store.
+
+use std::sync::Arc;
+
+use super::candidates::class_of;
+use super::error::CampaignError;
+use super::jobs::{Finished, Jobs, ScreenedTemplate};
+use super::run::Campaign;
+use crate::defects::explain::Measured;
+use crate::defects::growth::{Screening, Slow};
+use crate::defects::reduce::property::Meter;
+use crate::defects::reports::candidate::{SearchResult, SearchRun};
+use crate::defects::store::{Candidate, Form, Origin, Place, Stored};
+use crate::fuzzing::search::templates::Member;
+use crate::support::isolate::isolated;
+use crate::support::pool::Priority;
+use crate::support::storage::{names, read_json, write_atomically};
+
+/// CPU seconds of search before the first template. A shorter run could confirm none.
+const FIRST_SECONDS: f64 = 20.0;
+/// The time of templates for each second of scripts, while neither has shown a cause.
+const FIRST_SHARE: f64 = 0.6;
+/// The numbers of templates begin here, above those of all scripts.
+const FIRST_ID: u32 = 1 << 31;
+
+impl<'a> Campaign<'a> {
+    pub(super) fn read_templates(&mut self) -> Result<(), CampaignError> {
+        let path = self.recorder.directory().path(names::TEMPLATES);
+        self.templates = read_json(&path)?.unwrap_or_default();
+        Ok(())
+    }
+
+    pub(super) fn is_screening_templates(&self) -> bool {
+        !self.screened.is_empty()
+    }
+
+    /// Whether templates have had less time than their yield deserves, by the rule of the ledger.
+    pub(super) fn are_templates_due(&self, jobs: &Jobs<'_, '_>) -> bool {
+        let examiner = jobs.examiner;
+        let is_wanted = self.setup.config.searches_templates()
+            && examiner.learns
+            && examiner.templates.is_some();
+        let of_scripts = self.searched_seconds() - self.templates.solver_seconds;
+        if !is_wanted || of_scripts < FIRST_SECONDS {
+            return false;
+        }
+
+        let (templates, scripts): (Vec<u32>, Vec<u32>) =
+            self.store.first_individuals().partition(|&id| id >= FIRST_ID);
+        let weigh = |causes: &[u32]| 1.0 + (causes.len() as f64).sqrt();
+        self.templates.solver_seconds
+            < FIRST_SHARE * of_scripts * weigh(&templates) / weigh(&scripts)
+    }
+
+    /// Gives the jobs the next generation, and says whether there is one.
+    pub(super) fn begin_templates(&mut self, jobs: &Jobs<'_, 'a>) -> bool {
+        let Some(solvers) = jobs.examiner.templates else { return false };
+        let counted = Arc::new(self.templates.population.counted_functions());
+
+        for (slot, (template, family)) in
+            self.templates.breed(&self.setup, &self.state).into_iter().enumerate()
+        {
+            let halt = jobs.search_halt.clone();
+            let counted = Arc::clone(&counted);
+            self.screened.push(None);
+
+            jobs.pool.submit(Priority::Ordinary, move |_| {
+                let meter = Meter::default();
+                let screening =
+                    isolated(|| solvers.screen_template(&template, &counted, &meter, &halt));
+                let screening = screening.unwrap_or_else(|message| {
+                    tracing::error!(message, "this program failed on a template");
+                    Ok(Screening::default())
+                });
+
+                let seconds = meter.spent().solver_seconds;
+                Finished::Template(
+                    slot,
+                    Box::new(ScreenedTemplate { template, family, screening, seconds }),
+                )
+            });
+        }
+        self.is_screening_templates()
+    }
+
+    /// Takes the generation in when its last template has ended, in the order of the slots.
+    pub(super) fn finish_template(
+        &mut self,
+        slot: usize,
+        screened: ScreenedTemplate,
+    ) -> Result<(), CampaignError> {
+        self.screened[slot] = Some(screened);
+        if self.screened.iter().any(Option::is_none) {
+            return Ok(());
+        }
+
+        let mut offspring = Vec::new();
+        for ScreenedTemplate { template, family, screening, seconds } in
+            std::mem::take(&mut self.screened).into_iter().flatten()
+        {
+            self.templates.solver_seconds += seconds;
+            let Screening { difference, slow, counted } = match screening {
+                Err(error) if error.is_interrupt() => continue,
+                screening => screening?,
+            };
+
+            self.templates.tried += 1;
+            let function = slow.map(|it| self.note_slow(it)).transpose()?;
+            offspring.push(Member { template, family, difference, function, counted });
+        }
+
+        if self.setup.config.variant.is_guided() {
+            self.templates.population.select(offspring);
+        } else {
+            self.templates.population.note_counts(&offspring);
+        }
+        self.templates.generation += 1;
+
+        let json = serde_json::to_vec(&self.templates).unwrap_or_default();
+        Ok(write_atomically(&self.recorder.directory().path(names::TEMPLATES), &json)?)
+    }
+
+    /// Returns where the template is slow. The store gets the first, second, fourth… template of
+    /// each function, because their scripts are large and one fix cures them all.
+    fn note_slow(&mut self, slow: Slow) -> Result<String, CampaignError> {
+        let class = class_of(&slow.growing.template.example());
+        let function = slow.growing.function.name.clone().unwrap_or_else(|| class.clone());
+
+        self.templates.slow += 1;
+        if self.templates.population.count(&function).is_power_of_two() {
+            self.save_template(slow, class)?;
+        }
+        Ok(function)
+    }
+
+    fn save_template(&mut self, slow: Slow, class: String) -> Result<(), CampaignError> {
+        let Slow { growing, target, reference } = slow;
+        let config = self.setup.config;
+        let describe = |solver: &str, run: &Measured| SearchRun {
+            solver: solver.to_owned(),
+            answer: run.result.clone(),
+            cpu_seconds: run.seconds,
+            wall_seconds: run.seconds,
+            peak_memory_bytes: 0,
+        };
+
+        let candidate = Candidate {
+            individual: (FIRST_ID.saturating_add(self.templates.tried as u32), class),
+            script: Stored(growing.script()),
+            text: growing.text(self.setup.dialect),
+            search: SearchResult {
+                generation: 0,
+                limit_seconds: (target.seconds * 1e3).floor() / 1e3,
+                target: describe(&config.target, &target),
+                reference: describe(&config.reference, &reference),
+                imported: None,
+            },
+            origin: Origin::Template,
+            place: Some(Place::default()),
+        };
+        self.has_news = true;
+        Ok(self.folders.add_narrowed(&mut self.store, candidate, Form::of_template(growing))?)
+    }
+}

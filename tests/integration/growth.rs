@@ -1,0 +1,97 @@
+//! Defects that grow with size, on real solvers. An exponential law needs no machine of a certain
+//! speed.
+
+use std::fmt::Write;
+use std::process::Command;
+
+use serde_json::Value;
+
+use crate::support::folder::{Folder, has};
+
+const PAIR: &str = "--target cvc5@1.5.0 --reference z3@5.4.1";
+const SOLVERS: [&str; 2] = ["cvc5@1.5.0", "z3@5.4.1"];
+const FUNCTION: &str = "AssertionPipeline::push_back";
+
+/// cvc5 splits a conjunction without a cache, so it visits each level three times for each visit of
+/// the level above.
+fn conjunctions(levels: usize) -> String {
+    let mut script = "(set-logic ALL)(declare-const p Bool)(declare-const x Int)(assert (< x 5))\
+                      (assert (let ((t0 p))"
+        .to_owned();
+    for level in 0..levels {
+        let _ = write!(script, " (let ((t{} (and (and t{level} t{level}) t{level})))", level + 1);
+    }
+    format!("{script} t{levels}{})) (check-sat)", ")".repeat(levels))
+}
+
+fn assert_exponential(growth: &Value) {
+    assert_eq!(growth["law"]["kind"], "exponential", "{growth:#}");
+    assert_eq!(growth["measure"], "the depth of a term");
+    has(growth["function"].as_str().expect("a function"), &[FUNCTION]);
+
+    let example = growth["example"].as_str().expect("an example");
+    assert!(example.len() < 300 && !example.contains("(< x 5)"), "{example}");
+}
+
+#[test]
+fn a_large_script_gets_its_law_a_program_and_a_regression_test() {
+    let folder = Folder::new(&conjunctions(24), &SOLVERS);
+    folder.write("b.smt2", conjunctions(22));
+
+    let list = folder.json(&format!("triage a.smt2 b.smt2 {PAIR} --out triaged"));
+    let [defect] = &list["defects"].as_array().expect("defects")[..] else { panic!("{list:#}") };
+    assert_eq!((&defect["kind"], &defect["answer_verified"]), (&"growth".into(), &true.into()));
+    assert_eq!(defect["members"].as_array().map(Vec::len), Some(2));
+    assert_exponential(&defect["cause"]["growth"]);
+
+    let issue = folder.read("triaged/clusters/001/issue.md");
+    has(&issue, &["That is exponential.", FUNCTION, "```python", "| n | bytes |"]);
+    assert!(issue.lines().count() < 60, "{issue}");
+    roxmltree::Document::parse(&folder.read("triaged/clusters/001/growth.svg")).expect("a plot");
+
+    let printed = Command::new("python3")
+        .arg(folder.path("triaged/clusters/001/grow.py"))
+        .arg(defect["cause"]["growth"]["size"].to_string())
+        .output()
+        .expect("Python");
+    assert_eq!(printed.stdout, folder.read("triaged/clusters/001/reduced.smt2").as_bytes());
+
+    has(&folder.ends(1, "regress triaged --solver cvc5@1.5.0"), &["no answer"]);
+    folder.run("regress triaged --solver z3@5.4.1");
+
+    folder.write("c.smt2", conjunctions(26));
+    let again = folder.json(&format!("triage c.smt2 {PAIR} --known triaged --out again"));
+    assert_eq!(again["defects"], Value::Array(Vec::new()), "{again:#}");
+}
+
+#[test]
+fn an_explanation_has_the_template_in_place_of_scaled_copies() {
+    let folder = Folder::new(&conjunctions(24), &SOLVERS);
+
+    let explained = folder.json(&format!("explain a.smt2 {PAIR} --limit 1s --out explained"));
+    assert_exponential(&explained["template"]);
+    has(&folder.read("explained/explanation.md"), &["## How it grows", "That is exponential."]);
+    assert!(folder.path("explained/grow.py").is_file());
+}
+
+#[test]
+fn a_search_of_templates_is_resumed_replayed_and_reported() {
+    let folder = Folder::new("", &SOLVERS);
+    let tried = |run: &str| {
+        let templates: Value =
+            serde_json::from_str(&folder.read(&format!("{run}/templates.json"))).expect("JSON");
+        templates["tried"].as_u64().expect("a count")
+    };
+
+    let options = "--generator growth --jobs 2 --no-confirm --no-learn";
+    let said = folder.run(&format!("fuzz {PAIR} {options} --generations 0 --out run"));
+    let first = tried("run");
+    has(&said, &[&format!("tried {first} templates")]);
+
+    folder.run("fuzz --resume run --generations 1");
+    assert!(tried("run") > first);
+
+    folder.run("fuzz --replay run --out replayed");
+    assert_eq!(tried("replayed"), tried("run"));
+    folder.run("report run");
+}
