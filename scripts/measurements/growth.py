@@ -57,7 +57,8 @@ def list_defects(run: Path) -> None:
     for defect in read_growth_defects(run):
         cause = defect["cause"]
         example = len(cause["growth"]["example"])
-        print(run.name, defect["number"], cause["summary"], cause["function"], f"{example} bytes", cause["folded"], sep=" | ")
+        cells = [run.name, defect["number"], cause["summary"], cause["function"], f"{example} bytes", cause["folded"]]
+        print(*cells, sep=" | ")
 
 
 def time_solver(command: str, script: Path) -> float:

@@ -60,8 +60,10 @@ fn a_large_script_gets_its_law_a_program_and_a_regression_test() {
     folder.run("regress triaged --solver z3@5.4.1");
 
     folder.write("c.smt2", conjunctions(26));
-    let again = folder.json(&format!("triage c.smt2 {PAIR} --known triaged --out again"));
-    assert_eq!(again["defects"], Value::Array(Vec::new()), "{again:#}");
+    for (known, out) in [("triaged", "again"), ("triaged/clusters/001/reduced.smt2", "by-file")] {
+        let again = folder.json(&format!("triage c.smt2 {PAIR} --known {known} --out {out}"));
+        assert_eq!(again["defects"], Value::Array(Vec::new()), "{again:#}");
+    }
 }
 
 #[test]

@@ -8,7 +8,7 @@ use clap::builder::PossibleValuesParser;
 use super::batch::{BatchArgs, unknown};
 use super::closing::close_scripts;
 use crate::commands::job::generate::{fragment, write, write_general, write_small, write_texts};
-use crate::smt::generator::general::parts::SEEDS;
+use crate::smt::generator::general::parts::{GROWTH, SEEDS};
 use crate::smt::generator::parameters::probability;
 use crate::smt::generator::stringfuzz::{
     Concats, Equality, Lengths, Overlaps, RandomAst, RandomText, Recipe, Regex, Stringbreak,
@@ -160,6 +160,12 @@ fn write_all(args: &Args) -> anyhow::Result<()> {
             bail!(
                 "`fuzz --generator {SEEDS}` only mutates your scripts: `mulstringfuzz mutate` \
                  writes such mutants"
+            )
+        }
+        Kind::Unknown(words) if words.first().is_some_and(|word| word == GROWTH) => {
+            bail!(
+                "`fuzz --generator {GROWTH}` searches templates, which have no fixed size: \
+                 `grow.py N` in the folder of a defect prints a script"
             )
         }
         Kind::Listed(ListedKind::General(name)) => {

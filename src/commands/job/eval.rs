@@ -243,7 +243,19 @@ fn places_of_assertions(text: &str) -> Vec<(usize, usize)> {
             _ => {}
         }
     }
-    places.into_iter().map(|offset| line_and_column(text, offset)).collect()
+
+    // Each place is counted from the one before, or the time would be quadratic.
+    let mut before = 0;
+    let mut place = (1, 1);
+    let advance = |offset: usize| {
+        place = match line_and_column(&text[before..], offset - before) {
+            (1, column) => (place.0, place.1 + column - 1),
+            (line, column) => (place.0 + line - 1, column),
+        };
+        before = offset;
+        place
+    };
+    places.into_iter().map(advance).collect()
 }
 
 /// The models in a solver's output, each with its query if the script is incremental. Their lines

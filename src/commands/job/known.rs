@@ -6,6 +6,7 @@ use std::path::Path;
 use super::input::parsed;
 use super::patterns::KnownFile;
 use super::recorded::read_store;
+use crate::defects::reports::growth::PROGRAM;
 use crate::defects::results::{Part, PathKind, parts_at, whole_record};
 use crate::defects::store::import::Scope;
 use crate::defects::store::views::INSTANCE;
@@ -53,7 +54,9 @@ fn add_file(store: &mut Store, file: &Path) -> anyhow::Result<()> {
             }
         }
         KnownFile::Script(script) => {
-            import::known_script(store, file, *script, file.ends_with(REDUCED));
+            // That of a growth defect is large, and its template is found again.
+            let is_reduced = file.ends_with(REDUCED) && !file.with_file_name(PROGRAM).exists();
+            import::known_script(store, file, *script, is_reduced);
         }
         KnownFile::Patterns => {}
     }

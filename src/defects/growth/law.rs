@@ -1,6 +1,7 @@
 //! The law by which a time grows with the size.
 
 use std::fmt;
+use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
@@ -10,8 +11,9 @@ use crate::defects::explain::fit::line;
 pub(super) const FEWEST_SIZES: usize = 4;
 /// A law explains at least this share of the variance of the times' logarithms.
 const LEAST_FIT: f64 = 0.9;
-/// A power above this is an exponential that was measured on a narrow range.
-const HIGHEST_DEGREE: f64 = 5.0;
+/// A lower power of the script's bytes is a polynomial, and a higher one is an exponential that was
+/// measured on a narrow range. Within these, the better fit decides.
+const DOUBTFUL_DEGREES: Range<f64> = 4.0..8.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
@@ -29,17 +31,18 @@ pub(crate) enum Law {
 }
 
 impl Law {
-    /// The law of these sizes and seconds; `None` if they are too few or too irregular.
-    pub(super) fn fit(points: &[(f64, f64)]) -> Option<Law> {
+    /// The law of these sizes and seconds; `None` if they are too few or too irregular. The
+    /// script's bytes grow with `script_degree`.
+    pub(super) fn fit(points: &[(f64, f64)], script_degree: f64) -> Option<Law> {
         let logarithms: Vec<_> =
             points.iter().map(|&(size, time)| (size, libm::log(time))).collect();
         let exponential = line(&logarithms).filter(|_| points.len() >= FEWEST_SIZES)?;
         let power = line(&on_logarithmic_axes(points))?;
 
         // A quadratic with a large linear part also bends upwards on logarithmic axes.
-        let is_steep = power.slope > HIGHEST_DEGREE;
-        let bends_up =
-            power.slope > HIGHEST_DEGREE - 1.0 && exponential.r_squared > power.r_squared;
+        let degree = power.slope / script_degree.round().max(1.0);
+        let is_steep = degree > DOUBTFUL_DEGREES.end;
+        let bends_up = degree > DOUBTFUL_DEGREES.start && exponential.r_squared > power.r_squared;
         let (law, fit) = if is_steep || bends_up {
             (Law::Exponential { base: libm::exp(exponential.slope) }, exponential.r_squared)
         } else {
@@ -67,7 +70,9 @@ impl fmt::Display for Law {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Law::Polynomial { degree } => write!(f, "grows as n^{degree:.1}"),
-            Law::Exponential { base } if *base < 1.1 => write!(f, "grows as {base:.4}^n"),
+            Law::Exponential { base } if *base < 1.1 => {
+                write!(f, "grows as 2^(n/{:.0})", 1.0 / libm::log2(*base))
+            }
             Law::Exponential { base } => write!(f, "grows as {base:.1}^n"),
             Law::Jump { size } => write!(f, "jumps at n = {size}"),
         }

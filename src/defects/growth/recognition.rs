@@ -24,6 +24,7 @@ pub(crate) fn recognise(
         let Some(growing) = slow.filter(|it| !it.function.is_sat_search()) else { continue };
 
         match growing.measure(demand, timer)? {
+            Ok(measured) if measured.function.is_sat_search() => {}
             Ok(measured) => return Ok(Some(measured)),
             Err(why) => tracing::info!(size, why, "a template of the script shows no growth"),
         }

@@ -37,6 +37,8 @@ pub(crate) struct Screening {
     pub(crate) slow: Option<Slow>,
     /// The functions of an instrumented target whose counts grow faster than the size.
     pub(crate) counted: Vec<u32>,
+    /// The name of the target's answer, if it has solved no size.
+    pub(crate) failure: Option<String>,
 }
 
 /// A size at which the target is slow, with both runs.
@@ -64,6 +66,13 @@ impl Look {
         self.target.seconds >= SLOW_SECONDS && self.ratio() >= SLOW_RATIO
     }
 
+    /// The limit at which the target is slow on the next script, and has fallen behind.
+    fn next_limit(&self, bytes: usize) -> f64 {
+        let longer = (bytes as f64 / self.bytes as f64).max(2.0);
+        let behind = LEAST_RISE * self.target.seconds;
+        LEAST_RISE * longer * behind.max(SLOW_RATIO * self.reference.seconds)
+    }
+
     /// Whether the target's time has outgrown both the reference's and the script.
     fn has_fallen_behind(&self, before: &Look) -> bool {
         let longer = self.bytes as f64 / before.bytes as f64;
@@ -80,7 +89,7 @@ pub(crate) fn screen(
     let at = |size| Instance { template, size };
     let target = timer.time(Role::Target, at(FIRST_SIZE), FIRST_LIMIT)?;
     if !target.solved {
-        return Ok(Screening::default());
+        return Ok(Screening { failure: Some(target.result), ..Screening::default() });
     }
 
     let reference = timer.time(Role::Reference, at(FIRST_SIZE), FIRST_LIMIT)?;
@@ -105,7 +114,7 @@ pub(crate) fn screen(
     Ok(Screening {
         difference,
         slow: Some(Slow { growing, target, reference }),
-        counted: Vec::new(),
+        ..Screening::default()
     })
 }
 
@@ -129,8 +138,8 @@ fn climb(
         }
 
         let instance = Instance { template, size };
-        let expected = last.as_ref().map_or(0.0, |it| 2.5 * it.reference.seconds);
-        let target = timer.time(Role::Target, instance, SLOW_SECONDS.max(SLOW_RATIO * expected))?;
+        let limit = last.as_ref().map_or(0.0, |it| it.next_limit(bytes)).max(SLOW_SECONDS);
+        let target = timer.time(Role::Target, instance, limit)?;
         work = target.seconds - first.target.seconds;
         if !(target.solved || target.ran_out) {
             return Ok(last);

@@ -14,8 +14,10 @@ use crate::smt::template::{EXAMPLE_SIZE, MOST_BYTES, Template};
 const NOISE: f64 = 0.02;
 /// The target must pass its limit by this factor, so that a confirmation does too.
 const MARGIN: f64 = 1.5;
-/// Its degree must be so much higher than the reference's.
-const LEAST_LEAD: f64 = 0.4;
+/// Its degree must be so much higher than that of the script's bytes. Caches alone add less.
+const LEAD_OVER_SCRIPT: f64 = 0.4;
+/// The same for the reference's degree, which may be that of larger sizes and then is too high.
+const LEAD_OVER_REFERENCE: f64 = 0.25;
 /// Sizes are neighbours if they differ by one, or by this factor.
 const NEIGHBOURS: f64 = 1.03;
 /// The time jumps if it grows by this factor between neighbours.
@@ -25,6 +27,10 @@ const WIDEST_GAP: f64 = 5.0;
 const MOST_ADDED: usize = 14;
 /// The law is that of the largest answered sizes, where the terms of lower order count least.
 const MOST_FITTED: usize = 5;
+/// A reference that is too quick for a degree is timed alone at up to so many further sizes. Each
+/// would cost the target so many times the one before.
+const MOST_FURTHER: usize = 5;
+const FURTHER_COST: f64 = 2.5;
 
 /// What a series asks of the target, and how long a run may take for that.
 #[derive(Clone, Copy, Debug)]
@@ -87,7 +93,21 @@ impl Series {
         }
 
         measuring.fill_gaps()?;
-        Ok(judge(&measuring.points).map(|law| Series { law, points: measuring.points }))
+        let Shape { law, degrees } = match judge(&measuring.points) {
+            Ok(shape) => shape,
+            Err(why) => return Ok(Err(why)),
+        };
+
+        // The reference must at least read the script, even if its times are too short to show that.
+        if let Some(Degrees { target, script }) = degrees
+            && (target < script + LEAD_OVER_SCRIPT
+                || target < measuring.find_reference_degree(target)? + LEAD_OVER_REFERENCE)
+        {
+            return Ok(
+                Err("the target's time grows hardly faster than the reference's".to_owned()),
+            );
+        }
+        Ok(Ok(Series { law, points: measuring.points }))
     }
 
     /// The size at which the target is slowest.
@@ -173,6 +193,36 @@ impl Measuring<'_> {
         }
         Ok(())
     }
+
+    /// 0 if the reference takes no measurable time, even beyond the target's last size.
+    fn find_reference_degree(&self, target_degree: f64) -> Result<f64> {
+        let start = self.points.iter().map(|it| it.reference.seconds).fold(f64::INFINITY, f64::min);
+        let cost = |size: u32, run: &Measured| {
+            Some((f64::from(size), run.seconds - start)).filter(|&(_, seconds)| seconds >= NOISE)
+        };
+        let mut costs: Vec<_> =
+            self.points.iter().filter_map(|it| cost(it.size, &it.reference)).collect();
+
+        let factor = libm::pow(FURTHER_COST, 1.0 / target_degree.max(1.0));
+        let mut size = self.points.last().map_or(EXAMPLE_SIZE, |it| it.size);
+        for _ in 0..MOST_FURTHER {
+            // A user's script is slower as it came, and its law helps whatever the reference's is.
+            if fit_degree(&costs).is_some() || self.demand.0.is_users() {
+                break;
+            }
+
+            size = (factor * f64::from(size)).ceil() as u32;
+            let instance = Instance { template: self.template, size };
+            let run = self.timer.time(Role::Reference, instance, self.demand.reference_limit())?;
+
+            // A run that its limit has ended shows a part of the slope.
+            costs.extend(cost(size, &run).filter(|_| run.solved || run.ran_out));
+            if !run.solved {
+                break;
+            }
+        }
+        Ok(fit_degree(&costs[costs.len().saturating_sub(MOST_FITTED)..]).unwrap_or(0.0))
+    }
 }
 
 /// The geometric mean of two sizes; `None` of neighbours.
@@ -206,7 +256,19 @@ fn measurable(points: &[Point]) -> impl DoubleEndedIterator<Item = &Point> {
     points.iter().filter(|it| it.target.solved && excess(it, points) >= NOISE)
 }
 
-fn judge(points: &[Point]) -> std::result::Result<Law, String> {
+/// How the target's time grows. A jump has no degrees.
+struct Shape {
+    law: Law,
+    degrees: Option<Degrees>,
+}
+
+/// The slopes of the target's time and of the script's bytes, on logarithmic axes.
+struct Degrees {
+    target: f64,
+    script: f64,
+}
+
+fn judge(points: &[Point]) -> std::result::Result<Shape, String> {
     let disagrees = |it: &&Point| it.target.solved && it.target.result != it.reference.result;
     if let Some(point) = points.iter().find(disagrees) {
         return Err(format!("the solvers contradict each other at size {}", point.size));
@@ -219,7 +281,7 @@ fn judge(points: &[Point]) -> std::result::Result<Law, String> {
         find_between(pair[0].size, pair[1].size).is_none() && measure_step(pair, points) >= JUMP
     };
     if let Some(pair) = points.windows(2).find(is_jump) {
-        return Ok(Law::Jump { size: pair[1].size });
+        return Ok(Shape { law: Law::Jump { size: pair[1].size }, degrees: None });
     }
 
     let fitted: Vec<&Point> = measurable(points).rev().take(MOST_FITTED).collect();
@@ -227,19 +289,12 @@ fn judge(points: &[Point]) -> std::result::Result<Law, String> {
         fitted.iter().map(|it| (f64::from(it.size), cost(it))).collect()
     };
     let of_target = costs(&|it| excess(it, points));
-    let Some(law) = Law::fit(&of_target) else {
+    let script_degree = fit_degree(&costs(&|it| it.bytes as f64)).unwrap_or(0.0);
+    let Some(law) = Law::fit(&of_target, script_degree) else {
         tracing::info!(?of_target, "these sizes and seconds follow no law");
         return Err("the target's times follow no law".to_owned());
     };
 
-    // The reference must at least read the script, even if its times are too short to show that.
-    let mut of_reference = costs(&|it| beyond_start(it, points, |it| &it.reference));
-    of_reference.retain(|&(_, seconds)| seconds >= NOISE);
-    let usual = [of_reference, costs(&|it| it.bytes as f64)].map(|it| fit_degree(&it));
-    let usual = usual.into_iter().flatten().fold(0.0, f64::max);
-
-    match fit_degree(&of_target) {
-        Some(degree) if degree >= usual + LEAST_LEAD => Ok(law),
-        _ => Err("the target's time grows hardly faster than the reference's".to_owned()),
-    }
+    let degrees = fit_degree(&of_target).map(|target| Degrees { target, script: script_degree });
+    Ok(Shape { law, degrees })
 }

@@ -338,6 +338,32 @@ fn lets_and_definitions_are_expanded_unless_that_explodes() {
 }
 
 #[test]
+fn a_definition_stays_if_its_expansion_would_change_the_meaning() {
+    let later = "(push 1)(declare-const c Int)(assert (> c 5))(check-sat)(pop 1)\
+                 (define-fun c () Int 1)(assert (> c 5))(check-sat)";
+    let captured = "(declare-const k Int)(define-fun f ((x Int)) Int (+ x k))\
+                    (assert (forall ((k Int)) (> (f k) 0)))(check-sat)";
+
+    for text in [later, captured] {
+        let script = script_of(text);
+        assert_eq!(text_of(&opened(&script, &OPENINGS).expect("it is small")), text_of(&script));
+    }
+}
+
+#[test]
+fn a_long_chain_of_calls_is_given_up_before_it_takes_quadratic_time() {
+    let chain = |depth: usize| {
+        let level = |it| format!("(define-fun f{} ((x Int)) Int (f{it} (+ x 1)))", it + 1);
+        let levels: String = (0..depth).map(level).collect();
+        let query = format!("(assert (> (f{depth} 0) 0))(check-sat)");
+        script_of(&format!("(define-fun f0 ((x Int)) Int x){levels}{query}"))
+    };
+
+    assert!(opened(&chain(50), &OPENINGS).is_some());
+    assert!(opened(&chain(5_000), &OPENINGS).is_none());
+}
+
+#[test]
 fn what_a_let_shares_is_not_written_out_for_ever() {
     let mut text = String::from("(declare-fun x () String)\n(assert (let ((a0 (str.++ x x)))");
     for level in 1..60 {

@@ -28,7 +28,7 @@ impl DefectReport {
                 if let Some(growth) = &self.cause.growth =>
             {
                 format!(
-                    "# {}\n\n{}\n`reduced.smt2` is that script, and `growth.svg` plots the times.\n\n{cause}\n{}",
+                    "# {}\n\n{}\n`reduced.smt2` is that instance. `triage` plots the times in `growth.svg`.\n\n{cause}\n{}",
                     plain(&self.title),
                     growth.markdown(&confirmed.target, &confirmed.reference),
                     evidence::runs(confirmed, inputs).trim_end()

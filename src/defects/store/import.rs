@@ -6,12 +6,14 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
+use super::candidates::Candidate;
 use super::entry::Entry;
-use super::event::{Dismissal, Fact, Found, Origin, Reduced, Setting, Stored};
+use super::event::{Dismissal, Fact, Form, Found, Origin, Reduced, Setting, Stored};
 use super::placing::{MOST_PROBABLE, choose_varied};
 use super::state::Store;
 use crate::compat::defects::import::from_folders;
 pub(crate) use crate::compat::defects::import::from_list;
+use crate::defects::growth::Growing;
 use crate::defects::known::Pattern;
 use crate::defects::oracle::judge::digest_script;
 use crate::smt::smtlib::canonical::canonical_hash;
@@ -171,9 +173,34 @@ pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path, scope: S
     }
 }
 
-/// The scripts that [`Scope::Confirmed`] leaves out, the reduced ones first. Of the probable members
-/// of a reported cause it has only a sample, or each night would pass on more.
+/// The scripts that [`Scope::Confirmed`] leaves out, the reduced ones first.
 pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
+    let scripts = find_unconfirmed(store).into_iter().filter(|it| it.growing().is_none());
+    scripts.map(|entry| entry.script().clone()).collect()
+}
+
+/// Makes the templates that it leaves out candidates of `store`. As seeds they would not be slow.
+pub(crate) fn unconfirmed_templates(store: &mut Store, other: &Store) {
+    for entry in find_unconfirmed(other) {
+        let Found { individual, script, text, origin, place, .. } = entry.found.clone();
+        let (Some(growing), Some(individual), Some(search)) =
+            (entry.growing(), individual, entry.search.as_deref().cloned())
+        else {
+            continue;
+        };
+
+        // The target has changed since, so the template is timed again.
+        let form = Form::of_template(Growing { series: None, ..growing.clone() });
+        let candidate = Candidate { individual, script, text, search, origin, place };
+        if let Some(id) = store.add_candidate(candidate) {
+            store.note(id, Fact::Narrowed(Box::new(form)));
+        }
+    }
+}
+
+/// Of the probable members of a reported cause it has only a sample, or each night would pass on
+/// more.
+fn find_unconfirmed(store: &Store) -> Vec<&Entry> {
     let mut covered = HashSet::new();
     for (cause, probable) in store.grouping.with_probable(&store.entries) {
         if is_reported(store, cause.best) {
@@ -189,7 +216,7 @@ pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
     open.extend(hidden.map(|id| &store.entries[id]));
 
     open.sort_by_key(|entry| !entry.is_witness());
-    open.into_iter().map(|entry| entry.script().clone()).collect()
+    open
 }
 
 /// The unreduced scripts of each cause that has one of these witnesses, and a varied sample of its
@@ -205,6 +232,9 @@ pub(crate) fn unreduced_beside(store: &Store, witnesses: &[&Script]) -> Vec<Scri
             ids.extend(choose_varied(&probable, MOST_PROBABLE, &store.entries));
         }
     }
+
+    // A template's script is too large for a seed.
+    ids.retain(|&id| store.entries[id].found.origin != Origin::Template);
     ids.into_iter().map(|id| store.entries[id].found.script.0.compacted()).collect()
 }
 

@@ -96,16 +96,18 @@ impl<'a> Campaign<'a> {
         }
 
         let mut offspring = Vec::new();
+        self.template_failures.clear();
         for ScreenedTemplate { template, family, screening, seconds } in
             std::mem::take(&mut self.screened).into_iter().flatten()
         {
             self.templates.solver_seconds += seconds;
-            let Screening { difference, slow, counted } = match screening {
+            let Screening { difference, slow, counted, failure } = match screening {
                 Err(error) if error.is_interrupt() => continue,
                 screening => screening?,
             };
 
             self.templates.tried += 1;
+            self.template_failures.push(failure);
             let function = slow.map(|it| self.note_slow(it)).transpose()?;
             offspring.push(Member { template, family, difference, function, counted });
         }

@@ -1,6 +1,8 @@
 //! A run whose solvers refuse, or die of, nearly all that they are given measures nothing: it ends
 //! and says so.
 
+use std::fmt::Display;
+
 use super::error::CampaignError;
 use super::population::Known;
 use super::run::Campaign;
@@ -43,6 +45,16 @@ impl Broken {
             answer => answer.is_refusal().then_some(Broken::Refused),
         }
     }
+
+    /// That of a run with this [`Answer::name`].
+    fn named(answer: &str) -> Option<Broken> {
+        match answer {
+            "crash" => Some(Broken::Crashed),
+            "killed" => Some(Broken::Killed),
+            "error" | "unsupported" => Some(Broken::Refused),
+            _ => None,
+        }
+    }
 }
 
 /// What is wrong with nearly all runs of a solver.
@@ -59,8 +71,12 @@ struct Trouble {
 impl Trouble {
     /// That of these runs, if nearly all are broken, however that is.
     fn of<'r>(runs: impl Iterator<Item = (&'r Observation, &'r Timed)>) -> Option<Trouble> {
-        let runs: Vec<_> =
-            runs.map(|(observation, run)| (Broken::of(observation, run), run)).collect();
+        let runs = runs.map(|(observation, run)| (Broken::of(observation, run), &run.answer));
+        Trouble::among(&runs.collect::<Vec<_>>())
+    }
+
+    /// The same of what is wrong with each run, and what the solver said in it.
+    fn among(runs: &[(Option<Broken>, impl Display)]) -> Option<Trouble> {
         let count = |kind| runs.iter().filter(|(broken, _)| *broken == Some(kind)).count();
         let broken = runs.iter().filter(|(broken, _)| broken.is_some()).count();
         if runs.len() < LEAST || broken as f64 <= NEARLY_ALL * runs.len() as f64 {
@@ -69,7 +85,7 @@ impl Trouble {
         // The first of those that are equally frequent.
         let most = Broken::ALL.into_iter().rev().max_by_key(|&kind| count(kind))?;
         let (_, last) = runs.iter().rfind(|(broken, _)| *broken == Some(most))?;
-        Some(Trouble { most, count: count(most), words: last.answer.to_string() })
+        Some(Trouble { most, count: count(most), words: last.to_string() })
     }
 }
 
@@ -86,7 +102,7 @@ impl Campaign<'_> {
         evaluated: impl Iterator<Item = &'k Known>,
     ) -> Result<Option<StopReason>, CampaignError> {
         // A record holds what was; it accuses nobody again.
-        let Source::Solvers { evaluate, .. } = self.setup.source else { return Ok(None) };
+        let Source::Solvers { .. } = self.setup.source else { return Ok(None) };
         if self.recorder.log().offspring(self.state.next_generation()).is_some() {
             // A run that is resumed has ended on this one before, and its solvers may be mended
             // since.
@@ -111,43 +127,49 @@ impl Campaign<'_> {
         for (role, trouble, all) in
             [("target", targets, all), ("reference", references, asked.len())]
         {
-            let Some(Trouble { most, count, words }) = trouble else { continue };
-            match most {
-                Broken::Failed => {
-                    return Err(
-                        EvaluateError::Fails { failed: count, all, generation, words }.into()
-                    );
-                }
-                Broken::Killed => {
-                    return Err(
-                        EvaluateError::Killed { role, killed: count, all, generation }.into()
-                    );
-                }
-                Broken::Crashed => {
-                    let told = format!(
-                        "the {role} crashes on {count} of {all} scripts of generation \
-                         {generation}, so the search ends; of the last: {words}"
-                    );
-                    self.setup.monitor.note(&told);
-                    return Ok(Some(StopReason::Crashes));
-                }
-                Broken::Refused => {
-                    match evaluate.check_solvers(self.setup.interrupt) {
-                        Err(EvaluateError::Interrupted) => return Ok(None),
-                        checked => checked?,
-                    }
-                    return Err(EvaluateError::Refuses {
-                        role,
-                        refused: count,
-                        all,
-                        generation,
-                        words,
-                    }
-                    .into());
-                }
+            if let Some(trouble) = trouble {
+                return self.stop_for(trouble, role, all, generation);
             }
         }
         Ok(None)
+    }
+
+    /// The same for a generation of templates, by the names of the target's first answers.
+    pub(super) fn check_templates(&self) -> Result<Option<StopReason>, CampaignError> {
+        let generation = self.templates.generation.saturating_sub(1);
+        let runs = self.template_failures.iter().map(|it| it.as_deref().unwrap_or_default());
+
+        let runs: Vec<_> = runs.map(|name| (Broken::named(name), name)).collect();
+        Trouble::among(&runs)
+            .map_or(Ok(None), |it| self.stop_for(it, "target", runs.len(), generation))
+    }
+
+    fn stop_for(
+        &self,
+        Trouble { most, count, words }: Trouble,
+        role: &'static str,
+        all: usize,
+        generation: u32,
+    ) -> Result<Option<StopReason>, CampaignError> {
+        let Source::Solvers { evaluate, .. } = self.setup.source else { return Ok(None) };
+
+        let error = match most {
+            Broken::Failed => EvaluateError::Fails { failed: count, all, generation, words },
+            Broken::Killed => EvaluateError::Killed { role, killed: count, all, generation },
+            Broken::Crashed => {
+                self.setup.monitor.note(&format!(
+                    "the {role} crashes on {count} of {all} scripts of generation {generation}, so \
+                     the search ends; of the last: {words}"
+                ));
+                return Ok(Some(StopReason::Crashes));
+            }
+            Broken::Refused => match evaluate.check_solvers(self.setup.interrupt) {
+                Ok(()) => EvaluateError::Refuses { role, refused: count, all, generation, words },
+                Err(EvaluateError::Interrupted) => return Ok(None),
+                Err(error) => error,
+            },
+        };
+        Err(error.into())
     }
 }
 

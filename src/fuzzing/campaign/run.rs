@@ -37,6 +37,8 @@ pub(crate) struct Campaign<'a> {
     pub(super) templates: Templates,
     /// The slots of the generation of templates that the jobs have, with the results so far.
     pub(super) screened: Vec<Option<ScreenedTemplate>>,
+    /// The [failure](crate::defects::growth::Screening::failure) of each of the last generation.
+    pub(super) template_failures: Vec<Option<String>>,
     /// The progress as it was last worked out in full.
     pub(super) shown: Progress,
     /// The evaluations with a run of the reference since its answers were last checked.
@@ -103,6 +105,7 @@ impl<'a> Campaign<'a> {
             checks: Checks::default(),
             templates: Templates::default(),
             screened: Vec::new(),
+            template_failures: Vec::new(),
             shown: Progress::default(),
             asked_of_reference: Vec::new(),
             store: Store::new(root, setup.config.store_setting()),

@@ -66,6 +66,10 @@ impl<'a> Campaign<'a> {
                 self.take_result(jobs)?;
             }
             self.setup.monitor.standing(&self.progress());
+
+            if let Some(reason) = self.check_templates()? {
+                return Ok(reason);
+            }
         }
     }
 

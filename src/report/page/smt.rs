@@ -156,8 +156,12 @@ mod tests {
         assert_eq!(highlight(unfinished), escape(unfinished));
         let quoted = highlight("(assert |<img src=x onerror=y>|)");
         assert!(!quoted.contains("<img"), "{quoted}");
-        let deep = "(".repeat(100_000);
+        let deep = "(".repeat(MOST_BYTES);
         assert_eq!(highlight(&deep), deep);
+        assert!(
+            highlight(&"<".repeat(100_000))
+                .ends_with("&lt;\n; … the file has 100000 bytes in all\n")
+        );
         assert_eq!(assertions("no script ("), 0);
     }
 }

@@ -3,7 +3,7 @@
 //!
 //! All of it together costs one look at the property, and opens what it hides to every later step.
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::declarations;
 use super::seed::remove_annotations;
@@ -35,6 +35,27 @@ const MOST_GROWTH: u64 = 8;
 const SOME_TOKENS: u64 = 1000;
 /// Deeper `let`s in `let`s than this stay: each level keeps the names of all that are around it.
 const MOST_NESTING: usize = 100;
+/// Visits for each term that an expansion may make. A chain of calls visits the same terms again at
+/// each level, which would take quadratic time.
+const MOST_VISITS: usize = 16;
+
+/// What an expansion may still cost.
+struct Allowance {
+    terms: usize,
+    visits: usize,
+}
+
+impl Allowance {
+    fn of(terms: usize) -> Self {
+        Allowance { terms, visits: terms.saturating_mul(MOST_VISITS) }
+    }
+
+    /// `None` if it is used up.
+    fn visit(&mut self, terms: &Terms) -> Option<()> {
+        self.visits = self.visits.checked_sub(1)?;
+        (terms.len() <= self.terms).then_some(())
+    }
+}
 
 /// `script` with these openings; `None` if an expansion would be too large.
 pub fn opened(script: &Script, openings: &[Opening]) -> Option<Script> {
@@ -73,8 +94,9 @@ fn each_term(
 }
 
 fn expand_lets(script: &mut Script, most: usize) -> Option<()> {
+    let allowance = &mut Allowance::of(most);
     each_term(script, |terms, root| {
-        expanded(terms, root, &FxHashMap::default(), most, MOST_NESTING)
+        expanded(terms, root, &FxHashMap::default(), allowance, MOST_NESTING)
     })
 }
 
@@ -84,7 +106,7 @@ fn expanded(
     terms: &mut Terms,
     term: TermId,
     scope: &FxHashMap<Symbol, TermId>,
-    most: usize,
+    allowance: &mut Allowance,
     nesting: usize,
 ) -> Option<TermId> {
     let nesting = nesting.checked_sub(1)?;
@@ -93,9 +115,7 @@ fn expanded(
     // Scopes differ only from one `let` body to the next, so a body is a call of its own.
     let mut stack = vec![(term, false)];
     while let Some((next, ready)) = stack.pop() {
-        if terms.len() > most {
-            return None;
-        }
+        allowance.visit(terms)?;
         if done.contains_key(&next) {
             continue;
         }
@@ -121,7 +141,7 @@ fn expanded(
                 for ((name, _), value) in parts.binders.iter().zip(inside) {
                     scope.insert(*name, done[value]);
                 }
-                expanded(terms, *arguments.last()?, &scope, most, nesting)?
+                expanded(terms, *arguments.last()?, &scope, allowance, nesting)?
             }
             Head::Annotation(_) => done[arguments.first()?],
             Head::Forall | Head::Exists | Head::Binder(_) | Head::Match => {
@@ -149,63 +169,114 @@ fn expanded(
 }
 
 fn expand_definitions(script: &mut Script, most: usize) -> Option<()> {
-    // A function that is given as an argument keeps its definition, and so does an objective.
-    let alone = declarations::standing_alone(script);
-    let named: Vec<_> =
-        declarations::named_by_commands(script).map(|definition| definition.name).collect();
-    let stays = |it: &Definition| {
-        (!it.parameters.is_empty() && alone.contains(&it.name)) || named.contains(&it.name)
-    };
-    let definitions: Vec<Definition> = script
-        .commands
-        .iter()
-        .filter_map(|command| match command {
-            Command::Define(definition) if !stays(definition) => Some(definition.clone()),
-            _ => None,
-        })
-        .collect();
-    // Later definitions may use earlier ones: the last are expanded first.
-    for definition in definitions.iter().rev() {
-        each_term(script, |terms, root| inlined(terms, root, definition, most))?;
+    if may_capture(script) {
+        return Some(());
     }
-    script
-        .commands
-        .retain(|command| !matches!(command, Command::Define(definition) if !stays(definition)));
+
+    // A function that is given as an argument keeps its definition. So do an objective, and a name
+    // with two meanings.
+    let alone = declarations::standing_alone(script);
+    let mut kept: FxHashSet<Symbol> =
+        declarations::named_by_commands(script).map(|definition| definition.name).collect();
+    let mut seen = FxHashSet::default();
+    kept.extend(declarations::declared_names(script).filter(|&name| !seen.insert(name)));
+    let stays = |it: &Definition| {
+        (!it.parameters.is_empty() && alone.contains(&it.name)) || kept.contains(&it.name)
+    };
+
+    let mut inlining = Inlining {
+        definitions: FxHashMap::default(),
+        done: FxHashMap::default(),
+        allowance: Allowance::of(most),
+    };
+    let Script { commands, terms } = script;
+    for command in commands.iter_mut() {
+        match command {
+            Command::Define(definition) if !stays(definition) => inlining.add(terms, definition)?,
+            _ => {
+                for root in command.terms_mut() {
+                    *root = inlining.inline(terms, *root)?;
+                }
+            }
+        }
+    }
+
+    commands.retain(|command| !matches!(command, Command::Define(it) if !stays(it)));
     Some(())
 }
 
-/// `root` with every call of a defined function replaced by its body.
-fn inlined(
-    terms: &mut Terms,
-    root: TermId,
-    definition: &Definition,
-    most: usize,
-) -> Option<TermId> {
-    let mut used = vec![false; root.0 as usize + 1];
-    terms.mark_used(std::iter::once(root), &mut used);
-    let mut results: Vec<TermId> = (0..=root.0).map(TermId).collect();
-    for index in 0..used.len() {
-        if !used[index] {
-            continue;
-        }
-        if terms.len() > most {
-            return None;
-        }
-        let term = TermId(index as u32);
-        let Parts { head, arguments, .. } = terms.parts(term);
-        let arguments: Vec<TermId> =
-            arguments.iter().map(|argument| results[argument.0 as usize]).collect();
-        results[index] = match head {
-            Head::Constant(name) | Head::Function(name) if name == definition.name => {
-                let names = definition.parameters.iter().map(|(name, _)| *name);
-                let scope = names.zip(arguments).collect();
-                expanded(terms, definition.body, &scope, most, MOST_NESTING)?
-            }
-            _ if arguments == terms.arguments(term) => term,
-            _ => terms.with_arguments(term, &arguments),
-        };
+/// Whether a binder has the name of a symbol that some definition uses.
+fn may_capture(script: &Script) -> bool {
+    let bodies = script.commands.iter().flat_map(Command::definitions).map(|it| it.body);
+    let used = declarations::symbols_under(script, bodies);
+
+    let terms = script.terms.subterms(script.commands.iter().flat_map(Command::terms));
+    terms
+        .into_iter()
+        .any(|term| script.terms.parts(term).binders.iter().any(|(name, _)| used.contains(name)))
+}
+
+/// Replaces calls by the bodies of their functions.
+struct Inlining {
+    /// The definitions so far. Their bodies have no calls left.
+    definitions: FxHashMap<Symbol, Definition>,
+    done: FxHashMap<TermId, TermId>,
+    allowance: Allowance,
+}
+
+impl Inlining {
+    fn add(&mut self, terms: &mut Terms, definition: &Definition) -> Option<()> {
+        let scope = FxHashMap::default();
+        let body = expanded(terms, definition.body, &scope, &mut self.allowance, MOST_NESTING)?;
+        let inlined = Definition { body: self.inline(terms, body)?, ..definition.clone() };
+
+        self.definitions.insert(definition.name, inlined);
+        Some(())
     }
-    results.last().copied()
+
+    fn inline(&mut self, terms: &mut Terms, root: TermId) -> Option<TermId> {
+        let mut stack = vec![root];
+        while let Some(&term) = stack.last() {
+            self.allowance.visit(terms)?;
+
+            let waiting = stack.len();
+            if !self.done.contains_key(&term) {
+                stack.extend(terms.arguments(term).iter().filter(|it| !self.done.contains_key(it)));
+                if stack.len() > waiting {
+                    continue;
+                }
+                let result = self.rebuild(terms, term)?;
+                self.done.insert(term, result);
+            }
+            stack.pop();
+        }
+        self.done.get(&root).copied()
+    }
+
+    /// A term whose arguments are done.
+    fn rebuild(&mut self, terms: &mut Terms, term: TermId) -> Option<TermId> {
+        let Parts { head, arguments: old, .. } = terms.parts(term);
+        let arguments: Vec<TermId> = old.iter().map(|it| self.done[it]).collect();
+        let called = match head {
+            Head::Constant(name) | Head::Function(name) => self.definitions.get(&name),
+            _ => None,
+        };
+        let Some(Definition { parameters, body, .. }) = called else {
+            return Some(if arguments == old {
+                term
+            } else {
+                terms.with_arguments(term, &arguments)
+            });
+        };
+
+        let scope: FxHashMap<Symbol, TermId> =
+            parameters.iter().map(|&(name, _)| name).zip(arguments).collect();
+        let keeps_names = scope.iter().all(|(&name, &it)| terms.head(it) == Head::Bound(name));
+        if keeps_names {
+            return Some(*body);
+        }
+        expanded(terms, *body, &scope, &mut self.allowance, MOST_NESTING)
+    }
 }
 
 fn split_conjunctions(script: &mut Script, most: usize) -> Option<()> {

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::Template;
-use super::repetitions::{FEWEST_COPIES, Repetition, Tokens};
+use super::repetitions::{FEWEST_COPIES, Fit, Repetition, Tokens, fit_line, fit_plane};
 use super::word::{Number, Part, Word};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::script::Script;
@@ -33,7 +33,9 @@ impl Template {
         let Some(repetitions) = tokens.find_repetitions(MOST_WORDS) else { return Vec::new() };
 
         let of_loops = size_of_loops(&repetitions);
+        let of_pairs = repetitions.iter().find_map(|&it| tokens.find_range_of_pairs(it));
         let guesses = [
+            (of_pairs, Others::Stay),
             (of_loops, Others::Grow),
             (of_loops, Others::Stay),
             (size_of_literal(&tokens), Others::Stay),
@@ -115,14 +117,17 @@ impl Inference<'_> {
         for (&repetition, in_loop) in repetitions.iter().zip(0..) {
             self.add_plain(&mut words, position..repetition.start)?;
             position = repetition.start;
+
+            let has_pairs = self.tokens.find_range_of_pairs(repetition) == Some(self.size);
+            let fit: Fit = if has_pairs { fit_plane } else { fit_line };
             let repetition = match self.fit_to_size(repetition, count_open_since_loop(&words)) {
                 Some(fitted) => fitted,
-                None if others == Others::Grow => repetition,
+                None if has_pairs || others == Others::Grow => repetition,
                 None => continue,
             };
 
             self.add_plain(&mut words, position..repetition.start)?;
-            words.extend(self.make_loop(repetition).map(|it| it.within(Some(in_loop))));
+            words.extend(self.make_loop(repetition, fit).map(|it| it.within(Some(in_loop))));
             position = repetition.end();
         }
 
@@ -166,23 +171,25 @@ impl Inference<'_> {
         Some(())
     }
 
-    fn make_loop(&self, repetition: Repetition) -> impl Iterator<Item = Word> {
+    fn make_loop(&self, repetition: Repetition, fit: Fit) -> impl Iterator<Item = Word> {
         let Repetition { start, period, copies } = repetition;
+        let range = if copies == self.size * self.size { self.size } else { copies };
 
         (start..start + period).map(move |position| {
             let generalise = |rule: Option<Number>| match rule {
-                Some(it) if it.per_index == 0 => self.relate_to_size(it.offset, position, copies),
+                Some(it) if it.per_inner != 0 => it,
+                Some(it) if it.per_index == 0 => self.relate_to_size(it.offset, position, range),
                 // Numbers that count down end where they did.
                 Some(it) if it.per_index < 0 && it.modulus.is_none() => {
-                    let offset = it.offset + it.per_index * i64::from(copies as u32);
+                    let offset = it.offset + it.per_index * i64::from(range as u32);
                     Number { per_size: -it.per_index, offset, ..it }
                 }
                 Some(it) => it,
                 // Numbers without a rule mostly serve to make the copies differ.
                 None => Number::index_plus(0),
             };
-            self.tokens
-                .word(position, self.tokens.fit_numbers(repetition, position).map(generalise))
+            let rules = self.tokens.fit_numbers(repetition, position, fit);
+            self.tokens.word(position, rules.map(generalise))
         })
     }
 

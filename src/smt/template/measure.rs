@@ -8,6 +8,7 @@ use super::word::{Part, Word};
 /// The most telling comes first: a loop of declarations only serves the loop that uses them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Measure {
+    Pairs,
     Depth,
     Definitions,
     Queries,
@@ -25,6 +26,7 @@ pub(crate) enum Measure {
 impl fmt::Display for Measure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
+            Measure::Pairs => "the range of two indices",
             Measure::Depth => "the depth of a term",
             Measure::Definitions => "the number of definitions",
             Measure::Queries => "the number of queries",
@@ -51,6 +53,7 @@ impl Template {
         let before = position.checked_sub(1).map(|it| &self.words[it]);
 
         match &word.parts[..] {
+            _ if word.has_inner_index() => Some(Measure::Pairs),
             parts if parts.iter().any(|it| matches!(it, Part::Copies { .. })) => {
                 Some(Measure::Length)
             }

@@ -13,6 +13,9 @@ const LONGEST_PERIOD: usize = 256;
 /// Commands that look alike may take turns, up to so many.
 const MOST_TURNS: usize = 4;
 
+/// Finds the rule of a number from its value in each copy.
+pub(super) type Fit = fn(&[i64]) -> Option<Number>;
+
 /// A script's tokens, each split into its form and its numbers.
 #[derive(Default)]
 pub(super) struct Tokens {
@@ -147,13 +150,23 @@ impl Tokens {
                 ..it
             })
         };
-        let follows_rules = |it: &Repetition| {
-            let places = it.start..it.start + it.period;
-            places.into_iter().all(|at| self.fit_numbers(*it, at).all(|rule| rule.is_some()))
-        };
 
         let by_turns = (1..=MOST_TURNS).map(|turns| whole.by_turns(turns));
-        by_turns.flat_map(trim).find(follows_rules).unwrap_or(whole)
+        by_turns.flat_map(trim).find(|&it| self.follows(it, fit_line)).unwrap_or(whole)
+    }
+
+    fn follows(&self, repetition: Repetition, fit: Fit) -> bool {
+        let mut positions = repetition.start..repetition.start + repetition.period;
+        positions.all(|at| self.fit_numbers(repetition, at, fit).all(|rule| rule.is_some()))
+    }
+
+    /// The range of both indices, if the copies need two.
+    pub(super) fn find_range_of_pairs(&self, repetition: Repetition) -> Option<usize> {
+        let Repetition { start, period, copies } = repetition;
+        let has_pairs = self.depth_change(start..start + period) == 0
+            && self.follows(repetition, fit_plane)
+            && !self.follows(repetition, fit_line);
+        has_pairs.then(|| copies.isqrt())
     }
 
     /// The rule of each number of the token at this position of the first copy.
@@ -161,10 +174,11 @@ impl Tokens {
         &self,
         Repetition { period, copies, .. }: Repetition,
         position: usize,
+        fit: Fit,
     ) -> impl Iterator<Item = Option<Number>> {
         (0..self.numbers(position).len()).map(move |slot| {
             let value = |copy| self.numbers(position + copy * period)[slot];
-            fit_rule(&(0..copies).map(value).collect::<Vec<_>>())
+            fit(&(0..copies).map(value).collect::<Vec<_>>())
         })
     }
 }
@@ -193,11 +207,30 @@ fn split_numbers(token: &str, numbers: &mut Vec<i64>) -> Vec<String> {
 }
 
 /// The rule that gives these values for the indices from 0: a line, perhaps with a modulus.
-fn fit_rule(values: &[i64]) -> Option<Number> {
+pub(super) fn fit_line(values: &[i64]) -> Option<Number> {
     let [first, second, ..] = *values else { return values.first().copied().map(Number::constant) };
     let line = Number { per_index: second - first, offset: first, ..Number::default() };
     let modulus = u32::try_from(values.iter().max()? + 1).ok().and_then(NonZeroU32::new);
 
-    let fits = |rule: &Number| (0..).zip(values).all(|(i, &it)| rule.value(i, 0) == it.into());
+    let fits = |rule: &Number| (0..).zip(values).all(|(i, &it)| rule.value([i, 0], 0) == it.into());
     [line, Number { modulus, ..line }].into_iter().find(fits)
+}
+
+/// The rule that gives these values for each pair of two indices with the same range.
+pub(super) fn fit_plane(values: &[i64]) -> Option<Number> {
+    let range = values.len().isqrt();
+    if range < FEWEST_COPIES || range * range != values.len() {
+        return None;
+    }
+
+    let offset = values[0];
+    let plane = Number {
+        per_index: values[range] - offset,
+        per_inner: values[1] - offset,
+        ..Number::constant(offset)
+    };
+    let fits = |(row, index): (&[i64], u32)| {
+        (0..).zip(row).all(|(inner, &it)| plane.value([index, inner], 0) == it.into())
+    };
+    values.chunks(range).zip(0..).all(fits).then_some(plane)
 }

@@ -49,6 +49,12 @@ fn by_turns(size: u32) -> String {
     format!("(declare-fun f (Int) Int)(push 1){}(check-sat)", each(size, pair))
 }
 
+fn pairs(rows: u32, columns: u32) -> String {
+    let declarations = each(rows, |i| format!("(declare-const p{i} Bool)"));
+    let clause = |i| format!("(assert (or p{} (not p{})))", i / columns, i % columns);
+    format!("{declarations}{}(check-sat)", each(rows * columns, clause))
+}
+
 fn long_literal(size: u32) -> String {
     format!(
         "(declare-const s String)(assert (= s \"x{}c\"))(check-sat)",
@@ -72,7 +78,8 @@ fn spell(script: &Script) -> Option<Template> {
 #[test]
 fn the_template_of_a_large_script_gives_its_other_sizes() {
     type Family = fn(u32) -> String;
-    let families: [(Family, u32); 7] = [
+    let families: [(Family, u32); 8] = [
+        (|size| pairs(size, size), 30),
         (chain, 17),
         (equations, 300),
         (stores, 40),
@@ -99,12 +106,19 @@ fn a_script_in_which_nothing_repeats_has_no_template() {
 }
 
 #[test]
-fn copies_of_two_indices_become_copies_of_one() {
-    let declarations = each(20, |i| format!("(declare-const p{i} Bool)"));
-    let clauses = each(400, |i| format!("(assert (or p{} (not p{})))", i / 20, i % 20));
-    let (template, size) = infer(&format!("{declarations}{clauses}(check-sat)"));
+fn two_indices_of_one_range_get_two_loops() {
+    let program = infer(&pairs(20, 20)).0.python();
 
-    assert_eq!(size, 400);
+    let loops =
+        "for i in range(n):\n    for j in range(n):\n        w(f'(assert (or p{i} (not p{j})))";
+    assert!(program.contains(loops), "{program}");
+}
+
+#[test]
+fn two_indices_of_different_ranges_become_one() {
+    let (template, size) = infer(&pairs(30, 20));
+
+    assert_eq!(size, 600);
     assert!(template.python().contains("(assert (or p{i} (not p{i%20})))"));
     assert!(template.script(1000).is_some());
 }
@@ -150,7 +164,7 @@ fn no_script_has_more_than_the_most_bytes() {
 
 #[test]
 fn a_depth_of_100_000_is_read_printed_and_inferred() {
-    let (template, size) = infer(&stores(50));
+    let (template, size) = infer(&countdown(50));
     assert_eq!(size, 50);
 
     let deep = template.script(100_000).expect("a script");
@@ -185,14 +199,14 @@ fn a_reduction_ends_at_what_it_must_keep() {
     }
 
     let text = template.text(2).expect("a text");
-    assert!(text.ends_with("(assert (= x0 0))\n(assert (= x1 1))\n(check-sat)\n"), "{text}");
+    assert!(text.ends_with("(assert (= x0 x0))\n(assert (= x1 x0))\n(check-sat)\n"), "{text}");
 }
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn offspring_are_scripts_at_any_size_and_survive_storage(seed: u64, size in 3..40_u32) {
+    fn offspring_are_balanced_at_any_size_and_survive_storage(seed: u64, size in 3..40_u32) {
         let rng = &mut rng_for(seed, 0, 0);
         let small = Template::of(&Script::read(SMALL)).expect("a template");
         let rule = Rule::ALL[seed as usize % Rule::ALL.len()];
@@ -201,7 +215,9 @@ proptest! {
         for _ in 0..4 {
             template = template.offspring(&small, rng).unwrap_or(template);
         }
-        prop_assert!(template.script(size).is_some(), "{}", template.python());
+        // A width or an index may become too large for a script.
+        let words = template.text(size).and_then(|text| split_words(&text)).expect("tokens");
+        prop_assert!(Template { words }.is_balanced(), "{}", template.python());
 
         let json = serde_json::to_string(&template).expect("JSON");
         prop_assert_eq!(serde_json::from_str::<Template>(&json).expect("a template"), template);

@@ -7,18 +7,47 @@ use super::{MOST_BYTES, Template};
 
 /// A run of words with the blanks between them.
 struct Segment {
-    is_repeated: bool,
+    written: Written,
     parts: Vec<Part>,
+}
+
+#[derive(Clone, Copy)]
+enum Written {
+    Once,
+    ForEachIndex,
+    ForEachPair,
+}
+
+impl Written {
+    fn of(run: &[Word]) -> Self {
+        if run.iter().any(Word::has_inner_index) {
+            Written::ForEachPair
+        } else if run.iter().any(Word::is_repeated) {
+            Written::ForEachIndex
+        } else {
+            Written::Once
+        }
+    }
+
+    /// The index and the inner index of each copy.
+    fn list_copies(self, size: u32) -> impl Iterator<Item = [u32; 2]> {
+        let [indices, inner_indices] = match self {
+            Written::Once => [1, 1],
+            Written::ForEachIndex => [size, 1],
+            Written::ForEachPair => [size, size],
+        };
+        (0..indices).flat_map(move |index| (0..inner_indices).map(move |inner| [index, inner]))
+    }
 }
 
 impl Template {
     /// The script in SMT-LIB 2.6; `None` if it has more than [`MOST_BYTES`].
     pub(crate) fn text(&self, size: u32) -> Option<String> {
         let mut text = String::new();
-        for Segment { is_repeated, parts } in self.lay_out() {
-            for index in 0..if is_repeated { size } else { 1 } {
+        for Segment { written, parts } in self.lay_out() {
+            for copy in written.list_copies(size) {
                 for part in &parts {
-                    write_part(&mut text, part, index, size)?;
+                    write_part(&mut text, part, copy, size)?;
                 }
             }
         }
@@ -28,16 +57,18 @@ impl Template {
     /// A program whose argument is the size. It prints exactly [`Template::text`].
     pub(crate) fn python(&self) -> String {
         let mut program = String::from("import sys\nn = int(sys.argv[1])\nw = sys.stdout.write\n");
-        for Segment { is_repeated, parts } in self.lay_out() {
+        for Segment { written, parts } in self.lay_out() {
             let lines = split_lines(parts);
-            let indent = match (is_repeated, lines.len()) {
-                (false, _) => "",
-                (true, 1) => "for i in range(n): ",
-                (true, _) => {
-                    program += "for i in range(n):\n";
-                    "    "
+            let (header, indent) = match written {
+                Written::Once => ("", ""),
+                Written::ForEachIndex if lines.len() == 1 => ("for i in range(n): ", ""),
+                Written::ForEachIndex => ("for i in range(n):\n", "    "),
+                Written::ForEachPair => {
+                    ("for i in range(n):\n    for j in range(n):\n", "        ")
                 }
             };
+
+            program += header;
             for line in lines {
                 let _ = writeln!(program, "{indent}w({})", python_text(&line));
             }
@@ -69,17 +100,17 @@ impl Template {
                 parts.extend_from_slice(&word.parts);
                 parts.extend((depth == 0).then(|| Part::Text("\n".to_owned())));
             }
-            segments.push(Segment { is_repeated, parts: Word::of(parts).parts });
+            segments.push(Segment { written: Written::of(run), parts: Word::of(parts).parts });
         }
         segments
     }
 }
 
 /// `None` if the text gets too long.
-fn write_part(text: &mut String, part: &Part, index: u32, size: u32) -> Option<()> {
+fn write_part(text: &mut String, part: &Part, copy: [u32; 2], size: u32) -> Option<()> {
     match part {
         Part::Text(plain) => text.push_str(plain),
-        Part::Number(number) => write!(text, "{}", number.value(index, size)).ok()?,
+        Part::Number(number) => write!(text, "{}", number.value(copy, size)).ok()?,
         Part::Copies { copies } if copies.len().saturating_mul(size as usize) <= MOST_BYTES => {
             text.push_str(&copies.repeat(size as usize));
         }
@@ -145,7 +176,7 @@ fn escape(text: &str) -> String {
 }
 
 /// The field of an f-string, such as `{i+1}`.
-fn python_field(Number { per_index, per_size, offset, modulus }: Number) -> String {
+fn python_field(Number { per_index, per_inner, per_size, offset, modulus }: Number) -> String {
     let term = |(factor, name): (i64, &str)| match (factor, name) {
         (0, _) => String::new(),
         (_, "") => format!("{factor:+}"),
@@ -153,7 +184,8 @@ fn python_field(Number { per_index, per_size, offset, modulus }: Number) -> Stri
         (-1, _) => format!("-{name}"),
         _ => format!("{factor:+}*{name}"),
     };
-    let sum = [(per_size, "n"), (per_index, "i"), (offset, "")].map(term).concat();
+    let sum =
+        [(per_size, "n"), (per_index, "i"), (per_inner, "j"), (offset, "")].map(term).concat();
     let sum = sum.trim_start_matches('+');
 
     match modulus {

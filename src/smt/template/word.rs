@@ -6,7 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::smt::smtlib::lexer::{Lexer, TokenKind};
 
-/// Neighbouring words with the same loop are written n times together.
+/// Neighbouring words with the same loop are written n times together, or n × n times if one of them
+/// has the inner index.
 pub(super) type Loop = Option<u32>;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,10 +28,12 @@ pub(super) enum Part {
     Number(Number),
 }
 
-/// `(per_index × i + per_size × n + offset) % modulus`, where i counts the copies from 0.
+/// `(per_index × i + per_inner × j + per_size × n + offset) % modulus`, where the index i and the
+/// inner index j count from 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Number {
     pub(super) per_index: i64,
+    pub(super) per_inner: i64,
     pub(super) per_size: i64,
     pub(super) offset: i64,
     pub(super) modulus: Option<NonZeroU32>,
@@ -49,8 +52,9 @@ impl Number {
         Number { offset, ..Number::default() }
     }
 
-    pub(super) fn value(self, index: u32, size: u32) -> i128 {
+    pub(super) fn value(self, [index, inner]: [u32; 2], size: u32) -> i128 {
         let sum = i128::from(self.per_index) * i128::from(index)
+            + i128::from(self.per_inner) * i128::from(inner)
             + i128::from(self.per_size) * i128::from(size)
             + i128::from(self.offset);
         self.modulus.map_or(sum, |modulus| sum.rem_euclid(modulus.get().into()))
@@ -113,7 +117,12 @@ impl Word {
     }
 
     pub(super) fn has_index(&self) -> bool {
-        self.parts.iter().any(|part| matches!(part, Part::Number(it) if it.per_index != 0))
+        self.has_inner_index()
+            || self.parts.iter().any(|part| matches!(part, Part::Number(it) if it.per_index != 0))
+    }
+
+    pub(super) fn has_inner_index(&self) -> bool {
+        self.parts.iter().any(|part| matches!(part, Part::Number(it) if it.per_inner != 0))
     }
 
     pub(super) fn grows(&self) -> bool {

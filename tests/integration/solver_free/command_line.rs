@@ -175,13 +175,14 @@ fn generate_and_fuzz_know_the_same_generators() {
         .expect("the option");
     let mut of_fuzz: Vec<String> =
         option.get_possible_values().iter().map(|it| it.get_name().to_owned()).collect();
-    // It makes no fresh scripts.
-    let mut kinds = vec!["seeds"];
+    // These make no fresh scripts.
+    let mut kinds = vec!["seeds", "growth"];
     kinds.extend(verb("generate").get_subcommands().map(clap::Command::get_name));
     of_fuzz.sort();
     kinds.sort_unstable();
     assert_eq!(of_fuzz, kinds);
     assert_one_clear_line(&run(&["generate", "seeds"]).1, &["mulstringfuzz mutate"]);
+    assert_one_clear_line(&run(&["generate", "growth"]).1, &["grow.py"]);
     assert_one_clear_line(
         &run(&["fuzz", "--generator", "stringfuzz-random-text"]).1,
         &["writes no scripts"],

@@ -163,6 +163,7 @@ pub(crate) fn begin(
     config.known.retain(|text| !outdated.contains(text));
     bench.session.set_known(config.known_patterns());
     store.set(bench.session.setting());
+    earlier.take_over_templates(&mut store)?;
     seeds.splice(0..0, seeds::of_earlier(&earlier, &config, &accepted, console)?);
     let directory = RunDirectory::create(out)?;
     for note in &notes {

@@ -152,16 +152,26 @@ impl Earlier {
 
     /// The slow scripts that the scope leaves to this run, those of the latest run first.
     pub(super) fn unconfirmed(&self) -> anyhow::Result<Vec<Script>> {
-        if !self.takes_over {
-            return Ok(Vec::new());
-        }
-        let first = self.runs.iter().rposition(|run| run.has_taken_over).unwrap_or(0);
         let mut scripts = Vec::new();
-        for run in self.runs[first..].iter().rev() {
-            scripts
-                .extend(import::unconfirmed(&read_store(&run.root)?).iter().map(Script::compacted));
+        for store in self.read_unfinished() {
+            scripts.extend(import::unconfirmed(&store?).iter().map(Script::compacted));
         }
         Ok(scripts)
+    }
+
+    /// Adds the slow templates that the scope leaves to this run.
+    pub(super) fn take_over_templates(&self, store: &mut Store) -> anyhow::Result<()> {
+        for other in self.read_unfinished() {
+            import::unconfirmed_templates(store, &other?);
+        }
+        Ok(())
+    }
+
+    /// The stores whose work this run takes over, the latest first.
+    fn read_unfinished(&self) -> impl Iterator<Item = anyhow::Result<Store>> {
+        let first = self.runs.iter().rposition(|run| run.has_taken_over).unwrap_or(0);
+        let runs = self.runs[first..].iter().rev().filter(|_| self.takes_over);
+        runs.map(|run| read_store(&run.root))
     }
 
     pub(super) fn recheck(

@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use super::*;
+use crate::defects::growth::Growing;
 use crate::defects::reports::candidate::{DefectRecord, DefectState, SearchResult, SearchRun};
 use crate::defects::store::views::{RunFolders, Tally};
+use crate::smt::template::Template;
 use crate::solvers::evaluate::individual::Timed;
 
 fn candidate(store: &Store, individual: u32, atom: &str) -> Candidate {
@@ -32,6 +34,24 @@ fn run(root: &Path, found: &[(u32, &str)]) -> (Store, RunFolders) {
         folders.add(&mut store, candidate).expect("writable");
     }
     (store, folders)
+}
+
+#[test]
+fn an_unconfirmed_template_becomes_a_candidate_of_the_next_night_and_no_seed() {
+    let root = tempfile::tempdir().expect("a folder");
+    let (template, size) = Template::find_in(&script("(> n 5000)")).remove(0);
+    let growing = Growing { template, size, ..Growing::default() };
+
+    let mut first = empty(root.path());
+    let candidate = Candidate { origin: Origin::Template, ..candidate(&first, 1, "(> n 5000)") };
+    let form = Form::of_template(growing.clone());
+    RunFolders::new(root.path()).add_narrowed(&mut first, candidate, form).expect("writable");
+    first.group();
+    assert_eq!(import::unconfirmed(&first), []);
+
+    let mut second = of(&[]);
+    import::unconfirmed_templates(&mut second, &first);
+    assert_eq!(second.entries.iter().map(Entry::growing).collect::<Vec<_>>(), [Some(&growing)]);
 }
 
 /// A run whose third candidate has two causes.
