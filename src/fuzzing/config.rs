@@ -231,6 +231,11 @@ impl RunConfig {
              and --no-ladder"
         );
         ensure!(
+            !self.searches_only_templates() || matches!(variant, Variant::Work | Variant::Fresh),
+            "--generator growth needs the variant work, or fresh for random templates: leave out \
+             --variant {variant}"
+        );
+        ensure!(
             self.ladder || generator::logic_of(generator).is_some(),
             "--generator {generator} needs the variant corpus, diverse or work, without \
              --no-ladder"
@@ -239,11 +244,6 @@ impl RunConfig {
             !(self.has_papers_generator() && variant.is_ours()),
             "--generator paper is for the paper's searches: choose a --variant such as paper, \
              stringfuzz or random"
-        );
-        ensure!(
-            !self.searches_only_templates() || matches!(variant, Variant::Work | Variant::Fresh),
-            "--generator growth needs the variant work, or fresh for random templates: leave out \
-             --variant {variant}"
         );
         ensure!(
             generator != parts::SEEDS || self.seeds.is_some(),

@@ -59,6 +59,9 @@ fn a_large_script_gets_its_law_a_program_and_a_regression_test() {
     has(&folder.ends(1, "regress triaged --solver cvc5@1.5.0"), &["no answer"]);
     folder.run("regress triaged --solver z3@5.4.1");
 
+    let said = folder.run("export triaged --format cvc5 --out exported");
+    assert!(!said.contains("guards nothing"), "{said}");
+
     folder.write("c.smt2", conjunctions(26));
     for (known, out) in [("triaged", "again"), ("triaged/clusters/001/reduced.smt2", "by-file")] {
         let again = folder.json(&format!("triage c.smt2 {PAIR} --known {known} --out {out}"));
@@ -89,6 +92,8 @@ fn a_search_of_templates_is_resumed_replayed_and_reported() {
     let said = folder.run(&format!("fuzz {PAIR} {options} --generations 0 --out run"));
     let first = tried("run");
     has(&said, &[&format!("tried {first} templates")]);
+
+    has(&folder.read("run/summary.md"), &[&format!(": {first} templates, seed")]);
 
     folder.run("fuzz --resume run --generations 1");
     assert!(tried("run") > first);

@@ -9,6 +9,7 @@ use anyhow::{Context, ensure};
 
 use super::input::{parsed, read, read_script};
 use crate::defects::known::{self, Pattern};
+use crate::defects::reports::growth::PROGRAM;
 use crate::defects::results::{PathKind, home_of, list, scripts_at, whole_record};
 use crate::defects::store::import::Scope;
 use crate::defects::store::views::{CLUSTERS, INSTANCE, ISSUE, REPORT_JSON};
@@ -137,6 +138,8 @@ pub(super) fn known_at(path: &Path, scope: Scope) -> anyhow::Result<KnownAt> {
 
         if file.ends_with(PATTERN) {
             known.patterns.extend(parse_patterns(&read(file)?, file)?);
+        } else if is_smallest && file.with_file_name(PROGRAM).is_file() {
+            // A growth defect is known by its function. Its operators are harmless in a small script.
         } else if is_smallest && is_confirmed(file) {
             let scripts = if is_reduced { &mut known.unlearned } else { &mut unreduced };
             scripts.extend((!learned.contains(&home_of(file))).then(|| file.clone()));

@@ -11,6 +11,7 @@ use crate::defects::oracle::judge::thresholds::MUCH_MEMORY;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::{Command, Script};
+use crate::smt::template::Template;
 use crate::solvers::evaluate::behaviour::work_in;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::process::Interrupt;
@@ -24,6 +25,8 @@ const LEAST_WORK: u64 = 100_000;
 /// The same for memory. A defect takes ten times the good version's, and a gigabyte.
 const MEMORY_FACTOR: u64 = 5;
 const LEAST_MEGABYTES: u64 = 256;
+/// The factors by which a script grows until the bad version fails its test.
+const LARGER: [u32; 3] = [2, 4, 8];
 
 /// A test to write, and what its runs have shown.
 pub(crate) struct Fitted {
@@ -33,6 +36,14 @@ pub(crate) struct Fitted {
     pub(crate) test: SuiteTest,
     /// Clauses that say what is wrong with it.
     pub(crate) warnings: Vec<String>,
+}
+
+/// The versions that were seen to pass a test.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Passing {
+    Both,
+    OnlyGood,
+    NotGood,
 }
 
 pub(crate) struct Fitting<'a> {
@@ -51,11 +62,28 @@ impl Fitting<'_> {
     pub(crate) fn fit(&self) -> anyhow::Result<Fitted> {
         let slow = self.cut_to_slow_command()?;
         let script = slow.clone().unwrap_or_else(|| self.test.queries_alone().into_owned());
-        let name = format!("fuzz-{:08x}", canonical_hash(&script) as u32);
-        let mut fitted = Fitted { name, test: self.draft(&script)?, warnings: Vec::new() };
+        let (fitted, passing) = self.fit_script(&script)?;
+        if passing != Passing::Both {
+            return Ok(fitted);
+        }
+
+        // A time that grows with size may still be within a suite's patience.
+        for larger in enlarge(&script) {
+            match self.fit_script(&larger)? {
+                (_, Passing::Both) => {}
+                (guarding, Passing::OnlyGood) => return Ok(guarding),
+                (_, Passing::NotGood) => break,
+            }
+        }
+        Ok(fitted)
+    }
+
+    fn fit_script(&self, script: &Script) -> anyhow::Result<(Fitted, Passing)> {
+        let name = format!("fuzz-{:08x}", canonical_hash(script) as u32);
+        let mut fitted = Fitted { name, test: self.draft(script)?, warnings: Vec::new() };
 
         let is_untried = self.good.is_none() || self.bad.is_none();
-        if is_untried && self.test.found_in.is_some() && script != self.test.script {
+        if is_untried && self.test.found_in.is_some() && *script != self.test.script {
             let lack = "it lacks the commands beside the queries, which need both versions";
             fitted.warnings.push(lack.to_owned());
         }
@@ -77,10 +105,15 @@ impl Fitting<'_> {
             bad_run = self.run_bad(&fitted.test)?;
         }
 
+        let passing = match (good_run, &bad_run) {
+            (None, _) => Passing::NotGood,
+            (_, Some(trial)) if fitted.test.find_failure(trial).is_none() => Passing::Both,
+            _ => Passing::OnlyGood,
+        };
         if let Some((bad, trial)) = self.bad.zip(bad_run) {
             fitted.warnings.extend(describe_weakness(&fitted.test, bad.name(), &trial));
         }
-        Ok(fitted)
+        Ok((fitted, passing))
     }
 
     /// The script up to a command beside the queries on which the bad version is slow. Only the
@@ -205,6 +238,20 @@ impl Fitting<'_> {
     fn run_bad(&self, test: &SuiteTest) -> Result<Option<Trial>, OracleError> {
         self.bad.map(|bad| test.run(bad.solver(), self.interrupt)).transpose()
     }
+}
+
+/// Larger sizes of the template of which this script is one size, while they have the same queries.
+fn enlarge(script: &Script) -> impl Iterator<Item = Script> {
+    let is_exact = |(template, size): &(Template, u32)| {
+        template.script(*size).is_some_and(|it| canonical_hash(&it) == canonical_hash(script))
+    };
+    let found = Template::find_in(script).into_iter().find(is_exact);
+
+    let larger = LARGER.into_iter().map_while(move |factor| {
+        let (template, size) = found.as_ref()?;
+        template.script(size.checked_mul(factor)?)
+    });
+    larger.take_while(|it| it.queries().count() == script.queries().count())
 }
 
 fn has_timed_tactic(command: &Command) -> bool {

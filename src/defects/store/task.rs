@@ -163,7 +163,8 @@ impl Store {
                     [&entry.found.script.0, entry.script()].map(|it| self.setting().text(it).len());
                 let which =
                     if cause.witnesses.len() == 1 { "a new cause" } else { "an earlier cause" };
-                Some(format!("reduced from {before} to {after} bytes, {which}{key}"))
+                let size = if entry.growing().is_some() { "a template of " } else { "" };
+                Some(format!("reduced from {before} to {size}{after} bytes, {which}{key}"))
             }
             _ => None,
         }

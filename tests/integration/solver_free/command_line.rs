@@ -193,7 +193,9 @@ fn generate_and_fuzz_know_the_same_generators() {
             .count(),
         99
     );
-    for kind in kinds.into_iter().filter(|it| !["seeds", "stringfuzz-random-text"].contains(it)) {
+    for kind in
+        kinds.into_iter().filter(|it| !["seeds", "growth", "stringfuzz-random-text"].contains(it))
+    {
         let folder = tempfile::tempdir().expect("a scratch folder");
         printed(&["generate", kind, "-n", "5", "--out", text(folder.path())]);
         assert_eq!(printed(&["check", text(folder.path())]), "", "{kind}");

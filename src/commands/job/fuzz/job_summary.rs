@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
+use std::path::Path;
 
 use super::earlier::Earlier;
 use super::news::New;
@@ -9,12 +10,14 @@ use crate::defects::guard::recheck::KnownDefect;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::store::import::Scope;
 use crate::defects::store::views::withdrawn_in;
+use crate::fuzzing::campaign::Templates;
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::Summary;
 use crate::report::junit::{Case, Outcome, junit};
+use crate::smt::template::EXAMPLE_SIZE;
 use crate::support::markdown::{code, fenced, plain};
 use crate::support::number::counted;
-use crate::support::storage::{RunDirectory, names};
+use crate::support::storage::{RunDirectory, names, read_json};
 
 /// GitHub shows 1 MiB of a job's summary.
 const MOST_SHOWN: usize = 4096;
@@ -36,7 +39,11 @@ pub(super) fn write(
     } else {
         Outcome::Skipped(summary.stop_reason.clone())
     };
-    let mut page = Page { run, text: heading(summary, news, earlier), cases: Vec::new() };
+    let mut page = Page {
+        run,
+        text: heading(summary, &describe_tried(run.root(), summary), news, earlier),
+        cases: Vec::new(),
+    };
     page.text.extend(unexamined(summary, unreduced));
     page.case("search", search);
     for new in news.iter().filter(|it| it.no_regression.is_none()) {
@@ -48,6 +55,7 @@ pub(super) fn write(
             why: cause.clone(),
             symptom: None,
             script: run.path(&file),
+            example: None,
             no_regression: None,
         };
         page.failure(&format!("Fails again, {}", plain(name)), &again);
@@ -62,7 +70,19 @@ pub(super) fn write(
     Ok(run.write("junit.xml", short(&junit("fuzz", &page.cases)).as_bytes())?)
 }
 
-fn heading(summary: &Summary, news: &[New], earlier: &Earlier) -> String {
+/// Such as "900 scripts and 40 templates".
+pub(super) fn describe_tried(run: &Path, summary: &Summary) -> String {
+    let templates = read_json::<Templates>(&run.join(names::TEMPLATES)).ok().flatten();
+    let scripts = counted(summary.evaluations as usize, "script");
+
+    match templates.map(|it| counted(it.tried as usize, "template")) {
+        None => scripts,
+        Some(templates) if summary.evaluations == 0 => templates,
+        Some(templates) => format!("{scripts} and {templates}"),
+    }
+}
+
+fn heading(summary: &Summary, tried: &str, news: &[New], earlier: &Earlier) -> String {
     let regressions = news.iter().filter(|it| it.no_regression.is_none()).count();
     let returned = earlier.returned().count();
     let counts = [
@@ -71,11 +91,10 @@ fn heading(summary: &Summary, news: &[New], earlier: &Earlier) -> String {
         (returned > 0).then(|| format!("{} back", counted(returned, "fixed defect"))),
     ];
     format!(
-        "# {}\n\n{} against {}: {}, seed {}, stopped by: {}.\n",
+        "# {}\n\n{} against {}: {tried}, seed {}, stopped by: {}.\n",
         counts.into_iter().flatten().collect::<Vec<_>>().join(", "),
         plain(&summary.target),
         plain(&summary.reference),
-        counted(summary.evaluations as usize, "script"),
         summary.seed,
         summary.stop_reason
     )
@@ -98,6 +117,10 @@ impl Page<'_> {
     }
 
     fn script(&self, new: &New) -> String {
+        if let Some(example) = &new.example {
+            return format!("; {}, at n = {EXAMPLE_SIZE}\n{example}", self.place(new));
+        }
+
         let script =
             std::fs::read_to_string(&new.script).ok().filter(|text| text.len() <= MOST_SHOWN);
         format!("; {}\n{}", self.place(new), script.unwrap_or_default())

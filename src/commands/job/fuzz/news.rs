@@ -29,6 +29,8 @@ pub(super) struct New {
     /// What target and reference do, as Markdown, unless the cause says it.
     pub(super) symptom: Option<String>,
     pub(super) script: PathBuf,
+    /// A small size of that script, if it grows.
+    pub(super) example: Option<String>,
     /// `None` of a regression.
     pub(super) no_regression: Option<&'static str>,
 }
@@ -74,6 +76,7 @@ pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<
         let no_regression = report.why_no_regression(pair);
         let Report { title, cause, .. } = report;
         let rank = cause.as_ref().map(|it| it.rank);
+        let example = cause.as_ref().and_then(|it| Some(it.growth.as_ref()?.example.clone()));
 
         let why = cause.map_or_else(|| "slow".to_owned(), |it| in_brief(&it));
         let symptom = title.map(|it| plain(&it));
@@ -82,6 +85,7 @@ pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<
             why,
             symptom,
             script: defect.best(),
+            example,
             no_regression,
         };
         all.push((rank, new));
@@ -140,6 +144,7 @@ pub(super) fn findings(
             why: plain(&first.because),
             symptom: None,
             script,
+            example: None,
             no_regression,
         }
     };

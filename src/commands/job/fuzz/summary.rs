@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use super::Fuzzed;
 use super::earlier::Earlier;
+use super::job_summary::describe_tried;
 use super::unchecked::{PROBABLE, Unchecked};
 use crate::defects::hunt::outcome::names::HELPERS;
 use crate::defects::reports::names::short_name;
@@ -14,7 +15,7 @@ use crate::defects::store::Store;
 use crate::defects::store::views::{
     REPORT, causes_in, count_placed, count_unreduced, count_with_cause, withdrawn_in,
 };
-use crate::fuzzing::campaign::{StopReason, Templates};
+use crate::fuzzing::campaign::StopReason;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::{Aftermath, DefectState, EvaluationRow, Summary};
@@ -25,7 +26,7 @@ use crate::smt::smtlib::printer::assertions_in_brief;
 use crate::solvers::solver::installed::is_same_file;
 use crate::support::number::counted;
 use crate::support::offer::Offer;
-use crate::support::storage::{each_row, names, read_json};
+use crate::support::storage::{each_row, names};
 
 /// Distinct defects that are listed one by one.
 const MOST_LISTED: usize = 20;
@@ -112,13 +113,7 @@ impl Fuzzed {
             );
         }
 
-        let templates: Templates =
-            read_json(&self.root.join(names::TEMPLATES)).ok().flatten().unwrap_or_default();
-        let tried = match (*evaluations, templates.tried as usize) {
-            (_, 0) => scripts,
-            (0, count) => counted(count, "template"),
-            (_, count) => format!("{scripts} and {}", counted(count, "template")),
-        };
+        let tried = describe_tried(&self.root, &self.summary);
         format!("tried {tried} in {wall_seconds:.0} s; stopped by: {stop_reason}")
     }
 

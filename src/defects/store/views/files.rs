@@ -26,19 +26,17 @@ const MOST_UNREDUCED: usize = 200;
 /// What a triage with defects has beside its list.
 pub(crate) const OF_ALL_DEFECTS: [&str; 4] =
     [ISSUE, COMMENTS, benchexec::BENCHMARK, benchexec::PROPERTY];
-/// The files that a defect may lack. One that an earlier state left is removed.
-pub(super) const OPTIONAL: [&str; 10] = [
-    PATTERN,
-    PROGRAM,
-    ISSUE,
-    benchexec::TASK,
-    FLAME_GRAPH,
-    WITNESSES,
-    PROBABLE,
-    REPORT_JSON,
-    "growth.svg",
-    "growth.csv",
-];
+const OPTIONAL: [&str; 8] =
+    [PATTERN, PROGRAM, ISSUE, benchexec::TASK, FLAME_GRAPH, WITNESSES, PROBABLE, REPORT_JSON];
+/// A triage adds these to a folder.
+const PLOT: [&str; 2] = ["growth.svg", "growth.csv"];
+
+/// The files that a defect with these files may lack. One that an earlier state left is removed.
+/// The report of a template names its plot, so that stays.
+pub(super) fn list_optional(files: &BTreeMap<String, String>) -> Vec<&'static str> {
+    let plot = PLOT.into_iter().filter(|_| !files.contains_key(PROGRAM));
+    OPTIONAL.into_iter().chain(plot).collect()
+}
 
 /// The files of one of the list's defects, by name.
 pub(super) fn of_defect(
@@ -116,11 +114,8 @@ pub(crate) fn write_triage(store: &Store, list: &List, out: &Path) -> Result<(),
     let names: Vec<String> =
         list.defects.iter().map(|defect| format!("{:03}", defect.number)).collect();
     for (defect, name) in list.defects.iter().zip(&names) {
-        rendered::write(
-            &out.join(CLUSTERS).join(name),
-            &of_defect(store, list, defect),
-            &OPTIONAL,
-        )?;
+        let files = of_defect(store, list, defect);
+        rendered::write(&out.join(CLUSTERS).join(name), &files, &list_optional(&files))?;
     }
     rendered::keep_only(&out.join(CLUSTERS), |name| {
         name.parse::<u32>().is_err() || names.iter().any(|it| it == name)

@@ -8,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::candidate::Shown;
-use super::files::{OPTIONAL, of_defect, reduced_text};
+use super::files::{list_optional, of_defect, reduced_text};
 use super::{
     CONFIRMATION, CONFIRMED, INSTANCE, ISSUE, List, PROBABLE, RECORD, REPORT_JSON, WITNESSES,
 };
@@ -202,7 +202,7 @@ impl RunFolders {
         let Some(folder) = store.entries[id].folder else { return Ok(()) };
         let optional = match folder {
             Folder::Defect(_) => {
-                [&OPTIONAL[..], &[names::REDUCED, CONFIRMATION, CONFIRMED]].concat()
+                [&list_optional(files)[..], &[names::REDUCED, CONFIRMATION, CONFIRMED]].concat()
             }
             // A former defect keeps its evidence, which the store lacks if it was imported.
             Folder::Candidate(_) => vec![WITNESSES, PROBABLE, REPORT_JSON, ISSUE],
