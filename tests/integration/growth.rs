@@ -8,8 +8,8 @@ use serde_json::Value;
 
 use crate::support::folder::{Folder, has};
 
-const PAIR: &str = "--target cvc5@1.5.0 --reference z3@5.4.1";
-const SOLVERS: [&str; 2] = ["cvc5@1.5.0", "z3@5.4.1"];
+const PAIR: &str = "--target cvc5@1.4.2 --reference cvc4";
+const SOLVERS: [&str; 2] = ["cvc5@1.4.2", "cvc4"];
 const FUNCTION: &str = "AssertionPipeline::push_back";
 
 /// cvc5 splits a conjunction without a cache, so it visits each level three times for each visit of
@@ -56,8 +56,8 @@ fn a_large_script_gets_its_law_a_program_and_a_regression_test() {
         .expect("Python");
     assert_eq!(printed.stdout, folder.read("triaged/clusters/001/reduced.smt2").as_bytes());
 
-    has(&folder.ends(1, "regress triaged --solver cvc5@1.5.0"), &["no answer"]);
-    folder.run("regress triaged --solver z3@5.4.1");
+    has(&folder.ends(1, "regress triaged --target cvc5@1.4.2"), &["no answer"]);
+    folder.run("regress triaged --target cvc4");
 
     let said = folder.run("export triaged --format cvc5 --out exported");
     assert!(!said.contains("guards nothing"), "{said}");

@@ -126,9 +126,10 @@ fn an_option_for_models_stays_and_giving_up_counts_against_another_solver() {
 
 #[test]
 fn a_cause_names_the_operators_of_its_regular_expression() {
+    // A literal that repeats one letter would be a template.
+    let letters: String = ('a'..='z').cycle().take(44).collect();
     let script = format!(
-        "(assert (str.in_re \"{}\" ((_ re.loop 44 44) (re.opt (str.to_re \"z\")))))(check-sat)",
-        "z".repeat(44)
+        "(assert (str.in_re \"{letters}\" ((_ re.loop 44 44) (re.opt re.allchar))))(check-sat)"
     );
     let folder = Folder::new(&script, &["cvc4@1.8", "z3@5.5.0"]);
     let limit = limit("z3@5.5.0", &script);

@@ -13,6 +13,9 @@ const FIRST_LIMIT: f64 = 0.1;
 /// CPU seconds beyond those of the first size from which a time says something. This is added to
 /// each time a tenth, so that noise makes no ratio.
 const NOTICEABLE: f64 = 0.02;
+/// The target gets only so many of those seconds until the reference has answered. Most scripts
+/// that turn hard at once do so for both solvers.
+const FIRST_WORK: f64 = 0.06;
 /// The target is slow if it takes so many seconds, and so many times the reference's.
 const SLOW_SECONDS: f64 = 0.3;
 const SLOW_RATIO: f64 = 6.0;
@@ -138,8 +141,9 @@ fn climb(
         }
 
         let instance = Instance { template, size };
-        let limit = last.as_ref().map_or(0.0, |it| it.next_limit(bytes)).max(SLOW_SECONDS);
-        let target = timer.time(Role::Target, instance, limit)?;
+        let short = first.target.seconds + FIRST_WORK;
+        let limit = last.as_ref().map_or(short, |it| it.next_limit(bytes).max(SLOW_SECONDS));
+        let mut target = timer.time(Role::Target, instance, limit)?;
         work = target.seconds - first.target.seconds;
         if !(target.solved || target.ran_out) {
             return Ok(last);
@@ -151,6 +155,11 @@ fn climb(
         let limit = if is_patient { f64::INFINITY } else { target.seconds / LEAST_RISE };
         let limit = limit.min(LONGEST_REFERENCE);
         let reference = timer.time(Role::Reference, instance, limit)?;
+        if last.is_none() && target.ran_out && reference.solved {
+            let slow = SLOW_SECONDS.max(LEAST_RISE * SLOW_RATIO * reference.seconds);
+            target = timer.time(Role::Target, instance, slow)?;
+        }
+
         let look = Look { size, bytes, target, reference };
         let keeps_up = last.as_ref().is_some_and(|it| !look.has_fallen_behind(it));
         if !look.reference.solved || (keeps_up && (!is_patient || look.is_slow())) {

@@ -102,6 +102,8 @@ fn screening_follows_a_target_only_while_it_falls_behind() {
     let slow = look(quadratic).slow.expect("a slow size").growing;
     assert_eq!((slow.size, slow.function.name.as_deref()), (768, Some("lookup")));
 
+    assert!(look(|n| 1e-6 * n.exp2()).slow.is_some_and(|it| it.growing.size == 24));
+
     let slower = look(|n| 20.0 * linear(n));
     assert!(slower.slow.is_none() && slower.difference > 1.0, "{slower:?}");
     assert_eq!(look(linear).difference, 0.0);

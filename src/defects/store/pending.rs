@@ -305,12 +305,15 @@ impl Pending<'_> {
         let signatures = witnesses.iter().filter_map(|&id| self.entry(id).signature());
         let operators: BTreeSet<&String> = signatures.flat_map(|it| &it.operators).collect();
 
+        // One function may grow on any operators.
+        let grows = witnesses.iter().any(|&id| self.entry(id).growing().is_some());
+
         let mut ranked = Vec::new();
         for (id, entry) in self.store.entries.iter().enumerate() {
             if entry.found.is_known() && entry.is_new() {
                 let has = |name: &str| applications(entry.script()).any(|(_, it)| it == name);
                 let shared = operators.iter().filter(|name| has(name)).count();
-                ranked.extend((shared > 0).then_some((Reverse(shared), entry.tokens, id)));
+                ranked.extend((shared > 0 || grows).then_some((Reverse(shared), entry.tokens, id)));
             }
         }
         ranked.sort_unstable();

@@ -20,7 +20,7 @@ use crate::support::storage::{names, read_json, write_atomically};
 /// CPU seconds of search before the first template. A shorter run could confirm none.
 const FIRST_SECONDS: f64 = 20.0;
 /// The time of templates for each second of scripts, while neither has shown a cause.
-const FIRST_SHARE: f64 = 0.6;
+const FIRST_SHARE: f64 = 0.45;
 /// The numbers of templates begin here, above those of all scripts.
 const FIRST_ID: u32 = 1 << 31;
 
