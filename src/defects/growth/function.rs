@@ -97,7 +97,13 @@ impl Function {
 
     /// Whether the other run also spends much of its time in this function.
     pub(super) fn is_hot_in(&self, other: &Function) -> bool {
-        self.name == other.name || self.name.as_ref().is_some_and(|it| other.hot.contains(it))
+        self.group() == other.group() || self.name.as_ref().is_some_and(|it| other.hot.contains(it))
+    }
+
+    /// Its name, or one name for the whole SAT search. Chance decides where a hard problem is at
+    /// the end of a sample.
+    pub(crate) fn group(&self) -> Option<&str> {
+        if self.is_sat_search() { Some("the SAT search") } else { self.name.as_deref() }
     }
 
     pub(crate) fn is_same_as(&self, other: &Function) -> bool {

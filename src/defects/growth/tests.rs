@@ -143,5 +143,8 @@ fn the_function_is_the_innermost_with_most_of_the_time_that_is_no_container() {
     assert!(below.is_same_as(&above));
     assert!(!below.is_same_as(&of(&[("main;split;insert", 20), ("main;split", 80)])));
 
-    assert!(of(&[("main;sat::solver::propagate", 50)]).is_sat_search() && !below.is_sat_search());
+    let searching = of(&[("main;sat::solver::propagate", 50)]);
+    assert!(searching.is_sat_search() && !below.is_sat_search());
+    assert!(searching.is_same_as(&of(&[("main;sat::solver::resolve_conflict", 50)])));
+    assert!(!searching.is_same_as(&below));
 }

@@ -51,6 +51,20 @@ pub struct Expense {
     pub spent: Spent,
 }
 
+impl Expense {
+    /// Adds this to the total of its purpose.
+    pub(crate) fn add_to(self, totals: &mut Vec<Expense>) {
+        match totals.iter_mut().find(|total| total.purpose == self.purpose) {
+            Some(Expense { spent, .. }) => {
+                spent.solver_calls += self.spent.solver_calls;
+                spent.slow_runs += self.spent.slow_runs;
+                spent.solver_seconds += self.spent.solver_seconds;
+            }
+            None => totals.push(self),
+        }
+    }
+}
+
 /// `Solvers took 812 s of CPU time in all: first looks 20 s, reductions 300 s…`; nothing if none ran.
 pub fn told(expenses: &[Expense]) -> Option<String> {
     if expenses.is_empty() {

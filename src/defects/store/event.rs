@@ -41,6 +41,8 @@ pub(crate) enum Event {
     /// A fact about the candidate with this id. A later fact replaces an earlier one of its kind.
     Fact(usize, Fact),
     Spent(Expense),
+    /// The same for a step on a template.
+    SpentOnTemplate(Expense),
     /// Ends the lines of one step, which count together or not at all.
     Saved,
 }

@@ -28,6 +28,8 @@ pub(crate) struct Store {
     setting: Setting,
     pub(super) entries: Vec<Entry>,
     spent: Vec<Expense>,
+    /// The part of that which went to templates.
+    spent_on_templates: Vec<Expense>,
     pub(super) grouping: Grouping,
     unreduced: OnceLock<Grouping>,
     pub(super) placing: Placing,
@@ -62,6 +64,7 @@ impl Store {
             setting,
             entries: Vec::new(),
             spent: Vec::new(),
+            spent_on_templates: Vec::new(),
             grouping: Grouping::default(),
             unreduced: OnceLock::new(),
             placing: Placing::default(),
@@ -111,7 +114,7 @@ impl Store {
     }
 
     fn apply(&mut self, event: Event) {
-        let fixes_ids = matches!(event, Event::Found(_) | Event::Fact(..) | Event::Spent(_));
+        let fixes_ids = !matches!(event, Event::Saved | Event::Setting(_) | Event::Candidate(..));
         match event {
             Event::Saved => {}
             Event::Setting(setting) => self.setting = *setting,
@@ -133,15 +136,10 @@ impl Store {
                 }
                 self.entries[id].apply(fact);
             }
-            Event::Spent(expense) => {
-                match self.spent.iter_mut().find(|each| each.purpose == expense.purpose) {
-                    Some(Expense { spent, .. }) => {
-                        spent.solver_calls += expense.spent.solver_calls;
-                        spent.slow_runs += expense.spent.slow_runs;
-                        spent.solver_seconds += expense.spent.solver_seconds;
-                    }
-                    None => self.spent.push(expense),
-                }
+            Event::Spent(expense) => expense.add_to(&mut self.spent),
+            Event::SpentOnTemplate(expense) => {
+                expense.add_to(&mut self.spent);
+                expense.add_to(&mut self.spent_on_templates);
             }
         }
         if fixes_ids {
@@ -342,9 +340,18 @@ impl Store {
         self.entries.iter().filter_map(|entry| Some(entry.pattern.as_ref()?.1.clone())).collect()
     }
 
-    /// CPU seconds of solvers.
+    /// CPU seconds of solvers on scripts. Templates have their own share of a search.
     pub(super) fn seconds_for(&self, purpose: Purpose) -> f64 {
-        self.spent.iter().find(|it| it.purpose == purpose).map_or(0.0, |it| it.spent.solver_seconds)
+        let among = |expenses: &[Expense]| {
+            let found = expenses.iter().find(|it| it.purpose == purpose);
+            found.map_or(0.0, |it| it.spent.solver_seconds)
+        };
+        among(&self.spent) - among(&self.spent_on_templates)
+    }
+
+    /// CPU seconds of solvers for the steps on templates.
+    pub(crate) fn template_seconds(&self) -> f64 {
+        self.spent_on_templates.iter().map(|it| it.spent.solver_seconds).sum()
     }
 
     pub(crate) fn spent(&self) -> &[Expense] {

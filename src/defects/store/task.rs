@@ -2,7 +2,7 @@
 //! needs, so the store can change while it runs.
 
 use super::entry::Entry;
-use super::event::{Dismissal, Event, Fact, Stored};
+use super::event::{Dismissal, Event, Fact, Origin, Stored};
 use super::examine::{Error, Examine, Work, start_threads};
 use super::plan::Plan;
 use super::state::Store;
@@ -111,12 +111,7 @@ impl Store {
 
     fn record(&mut self, outcome: Outcome) -> Result<(), Error> {
         let Outcome { step, id, spent, facts, parts, is_stopped, result } = outcome;
-        self.append(Event::Spent(Expense { purpose: step.purpose(), spent }));
-        match step.purpose() {
-            Purpose::Attribution => self.attribution_seconds += spent.solver_seconds,
-            Purpose::Reductions => self.attribution_seconds = 0.0,
-            _ => {}
-        }
+        self.charge(id, Expense { purpose: step.purpose(), spent });
 
         for script in parts {
             self.add(self.entries[id].found.part(self.whole(id), Stored(script)));
@@ -141,6 +136,19 @@ impl Store {
             self.done.insert((step, id));
         }
         Ok(())
+    }
+
+    fn charge(&mut self, id: usize, expense: Expense) {
+        if self.entries[id].found.origin == Origin::Template {
+            return self.append(Event::SpentOnTemplate(expense));
+        }
+
+        self.append(Event::Spent(expense));
+        match expense.purpose {
+            Purpose::Attribution => self.attribution_seconds += expense.spent.solver_seconds,
+            Purpose::Reductions => self.attribution_seconds = 0.0,
+            _ => {}
+        }
     }
 
     fn describe_result(&self, step: Step, id: usize) -> Option<String> {

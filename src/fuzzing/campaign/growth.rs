@@ -19,8 +19,9 @@ use crate::support::storage::{names, read_json, write_atomically};
 
 /// CPU seconds of search before the first template. A shorter run could confirm none.
 const FIRST_SECONDS: f64 = 20.0;
-/// The time of templates for each second of scripts, while neither has shown a cause.
-const FIRST_SHARE: f64 = 0.45;
+/// The time of templates for each second of scripts, while neither has shown a cause. Both times
+/// include the examination.
+const FIRST_SHARE: f64 = 0.5;
 /// The numbers of templates begin here, above those of all scripts.
 const FIRST_ID: u32 = 1 << 31;
 
@@ -41,16 +42,18 @@ impl<'a> Campaign<'a> {
         let is_wanted = self.setup.config.searches_templates()
             && examiner.learns
             && examiner.templates.is_some();
-        let of_scripts = self.searched_seconds() - self.templates.solver_seconds;
-        if !is_wanted || of_scripts < FIRST_SECONDS {
+        let searched = self.searched_seconds();
+        if !is_wanted || searched - self.templates.solver_seconds < FIRST_SECONDS {
             return false;
         }
+
+        let of_templates = self.templates.solver_seconds + self.store.template_seconds();
+        let of_scripts = searched + self.store.seconds() + self.checks.seconds - of_templates;
 
         let (templates, scripts): (Vec<u32>, Vec<u32>) =
             self.store.first_individuals().partition(|&id| id >= FIRST_ID);
         let weigh = |causes: &[u32]| 1.0 + (causes.len() as f64).sqrt();
-        self.templates.solver_seconds
-            < FIRST_SHARE * of_scripts * weigh(&templates) / weigh(&scripts)
+        of_templates < FIRST_SHARE * of_scripts * weigh(&templates) / weigh(&scripts)
     }
 
     /// Gives the jobs the next generation, and says whether there is one.
@@ -127,7 +130,7 @@ impl<'a> Campaign<'a> {
     /// each function, because their scripts are large and one fix cures them all.
     fn note_slow(&mut self, slow: Slow) -> Result<String, CampaignError> {
         let class = class_of(&slow.growing.template.example());
-        let function = slow.growing.function.name.clone().unwrap_or_else(|| class.clone());
+        let function = slow.growing.function.group().unwrap_or(&class).to_owned();
 
         self.templates.slow += 1;
         if self.templates.population.count(&function).is_power_of_two() {
