@@ -8,8 +8,10 @@ use super::series::Demand;
 use super::timer::{Instance, Role, Timer};
 use crate::smt::template::Template;
 
-/// The reference may take this share of the target's time on a simpler template.
-const REFERENCE_SHARE: f64 = 0.5;
+/// On a simpler template, the reference may take so many times its first time, and so many further
+/// seconds. With more, a reduction ends at a template that grows for both solvers.
+const REFERENCE_FACTOR: f64 = 1.5;
+const REFERENCE_NOISE: f64 = 0.01;
 
 impl Growing {
     /// A reduction has only short runs, so if its result shows no defect, the template is timed as
@@ -35,6 +37,9 @@ impl Growing {
 
     /// The simplest template that was found before `is_over`, at the same size.
     pub(super) fn reduce(&self, timer: &dyn Timer, is_over: &dyn Fn() -> bool) -> Result<Growing> {
+        let first = timer.time(Role::Reference, self.instance(), self.sample_limit())?;
+        let reference_limit = REFERENCE_FACTOR * first.seconds + REFERENCE_NOISE;
+
         let mut best = self.clone();
         // An edit that has failed mostly fails again after other edits, so each is tried once.
         let mut failed = Vec::new();
@@ -46,7 +51,7 @@ impl Growing {
                     return Ok(best);
                 } else if failed.contains(&edit) {
                     continue;
-                } else if self.holds_for(&template, timer)? {
+                } else if self.holds_for(&template, reference_limit, timer)? {
                     best = Growing { template, series: None, ..best };
                     continue 'simpler;
                 }
@@ -57,14 +62,18 @@ impl Growing {
     }
 
     /// The checks that most edits fail come first.
-    fn holds_for(&self, template: &Template, timer: &dyn Timer) -> Result<bool> {
+    fn holds_for(
+        &self,
+        template: &Template,
+        reference_limit: f64,
+        timer: &dyn Timer,
+    ) -> Result<bool> {
         let instance = Instance { template, size: self.size };
-        let limit = self.sample_limit();
-        let (target, stacks) = timer.sample(instance, limit)?;
+        let (target, stacks) = timer.sample(instance, self.sample_limit())?;
 
         Ok(target.ran_out
             && self.function.is_hot_in(&Function::of(&stacks))
-            && timer.time(Role::Reference, instance, REFERENCE_SHARE * limit)?.solved
+            && timer.time(Role::Reference, instance, reference_limit)?.solved
             && is_quick_when_small(template, timer)?)
     }
 }

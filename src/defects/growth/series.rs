@@ -196,7 +196,7 @@ impl Measuring<'_> {
 
     /// 0 if the reference takes no measurable time, even beyond the target's last size.
     fn find_reference_degree(&self, target_degree: f64) -> Result<f64> {
-        let start = self.points.iter().map(|it| it.reference.seconds).fold(f64::INFINITY, f64::min);
+        let start = find_start(&self.points, |it| &it.reference);
         let cost = |size: u32, run: &Measured| {
             Some((f64::from(size), run.seconds - start)).filter(|&(_, seconds)| seconds >= NOISE)
         };
@@ -232,9 +232,14 @@ fn find_between(lower: u32, upper: u32) -> Option<u32> {
     are_apart.then(|| mean.clamp(lower + 1, upper - 1))
 }
 
+/// A solver's shortest time.
+fn find_start(all: &[Point], run_of: fn(&Point) -> &Measured) -> f64 {
+    all.iter().map(|it| run_of(it).seconds).fold(f64::INFINITY, f64::min)
+}
+
 /// A solver's seconds at this point, without those of its start.
 fn beyond_start(point: &Point, all: &[Point], run_of: fn(&Point) -> &Measured) -> f64 {
-    run_of(point).seconds - all.iter().map(|it| run_of(it).seconds).fold(f64::INFINITY, f64::min)
+    run_of(point).seconds - find_start(all, run_of)
 }
 
 /// The seconds that the target needs beyond the reference. The rest mostly goes to reading the
@@ -252,8 +257,11 @@ fn measure_step(pair: &[Point], all: &[Point]) -> f64 {
     }
 }
 
+/// The start has an error in proportion to its time, and the work of a small size. A smaller excess
+/// would make the slope too steep.
 fn measurable(points: &[Point]) -> impl DoubleEndedIterator<Item = &Point> {
-    points.iter().filter(|it| it.target.solved && excess(it, points) >= NOISE)
+    let least = NOISE.max(find_start(points, |it| &it.target));
+    points.iter().filter(move |it| it.target.solved && excess(it, points) >= least)
 }
 
 /// How the target's time grows. A jump has no degrees.
@@ -295,6 +303,9 @@ fn judge(points: &[Point]) -> std::result::Result<Shape, String> {
         return Err("the target's times follow no law".to_owned());
     };
 
-    let degrees = fit_degree(&of_target).map(|target| Degrees { target, script: script_degree });
+    // The excess leaves the smallest script out, so the bytes that it is compared with do too.
+    let further_bytes = costs(&|it| it.bytes.saturating_sub(points[0].bytes).max(1) as f64);
+    let script = fit_degree(&further_bytes).unwrap_or(0.0);
+    let degrees = fit_degree(&of_target).map(|target| Degrees { target, script });
     Ok(Shape { law, degrees })
 }

@@ -8,6 +8,7 @@ use super::*;
 use crate::defects::explain::Measured;
 use crate::defects::explain::stacks::Stacks;
 use crate::defects::oracle::judge::{Source, Thresholds};
+use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::script::Script;
 use crate::smt::template::Template;
 
@@ -90,6 +91,42 @@ fn a_constant_factor_a_shared_law_and_a_small_difference_are_no_defects() {
     assert!(judge(|n| 1e-5 * n.exp2(), |n| 1e-7 * n.exp2()).contains("hardly faster"));
     assert!(judge(|n| 4.0 * quadratic(n), quadratic).contains("no size has"));
     assert!(judge(|_| 9.0, linear).contains("smallest sizes"));
+}
+
+#[test]
+fn a_long_fixed_part_of_the_script_makes_no_linear_time_a_defect() {
+    let name: String = (0..2000).map(|it: u32| it.pow(2).to_string()).collect();
+    let text = script(20).to_text(Dialect::SmtLib26).expect("a text");
+    let padded = Script::read(&format!("(declare-const z{name} Bool)(assert z{name}){text}"));
+    let template = Template::find_in(&padded).remove(0).0;
+
+    let series = Series::measure(&template, DEMAND, &Formulas([|n| 0.02 * n, |_| 0.0]));
+    assert!(series.expect("no error").is_err_and(|why| why.contains("hardly faster")));
+}
+
+#[test]
+fn a_reduction_keeps_what_makes_the_reference_quick() {
+    /// The reference needs `or` to be quick.
+    struct Disjunctive;
+
+    impl Timer for Disjunctive {
+        fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
+            let is_quick = instance.template.text(1).is_some_and(|it| it.contains("(or"));
+            let reference = if is_quick { linear } else { |n| quadratic(n) / 20.0 };
+            Formulas([quadratic, reference]).time(role, instance, limit)
+        }
+
+        fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+            Formulas([quadratic, linear]).sample(instance, limit)
+        }
+    }
+
+    let function = Function::of(&sample(&[("main;lookup", 50)]));
+    let growing = Growing { template: template(), size: 1000, function, ..Growing::default() };
+    let reduced = growing.reduce(&Disjunctive, &|| false).expect("no error");
+
+    let text = reduced.template.text(1).expect("a text");
+    assert!(text.contains("(or") && !text.contains('+'), "{text}");
 }
 
 #[test]

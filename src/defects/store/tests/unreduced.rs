@@ -102,6 +102,10 @@ fn beside_a_sure_defect_the_folded_ones_get_a_share_of_a_search_and_nothing_of_a
 
     add_change(&mut store, NUMBER, PIVOT, "3");
     assert_eq!(allowed(&store), [false, true, false, true]);
+
+    store.append(Event::SpentOnTemplate(Expense { purpose: Purpose::Reductions, spent }));
+    assert_eq!(allowed(&store), [false, true, false, true], "templates have their own share");
+    assert_eq!([store.template_seconds(), store.seconds()], [30.0, 60.0]);
 }
 
 #[test]
