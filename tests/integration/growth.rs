@@ -101,4 +101,6 @@ fn a_search_of_templates_is_resumed_replayed_and_reported() {
     folder.run("fuzz --replay run --out replayed");
     assert_eq!(tried("replayed"), tried("run"));
     folder.run("report run");
+    let page = folder.read("run/report/report.html");
+    assert!(page.contains("id=\"defects\"") && !page.contains("id=\"pareto\""));
 }

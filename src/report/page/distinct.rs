@@ -9,6 +9,7 @@ use super::rerun::link_to;
 use super::smt;
 use crate::defects::explain::FLAME_GRAPH;
 use crate::defects::reports::Fold;
+use crate::defects::reports::growth::PROGRAM;
 use crate::defects::reports::rank::split_folded;
 use crate::defects::reports::severity::Class;
 use crate::defects::store::views::{ISSUE, REPORT};
@@ -19,6 +20,7 @@ use crate::report::figure::svg::{self, Styles};
 use crate::report::plots::growth::figure_of_template;
 use crate::report::releases::Releases;
 use crate::report::study::{Distinct, Study};
+use crate::smt::template::EXAMPLE_SIZE;
 use crate::support::number::counted;
 
 /// Defects that a page shows, and names of their scripts.
@@ -26,8 +28,12 @@ const SHOWN: usize = 100;
 /// The others are folded, so that the plots follow soon.
 const UNFOLDED: usize = 3;
 
-const FILES: [(&str, &str); 3] =
-    [(REPORT, "report"), (FLAME_GRAPH, "flame graph"), (ISSUE, "issue text")];
+const FILES: [(&str, &str); 4] = [
+    (REPORT, "report"),
+    (FLAME_GRAPH, "flame graph"),
+    (ISSUE, "issue text"),
+    (PROGRAM, "program for any size"),
+];
 
 /// Writes the defects, the worst first. `page` is the folder of the page, to which links are
 /// relative.
@@ -127,6 +133,9 @@ fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &
 /// A defect that grows with size shows its small example.
 fn write_script(out: &mut String, defect: &Reported<'_>) {
     let growth = defect.cause.and_then(|it| it.growth.as_ref());
+    if growth.is_some() {
+        let _ = write!(out, "<p>The script for n = {EXAMPLE_SIZE}:</p>");
+    }
     copyable(out, "smt", &smt::highlight(growth.map_or(defect.script, |it| &it.example)));
 }
 

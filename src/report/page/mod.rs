@@ -55,15 +55,23 @@ const SECTIONS: [(&str, &str); 8] = [
     ("candidates", "Candidates"),
     ("rerun", "Rerun"),
 ];
+/// The other sections are about a population of scripts, which a search of templates does not have.
+const SECTIONS_OF_TEMPLATES: [&str; 3] = ["defects", "candidates", "rerun"];
 
 /// The page as HTML. `folder` is where it will lie, to which links are relative.
 ///
 /// # Errors
 /// [`ReportError`] if an experiment's finished runs or a run's changed functions cannot be read.
 pub(super) fn html(study: &Study, plots: &Plots, folder: &Path) -> Result<String, ReportError> {
-    let mut out = open_page(&title(study), &SECTIONS);
+    let mut sections = SECTIONS.to_vec();
+    let has_scripts = study.runs().any(|run| !run.description.searches_only_templates());
+    if !has_scripts && study.runs().next().is_some() {
+        sections.retain(|(name, _)| SECTIONS_OF_TEMPLATES.contains(name));
+    }
+
+    let mut out = open_page(&title(study), &sections);
     let causes = causes::of(study);
-    for (name, title) in SECTIONS {
+    for (name, title) in sections {
         let _ = writeln!(out, "<section id=\"{name}\"><h2>{title}</h2>");
         write_section(&mut out, name, study, &causes, plots, folder)?;
         out.push_str("</section>\n");
