@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Result;
 use super::function::Function;
+use super::law::Law;
 use super::series::{Demand, Series};
 use super::timer::{Instance, Timer};
 use crate::smt::smtlib::dialect::Dialect;
@@ -97,11 +98,15 @@ impl Growing {
         Ok(Ok(Growing { series: Some(series), function, ..self }))
     }
 
+    pub(super) fn is_only_steep(&self) -> bool {
+        self.series.as_ref().is_some_and(|it| it.law == Law::Steep)
+    }
+
     /// What a list says of it, such as "time that grows as n^2.1 with the number of assertions".
     pub(crate) fn describe(&self) -> String {
         let size = self.template.measure();
         match self.series.as_ref().map(|it| it.law) {
-            Some(law) if law.is_jump() => format!("time that {law}, where n is {size}"),
+            Some(law @ Law::Jump { .. }) => format!("time that {law}, where n is {size}"),
             Some(law) => format!("time that {law} with {size}"),
             None => format!("time that grows with {size}"),
         }

@@ -28,6 +28,8 @@ pub(crate) enum Law {
     Jump {
         size: u32,
     },
+    /// The time grows too fast, but its sizes are too few or too irregular for a fit.
+    Steep,
 }
 
 impl Law {
@@ -51,8 +53,9 @@ impl Law {
         (fit >= LEAST_FIT).then_some(law)
     }
 
-    pub(crate) fn is_jump(self) -> bool {
-        matches!(self, Law::Jump { .. })
+    /// Whether a formula fits the times.
+    pub(crate) fn is_fitted(self) -> bool {
+        matches!(self, Law::Polynomial { .. } | Law::Exponential { .. })
     }
 }
 
@@ -75,6 +78,7 @@ impl fmt::Display for Law {
             }
             Law::Exponential { base } => write!(f, "grows as {base:.1}^n"),
             Law::Jump { size } => write!(f, "jumps at n = {size}"),
+            Law::Steep => write!(f, "grows steeply"),
         }
     }
 }

@@ -13,7 +13,8 @@ use crate::smt::template::{EXAMPLE_SIZE, Template};
 const SMALL_LIMIT: f64 = 0.2;
 
 /// `None` if nothing in the script repeats, or it is slow for another reason. A script that is slow
-/// in the SAT search gets an ordinary reduction, because it may only be hard or unlucky.
+/// in the SAT search, or by no law, gets an ordinary reduction, because it may only be hard or
+/// unlucky.
 pub(crate) fn recognise(
     script: &Script,
     demand: Demand,
@@ -24,7 +25,7 @@ pub(crate) fn recognise(
         let Some(growing) = slow.filter(|it| !it.function.is_sat_search()) else { continue };
 
         match growing.measure(demand, timer)? {
-            Ok(measured) if measured.function.is_sat_search() => {}
+            Ok(measured) if measured.function.is_sat_search() || measured.is_only_steep() => {}
             Ok(measured) => return Ok(Some(measured)),
             Err(why) => tracing::info!(size, why, "a template of the script shows no growth"),
         }

@@ -292,20 +292,24 @@ fn judge(points: &[Point]) -> std::result::Result<Shape, String> {
         return Ok(Shape { law: Law::Jump { size: pair[1].size }, degrees: None });
     }
 
-    let fitted: Vec<&Point> = measurable(points).rev().take(MOST_FITTED).collect();
-    let costs = |cost: &dyn Fn(&Point) -> f64| -> Vec<(f64, f64)> {
-        fitted.iter().map(|it| (f64::from(it.size), cost(it))).collect()
-    };
-    let of_target = costs(&|it| excess(it, points));
-    let script_degree = fit_degree(&costs(&|it| it.bytes as f64)).unwrap_or(0.0);
-    let Some(law) = Law::fit(&of_target, script_degree) else {
-        tracing::info!(?of_target, "these sizes and seconds follow no law");
-        return Err("the target's times follow no law".to_owned());
-    };
+    let mut fitted: Vec<&Point> = measurable(points).rev().take(MOST_FITTED).collect();
+    let script_degree = fit_degree(&list_costs(&fitted, |it| it.bytes as f64)).unwrap_or(0.0);
+    let law = Law::fit(&list_costs(&fitted, |it| excess(it, points)), script_degree);
+    if law.is_none() {
+        // The first timeout gives a lower bound of the slope.
+        fitted.extend(points.iter().find(|it| it.target.ran_out));
+    }
 
     // The excess leaves the smallest script out, so the bytes that it is compared with do too.
-    let further_bytes = costs(&|it| it.bytes.saturating_sub(points[0].bytes).max(1) as f64);
-    let script = fit_degree(&further_bytes).unwrap_or(0.0);
-    let degrees = fit_degree(&of_target).map(|target| Degrees { target, script });
-    Ok(Shape { law, degrees })
+    let further_bytes = |it: &Point| it.bytes.saturating_sub(points[0].bytes).max(1) as f64;
+    let script = fit_degree(&list_costs(&fitted, further_bytes)).unwrap_or(0.0);
+    let target = fit_degree(&list_costs(&fitted, |it| excess(it, points)))
+        .ok_or("the target takes a measurable time at too few sizes")?;
+
+    Ok(Shape { law: law.unwrap_or(Law::Steep), degrees: Some(Degrees { target, script }) })
+}
+
+/// Each point's size with its cost.
+fn list_costs(points: &[&Point], cost: impl Fn(&Point) -> f64) -> Vec<(f64, f64)> {
+    points.iter().map(|it| (f64::from(it.size), cost(it))).collect()
 }

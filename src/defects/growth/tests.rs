@@ -84,6 +84,14 @@ fn a_series_tells_polynomials_exponentials_and_jumps_apart() {
 }
 
 #[test]
+fn times_that_are_too_few_or_too_irregular_for_a_law_are_steep() {
+    let irregular = |n: f64| quadratic(n) / if (n as u32).is_power_of_two() { 1.0 } else { 6.0 };
+
+    assert_eq!(judge(|n| 1e-11 * 8_f64.powf(n), linear), "grows steeply");
+    assert_eq!(judge(irregular, linear), "grows steeply");
+}
+
+#[test]
 fn a_constant_factor_a_shared_law_and_a_small_difference_are_no_defects() {
     assert!(judge(|n| 500.0 * linear(n), linear).contains("hardly faster"));
     assert!(judge(|n| 18.0 * quadratic(n), quadratic).contains("hardly faster"));

@@ -60,7 +60,7 @@ impl GrowthReport {
         let words = match law {
             Law::Polynomial { .. } => "",
             Law::Exponential { .. } => " That is exponential.",
-            Law::Jump { .. } => " It follows no law.",
+            Law::Jump { .. } | Law::Steep => " It follows no law.",
         };
 
         let mut out =

@@ -94,7 +94,7 @@ pub(crate) fn rank(defects: &mut [DefectReport]) {
             it.cause.folded,
             it.cause.known_limit,
             Reverse(it.severity.class),
-            it.cause.growth.as_ref().is_some_and(|it| it.law.is_jump()),
+            it.cause.growth.as_ref().is_some_and(|it| !it.law.is_fitted()),
             it.cause.support,
             Reverse(it.severity.other_versions),
             Reverse(it.severity.members + it.cause.probable),

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::candidates::class_of;
 use super::error::CampaignError;
 use super::jobs::{Finished, Jobs, ScreenedTemplate};
+use super::ledger::weigh_causes;
 use super::run::Campaign;
 use crate::defects::explain::Measured;
 use crate::defects::growth::{Screening, Slow};
@@ -52,7 +53,7 @@ impl<'a> Campaign<'a> {
 
         let (templates, scripts): (Vec<u32>, Vec<u32>) =
             self.store.first_individuals().partition(|&id| id >= FIRST_ID);
-        let weigh = |causes: &[u32]| 1.0 + (causes.len() as f64).sqrt();
+        let weigh = |causes: &[u32]| weigh_causes(causes.len() as u32);
         of_templates < FIRST_SHARE * of_scripts * weigh(&templates) / weigh(&scripts)
     }
 
@@ -104,6 +105,7 @@ impl<'a> Campaign<'a> {
             std::mem::take(&mut self.screened).into_iter().flatten()
         {
             self.templates.solver_seconds += seconds;
+            self.templates.source_of(family).solver_seconds += seconds;
             let Screening { difference, slow, counted, failure } = match screening {
                 Err(error) if error.is_interrupt() => continue,
                 screening => screening?,
@@ -111,7 +113,7 @@ impl<'a> Campaign<'a> {
 
             self.templates.tried += 1;
             self.template_failures.push(failure);
-            let function = slow.map(|it| self.note_slow(it)).transpose()?;
+            let function = slow.map(|it| self.note_slow(it, family)).transpose()?;
             offspring.push(Member { template, family, difference, function, counted });
         }
 
@@ -126,14 +128,17 @@ impl<'a> Campaign<'a> {
         Ok(write_atomically(&self.recorder.directory().path(names::TEMPLATES), &json)?)
     }
 
-    /// Returns where the template is slow. The store gets the first, second, fourth… template of
-    /// each function, because their scripts are large and one fix cures them all.
-    fn note_slow(&mut self, slow: Slow) -> Result<String, CampaignError> {
+    /// Returns where the template is slow. For each function, the store gets one template of the
+    /// first, second, fourth… family. One fix cures them all, and relatives have the same verdict.
+    fn note_slow(&mut self, slow: Slow, family: u64) -> Result<String, CampaignError> {
         let class = class_of(&slow.growing.template.example());
         let function = slow.growing.function.group().unwrap_or(&class).to_owned();
 
         self.templates.slow += 1;
-        if self.templates.population.count(&function).is_power_of_two() {
+        let families = self.templates.population.count(&function, family);
+        self.templates.source_of(family).functions += u32::from(families == Some(1));
+
+        if families.is_some_and(usize::is_power_of_two) {
             self.save_template(slow, class)?;
         }
         Ok(function)

@@ -74,8 +74,7 @@ impl Ledger {
         let next = |_| {
             let due = |&source: &usize| {
                 let Account { first_share, seconds, scripts, causes } = self.accounts[source];
-                // With the root, a source's time ends up in proportion to its causes in a second.
-                let share = first_share * (1.0 + f64::from(causes).sqrt());
+                let share = first_share * weigh_causes(causes);
                 let each = (seconds + self.first.as_secs_f64()) / f64::from(scripts + 1);
                 each * f64::from(made[source]) / share
             };
@@ -97,6 +96,12 @@ pub(super) fn cost(row: &EvaluationRow, limit: Duration) -> f64 {
 /// Whether only the reference has answered.
 pub(super) fn is_candidate(row: &EvaluationRow) -> bool {
     !is_solved_as_recorded(&row.target_result) && is_solved_as_recorded(&row.reference_result)
+}
+
+/// The factor on the time of a source that has been the first to show so many causes. With the
+/// root, its time ends up in proportion to its causes in a second.
+pub(super) fn weigh_causes(causes: u32) -> f64 {
+    1.0 + f64::from(causes).sqrt()
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::ledger::weigh_causes;
 use super::setup::Setup;
 use super::state::State;
 use crate::fuzzing::search::templates::Population;
@@ -17,7 +18,8 @@ const OFFSPRING: usize = 16;
 const OFFSPRING_PER_JOB: usize = 4;
 /// Scripts or parents that a slot tries before it stays empty.
 const ATTEMPTS: usize = 32;
-/// How likely a template is fresh, and how likely an offspring has a second parent.
+/// How likely a template is fresh while offspring are due, and how likely an offspring has a second
+/// parent.
 const FRESH: f64 = 0.5;
 const CROSSOVER: f64 = 0.3;
 /// How likely a rule is applied to a seed or a member of the population, not to a fresh script.
@@ -28,6 +30,7 @@ const ONE_ASSERTION: f64 = 0.5;
 const MOST_TOKENS: u64 = 150;
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
 pub(crate) struct Templates {
     /// The number of the next generation.
     pub(super) generation: u32,
@@ -36,9 +39,34 @@ pub(crate) struct Templates {
     pub(crate) slow: u64,
     pub(crate) solver_seconds: f64,
     pub(super) population: Population,
+    fresh: Yield,
+    offspring: Yield,
+}
+
+/// What one source of templates has cost and shown.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(super) struct Yield {
+    pub(super) solver_seconds: f64,
+    /// The functions in which its templates were the first to be slow.
+    pub(super) functions: u32,
 }
 
 impl Templates {
+    /// The source of this generation's templates of a family.
+    pub(super) fn source_of(&mut self, family: u64) -> &mut Yield {
+        if family >= number_family(self.generation, 0) {
+            &mut self.fresh
+        } else {
+            &mut self.offspring
+        }
+    }
+
+    /// An offspring is often slow as its parent is, and then costs many fresh templates.
+    fn are_offspring_due(&self) -> bool {
+        let weighted = |it: &Yield| it.solver_seconds / weigh_causes(it.functions);
+        weighted(&self.offspring) <= weighted(&self.fresh)
+    }
+
     /// The next generation, as a function of the seed and the populations. Each template comes with
     /// its family.
     pub(super) fn breed(&self, setup: &Setup<'_>, state: &State) -> Vec<(Template, u64)> {
@@ -51,14 +79,15 @@ impl Templates {
                 bred.iter().all(|(other, _)| other != it) && !self.population.contains(it)
             };
 
-            let parent = self.population.choose_parent(rng).filter(|_| !chance(rng, FRESH));
+            let parent = self.population.choose_parent(rng);
+            let parent = parent.filter(|_| self.are_offspring_due() && !chance(rng, FRESH));
             let rule = pick(rng, &Rule::ALL).copied().unwrap_or(Rule::Repeat);
             let draw = |_| match parent {
                 Some(parent) => parent.template.offspring(&self.draw_mate(setup, state, rng)?, rng),
                 None => draw_script(setup, state, rng)?.with_rule(rule, rng),
             };
             let template = (0..ATTEMPTS).filter_map(draw).find(is_new);
-            let own = u64::from(self.generation) << 32 | u64::from(slot);
+            let own = number_family(self.generation, slot);
             bred.extend(template.map(|it| (it, parent.map_or(own, |it| it.family))));
         }
         bred
@@ -71,6 +100,11 @@ impl Templates {
             draw_script(setup, state, rng)
         }
     }
+}
+
+/// The family of a fresh template. Later ones have higher numbers.
+fn number_family(generation: u32, slot: u32) -> u64 {
+    u64::from(generation) << 32 | u64::from(slot)
 }
 
 /// A small script of the run, as a template that does not grow yet.
@@ -92,4 +126,22 @@ fn draw_script(setup: &Setup<'_>, state: &State, rng: &mut FuzzRng) -> Option<Te
     }
     let template = Template::of(&script).filter(|_| script.tokens() <= MOST_TOKENS)?;
     Some(template.without_unused_declarations())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn offspring_get_the_time_of_fresh_templates_and_more_for_their_functions() {
+        let mut templates = Templates { generation: 2, ..Templates::default() };
+        templates.source_of(number_family(2, 0)).solver_seconds += 10.0;
+        assert!(templates.are_offspring_due());
+
+        templates.source_of(number_family(1, 15)).solver_seconds += 15.0;
+        assert!(!templates.are_offspring_due());
+
+        templates.source_of(number_family(0, 3)).functions += 1;
+        assert!(templates.are_offspring_due());
+    }
 }

@@ -37,6 +37,9 @@ pub(crate) struct Population {
     members: Vec<Member>,
     /// How many templates have been slow in each function.
     functions: BTreeMap<String, u32>,
+    /// The families of those templates.
+    #[serde(default)]
+    families_by_function: BTreeMap<String, BTreeSet<u64>>,
     /// On how many templates the counts of each function have grown.
     counted: BTreeMap<u32, u32>,
     /// The templates that each family has had since it last showed a new function.
@@ -44,11 +47,13 @@ pub(crate) struct Population {
 }
 
 impl Population {
-    /// Counts a template that is slow in this function, and returns how many have been.
-    pub(crate) fn count(&mut self, function: &str) -> u32 {
-        let count = self.functions.entry(function.to_owned()).or_default();
-        *count += 1;
-        *count
+    /// Counts a template that is slow in this function. For the first of a family, it returns how
+    /// many families have been.
+    pub(crate) fn count(&mut self, function: &str, family: u64) -> Option<usize> {
+        *self.functions.entry(function.to_owned()).or_default() += 1;
+
+        let families = self.families_by_function.entry(function.to_owned()).or_default();
+        families.insert(family).then_some(families.len())
     }
 
     pub(crate) fn counted_functions(&self) -> BTreeSet<u32> {
@@ -132,9 +137,18 @@ mod tests {
     }
 
     #[test]
+    fn each_family_counts_once_for_a_function() {
+        let mut population = Population::default();
+        let slow = [("merge", 1), ("merge", 1), ("split", 1), ("merge", 2)];
+
+        let counts = slow.map(|(function, family)| population.count(function, family));
+        assert_eq!(counts, [Some(1), None, Some(1), Some(2)]);
+    }
+
+    #[test]
     fn a_new_function_leads_until_it_is_known_and_a_flat_template_never_survives() {
         let mut population = Population::default();
-        population.count("merge");
+        population.count("merge", 2);
         population.select(vec![
             member(1, 0.1, None),
             member(3, 1.5, None),
@@ -143,7 +157,7 @@ mod tests {
         assert_eq!(sizes(&population), [2, 3]);
 
         for _ in 0..7 {
-            population.count("merge");
+            population.count("merge", 2);
         }
         population.select(Vec::new());
         assert_eq!(sizes(&population), [3]);

@@ -122,8 +122,8 @@ impl Session {
         let mut comparison = None;
         if let Verdict::Confirmed(confirmed) = &verdict {
             report = self.evidence(&example, confirmed);
-            // A law over several sizes is no luck, but a jump may be.
-            if growing.series.iter().any(|it| it.law.is_jump()) {
+            // A law over several sizes is no luck, but other times may be.
+            if growing.series.iter().any(|it| !it.law.is_fitted()) {
                 comparison = self.compare(&script, confirmed, work)?;
             }
         }
