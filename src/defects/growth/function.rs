@@ -35,7 +35,7 @@ const CONTAINERS: [&str; 18] = [
     "mpn_",
 ];
 /// Parts of the names of the SAT search and its callers. A hard problem spends its time there.
-const SEARCH: [&str; 17] = [
+const SEARCH: [&str; 19] = [
     "sat::",
     "Minisat::",
     "CaDiCaL::",
@@ -47,7 +47,9 @@ const SEARCH: [&str; 17] = [
     "smt::context::final_check",
     "smt::context::propagate",
     "smt::context::resolve_conflict",
+    "smt::context::restart",
     "smt::context::search",
+    "smt::context::setup_and_check",
     "::Theory::check",
     "BVSolverBitblast::postCheck",
     "TheoryEngine::check",

@@ -38,7 +38,7 @@ impl Growing {
 
     /// The simplest template that was found before `is_over`, at the same size.
     pub(super) fn reduce(&self, timer: &dyn Timer, is_over: &dyn Fn() -> bool) -> Result<Growing> {
-        let first = timer.time(Role::Reference, self.instance(), self.sample_limit())?;
+        let first = timer.time(Role::Reference, self.instance(), self.sample_limit() / 2.0)?;
         let reference_limit = REFERENCE_FACTOR * first.seconds + REFERENCE_NOISE;
 
         let mut best = self.clone();

@@ -184,7 +184,7 @@ impl Measuring<'_> {
                 break;
             };
 
-            let has_enough = measurable(&self.points).count() >= FEWEST_SIZES;
+            let has_enough = find_clear(&self.points).len() >= FEWEST_SIZES;
             if step <= 1.0 || (has_enough && step <= WIDEST_GAP) {
                 break;
             }
@@ -194,7 +194,8 @@ impl Measuring<'_> {
         Ok(())
     }
 
-    /// 0 if the reference takes no measurable time, even beyond the target's last size.
+    /// 0 if the reference takes no measurable time, even beyond the target's last size. Infinite if
+    /// it reaches its limit too soon for a slope.
     fn find_reference_degree(&self, target_degree: f64) -> Result<f64> {
         let start = find_start(&self.points, |it| &it.reference);
         let cost = |size: u32, run: &Measured| {
@@ -215,11 +216,12 @@ impl Measuring<'_> {
             let instance = Instance { template: self.template, size };
             let run = self.timer.time(Role::Reference, instance, self.demand.reference_limit())?;
 
-            // A run that its limit has ended shows a part of the slope.
-            costs.extend(cost(size, &run).filter(|_| run.solved || run.ran_out));
-            if !run.solved {
+            if run.ran_out {
+                return Ok(f64::INFINITY);
+            } else if !run.solved {
                 break;
             }
+            costs.extend(cost(size, &run));
         }
         Ok(fit_degree(&costs[costs.len().saturating_sub(MOST_FITTED)..]).unwrap_or(0.0))
     }
@@ -257,11 +259,16 @@ fn measure_step(pair: &[Point], all: &[Point]) -> f64 {
     }
 }
 
-/// The start has an error in proportion to its time, and the work of a small size. A smaller excess
-/// would make the slope too steep.
-fn measurable(points: &[Point]) -> impl DoubleEndedIterator<Item = &Point> {
-    let least = NOISE.max(find_start(points, |it| &it.target));
-    points.iter().filter(move |it| it.target.solved && excess(it, points) >= least)
+/// The largest answered sizes that have at least this excess.
+fn find_measurable(points: &[Point], least: f64) -> Vec<&Point> {
+    let all = points.iter().filter(|it| it.target.solved && excess(it, points) >= least);
+    all.rev().take(MOST_FITTED).collect()
+}
+
+/// The start has an error in proportion to its time, and the work of a small size. An excess below
+/// it would make a polynomial too steep.
+fn find_clear(points: &[Point]) -> Vec<&Point> {
+    find_measurable(points, NOISE.max(find_start(points, |it| &it.target)))
 }
 
 /// How the target's time grows. A jump has no degrees.
@@ -292,12 +299,16 @@ fn judge(points: &[Point]) -> std::result::Result<Shape, String> {
         return Ok(Shape { law: Law::Jump { size: pair[1].size }, degrees: None });
     }
 
-    let mut fitted: Vec<&Point> = measurable(points).rev().take(MOST_FITTED).collect();
+    let mut fitted = find_clear(points);
+    if fitted.len() < FEWEST_SIZES {
+        fitted = find_measurable(points, NOISE);
+    }
+
     let script_degree = fit_degree(&list_costs(&fitted, |it| it.bytes as f64)).unwrap_or(0.0);
     let law = Law::fit(&list_costs(&fitted, |it| excess(it, points)), script_degree);
-    if law.is_none() {
+    if fitted.len() < FEWEST_SIZES - 1 {
         // The first timeout gives a lower bound of the slope.
-        fitted.extend(points.iter().find(|it| it.target.ran_out));
+        fitted.extend(points.iter().find(|it| it.target.ran_out && excess(it, points) >= NOISE));
     }
 
     // The excess leaves the smallest script out, so the bytes that it is compared with do too.

@@ -79,6 +79,7 @@ fn a_series_tells_polynomials_exponentials_and_jumps_apart() {
     assert_eq!(judge(|n| 2e-8 * n.powi(6), linear), "grows as n^6.0");
     assert_eq!(judge(|n| 1e-6 * (n / 500.0).exp2(), |_| 0.0), "grows as 2^(n/500)");
     assert_eq!(judge(|n| 1e-6 * n.exp2(), linear), "grows as 2.0^n");
+    assert_eq!(judge(|n| 0.18 + 1e-6 * n.exp2(), |_| 0.0), "grows as 2.0^n");
     assert_eq!(judge(|n| 1e-7 * 3_f64.powf(n), linear), "grows as 3.0^n");
     assert_eq!(judge(|n| if n < 23.0 { 0.0 } else { 9.0 }, linear), "jumps at n = 23");
 }
@@ -97,6 +98,8 @@ fn a_constant_factor_a_shared_law_and_a_small_difference_are_no_defects() {
     assert!(judge(|n| 18.0 * quadratic(n), quadratic).contains("hardly faster"));
     assert!(judge(|n| 300.0 * quadratic(n), quadratic).contains("hardly faster"));
     assert!(judge(|n| 1e-5 * n.exp2(), |n| 1e-7 * n.exp2()).contains("hardly faster"));
+    assert!(judge(|n| 1e-7 * 3_f64.powf(n), |n| 1e-9 * 3_f64.powf(n)).contains("hardly faster"));
+    assert!(judge(|n| 1e-7 * 8_f64.powf(n), |n| 1e-9 * 8_f64.powf(n)).contains("hardly faster"));
     assert!(judge(|n| 4.0 * quadratic(n), quadratic).contains("no size has"));
     assert!(judge(|_| 9.0, linear).contains("smallest sizes"));
 }

@@ -60,7 +60,8 @@ impl GrowthReport {
         let words = match law {
             Law::Polynomial { .. } => "",
             Law::Exponential { .. } => " That is exponential.",
-            Law::Jump { .. } | Law::Steep => " It follows no law.",
+            Law::Jump { .. } => " It follows no law.",
+            Law::Steep => " The measured sizes are too few or too irregular for a law.",
         };
 
         let mut out =

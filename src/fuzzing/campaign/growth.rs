@@ -129,7 +129,7 @@ impl<'a> Campaign<'a> {
     }
 
     /// Returns where the template is slow. For each function, the store gets one template of the
-    /// first, second, fourth… family. One fix cures them all, and relatives have the same verdict.
+    /// first, second, fourth… family. One fix cures them all, and relatives mostly fare alike.
     fn note_slow(&mut self, slow: Slow, family: u64) -> Result<String, CampaignError> {
         let class = class_of(&slow.growing.template.example());
         let function = slow.growing.function.group().unwrap_or(&class).to_owned();
