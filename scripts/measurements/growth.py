@@ -30,8 +30,9 @@ def read_json(path: Path) -> Json:
 
 def read_defects(run: Path) -> list[Json]:
     """The confirmed defects of a run or a triage, in the order of its list."""
-    listed = run / "triage.json" if (run / "triage.json").exists() else run / "triage/triage.json"
-    return [it for it in read_json(listed)["defects"] if it["confirmed"]]
+    files = [*run.glob("defects/*/report.json"), *run.glob("clusters/*/report.json")]
+    confirmed = [it for it in map(read_json, files) if it["confirmed"]]
+    return sorted(confirmed, key=lambda it: it["cause"]["rank"])
 
 
 def read_growth_defects(run: Path) -> list[Json]:

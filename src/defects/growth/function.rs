@@ -14,7 +14,7 @@ const MOST: f64 = 0.5;
 const MUCH: f64 = 0.35;
 
 /// Parts of the names of further containers and numbers, which only do what a caller asks for.
-const CONTAINERS: [&str; 18] = [
+const CONTAINERS: [&str; 19] = [
     "NodeValue",
     "NodeTemplate",
     "TypeNode::",
@@ -24,6 +24,7 @@ const CONTAINERS: [&str; 18] = [
     "obj_ref<",
     "obj_mark<",
     "ast_mark",
+    "act_cache::",
     "ref_vector",
     "buffer<",
     "heap<",

@@ -131,21 +131,23 @@ impl<'a> Campaign<'a> {
     /// Returns where the template is slow. For each function, the store gets one template of the
     /// first, second, fourth… family. One fix cures them all, and relatives mostly fare alike.
     fn note_slow(&mut self, slow: Slow, family: u64) -> Result<String, CampaignError> {
-        let class = class_of(&slow.growing.template.example());
-        let function = slow.growing.function.group().unwrap_or(&class).to_owned();
+        // Without a name, nothing shows that an offspring is slow for a new reason.
+        let named = slow.growing.function.group().map(str::to_owned);
+        let function = named.unwrap_or_else(|| format!("unnamed in family {family}"));
 
         self.templates.slow += 1;
         let families = self.templates.population.count(&function, family);
         self.templates.source_of(family).functions += u32::from(families == Some(1));
 
         if families.is_some_and(usize::is_power_of_two) {
-            self.save_template(slow, class)?;
+            self.save_template(slow)?;
         }
         Ok(function)
     }
 
-    fn save_template(&mut self, slow: Slow, class: String) -> Result<(), CampaignError> {
+    fn save_template(&mut self, slow: Slow) -> Result<(), CampaignError> {
         let Slow { growing, target, reference } = slow;
+        let class = class_of(&growing.template.example());
         let config = self.setup.config;
         let describe = |solver: &str, run: &Measured| SearchRun {
             solver: solver.to_owned(),
