@@ -3,6 +3,8 @@
 
 use std::collections::VecDeque;
 
+use rustc_hash::FxHashSet;
+
 use super::edit::{Draft, Edit, takes_any_number};
 use super::search::{Search, Stop};
 use crate::smt::operator::declarations::named_by_commands;
@@ -213,13 +215,12 @@ fn descendants(script: &Script, term: TermId) -> Vec<TermId> {
     let terms = &script.terms;
     let mut queue: VecDeque<TermId> = terms.arguments(term).iter().copied().collect();
     let arguments = queue.len();
-    let mut seen: Vec<TermId> = Vec::new();
+    let mut seen = FxHashSet::default();
     let mut found = Vec::new();
     while let Some(next) = queue.pop_front() {
-        if seen.contains(&next) {
+        if !seen.insert(next) {
             continue;
         }
-        seen.push(next);
         if seen.len() > arguments && can_stand_for(script, next, term) {
             found.push(next);
         }
