@@ -2,8 +2,8 @@
  *
  * Setup compiles it against the libraries of the Python package, and declares here what it uses of their C interface
  * (there since cvc5 1.2). It differs from the command in these: a parse error has no line and column, which the interface
- * does not tell; what is wrong with an option is said as SMT-LIB has it, `(error "…")` on standard output; whatever only
- * the command does with a solver's results (--dump-models and the like, --stats) is refused. */
+ * does not tell; what is wrong with an option is said as SMT-LIB has it, `(error "…")` on standard output; of what only
+ * the command does with a solver's results, it dumps models, proofs and unsat cores, and refuses the rest, such as --stats. */
 
 #include <errno.h>
 #include <signal.h>
@@ -32,6 +32,8 @@ extern void cvc5_set_info(Cvc5 *, const char *, const char *);
 extern Cvc5SymbolManager *cvc5_symbol_manager_new(Cvc5TermManager *);
 extern Cvc5InputParser *cvc5_parser_new(Cvc5 *, Cvc5SymbolManager *);
 extern void cvc5_parser_set_file_input(Cvc5InputParser *, int, const char *);
+extern void cvc5_parser_set_str_input(Cvc5InputParser *, int, const char *, const char *);
+extern void cvc5_parser_delete(Cvc5InputParser *);
 extern Cvc5Command cvc5_parser_next_command(Cvc5InputParser *, const char **);
 extern const char *cvc5_cmd_invoke(Cvc5Command, Cvc5 *, Cvc5SymbolManager *);
 extern const char *cvc5_cmd_get_name(Cvc5Command);
@@ -102,6 +104,21 @@ static const char *const refused[] = {
     "copyright",  "interactive", "early-exit",  "segv-spin",      "force-no-limit-cpu-while-dump",
 };
 
+/* An option, the answer after which it prints, and the command that prints the same. */
+static const struct Dump {
+  const char *option, *answer, *command;
+} dumps[] = {
+    {"dump-models", "sat\n", "(get-model)"},
+    {"dump-proofs", "unsat\n", "(get-proof)"},
+    {"dump-unsat-cores", "unsat\n", "(get-unsat-core)"},
+};
+
+static bool is_dump(const char *name) {
+  for (size_t i = 0; i < sizeof dumps / sizeof *dumps; i++)
+    if (!strcmp(name, dumps[i].option)) return true;
+  return false;
+}
+
 static bool is_known(Cvc5 *solver, const char *name) {
   static const char **names;
   static size_t count;
@@ -169,7 +186,7 @@ static bool read_option(Cvc5 *solver, char *word, const char *next) {
     return false;
   }
   for (size_t i = 0; i < sizeof refused / sizeof *refused; i++)
-    if (!strncmp(name, refused[i], strlen(refused[i])))
+    if (!strncmp(name, refused[i], strlen(refused[i])) && !is_dump(name))
       fail("not available, because it is the work of cvc5's command, and this is its library: --", name);
   bool no = !is_known(solver, name) && !strncmp(name, "no-", 3);
   if (no) name += 3;
@@ -232,6 +249,28 @@ static bool declares(const char *name) {
   return begins(name, names);
 }
 
+/* Prints what the options ask for after this answer. */
+static void dump_after(const char *printed, Cvc5 *solver, Cvc5SymbolManager *symbols) {
+  /* The next command takes back the text. */
+  char answer[16];
+  snprintf(answer, sizeof answer, "%s", printed);
+
+  for (size_t i = 0; i < sizeof dumps / sizeof *dumps; i++) {
+    if (strcmp(answer, dumps[i].answer) || strcmp(cvc5_get_option(solver, dumps[i].option), "true")) continue;
+
+    Cvc5InputParser *parser = cvc5_parser_new(solver, symbols);
+    cvc5_parser_set_str_input(parser, SMT_LIB, dumps[i].command, dumps[i].option);
+    const char *message = NULL;
+    Cvc5Command command = cvc5_parser_next_command(parser, &message);
+    if (!command) fail("", message ? message : dumps[i].command);
+
+    fputs(cvc5_cmd_invoke(command, solver, symbols), stdout);
+    check();
+    fflush(stdout);
+    cvc5_parser_delete(parser);
+  }
+}
+
 int main(int count, char **words) {
   install_handlers();
   Cvc5TermManager *terms = cvc5_term_manager_new();
@@ -262,6 +301,7 @@ int main(int count, char **words) {
       fputs(printed, stdout);
       fflush(stdout);
       failed = !strncmp(printed, "(error ", 7) && !reads_on(name, printed);
+      if (!strncmp(name, "check-sat", 9)) dump_after(printed, solver, symbols);
     }
     /* The command returns to its command line, but the library to its own defaults. */
     if (!strcmp(name, "reset")) read_arguments(solver, count, words);

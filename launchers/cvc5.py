@@ -9,6 +9,9 @@ SHORT = {"-i": "--incremental", "-m": "--produce-models", "-L": "--lang", "-o": 
          "-v": "--verbosity=1", "-V": "--version", "-h": "--help"}
 # They are the command's own work.
 REFUSED = ("dump-", "stats", "help", "show-", "copyright", "interactive", "early-exit", "segv-spin")
+# An option, the answer after which it prints, and the command that prints the same.
+DUMPS = {"dump-models": ("sat\n", "(get-model)"), "dump-proofs": ("unsat\n", "(get-proof)"),
+         "dump-unsat-cores": ("unsat\n", "(get-unsat-core)")}
 # After an error in one of these the command reads on.
 HARMLESS = ("get-", "block-", "set-info", "set-option")
 # A script that is only parsed needs these, so that what follows can be read.
@@ -34,7 +37,7 @@ def read_arguments(solver):
         if name == "version":
             say("This is cvc5 version " + text(solver.getVersion()).partition("-")[0] + "\n")
             end(0)
-        if name.startswith(REFUSED):
+        if name.startswith(REFUSED) and name not in DUMPS:
             fail("not available, because it is the work of cvc5's command, and this is its library: " + word)
         if name not in known and name.removeprefix("no-") in known:
             name, value = name.removeprefix("no-"), "false"
@@ -48,6 +51,16 @@ def read_arguments(solver):
     if len(files) != 1:
         fail("expected one file: this does not read standard input")
     return options, files[0]
+
+
+def dump_after(printed, solver, symbols):
+    """Prints what the options ask for after this answer."""
+    for option, (answer, command) in DUMPS.items():
+        if printed == answer and solver.getOption(option) == "true":
+            parser = cvc5.InputParser(solver, symbols)
+            parser.setIncrementalStringInput(cvc5.InputLanguage.SMT_LIB_2_6, option)
+            parser.appendIncrementalStringInput(command)
+            say(text(parser.nextCommand().invoke(solver, symbols)))
 
 
 def main():
@@ -72,6 +85,8 @@ def main():
             continue
         printed = text(command.invoke(solver, symbols))
         say(printed)
+        if name.startswith("check-sat"):
+            dump_after(printed, solver, symbols)
         if name == "reset":
             # The command returns to its command line, but the library to its own defaults.
             for option, value in options.items():

@@ -35,12 +35,22 @@ def fall(message):
 
 def library(name):
     """The solver's module, from the wheel that the launcher lies in."""
-    sys.path.insert(0, __file__.rpartition("/")[0] + "/..")
+    # A link to the launcher may lie anywhere.
+    descriptor = posix.open(__file__, posix.O_RDONLY)
+    folder = posix.readlink(f"/proc/self/fd/{descriptor}").rsplit("/", 2)[0]
+    posix.close(descriptor)
+
+    # Beside a copy lie the user's own files, which we must neither import nor advise to remove.
+    if not folder.rpartition("/")[2].startswith(name + "-") or not posix.access(f"{folder}/bin/{name}.made-of", posix.F_OK):
+        say(f"{name}: this command works only in the folder in which setup made it: link it instead of copying it\n", 2)
+        end(1)
+
+    sys.path.insert(0, folder)
     try:
         return __import__(name)
     except ImportError as error:
         say(f"{name}: expected a wheel for the Python that starts it, {sys.executable}: {error}; "
-            f"remove the folder {sys.path[0]} and run setup again\n", 2)
+            f"remove the folder {folder} and run setup again\n", 2)
         end(1)
 
 

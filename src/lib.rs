@@ -57,4 +57,8 @@ pub use {
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub use compat::paths::*;
 #[doc(hidden)]
-pub use {defects::store::list_of_store, solvers::coverage::code::blocks_of_code};
+pub use {
+    defects::oracle::optima::list_optima, defects::oracle::refusal::name_command,
+    defects::store::list_of_store, smt::text::log::as_one_script,
+    solvers::coverage::code::blocks_of_code,
+};

@@ -41,6 +41,10 @@ fuzz_target!(|bytes: &[u8]| {
     assert!(mulstringfuzz::explain::statistics(&output).len() <= output.len());
     assert!(mulstringfuzz::explain::quantifier_instances(&output).len() <= output.lines().count());
     assert!(mulstringfuzz::explain::sampled_frames(&output).count() <= output.lines().count());
+    assert!(mulstringfuzz::list_optima(&output).iter().all(|value| !value.is_empty()));
+    let message = String::from_utf8_lossy(stderr);
+    let named = mulstringfuzz::name_command(&message, &output);
+    assert!(named == message || message.contains(": "));
     if let Some(version) = Version::find_in(&output) {
         assert_eq!(version.to_string().parse(), Ok(version));
     }

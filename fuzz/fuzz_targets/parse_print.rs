@@ -71,6 +71,8 @@ fn reads_back(script: &Script, read: Reader) {
 }
 
 fuzz_target!(|text: &str| {
+    assert_eq!(mulstringfuzz::as_one_script(text).lines().count(), text.lines().count());
+
     let options = ParseOptions::default();
     let lenient = parse_lenient(text, "fuzz", &options);
     if let Ok(script) = &lenient {

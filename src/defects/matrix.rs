@@ -16,6 +16,7 @@ use crate::defects::oracle::all_commands::AllCommands;
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::model::has_option_of_meaning;
+use crate::defects::oracle::omissions::Adaptation;
 use crate::defects::oracle::prover::Prover;
 use crate::smt::semantics::interpretation::Interpretation;
 use crate::smt::smtlib::script::Script;
@@ -137,6 +138,11 @@ impl Cell {
     /// That of a run on which this program itself failed: no fault of the solver's.
     fn internal(message: String) -> Cell {
         Cell { result: INTERNAL_ERROR, detail: message, seconds: 0.0, verdict: Verdict::Unclear }
+    }
+
+    fn add_detail(&mut self, more: &str) {
+        let gap = if self.detail.is_empty() { "" } else { "; " };
+        self.detail = format!("{}{gap}{more}", self.detail);
     }
 
     /// Whether this program itself failed.
@@ -287,7 +293,9 @@ fn timed(
     interrupt: &Interrupt,
 ) -> Option<Run> {
     let all = or_cell(|| AllCommands::of(script, prover, limit, Judge::new(interrupt)))?;
-    Some(all.map_or_else(Run::from, |all| Run::of_all_commands(script, &all, limit)))
+    let mut run = all.map_or_else(Run::from, |all| Run::of_all_commands(script, &all, limit));
+    run.notes = Adaptation::of(script, prover).describe("it");
+    Some(run)
 }
 
 /// The result of runs, or the cell that says why there is none; `None` after an interrupt.

@@ -111,11 +111,16 @@ impl Bench {
         anyhow::ensure!(!interrupt.is_set(), EvaluateError::Interrupted);
         let [target, reference] = solvers.map(Solver::label);
         let generator = &config.generator;
+        let advice = if parts.len() > 1 {
+            "check the solvers' options"
+        } else {
+            "choose another, such as all"
+        };
         anyhow::ensure!(
             !general.families.is_empty(),
             SolverUnusable(format!(
                 "{target} and {reference} do not both read the scripts of --generator \
-                 {generator}: choose another, such as all"
+                 {generator}: {advice}"
             ))
         );
         Ok(general)

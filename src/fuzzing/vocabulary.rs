@@ -61,7 +61,7 @@ impl Answers {
         self.settings = Some(settings.clone());
 
         // What a safe mode refuses is experimental. A user who names one theory gets all of it.
-        let safe = if parts.len() > 1 { solvers[0].in_safe_mode() } else { None };
+        let safe = if parts.len() > 1 { solvers[0].in_default_safe_mode() } else { None };
         let target = safe.as_ref().unwrap_or(solvers[0]);
         let trials = [Trial::of(target, interrupt)?, Trial::of(solvers[1], interrupt)?];
 

@@ -57,7 +57,7 @@ pub struct Written {
 pub fn write(folders: &[PathBuf], out: &Path) -> Result<Written, ReportError> {
     let study = Study::read(folders)?;
     let plots = Plots::of(&study);
-    let folder = out.join("plots");
+    let folder = out.join(PLOTS);
     std::fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
     let all: Vec<&Figure> = plots.all().collect();
     all.par_iter().try_for_each(|figure| write_figure(figure, &folder))?;
@@ -93,11 +93,12 @@ pub fn write_matrix(matrix: &Matrix, out: &Path) -> Result<(), ReportError> {
     write_figure(&plots::releases::figure(matrix), out)
 }
 
+pub(crate) const PLOTS: &str = "plots";
 pub(crate) const COMPARISON_PAGE: &str = "compare.html";
 
 /// Writes the page of a comparison in `out`, and its plots in `plots/`.
 pub(crate) fn write_comparison(compared: &Compared, out: &Path) -> Result<(), ReportError> {
-    let folder = out.join("plots");
+    let folder = out.join(PLOTS);
     std::fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
 
     let figures = plots::compared::figures(compared);

@@ -3,6 +3,7 @@
 
 mod compression;
 mod encoding;
+pub(crate) mod log;
 mod pasted;
 
 use std::io;

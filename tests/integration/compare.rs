@@ -110,7 +110,7 @@ fn an_option_that_restores_a_loss_is_tried_on_all_queries() {
 }
 
 #[test]
-fn a_stopped_comparison_offers_its_continuation_and_a_finished_one_a_search() {
+fn a_comparison_offers_its_continuation_then_its_triage_and_then_a_search() {
     let (folder, limit) = folder_with(&[("my query", GIVES_UP)]);
     let offered = |said: &str| {
         let offer = said.lines().find_map(|line| line.strip_prefix("next: mulstringfuzz "));
@@ -124,9 +124,124 @@ fn a_stopped_comparison_offers_its_continuation_and_a_finished_one_a_search() {
     let said = folder.run(&offered(&said).replace("--budget 1ms", ""));
     has(&said, &["## 1 regression", "`my query`"]);
 
+    let said = folder.run(&offered(&said));
+    has(&said, &["## 1 change"]);
+
     let search = offered(&said).replace("--budget 10m", "--evaluations 1 --no-triage --out run");
     folder.run(&search);
     has(&folder.read("run/evaluations.csv"), &["my query.smt2"]);
+}
+
+#[test]
+fn an_unfinished_comparison_replaces_no_finished_one() {
+    let (folder, limit) = folder_with(&[("lost", GIVES_UP)]);
+    let compare = format!("compare q {UPGRADE} {limit} --no-triage --fail-on-regression");
+    folder.ends(1, &compare);
+    let finished = folder.read("compared/compare.json");
+
+    has(&folder.ends(1, &format!("{compare} --budget 1ms")), &["keeps its result"]);
+    assert_eq!(folder.read("compared/compare.json"), finished);
+
+    // The folder must not seem to hold the result of other queries.
+    folder.write("q/new.smt2", EASY);
+    has(&folder.run(&format!("{compare} --budget 1ms")), &["kept in compared/earlier-1"]);
+    assert_eq!(folder.read("compared/earlier-1/compare.json"), finished);
+    has(&folder.read("compared/compare.md"), &["on 2 queries", "Not finished"]);
+    has(&folder.run(&format!("{compare} --known compared/earlier-1")), &["Known already: 1"]);
+}
+
+#[test]
+fn an_option_that_the_new_version_lacks_is_a_regression_and_stands_in_every_file() {
+    let (folder, limit) =
+        folder_with(&[("old", &format!("(set-option :smt.seq.split_w_len false){EASY}"))]);
+
+    let said = folder.ends(1, &format!("compare q {UPGRADE} {limit} --fail-on-regression"));
+    has(
+        &said,
+        &["| `old` | refused |", "does not accept :smt.seq.split_w_len; without that: same"],
+    );
+
+    let downgrade = format!("compare q --target z3@5.4.2 --reference z3@5.5.0 {limit} -o back");
+    folder.run(&format!("{downgrade} --fail-on-regression"));
+    for ending in ["md", "csv", "json", "html"] {
+        has(&folder.read(&format!("back/compare.{ending}")), &[":smt.seq.split_w_len"]);
+    }
+    for command in ["matrix q --solver z3@5.5.0 --json", "regress q --target z3@5.5.0 --json"] {
+        has(&folder.run(command), &["does not accept: :smt.seq.split_w_len"]);
+    }
+}
+
+#[test]
+fn another_optimum_is_a_regression_unless_the_reference_is_proven_wrong() {
+    // Z3 4.15.3 says that the largest `a` is 0.
+    let script = "(set-option :opt.priority box)(declare-const a Real)(declare-const b Real)\
+                  (assert (< a 5))(maximize a)(maximize b)(check-sat)";
+    let folder = Folder::new(script, &["z3@4.15.3", "z3@4.8.10"]);
+    let compare = |code, target, reference| {
+        let solvers = format!("--target z3@{target} --reference z3@{reference}");
+        folder.ends(code, &format!("compare a.smt2 {solvers} --fail-on-regression"))
+    };
+
+    let optima = "the optimum of a is 0 against 5 - epsilon; z3@4.15.3 is wrong";
+    has(&compare(1, "4.15.3", "4.8.10"), &["| `a` | opposite |", optima]);
+    has(&compare(0, "4.8.10", "4.15.3"), &["z3@4.15.3 is wrong"]);
+
+    let matrix = folder.run("matrix a.smt2 --solver z3@4.8.10 --solver z3@4.15.3");
+    has(&matrix, &["contradict each other", "the optimum of a is 0"]);
+}
+
+#[test]
+fn a_wrong_answer_is_no_win() {
+    let script = "(declare-const n Int)(assert (= (* 2 n) 246912))(check-sat)";
+    let folder = Folder::new(script, &["z3@5.5.0"]);
+    // No release is known to be wrong where another gives up.
+    let solvers = [("liar", "echo unsat"), ("unsure", "echo unknown")];
+    folder.write("own.toml", solvers.map(|it| solver_that(&folder.path(""), it.0, it.1)).concat());
+    let compare = |target| {
+        let solvers = format!("--profiles own.toml --target {target} --reference unsure");
+        folder.json(&format!("compare a.smt2 {solvers} --no-triage"))
+    };
+
+    let wrong = compare("liar");
+    assert_eq!([&wrong["counts"]["wrong"], &wrong["target"]["solved"]], [1, 0], "{wrong}");
+    assert_eq!(find(&wrong, "a")["regression"], true);
+
+    let right = compare("z3@5.5.0");
+    assert_eq!(find(&right, "a")["verdict"], "won");
+    assert_eq!(find(&right, "a")["check"]["result"], "verified");
+}
+
+#[test]
+fn a_proof_that_another_solver_loses_gets_its_option_and_stays_a_proof() {
+    let script = "(set-logic ALL)(declare-const cells (Array (_ BitVec 24) (_ BitVec 4)))\
+                  (declare-const j (_ BitVec 12))\
+                  (assert (forall ((i (_ BitVec 12))) \
+                  (= #x1 (select cells (bvadd #x000003 ((_ zero_extend 12) i))))))\
+                  (assert (= #x2 (select cells (bvadd #x000003 ((_ zero_extend 12) j)))))\
+                  (check-sat)";
+    let folder = Folder::new(script, &["cvc5@1.4.2", "z3@5.5.0"]);
+    let limit = option(limit_for("z3@5.5.0", script, Duration::from_secs(1)));
+
+    let solvers = "--target cvc5@1.4.2 --reference z3@5.5.0";
+    let compared = folder.json(&format!("compare a.smt2 {solvers} --limit {limit}"));
+    let remedy = &find(&compared, "a")["remedy"];
+    assert_eq!([&remedy["option"], &remedy["run"]["result"]], ["--enum-inst", "unsat"]);
+    has(&folder.read("compared/compare.md"), &["## Remedies", "restores 1 of the 1"]);
+
+    let report = folder.read("compared/triage/clusters/001/report.md");
+    assert!(report.contains("unsat") && !report.contains("QF_"), "{report}");
+}
+
+#[test]
+fn an_error_names_the_users_line_and_the_offer_a_file_that_has_a_query() {
+    let script = "; two scripts\n(assert true)(check-sat)(exit)\n\n(assert true)\n\n\
+                  (assert\n  (= \"a\" \"b\"))\n(check-sat)";
+    let folder = Folder::new(script, &["bitwuzla", "z3@5.5.0"]);
+    folder.write("idle.smt2", "(declare-const p Bool)");
+
+    let said = folder.run("compare idle.smt2 a.smt2 --target bitwuzla --reference z3@5.5.0");
+    has(&said, &["a.smt2:6: ", "skipped idle.smt2: it has no check-sat", "--seeds a.smt2"]);
+    assert!(!said.contains("instance.smt2"), "{said}");
 }
 
 #[test]

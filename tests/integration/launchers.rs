@@ -128,6 +128,43 @@ fn options_are_taken_as_the_commands_take_them() {
 }
 
 #[test]
+fn cvc5_dumps_what_verifiers_ask_for_after_each_answer() {
+    let script = "(set-logic QF_UF)(declare-const p Bool)(assert (! p :named first))(check-sat)\
+                  (assert (not p))(check-sat)";
+    for name in ["cvc5@1.4.2", "cvc5@1.1.2"] {
+        for (option, printed) in [
+            ("--dump-models", "sat\n(\n(define-fun p () Bool true)"),
+            ("--dump-unsat-cores", "unsat\n(\nfirst"),
+            ("--dump-proofs", "unsat\n("),
+        ] {
+            let options = RunOptions { incremental: true, ..RunOptions::default() };
+            let (answer, run) = run(&with_options(name, option), script, options);
+            let output = run.stdout_text();
+            assert!(answer == Answer::Unsat && output.contains(printed), "{name}: {output}");
+        }
+    }
+}
+
+#[test]
+fn a_link_to_a_launcher_works_and_a_copy_advises_to_remove_nothing() {
+    let home = tempfile::tempdir().expect("a folder");
+    let bin = home.path().join("bin");
+    let launcher = solver("bitwuzla").executable;
+    std::fs::create_dir(&bin).expect("a folder");
+    std::os::unix::fs::symlink(&launcher, bin.join("link")).expect("a link");
+    std::fs::copy(&launcher, bin.join("copy")).expect("a copy");
+
+    let ask_version = |name| {
+        let command = Command::new(bin.join(name)).arg("--version");
+        process::run(command, &Limits::cpu(CPU_SECONDS), &Interrupt::new()).expect("it starts")
+    };
+    assert_eq!(ask_version("link").exit, Exit::Code(0));
+
+    let said = ask_version("copy").stderr_text();
+    assert!(said.contains("link it instead") && !said.contains("remove"), "{said}");
+}
+
+#[test]
 fn strings_and_numbers_are_refused_in_the_solvers_words() {
     for name in ["bitwuzla", "boolector"] {
         for sort in ["String", "Int", "Real"] {

@@ -67,6 +67,7 @@ mod table1_smoke;
 mod trying_solvers;
 mod tutorials_real;
 mod users_files;
+mod users_logs;
 mod users_queries;
 mod users_scripts;
 mod users_solvers;

@@ -169,3 +169,13 @@ fn a_build_with_address_sanitizer_runs_and_its_memory_error_is_a_crash() {
         has(&said, &["PASS  a.smt2", "FAIL  b.smt2: crash", "heap-buffer-overflow", " in main"]);
     }
 }
+
+#[test]
+fn an_option_that_safe_mode_refuses_stops_no_search() {
+    let folder = Folder::new("", &["cvc5@1.4.2", "z3@5.5.0"]);
+    folder.run(
+        "fuzz --target 'cvc5@1.4.2 --no-nl-cov' --reference z3@5.5.0 --generator all \
+         --evaluations 4 --limit 200ms --no-triage --no-hunt --no-confirm --no-learn --out run",
+    );
+    assert!(folder.read("run/evaluations.csv").lines().count() > 4);
+}

@@ -4,10 +4,11 @@ use std::io::{IsTerminal as _, Write};
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
-use crate::commands::job::input::{load_theories, read};
+use crate::commands::job::input::{load_theories, read_unchanged};
 use crate::defects::results::scripts_at;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseError, ParseOptions, parse_all};
+use crate::smt::text::log;
 use crate::support::failure::AlreadyReported;
 use crate::support::number::positive;
 use crate::support::stderr::say;
@@ -101,20 +102,20 @@ pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
 }
 
 fn check(file: &Path, args: &Args) -> Checked {
-    let text = match read(file) {
-        Ok(text) => text,
+    let text = match read_unchanged(file) {
+        Ok(text) => log::as_one_script(&text),
         Err(error) => return unread(file, format!("{error:#}")),
     };
     let name = file.display().to_string();
     let options = ParseOptions { dialect: args.dialect };
     let (script, errors) = parse_all(&text, &name, &options, args.max_errors.max(1));
     for error in &errors {
-        say!("{error}");
+        say!("{}", log::place_in_file(error.clone()));
         if std::io::stderr().is_terminal() {
             say!("{}", excerpt(&text, error));
         }
     }
-    let errors: Vec<Error> = errors.into_iter().map(Error::from).collect();
+    let errors: Vec<Error> = errors.into_iter().map(log::place_in_file).map(Error::from).collect();
     Checked {
         file: name,
         valid: errors.is_empty(),

@@ -9,13 +9,14 @@ use anyhow::Context;
 
 use super::closing::{offer, see};
 use crate::commands::exit::Status;
-use crate::commands::job::compare::{self as job, CompareRequest, Depth};
+use crate::commands::job::compare::{self as job, CompareRequest, Depth, Ended};
 use crate::commands::job::write_json;
 use crate::defects::compare::{Compared, Pair, Verdict};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::parse_duration;
 use crate::support::number::positive;
+use crate::support::offer::Offer;
 use crate::support::stderr::say;
 use crate::support::threads::cores;
 
@@ -32,7 +33,7 @@ Examples:
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct CompareArgs {
-    /// Scripts, or folders of scripts
+    /// Scripts, logs of scripts that end in (exit), or folders of these
     #[arg(value_name = "PATH", required = true)]
     inputs: Vec<PathBuf>,
     /// The new solver: "NAME@VERSION OPTION…", or the path of an executable
@@ -44,7 +45,7 @@ pub(crate) struct CompareArgs {
     /// A file with more solver profiles
     #[arg(long, value_name = "FILE", help_heading = "Solvers")]
     profiles: Option<PathBuf>,
-    /// CPU time of each solver on each file
+    /// CPU time of each solver on each script
     #[arg(
         long,
         value_name = "TIME",
@@ -100,6 +101,20 @@ impl CompareArgs {
         }
     }
 
+    fn choose_next(&self, mut request: CompareRequest, compared: &Compared) -> Offer {
+        if compared.stopped.is_none() {
+            if !request.lacks_causes(compared) {
+                return request.search(compared).unwrap_or_else(|| request.matrix(compared));
+            }
+            request.depth = Depth::Causes;
+        }
+
+        request
+            .continuation()
+            .with_flag(self.fail_on_regression.then_some("--fail-on-regression"))
+            .with_flag(self.json.then_some("--json"))
+    }
+
     pub(crate) fn run(
         &self,
         interrupt: &Interrupt,
@@ -116,7 +131,8 @@ impl CompareArgs {
                 .context("cannot print the result")
         };
 
-        let compared = job::run(&request, &mut |it: &Compared| print(it.counts_text()), interrupt)?;
+        let Ended { compared, has_new_regression } =
+            job::run(&request, &mut |it: &Compared| print(it.counts_text()), interrupt)?;
         print(compared.causes_text())?;
         if self.json {
             write_json(output, &compared)?;
@@ -125,16 +141,15 @@ impl CompareArgs {
         if self.fail_on_regression && compared.count(Verdict::Unsettled) > 0 {
             say!("warning: the check is incomplete, because some queries are unsettled");
         }
+        if self.fail_on_regression && !compared.left_out.is_empty() {
+            say!("warning: the check is incomplete, because some scripts are skipped");
+        }
         see(job::pages(&self.out));
-        let continuation = request
-            .continuation()
-            .with_flag(self.fail_on_regression.then_some("--fail-on-regression"))
-            .with_flag(self.json.then_some("--json"));
-        offer(&if compared.stopped.is_some() { continuation } else { request.search(&compared) });
+        offer(&self.choose_next(request, &compared));
 
         Ok(if interrupt.is_set() {
             Status::Interrupted
-        } else if self.fail_on_regression && compared.new_regressions().next().is_some() {
+        } else if self.fail_on_regression && has_new_regression {
             Status::DefectsFound
         } else {
             Status::Done

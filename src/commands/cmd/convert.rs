@@ -7,7 +7,7 @@ use anyhow::Context as _;
 
 use super::closing::close_scripts;
 use crate::commands::job::destination::{for_each_script, write_one};
-use crate::commands::job::input::{dialect_in_run, load_theories, read, warn_of_escapes};
+use crate::commands::job::input::{dialect_in_run, load_theories, read_unchanged, warn_of_escapes};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse_lenient};
 use crate::solvers::evaluate::written::with_old_regexes;
@@ -59,7 +59,7 @@ fn convert(
     output: &mut dyn Write,
 ) -> anyhow::Result<()> {
     let name = file.display().to_string();
-    let text = read(file)?;
+    let text = read_unchanged(file)?;
     let script = parse_lenient(
         &text,
         &name,

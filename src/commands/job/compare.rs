@@ -11,8 +11,9 @@ use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use crate::commands::console::Console;
-use crate::defects::compare::{Compared, Pair, Verdict};
+use crate::defects::compare::{Compared, Pair, Row, Verdict};
 use crate::defects::reports::Stopped;
+use crate::smt::text::log::find_origin;
 use crate::solvers::solver::process::{Interrupt, Scratch};
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::note;
@@ -68,15 +69,41 @@ impl CompareRequest {
             .with_paths("--out", [&self.out])
     }
 
-    /// The search that begins with the queries of the first input, and knows the changes.
-    pub(crate) fn search(&self, compared: &Compared) -> Offer {
-        let triage = (!compared.changes.is_empty()).then(|| self.out.join(folder::TRIAGE));
-        self.offer("fuzz")
-            .with("--generator", ["all"])
-            .with_paths("--seeds", self.inputs.first())
-            .with_paths("--known", triage)
-            .with_time("--budget", Some(Duration::from_mins(10)))
+    /// Whether the same command has more to do if it looks for causes.
+    pub(crate) fn lacks_causes(&self, compared: &Compared) -> bool {
+        let has_cause = |row: &Row| row.outcome.verdict.is_loss() || row.outcome.is_for_hunt();
+        self.depth == Depth::Verdicts && compared.new_regressions().any(has_cause)
     }
+
+    /// The search that begins with the input that has the worst query, and knows the changes.
+    /// `None` if the two solvers have no query in common.
+    pub(crate) fn search(&self, compared: &Compared) -> Option<Offer> {
+        let worst = compared.queries.iter().find(|row| row.scored_runs().is_some())?;
+        let (file, _) = find_origin(&worst.file);
+        let seeds = self.inputs.iter().find(|it| file.starts_with(it) || **it == worst.file)?;
+        let triage = (!compared.changes.is_empty()).then(|| self.out.join(folder::TRIAGE));
+
+        let search = self
+            .offer("fuzz")
+            .with("--generator", ["all"])
+            .with_paths("--seeds", [seeds])
+            .with_paths("--known", triage)
+            .with_time("--budget", Some(Duration::from_mins(10)));
+        Some(search)
+    }
+
+    /// The command that shows both solvers' whole messages on the first query.
+    pub(crate) fn matrix(&self, compared: &Compared) -> Offer {
+        Offer::of_runs("matrix", self.limit, self.profiles.as_deref())
+            .on(compared.queries.first().map(|row| &row.file))
+            .with("--solver", [&self.solvers.reference, &self.solvers.target])
+    }
+}
+
+pub(crate) struct Ended {
+    pub(crate) compared: Compared,
+    /// A stopped comparison also has those of the same one that was finished before.
+    pub(crate) has_new_regression: bool,
 }
 
 /// Compares, and writes the results after each step. `on_verdicts` gets them before the causes are
@@ -85,26 +112,33 @@ pub(crate) fn run(
     request: &CompareRequest,
     on_verdicts: &mut dyn FnMut(&Compared) -> anyhow::Result<()>,
     interrupt: &Interrupt,
-) -> anyhow::Result<Compared> {
+) -> anyhow::Result<Ended> {
     note::show_only_a_few();
     folder::check(request)?;
     let files = queries::list(request)?;
     let builds = Build::find_both(request, interrupt)?;
     let deadline = request.budget.and_then(|budget| Instant::now().checked_add(budget));
 
-    let folder = Folder::open(request, &builds)?;
+    let folder = Folder::open(request, &builds, &files)?;
+    let helpers = solvers::find_helpers(request, &builds)?;
     // This keeps the root of the scratch folders, which each run would otherwise make and remove.
     let _scratch = Scratch::new()?;
     let console = Console::new(request.jobs.get());
     let pool = thread_pool(request.jobs.get())?;
-    let rounds = Rounds { request, files: &files, folder: &folder, pool: &pool, console: &console };
+    let rounds = Rounds {
+        request,
+        files: &files,
+        folder: &folder,
+        helpers: &helpers,
+        pool: &pool,
+        console: &console,
+    };
     let why_stopped = || if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
 
     let on_progress = |so_far: &mut Compared| {
         console.say(&format!("So far:\n{}", so_far.counts_text()));
-        // A kill leaves these files.
         so_far.stopped = Some(Stopped::Interrupted);
-        folder.write(so_far)
+        folder.write_progress(so_far)
     };
     let (compared, is_cut) = interrupt.until(deadline, |halt| {
         (rounds.compare(builds.map(|it| it), &on_progress, halt), halt.is_set())
@@ -114,14 +148,21 @@ pub(crate) fn run(
     let mut compared = compared?;
     queries::check_any_read(&compared)?;
     compared.stopped = (is_cut && compared.count(Verdict::Unsettled) > 0).then(why_stopped);
-    folder.write(&compared)?;
+    let looks_for_causes = request.depth == Depth::Causes && compared.stopped.is_none();
+    if !looks_for_causes {
+        let has_new_regression = folder.write_result(&compared)?;
+        on_verdicts(&compared)?;
+        return Ok(Ended { compared, has_new_regression });
+    }
+
+    compared.stopped = Some(Stopped::Interrupted);
+    folder.write_progress(&compared)?;
     on_verdicts(&compared)?;
 
-    if request.depth == Depth::Causes && compared.stopped.is_none() {
-        let deadline = deadline.unwrap_or_else(|| Instant::now() + EXPLAINING_TIME);
-        let progress = explanation::explain(&mut compared, &rounds, &builds, deadline, interrupt)?;
-        compared.stopped = (progress == explanation::Progress::Cut).then(why_stopped);
-        folder.write(&compared)?;
-    }
-    Ok(compared)
+    let deadline = deadline.unwrap_or_else(|| Instant::now() + EXPLAINING_TIME);
+    let progress = explanation::explain(&mut compared, &rounds, &builds, deadline, interrupt)?;
+    compared.stopped = (progress == explanation::Progress::Cut).then(why_stopped);
+
+    let has_new_regression = folder.write_result(&compared)?;
+    Ok(Ended { compared, has_new_regression })
 }

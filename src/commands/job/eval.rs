@@ -14,10 +14,12 @@ use crate::smt::semantics::evidence::{Evidence, evidence};
 use crate::smt::semantics::model;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::lexer::{Lexer, TokenKind, line_and_column};
-use crate::smt::smtlib::parser::{ParseOptions, detect, parse};
+use crate::smt::smtlib::outline::{WrittenCommand, find_commands};
+use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::print_term;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{TermId, Terms};
+use crate::smt::text::log::{find_origin, place_in_file};
 use crate::solvers::solver::answer::Answer;
 use crate::support::text::shortened;
 
@@ -84,7 +86,8 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
     );
     load_theories(&args.theory)?;
     let (name, text) = (args.file.display().to_string(), read(&args.file)?);
-    let script = parse(&text, &name, &ParseOptions::default())?;
+    let script = parse(&text, &name, &ParseOptions::default()).map_err(place_in_file)?;
+    let name = find_origin(&args.file).0.display().to_string();
     let printed = read(&args.model)?;
     let needs_model = script.declarations().next().is_some();
     anyhow::ensure!(
@@ -118,7 +121,7 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
         let mut evaluator = Evaluator::new(&part, &interpretation);
         let places = assertion_indices(&script)
             .into_iter()
-            .zip(places_of_assertions(&text))
+            .zip(places_of_assertions(&args.file, &text))
             .filter(|(position, _)| holds(position));
         for (assertion, (_, (line, column))) in part.assertions().zip(places) {
             let outcome = evaluator.value(assertion);
@@ -223,39 +226,19 @@ fn shown(terms: &Terms, term: TermId) -> String {
     )
 }
 
-/// Line and column of each `(assert …)`, in order.
-fn places_of_assertions(text: &str) -> Vec<(usize, usize)> {
-    let mut lexer = Lexer::new(text, detect(text) == Dialect::SmtLib20);
-    let (mut places, mut depth, mut open) = (Vec::new(), 0_usize, None);
-    while let Ok(token) = lexer.next_token()
-        && token.kind != TokenKind::End
-    {
-        let begins = open.take();
-        match token.kind {
-            TokenKind::LeftParenthesis => {
-                open = (depth == 0).then_some(token.start as usize);
-                depth += 1;
-            }
-            TokenKind::RightParenthesis => depth = depth.saturating_sub(1),
-            TokenKind::Symbol if &text[token.start as usize..token.end as usize] == "assert" => {
-                places.extend(begins);
-            }
-            _ => {}
-        }
-    }
+/// Line and column of each `(assert …)` in the script's file, in order.
+fn places_of_assertions(script: &Path, text: &str) -> Vec<(usize, usize)> {
+    let places = find_commands(text).into_iter().filter(|it| it.is("assert"));
 
     // Each place is counted from the one before, or the time would be quadratic.
     let mut before = 0;
-    let mut place = (1, 1);
-    let advance = |offset: usize| {
-        place = match line_and_column(&text[before..], offset - before) {
-            (1, column) => (place.0, place.1 + column - 1),
-            (line, column) => (place.0 + line - 1, column),
-        };
-        before = offset;
-        place
+    let (_, mut place) = find_origin(script);
+    let advance = |WrittenCommand { bytes, .. }| {
+        place = place.advance(line_and_column(&text[before..], bytes.start - before));
+        before = bytes.start;
+        (place.line, place.column)
     };
-    places.into_iter().map(advance).collect()
+    places.map(advance).collect()
 }
 
 /// The models in a solver's output, each with its query if the script is incremental. Their lines

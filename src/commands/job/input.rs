@@ -1,5 +1,7 @@
 //! The texts that a user names: theories, scripts, standard input.
 
+mod logs;
+
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -8,6 +10,7 @@ use std::sync::OnceLock;
 use anyhow::Context as _;
 
 use crate::defects::oracle::model::remove_printing;
+use crate::defects::oracle::omissions::describe_queries_after_exit;
 use crate::defects::oracle::queries::NO_QUERY;
 pub(crate) use crate::defects::results::is_standard_input;
 use crate::fuzzing::config::{RunOptions, absolute};
@@ -15,8 +18,10 @@ use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, detect, parse, parse_lenient};
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::load_theory;
-use crate::smt::text::{self, Syntax};
+use crate::smt::text::{self, Syntax, log};
+use crate::support::note;
 use crate::support::storage::names;
+pub(crate) use logs::{split_file, split_instance};
 
 /// Loads the user's theory files, before any script is read.
 pub(crate) fn load_theories(files: &[PathBuf]) -> anyhow::Result<()> {
@@ -59,12 +64,40 @@ fn all_of(mut reader: impl Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// The text of a file, or of standard input.
+/// The text of a file, of standard input, or of one script of a log. A whole log becomes one
+/// script, so that no query is left out. Commands that take many scripts split logs first.
 pub(crate) fn read(file: &Path) -> anyhow::Result<String> {
-    let bytes = bytes(file)
-        .and_then(text::unpacked)
-        .with_context(|| format!("cannot read {}", file.display()))?;
-    Ok(text::cleaned(&bytes, &file.display().to_string(), Syntax::SmtLib)?)
+    let text = read_unchanged(file)?;
+    Ok(join_log(text, &file.display().to_string()))
+}
+
+pub(crate) fn join_log(text: String, name: &str) -> String {
+    let entries = log::split(&text);
+    let Some(last) = entries.last() else { return text };
+
+    note::on_script(&format!(
+        "{name} is a log of {} scripts. They are taken as one, with (reset) for (exit); \
+         {name}:{} names the last one alone",
+        entries.len(),
+        last.start
+    ));
+    log::join(&text, &entries)
+}
+
+/// As [`read`], but a log stays as it is written.
+pub(crate) fn read_unchanged(file: &Path) -> anyhow::Result<String> {
+    read_under_name(file, &file.display().to_string())
+}
+
+/// The same, for a file that messages call by another name than its path.
+pub(crate) fn read_under_name(file: &Path, name: &str) -> anyhow::Result<String> {
+    if let Some((log, start)) = log::split_path(file) {
+        return logs::read_entry(log, start);
+    }
+
+    let bytes =
+        bytes(file).and_then(text::unpacked).with_context(|| format!("cannot read {name}"))?;
+    Ok(text::cleaned(&bytes, name, Syntax::SmtLib)?)
 }
 
 /// Reads and sort-checks a script; also says how many bytes it has.
@@ -82,10 +115,19 @@ pub(crate) fn parsed(file: &Path, text: &str) -> anyhow::Result<Script> {
         text,
         &file.display().to_string(),
         &ParseOptions { dialect: dialect_in_run(file, text) },
-    )?;
+    )
+    .map_err(log::place_in_file)?;
+    warn_of_queries_after_exit(file, &script);
+
     // A solver that has no model to print would seem to refuse the script.
     remove_printing(&mut script);
     Ok(script)
+}
+
+pub(crate) fn warn_of_queries_after_exit(file: &Path, script: &Script) {
+    if let Some(omission) = describe_queries_after_exit(script) {
+        note::on_script(&format!("{}: {omission}", file.display()));
+    }
 }
 
 /// The dialect of a file's script.
@@ -121,7 +163,7 @@ pub(crate) fn depends_on_dialect(text: &str) -> bool {
 
 /// The script of a file, if it asks anything.
 pub(crate) fn with_query(file: &Path, script: Script) -> anyhow::Result<Script> {
-    anyhow::ensure!(script.queries().next().is_some(), "{} {NO_QUERY}", file.display());
+    anyhow::ensure!(script.queries().next().is_some(), "{}: it {NO_QUERY}", file.display());
     Ok(script)
 }
 
@@ -132,7 +174,7 @@ pub(crate) fn warn_of_escapes(file: &Path, text: &str, remedy: &str) {
         && depends_on_dialect(text)
     {
         let (file, dialect) = (file.display(), detect(text));
-        crate::support::note::warn_once(&format!(
+        note::warn_once(&format!(
             "{file}: its string escapes mean different things in different dialects. They are \
              read as {dialect}; {remedy} names another"
         ));

@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{bail, ensure};
 use serde::Serialize;
 
-use crate::commands::job::input::{read, warn_of_escapes, with_query};
+use crate::commands::job::input::{read, split_instance, warn_of_escapes, with_query};
 use crate::commands::job::place::new_folder;
 use crate::commands::job::solvers::provers;
 use crate::commands::job::users_script::Reader;
@@ -186,7 +186,7 @@ fn read_all(
         ensure!(!instances_of(&[path])?.is_empty(), "{} {words}", path.display());
     }
     let (mut subjects, mut left_out) = (Vec::new(), Vec::new());
-    for instance in instances_of(&args.defects)? {
+    for instance in instances_of(&args.defects)?.into_iter().flat_map(split_instance) {
         match read_subject(&instance, args.answers, reader) {
             Ok(subject) => subjects.push(subject),
             Err(error) => {
@@ -210,7 +210,7 @@ fn read_subject(
     reader: &Reader<'_>,
 ) -> anyhow::Result<Subject> {
     let (file, text) = (instance.best(), read(&instance.best())?);
-    let script = reader.runnable(&file, &text)?;
+    let script = reader.runnable(&file, &text)?.script;
     let script = if with_assignment { with_query(&file, script)? } else { script };
     if instance.reduced.is_none() {
         warn_of_escapes(&file, &text, "(set-info :smt-lib-version VERSION)");

@@ -26,7 +26,7 @@ use summary::CrashTime;
 
 use crate::commands::console::{Console, is_terminal};
 use crate::commands::exit::{self, Status};
-use crate::commands::job::input::{dialect_of, read};
+use crate::commands::job::input::{dialect_of, read, read_unchanged};
 use crate::commands::job::patterns::patterns_at;
 use crate::commands::job::reference::default_reference;
 use crate::defects::known::{Modulo, Pattern};
@@ -117,7 +117,9 @@ fn reduce_file(
     last_attempt: Option<Instant>,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Reduced> {
-    let text = read(&args.file)?;
+    // A user's command may well take a log.
+    let is_command = matches!(args.keep, Goal::Script(_));
+    let text = if is_command { read_unchanged(&args.file)? } else { read(&args.file)? };
     let known = patterns_at(&args.known)?;
     let script = input::script(args, &text, &known, interrupt)?;
     check_place(args)?;

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::ensure;
 
-use super::input::{dialect_in_run, with_query};
+use super::input::{dialect_in_run, warn_of_queries_after_exit, with_query};
 use super::solvers::provided;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::{
@@ -14,10 +14,13 @@ use crate::defects::oracle::all_commands::{
 };
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::model::{children, remove_idle_printing};
+use crate::defects::oracle::omissions::list_omissions;
+use crate::defects::oracle::optima::ask_for_optima;
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::smt::smtlib::parser::{ParseOptions, parse_keeping};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
+use crate::smt::text::log::place_in_file;
 use crate::solvers::evaluate::written::with_needed_logic;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
@@ -28,6 +31,14 @@ use crate::support::note;
 
 /// CPU time in which a solver reads a script.
 const READING: Duration = Duration::from_secs(5);
+
+/// A user's script as solvers get it.
+#[derive(Debug)]
+pub(crate) struct Runnable {
+    pub(crate) script: Script,
+    /// A sentence for each kind of command that is left out.
+    pub(crate) omissions: Vec<String>,
+}
 
 /// Reads scripts for some solvers. It looks for them only when a script needs their word.
 #[derive(Debug)]
@@ -63,10 +74,19 @@ impl<'a> Reader<'a> {
     /// The script with all commands that may take time. Our parser's error stands unless a solver
     /// reads the script.
     pub(crate) fn whole(&self, file: &Path, text: &str) -> anyhow::Result<Script> {
+        Ok(self.read(file, text)?.script)
+    }
+
+    fn read(&self, file: &Path, text: &str) -> anyhow::Result<Runnable> {
         let options = ParseOptions { dialect: dialect_in_run(file, text) };
-        let (mut script, unchecked) = parse_keeping(text, &file.display().to_string(), options)?;
+        let (mut script, unchecked) =
+            parse_keeping(text, &file.display().to_string(), options).map_err(place_in_file)?;
+
+        warn_of_queries_after_exit(file, &script);
+        let omissions = list_omissions(&script);
         remove_idle_printing(&mut script);
-        if let Some(error) = unchecked {
+
+        if let Some(error) = unchecked.map(place_in_file) {
             let unasked = without_work(&script);
             let question = Question::new(&unasked, READING);
             let reads = |solver: &&InstalledProver| {
@@ -81,19 +101,22 @@ impl<'a> Reader<'a> {
                 solver.name()
             ));
         }
-        Ok(script)
+        Ok(Runnable { script, omissions })
     }
 
-    /// The same, if it gives a solver anything to do.
-    pub(crate) fn runnable(&self, file: &Path, text: &str) -> anyhow::Result<Script> {
-        let script = self.whole(file, text)?;
+    /// The whole script, if it gives a solver anything to do. It asks for its optima.
+    pub(crate) fn runnable(&self, file: &Path, text: &str) -> anyhow::Result<Runnable> {
+        let Runnable { script, omissions } = self.read(file, text)?;
         // Solvers say something of nothing, too.
         ensure!(
             !script.commands.is_empty(),
-            "{} holds no command: expected a script",
+            "{}: it holds no command, so it is no script",
             file.display()
         );
-        if asks_anything(&script) { Ok(script) } else { with_query(file, script) }
+
+        let mut script = if asks_anything(&script) { script } else { with_query(file, script)? };
+        ask_for_optima(&mut script);
+        Ok(Runnable { script, omissions })
     }
 
     /// The script without the commands that only print, unless one of them is what the first solver

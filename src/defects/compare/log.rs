@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 
+use super::check::Check;
 use super::run::Run;
 use crate::defects::oracle::judge::{self, Key, RunLog, name_build};
 use crate::defects::oracle::prover::Prover;
@@ -33,6 +34,11 @@ struct Entry {
 #[serde(rename_all = "kebab-case")]
 enum Line {
     Entry(Box<Entry>),
+    /// `of` names all that the check depends on.
+    Check {
+        of: String,
+        check: Check,
+    },
     Saved,
 }
 
@@ -49,29 +55,45 @@ struct State {
     waiting: Vec<Entry>,
     /// The identity of each added build, by its name in the judge's log.
     identities: HashMap<String, String>,
+    checks: HashMap<String, Check>,
+    unsaved_checks: Vec<Line>,
     saved_bytes: u64,
     saved_at: Instant,
+}
+
+impl State {
+    fn take_in(&mut self, lines: Vec<Line>) {
+        for line in lines {
+            match line {
+                Line::Entry(entry) => self.waiting.push(*entry),
+                Line::Check { of, check } => drop(self.checks.insert(of, check)),
+                Line::Saved => {}
+            }
+        }
+    }
 }
 
 impl SavedLog {
     /// The log in `folder`, without the runs of the `stale` builds.
     pub(crate) fn open(folder: &Path, stale: &[&str]) -> Result<Self, RecordError> {
         let path = folder.join(RUNS);
-        let waiting = read_entries(&path, stale)?;
-        let lines: Vec<Line> = waiting.iter().cloned().map(Box::new).map(Line::Entry).collect();
+        let lines = read_lines(&path, stale)?;
 
-        let state = State {
-            waiting,
+        let mut state = State {
+            waiting: Vec::new(),
             identities: HashMap::new(),
+            checks: HashMap::new(),
+            unsaved_checks: Vec::new(),
             saved_bytes: json_lines::append(&path, 0, &lines)?,
             saved_at: Instant::now(),
         };
+        state.take_in(lines);
         Ok(SavedLog { runs: Arc::new(RunLog::for_saving()), path, state: Mutex::new(state) })
     }
 
     /// Also uses the runs of the comparison in another folder.
     pub(crate) fn borrow_from(&self, folder: &Path, stale: &[&str]) -> Result<(), RecordError> {
-        self.state.lock().waiting.extend(read_entries(&folder.join(RUNS), stale)?);
+        self.state.lock().take_in(read_lines(&folder.join(RUNS), stale)?);
         Ok(())
     }
 
@@ -86,6 +108,15 @@ impl SavedLog {
             }
         }
         state.identities.insert(name, identity.to_owned());
+    }
+
+    pub(crate) fn find_check(&self, of: &str) -> Option<Check> {
+        self.state.lock().checks.get(of).cloned()
+    }
+
+    /// `of` has the identities of the builds.
+    pub(crate) fn add_check(&self, of: String, check: Check) {
+        self.state.lock().unsaved_checks.push(Line::Check { of, check });
     }
 
     pub(crate) fn save_if_due(&self) -> Result<(), RecordError> {
@@ -104,7 +135,9 @@ impl SavedLog {
             })))
         };
 
-        let lines: Vec<Line> = self.runs.take_unsaved().into_iter().filter_map(make_line).collect();
+        let mut lines: Vec<Line> =
+            self.runs.take_unsaved().into_iter().filter_map(make_line).collect();
+        lines.append(&mut state.unsaved_checks);
         if !lines.is_empty() {
             state.saved_bytes = json_lines::append(&self.path, state.saved_bytes, &lines)?;
         }
@@ -113,11 +146,12 @@ impl SavedLog {
     }
 }
 
-fn read_entries(path: &Path, stale: &[&str]) -> Result<Vec<Entry>, RecordError> {
-    let (lines, _) = json_lines::read(path, "remove this file, and the queries run again")?;
-    let entries = lines.into_iter().filter_map(|line| match line {
-        Line::Entry(entry) if !stale.contains(&entry.key.build.as_str()) => Some(*entry),
-        _ => None,
+fn read_lines(path: &Path, stale: &[&str]) -> Result<Vec<Line>, RecordError> {
+    let (mut lines, _) = json_lines::read(path, "remove this file, and the queries run again")?;
+    lines.retain(|line| match line {
+        Line::Entry(entry) => !stale.contains(&entry.key.build.as_str()),
+        Line::Check { of, .. } => !stale.iter().any(|build| of.contains(build)),
+        Line::Saved => false,
     });
-    Ok(entries.collect())
+    Ok(lines)
 }

@@ -4,6 +4,7 @@
 use std::fmt;
 use std::time::Duration;
 
+use super::notes;
 use super::run::{Fault, Run};
 use super::verdict::{Outcome, Pair, Verdict};
 use crate::defects::oracle::OracleError;
@@ -12,10 +13,12 @@ use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::judge::thresholds::clearly_within;
 use crate::defects::oracle::judge::{self, Difference, Judge, Strength};
 use crate::defects::oracle::model::has_option_of_meaning;
+use crate::defects::oracle::optima::Optimum;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::up_to;
 use crate::smt::smtlib::script::Script;
 use crate::support::duration::format_duration;
+use crate::support::number::counted;
 
 /// The limit of the first round, within which most queries of a test suite end.
 const SCREENING_LIMIT: Duration = Duration::from_millis(100);
@@ -72,10 +75,12 @@ struct Claim {
 
 impl Comparer<'_> {
     pub(crate) fn compare(&self, query: &Script, round: Round) -> Result<Outcome> {
-        match round {
-            Round::Screening => self.screen(query),
-            Round::Timing(limit) => self.time(query, limit),
-        }
+        let mut outcome = match round {
+            Round::Screening => self.screen(query)?,
+            Round::Timing(limit) => self.time(query, limit)?,
+        };
+        notes::add(&mut outcome, query, self.solvers);
+        Ok(outcome)
     }
 
     fn screen(&self, query: &Script) -> Result<Outcome> {
@@ -99,8 +104,9 @@ impl Comparer<'_> {
     fn time(&self, query: &Script, limit: Duration) -> Result<Outcome> {
         let runs = self.run_both(self.judge, query, limit)?;
 
-        if let Some(number) = runs.target.find_contradiction(&runs.reference) {
-            return Ok(describe_contradiction(query, number, runs));
+        if runs.target.contradicts(&runs.reference) {
+            let detail = describe_contradiction(query, &runs);
+            return Ok(Outcome { detail, ..Outcome::new(Verdict::Opposite, runs) });
         }
         let faults: [(Verdict, Fault); 3] = [
             (Verdict::Crash, Run::has_crashed),
@@ -122,6 +128,16 @@ impl Comparer<'_> {
             if outcome.verdict != Verdict::Unstable {
                 break;
             }
+        }
+
+        let unreached = runs.target.unreached.max(runs.reference.unreached);
+        if outcome.verdict == Verdict::Same && unreached > 0 {
+            outcome.verdict = Verdict::Unsettled;
+            outcome.detail = format!(
+                "time or memory runs out before the last {} of {}",
+                counted(unreached, "check-sat"),
+                runs.target.count_queries()
+            );
         }
         Ok(outcome)
     }
@@ -195,16 +211,32 @@ fn name_query(number: usize, runs: &Pair<Run>) -> String {
     }
 }
 
-fn describe_contradiction(query: &Script, number: usize, runs: Pair<Run>) -> Outcome {
-    let detail = if has_option_of_meaning(query) {
-        "an option changes what the query means, so both may be right".to_owned()
-    } else if runs.target.count_queries() > 1 {
+fn describe_contradiction(query: &Script, runs: &Pair<Run>) -> String {
+    if has_option_of_meaning(query) {
+        return "an option changes what the query means, so both may be right".to_owned();
+    }
+
+    let Pair { target, reference } = runs;
+    let of_answers = |number| {
         let answers = runs.both().map(|run| run.name_answer(number));
-        format!("{}: {}", name_query(number, &runs), answers.join(" against "))
-    } else {
-        String::new()
+        (number, answers.join(" against "))
     };
-    Outcome { detail, ..Outcome::new(Verdict::Opposite, runs) }
+    let of_optima = |[own, other]: [&Optimum; 2]| {
+        let Optimum { query, objective, value, .. } = own;
+        (*query, format!("the optimum of {objective} is {value} against {}", other.value))
+    };
+
+    let answers = target.find_contradiction(reference).map(of_answers);
+    // The runs already show the answers to a single query.
+    if answers.is_some() && target.count_queries() == 1 {
+        return String::new();
+    }
+    match answers.or_else(|| target.find_other_optimum(reference).map(of_optima)) {
+        Some((number, what)) if target.count_queries() > 1 => {
+            format!("{}: {what}", name_query(number, runs))
+        }
+        difference => difference.map(|(_, what)| what).unwrap_or_default(),
+    }
 }
 
 /// Losses come first. Times count only if both solvers decide the same queries.

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::matrix::{Cell, Verdict};
 use crate::defects::oracle::judge::{self, thresholds::slower_than};
+use crate::defects::oracle::optima::{Optimum, find_other_optimum};
 use crate::solvers::solver::answer::Answer;
 
 /// The fields are the keys of the `runs` of each query in `compare.json`.
@@ -15,6 +16,14 @@ pub(crate) struct Run {
     pub(crate) cell: Cell,
     /// One for each `check-sat`. A script that has none has one for its end.
     answers: Vec<Decision>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) optima: Vec<Optimum>,
+    /// The queries after the one in which time or memory ran out.
+    #[serde(skip)]
+    pub(super) unreached: usize,
+    /// The error at a command beside the queries.
+    #[serde(skip)]
+    pub(super) refusal: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,8 +48,14 @@ impl From<&judge::Run> for Run {
         let mut run = Run {
             cell: Cell::of(&measured.timed, measured.limit),
             answers: measured.answers().into_iter().map(decide).collect(),
+            optima: measured.optima.clone(),
+            unreached: 0,
+            refusal: measured.refusal.clone(),
         };
 
+        if let Some(stuck) = measured.find_stuck_query().filter(|_| run.has_run_out()) {
+            run.unreached = run.answers.len() - stuck - 1;
+        }
         if run.answers.is_empty() {
             run.cell = Cell::of_no_query(&measured.timed, measured.limit);
             run.answers.push(Decision::Done);
@@ -87,6 +102,10 @@ impl Run {
         self.answers.get(query).is_some_and(|it| *it != Decision::Open)
     }
 
+    pub(super) fn says_sat(&self, query: usize) -> bool {
+        self.answers.get(query) == Some(&Decision::Sat)
+    }
+
     pub(super) fn name_answer(&self, query: usize) -> &'static str {
         match self.answers.get(query) {
             Some(Decision::Sat) => Answer::Sat.name(),
@@ -109,7 +128,18 @@ impl Run {
     }
 
     pub(super) fn agrees_with(&self, other: &Run) -> bool {
-        self.has_ended() && other.has_ended() && self.answers == other.answers
+        self.has_ended()
+            && other.has_ended()
+            && self.answers == other.answers
+            && !self.contradicts(other)
+    }
+
+    pub(crate) fn contradicts(&self, other: &Run) -> bool {
+        self.find_contradiction(other).is_some() || self.find_other_optimum(other).is_some()
+    }
+
+    pub(super) fn find_other_optimum<'a>(&'a self, other: &'a Run) -> Option<[&'a Optimum; 2]> {
+        find_other_optimum(&self.optima, &other.optima)
     }
 
     /// The queries that only the other run decides.

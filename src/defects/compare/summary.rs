@@ -1,5 +1,6 @@
 //! The result of a comparison. The fields of these types are the keys of `compare.json`.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -7,8 +8,9 @@ use std::time::Duration;
 use serde::Serialize;
 
 use super::run::Run;
-use super::verdict::{Outcome, Pair, Verdict};
+use super::verdict::{Outcome, Pair, Role, Verdict};
 use crate::defects::matrix::LeftOut;
+use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Stopped;
 
 #[derive(Debug, Serialize)]
@@ -42,8 +44,16 @@ pub(crate) struct Row {
     pub(crate) known: bool,
     /// The number of the change that explains a loss.
     pub(crate) change: Option<usize>,
+    pub(crate) remedy: Option<Remedy>,
     #[serde(skip)]
     pub(crate) file: PathBuf,
+}
+
+/// An option with which the target does not lose a query.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct Remedy {
+    pub(crate) option: String,
+    pub(crate) run: Run,
 }
 
 /// How a solver does on the settled queries that both solvers accept.
@@ -101,9 +111,23 @@ impl Row {
 
     /// Each solver's time, if it has solved the query.
     pub(crate) fn solving_seconds(&self) -> Option<Pair<Option<f64>>> {
-        let Pair { target, reference } = self.scored_runs()?;
-        let seconds = |own: &Run, other| own.solves_as_much_as(other).then(|| own.seconds());
-        Some(Pair { target: seconds(target, reference), reference: seconds(reference, target) })
+        let runs = self.scored_runs()?;
+        let seconds = |role: Role| {
+            let own = runs.get(role);
+            let has_solved = own.solves_as_much_as(runs.get(role.other()));
+            (has_solved && !self.outcome.distrusts(role)).then(|| own.seconds())
+        };
+        Some(Pair { target: seconds(Role::Target), reference: seconds(Role::Reference) })
+    }
+
+    /// What the verdict and the runs do not say, but for the notes. The check of a loss is only
+    /// news if it fails.
+    pub(crate) fn describe(&self) -> String {
+        let Outcome { verdict, detail, check, .. } = &self.outcome;
+        let check = check.as_ref().filter(|it| it.result != Trust::Verified || verdict.is_gain());
+
+        let parts = [Some(detail), check.map(|it| &it.reason)].into_iter().flatten();
+        parts.filter(|it| !it.is_empty()).map(String::as_str).collect::<Vec<_>>().join("; ")
     }
 
     pub(crate) fn add_detail(&mut self, more: &str) {
@@ -166,6 +190,18 @@ impl Compared {
 
     pub(crate) fn count(&self, verdict: Verdict) -> usize {
         self.counts.get(&verdict).copied().unwrap_or_default()
+    }
+
+    /// Each note with the queries that have it, the most common first.
+    pub(crate) fn group_notes(&self) -> Vec<(&str, Vec<&Row>)> {
+        let mut groups = BTreeMap::<&str, Vec<&Row>>::new();
+        for row in &self.queries {
+            row.outcome.notes.iter().for_each(|note| groups.entry(note).or_default().push(row));
+        }
+
+        let mut groups = Vec::from_iter(groups);
+        groups.sort_by_key(|(_, rows)| Reverse(rows.len()));
+        groups
     }
 
     pub(crate) fn new_regressions(&self) -> impl Iterator<Item = &Row> {

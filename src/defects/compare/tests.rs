@@ -1,6 +1,5 @@
 use std::time::Duration;
 
-use super::verdict::Outcome;
 use super::*;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::Prover;
@@ -100,6 +99,85 @@ fn a_log_that_loses_one_query_is_lost_although_nobody_decides_its_warm_up() {
 }
 
 #[test]
+fn queries_that_neither_solver_reaches_are_not_the_same() {
+    let stuck = HANGS.printing("sat\n");
+
+    let outcome = judge_text(&"(check-sat)".repeat(4), stuck, stuck);
+    assert_eq!(outcome.verdict, Verdict::Unsettled);
+    assert_eq!(outcome.detail, "time or memory runs out before the last 2 check-sats of 4");
+    assert_eq!(judge_text(&"(check-sat)".repeat(2), stuck, stuck).verdict, Verdict::Same);
+}
+
+#[test]
+fn optima_are_answers() {
+    let script = "(declare-const n Int)(maximize n)(check-sat)(get-objectives)";
+    let seven = SAT.printing("sat\n(objectives (n 7))");
+    let compare = |output| judge_text(script, SAT.printing(output), seven);
+
+    let other = compare("sat\n(objectives (n (- 1)))");
+    assert_eq!(other.verdict, Verdict::Opposite);
+    assert_eq!(other.detail, "the optimum of n is -1 against 7");
+
+    let equal = compare("sat\n(objectives (n 7.0))");
+    assert_eq!((equal.verdict, equal.notes.len()), (Verdict::Same, 0));
+    assert_eq!(compare("sat\n").notes, ["the optima are not compared"]);
+}
+
+#[test]
+fn a_command_that_only_the_new_version_refuses_is_a_regression() {
+    let refuses_model = |text: &str| {
+        if text.contains("get-model") { Answer::Rejected("no".to_owned()) } else { Answer::Sat }
+    };
+    let script = format!("{SCRIPT}(get-model)");
+    let compare = |name| judge_text(&script, Scripted::new(name, refuses_model), SAT);
+
+    let upgrade = compare("sat@2");
+    assert_eq!(upgrade.detail, "sat@2 refuses a command: no; without that: same");
+    assert!(upgrade.verdict == Verdict::Refused && upgrade.is_regression());
+
+    let other_solver = compare("other");
+    assert_eq!((other_solver.verdict, other_solver.notes.len()), (Verdict::Same, 1));
+}
+
+#[test]
+fn an_answer_that_only_one_solver_gives_is_checked() {
+    const HOLDS: Scripted =
+        Scripted::new("holds", |_| Answer::Sat).printing("sat\n((define-fun n () Int 123456))");
+    const FAILS: Scripted = SAT.printing("sat\n((define-fun n () Int 0))");
+    const AGREES: Scripted = Scripted::new("agrees", |_| Answer::Unsat);
+    const HARD: &str = "(declare-const n Int)(assert (= (* 2 n) 246912))(check-sat)";
+
+    let cases: [(_, _, _, &[&dyn Prover], _, _); 9] = [
+        (HARD, HOLDS, HANGS, &[], Verdict::Won, "its model holds"),
+        (HARD, FAILS, HANGS, &[], Verdict::Wrong, "its model is wrong"),
+        (HARD, UNSAT, HANGS, &[&UNSAT], Verdict::Won, "no check confirms"),
+        (HARD, UNSAT, HANGS, &[&GIVES_UP, &AGREES], Verdict::Won, "agrees agrees"),
+        (HARD, UNSAT, HANGS, &[&HOLDS], Verdict::Wrong, "a model of holds"),
+        (HARD, UNSAT, HANGS, &[&SAT], Verdict::Opposite, "but sat says sat"),
+        (HARD, UNSAT, HANGS, &[&FAILS], Verdict::Won, "no check confirms"),
+        (SCRIPT, UNSAT, HANGS, &[], Verdict::Wrong, "small values"),
+        (SCRIPT, HANGS, UNSAT, &[], Verdict::Wrong, "small values"),
+    ];
+
+    for (text, target, reference, helpers, verdict, reason) in cases {
+        let solvers = Pair::<&dyn Prover> { target: &target, reference: &reference };
+        let checker = Checker { solvers, helpers, limit: LIMIT, interrupt: &Interrupt::new() };
+        let mut outcome = judge_text(text, target, reference);
+        let is_win = outcome.verdict == Verdict::Won;
+
+        let check = checker.check(&Script::read(text), &outcome).expect("nothing is started");
+        outcome.apply_check(check.expect("an answer"));
+        assert_eq!(outcome.verdict, verdict, "{reason}");
+        assert_eq!(outcome.is_regression(), is_win && verdict != Verdict::Won, "{reason}");
+
+        let row = Row { outcome, ..Row::default() };
+        assert!(row.describe().contains(reason), "{}", row.describe());
+        let seconds = row.solving_seconds().expect("runs");
+        assert_eq!(seconds.target.or(seconds.reference).is_some(), verdict == Verdict::Won);
+    }
+}
+
+#[test]
 fn a_form_whose_run_is_killed_confirms_nothing() {
     let by_name =
         |text: &str| if text.contains("first") { Answer::Timeout } else { Answer::Killed };
@@ -172,7 +250,7 @@ fn the_screen_has_counts_scores_and_what_is_worse() {
 
     The scores cover 5 queries, without the refused and unsettled ones. PAR-2 sums their CPU times, with twice the limit of 5 s if unsolved.
 
-    ## Opposite answers and crashes
+    ## Wrong or opposite answers, and crashes
 
     | query | verdict | target | reference | |
     | --- | --- | ---: | ---: | --- |

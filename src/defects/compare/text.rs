@@ -2,8 +2,9 @@
 
 use std::fmt::{self, Write};
 
-use super::summary::{Change, Compared, OptionEffect, Row};
+use super::summary::{Change, Compared, OptionEffect, Remedy, Row};
 use super::verdict::Verdict;
+use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Stopped;
 use crate::smt::smtlib::printer::assertions_in_brief;
 use crate::support::markdown::{Table, cell, code, plain, plain_cell};
@@ -14,15 +15,17 @@ use crate::support::text::shortened;
 const MOST_ON_SCREEN: usize = 5;
 /// Rows of each list in `compare.md`. A comment on GitHub has at most 65,536 characters.
 const MOST_IN_FILE: usize = 25;
-/// Characters of a name, a message or an example in a table.
-const MOST_IN_CELL: usize = 90;
+/// Characters of an example in a table.
+const MOST_OF_EXAMPLE: usize = 90;
+/// Characters of a message in a table.
+const MOST_OF_MESSAGE: usize = 240;
 
 fn count_queries(count: usize) -> String {
     format!("{count} {}", if count == 1 { "query" } else { "queries" })
 }
 
-fn as_code_cell(text: &str) -> String {
-    if text.is_empty() { String::new() } else { code(&cell(&shortened(text, MOST_IN_CELL))) }
+fn as_code_cell(text: &str, most: usize) -> String {
+    if text.is_empty() { String::new() } else { code(&cell(&shortened(text, most))) }
 }
 
 impl Compared {
@@ -50,12 +53,24 @@ impl Compared {
         if self.count(Verdict::Unsettled) > 0 {
             remarks.push(self.describe_unsettled());
         }
+        remarks.extend(self.describe_unverified_wins());
         if let Some(first) = self.left_out.first() {
-            let files = counted(self.left_out.len(), "file");
+            let files = counted(self.left_out.len(), "script");
             let reason = first.reason.lines().next().unwrap_or_default();
             remarks.push(format!("Skipped: {files}. The first reason: {}.", code(reason)));
         }
         remarks
+    }
+
+    fn describe_unverified_wins(&self) -> Option<String> {
+        let wins = self.queries.iter().filter(|row| row.outcome.verdict == Verdict::Won);
+        let checks = wins.filter_map(|row| row.outcome.check.as_ref());
+        let unverified = checks.filter(|it| it.result != Trust::Verified).count();
+
+        (unverified > 0).then(|| {
+            let wins = self.count(Verdict::Won);
+            format!("Wins that no check confirms: {unverified} of {wins}. They may be wrong.")
+        })
     }
 
     fn describe_unsettled(&self) -> String {
@@ -65,12 +80,15 @@ impl Compared {
         };
         let one_sided = || unsettled().filter(|it| it.is_one_sided()).flat_map(|it| &it.runs);
         let by_target = one_sided().filter(|runs| runs.target.has_ended()).count();
+        let by_reference = one_sided().count() - by_target;
 
+        let all = format!("Unsettled: {}.", count_queries(unsettled().count()));
+        if by_target + by_reference == 0 {
+            return all;
+        }
         format!(
-            "Unsettled: {}. So far, only the reference finishes {} of them, and \
-             only the target {by_target}.",
-            count_queries(unsettled().count()),
-            one_sided().count() - by_target
+            "{all} So far, only the reference finishes {by_reference} of them, and only the \
+             target {by_target}."
         )
     }
 
@@ -93,7 +111,8 @@ impl Compared {
         format!("{out}\n{scores}\n{}\n", self.remarks().join("\n"))
     }
 
-    /// The lower half of the screen: wrong results, changes, and regressions without a cause.
+    /// The lower half of the screen: wrong results, changes, regressions without a cause, and
+    /// notes.
     pub(crate) fn causes_text(&self) -> String {
         let mut out = String::new();
         // A string cannot fail to be written to.
@@ -133,7 +152,7 @@ impl Compared {
         let suspects: Vec<&Row> =
             self.queries.iter().filter(|row| row.outcome.verdict.is_suspect()).collect();
         if !suspects.is_empty() {
-            writeln!(out, "\n## Opposite answers and crashes")?;
+            writeln!(out, "\n## Wrong or opposite answers, and crashes")?;
             write_rows(out, &suspects, most)?;
         }
         for finding in self.findings.iter().take(most) {
@@ -143,6 +162,7 @@ impl Compared {
         if !self.changes.is_empty() {
             write_changes(out, &self.changes, most)?;
         }
+        self.write_remedies(out, most)?;
         for effect in &self.options {
             writeln!(out, "\n{}", self.describe_option(effect))?;
         }
@@ -156,6 +176,8 @@ impl Compared {
             write_rows(out, &open, most)?;
         }
 
+        self.write_notes(out, most)?;
+
         let known = self.queries.iter().filter(|row| row.known).count();
         if known > 0 {
             writeln!(out, "\nKnown already: {}.", counted(known, "regression"))?;
@@ -168,6 +190,35 @@ impl Compared {
             )?;
         }
         Ok(())
+    }
+
+    fn write_remedies(&self, out: &mut String, most: usize) -> fmt::Result {
+        let remedies: Vec<(&Row, &Remedy)> =
+            self.queries.iter().filter_map(|row| Some((row, row.remedy.as_ref()?))).collect();
+        if remedies.is_empty() {
+            return Ok(());
+        }
+
+        let table = Table::of(remedies.iter().take(most))
+            .left("query", |(row, _)| code(&cell(&row.name)))
+            .left("option", |(_, remedy)| code(&remedy.option))
+            .right("target with it", |(_, remedy)| remedy.run.to_string());
+        write!(out, "\n## Remedies\n\n{table}")?;
+        write_rest(out, remedies.len(), most)
+    }
+
+    fn write_notes(&self, out: &mut String, most: usize) -> fmt::Result {
+        let notes = self.group_notes();
+        if notes.is_empty() {
+            return Ok(());
+        }
+
+        let table = Table::of(notes.iter().take(most))
+            .right("queries", |(_, rows)| rows.len())
+            .left("first", |(_, rows)| code(&cell(&rows[0].name)))
+            .left("note", |(note, _)| as_code_cell(note, MOST_OF_MESSAGE));
+        write!(out, "\n## Left out or changed\n\n{table}")?;
+        write_rest(out, notes.len(), most)
     }
 
     /// Two sentences of Markdown.
@@ -202,7 +253,9 @@ fn write_changes(out: &mut String, changes: &[Change], most: usize) -> fmt::Resu
         .right("change", |it| format!("{:03}", it.number))
         .right("queries", |it| it.queries.len())
         .left("cause", |it| cell(&it.describe()))
-        .left("reduced example", |it| as_code_cell(&assertions_in_brief(&it.example)));
+        .left("reduced example", |it| {
+            as_code_cell(&assertions_in_brief(&it.example), MOST_OF_EXAMPLE)
+        });
     write!(out, "\n## {}\n\n{table}", counted(changes.len(), "change"))?;
     write_rest(out, changes.len(), most)
 }
@@ -213,10 +266,10 @@ fn write_rows(out: &mut String, rows: &[&Row], most: usize) -> fmt::Result {
         "\n| query | verdict | target | reference | |\n| --- | --- | ---: | ---: | --- |"
     )?;
 
-    for Row { name, outcome, .. } in rows.iter().take(most) {
+    for row @ Row { name, outcome, .. } in rows.iter().take(most) {
         let runs = outcome.runs.as_ref().map(|runs| runs.both().map(ToString::to_string));
         let runs = runs.unwrap_or_default().join(" | ");
-        let detail = as_code_cell(&outcome.detail);
+        let detail = as_code_cell(&row.describe(), MOST_OF_MESSAGE);
         writeln!(out, "| {} | {} | {runs} | {detail} |", code(&cell(name)), outcome.verdict)?;
     }
     write_rest(out, rows.len(), most)

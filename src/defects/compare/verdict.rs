@@ -4,7 +4,9 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::check::Check;
 use super::run::{Fault, Run};
+use crate::defects::oracle::verification::Trust;
 
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub(crate) struct Pair<T> {
@@ -12,7 +14,32 @@ pub(crate) struct Pair<T> {
     pub(crate) reference: T,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Role {
+    Target,
+    Reference,
+}
+
+impl Role {
+    pub(super) const BOTH: [Role; 2] = [Role::Target, Role::Reference];
+
+    pub(super) fn other(self) -> Role {
+        match self {
+            Role::Target => Role::Reference,
+            Role::Reference => Role::Target,
+        }
+    }
+}
+
 impl<T> Pair<T> {
+    pub(super) fn get(&self, role: Role) -> &T {
+        match role {
+            Role::Target => &self.target,
+            Role::Reference => &self.reference,
+        }
+    }
+
     pub(crate) fn both(&self) -> [&T; 2] {
         [&self.target, &self.reference]
     }
@@ -26,8 +53,10 @@ impl<T> Pair<T> {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Verdict {
-    /// One solver says `sat`, and the other `unsat`.
+    /// One solver says `sat` and another `unsat`, or their optima differ.
     Opposite,
+    /// Only one of the two answers, and a check refutes it.
+    Wrong,
     /// One of the two crashes.
     Crash,
     Lost,
@@ -39,14 +68,15 @@ pub(crate) enum Verdict {
     Unstable,
     /// One of the two does not take the query.
     Refused,
-    /// It has not run at the whole limit yet, or a run says nothing.
+    /// It has not run at the whole limit or to its last `check-sat`, or a run says nothing.
     #[default]
     Unsettled,
 }
 
 impl Verdict {
-    pub(crate) const ALL: [Verdict; 10] = [
+    pub(crate) const ALL: [Verdict; 11] = [
         Verdict::Opposite,
+        Verdict::Wrong,
         Verdict::Crash,
         Verdict::Lost,
         Verdict::Slower,
@@ -58,9 +88,9 @@ impl Verdict {
         Verdict::Unsettled,
     ];
 
-    /// Whether a hunt has to find out which solver is wrong.
+    /// Whether a solver may be wrong, and not only slow.
     pub(crate) fn is_suspect(self) -> bool {
-        matches!(self, Verdict::Opposite | Verdict::Crash)
+        matches!(self, Verdict::Opposite | Verdict::Wrong | Verdict::Crash)
     }
 
     pub(crate) fn is_loss(self) -> bool {
@@ -91,11 +121,18 @@ pub(crate) struct Outcome {
     pub(crate) detail: String,
     /// The runs of the query as it is, at the highest limit so far.
     pub(crate) runs: Option<Pair<Run>>,
+    /// Of an answer that only one solver gives.
+    pub(crate) check: Option<Check>,
+    /// What was left out or changed, or was not compared.
+    pub(crate) notes: Vec<String>,
+    /// Whether the target runs only without a part of the query that its other version takes.
+    #[serde(skip)]
+    pub(super) is_partly_refused: bool,
 }
 
 impl Outcome {
     pub(super) fn new(verdict: Verdict, runs: Pair<Run>) -> Self {
-        Outcome { verdict, detail: String::new(), runs: Some(runs) }
+        Outcome { verdict, runs: Some(runs), ..Outcome::default() }
     }
 
     /// Whether the target is worse, or may be wrong.
@@ -104,7 +141,9 @@ impl Outcome {
             self.runs.as_ref().is_some_and(|it| fault(&it.target) && !fault(&it.reference))
         };
         match self.verdict {
-            Verdict::Opposite | Verdict::Lost | Verdict::Slower => true,
+            _ if self.is_partly_refused => true,
+            Verdict::Opposite | Verdict::Wrong => !self.is_refuted(Role::Reference),
+            Verdict::Lost | Verdict::Slower => true,
             Verdict::Crash | Verdict::Refused | Verdict::Unsettled => {
                 [Run::has_crashed, Run::is_refused, Run::says_nothing]
                     .into_iter()
@@ -112,6 +151,27 @@ impl Outcome {
             }
             _ => false,
         }
+    }
+
+    fn is_refuted(&self, solver: Role) -> bool {
+        self.check.as_ref().is_some_and(|it| it.solver == solver && it.result == Trust::Refuted)
+    }
+
+    /// Whether a check keeps this solver's answers from counting.
+    pub(super) fn distrusts(&self, solver: Role) -> bool {
+        let is_about = |it: &Check| it.solver == solver && it.result != Trust::Unverified;
+        self.verdict.is_suspect() && self.check.as_ref().is_some_and(is_about)
+    }
+
+    /// Whether a hunt can tell which solver is wrong. It judges no optimum.
+    pub(crate) fn is_for_hunt(&self) -> bool {
+        self.verdict.is_suspect() && !self.has_only_other_optimum()
+    }
+
+    pub(super) fn has_only_other_optimum(&self) -> bool {
+        self.runs.as_ref().is_some_and(|Pair { target, reference }| {
+            target.contradicts(reference) && target.find_contradiction(reference).is_none()
+        })
     }
 
     /// Whether only one solver has come to the end so far.

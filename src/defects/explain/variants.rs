@@ -9,7 +9,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reduce::cosmetics::{renamable, rename};
-use crate::smt::smtlib::logic::likely_logic;
+use crate::smt::smtlib::logic::{has_quantifier, likely_logic};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
 use crate::solvers::evaluate::individual::Timed;
@@ -30,7 +30,9 @@ pub struct Variant {
 pub fn forms(script: &Script) -> Vec<(&'static str, Script)> {
     let mut without = script.clone();
     without.remove_logic();
-    let with = match (script.logic(), likely_logic(script)) {
+    // All these logics are free of quantifiers.
+    let logic = likely_logic(script).filter(|_| !has_quantifier(&script.compacted()));
+    let with = match (script.logic(), logic) {
         (Some(_), _) => Some(("as it is, with its logic", script.clone())),
         (None, Some(logic)) => {
             let mut with = script.clone();

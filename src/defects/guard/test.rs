@@ -11,6 +11,7 @@ use crate::defects::oracle::all_commands::{AllCommands, SlowCommand, with_only};
 use crate::defects::oracle::judge::{Judge, Symptom};
 use crate::defects::oracle::model::has_option_of_meaning;
 use crate::defects::oracle::model_search::ModelSearch;
+use crate::defects::oracle::omissions::Adaptation;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::{alone, has_warm_up, listed, to_query};
@@ -100,7 +101,11 @@ impl Test {
         for _ in 0..ATTEMPTS {
             let all = AllCommands::of(&self.script, solver, self.limit, Judge::new(interrupt))?;
             let is_doubtful = solver.family().starts_with("z3") && may_be_cut_short(&all.run.timed);
-            let tested = self.judged(all, solver, interrupt)?;
+            let mut tested = self.judged(all, solver, interrupt)?;
+            for note in Adaptation::of(&self.script, solver).describe("the solver") {
+                tested.detail = format!("{}; {note}", tested.detail);
+            }
+
             if tested.outcome != Outcome::Pass || !is_doubtful {
                 return Ok(tested);
             }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::{Cell, Measure, Row, Subject, Verdict};
 use crate::defects::oracle::all_commands::AllCommands;
+use crate::defects::oracle::optima::{Optimum, find_other_optimum};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::{NO_QUERY, has_warm_up, listed};
 use crate::smt::smtlib::script::Script;
@@ -16,16 +17,20 @@ use crate::solvers::solver::profile::Version;
 pub(super) const QUERY: &str = "query ";
 
 /// One solver on one instance.
+#[derive(Default)]
 pub(super) struct Run {
     /// One for each query, or one for all. Never empty.
     pub(super) cells: Vec<Cell>,
     /// All its answers in words; `None` unless it has run several queries.
     listed: Option<String>,
+    optima: Vec<Optimum>,
+    /// How the script was changed for this solver.
+    pub(super) notes: Vec<String>,
 }
 
 impl From<Cell> for Run {
     fn from(cell: Cell) -> Self {
-        Run { cells: vec![cell], listed: None }
+        Run { cells: vec![cell], ..Run::default() }
     }
 }
 
@@ -45,7 +50,7 @@ impl Run {
             (cell.verdict, cell.detail) = (Verdict::Unclear, "not reached".to_owned());
         }
         let has_several = answers.len() > 1 && !answers[0].is_refusal();
-        Run { cells, listed: has_several.then(|| listed(answers)) }
+        Run { cells, listed: has_several.then(|| listed(answers)), ..Run::default() }
     }
 
     pub(super) fn of_all_commands(
@@ -66,7 +71,7 @@ impl Run {
                 };
             }
         }
-        run
+        Run { optima: all.optima.clone(), ..run }
     }
 
     fn at(&self, query: usize) -> Cell {
@@ -77,6 +82,7 @@ impl Run {
             cell.detail =
                 format!("{QUERY}{} of {count}: {what} (all answers: {listed})", query + 1);
         }
+        self.notes.iter().for_each(|note| cell.add_detail(note));
         cell
     }
 
@@ -130,7 +136,24 @@ impl Row {
         let contradiction = rows.iter().find_map(|row| row.contradiction.clone());
         let telling =
             signs.iter().find_map(|sign| rows.iter().position(sign)).unwrap_or(rows.len() - 1);
-        Row { contradiction, ..rows.swap_remove(telling) }
+        let mut row = Row { contradiction, ..rows.swap_remove(telling) };
+        row.compare_optima(runs, provers);
+        row
+    }
+
+    /// Two optima of one objective are a contradiction too.
+    fn compare_optima(&mut self, runs: &[Run], provers: &[&dyn Prover]) {
+        let mut pairs = (0..runs.len()).flat_map(|late| (0..late).map(move |early| [early, late]));
+        let differing = pairs.find_map(|pair| {
+            Some((pair, find_other_optimum(&runs[pair[0]].optima, &runs[pair[1]].optima)?))
+        });
+        let Some((pair, optima)) = differing else { return };
+
+        for (solver, Optimum { objective, value, .. }) in pair.into_iter().zip(optima) {
+            self.cells[solver].add_detail(&format!("the optimum of {objective} is {value}"));
+        }
+        self.contradiction
+            .get_or_insert_with(|| pair.map(|it| provers[it].name().to_owned()).into());
     }
 
     #[cfg(test)]

@@ -89,7 +89,11 @@ impl AllCommands {
         {
             return Ok(AllCommands { run, slow: None });
         }
-        let (whole, queries_seconds) = (ask(&further)?.timed, run.timed.cpu_seconds);
+
+        let Run { timed: whole, optima, .. } = ask(&further)?;
+        let queries_seconds = run.timed.cpu_seconds;
+        run.optima = optima;
+
         // Noise alone may stop a run whose queries take most of the limit.
         let is_noise = |run: &Timed| {
             run.answer == Answer::Timeout && queries_seconds > clearly_within(limit).as_secs_f64()
@@ -140,6 +144,8 @@ pub(crate) fn run_whole(
         Some(stopped) if !run.timed.answer.is_refusal() => run.timed = stopped,
         _ => run.timed.cpu_seconds = run.timed.cpu_seconds.max(whole.timed.cpu_seconds),
     }
+    run.refusal = (!run.is_refused()).then(|| whole.timed.answer.detail().to_owned());
+    run.optima = whole.optima;
     Ok(run)
 }
 

@@ -13,12 +13,16 @@ pub mod machine;
 pub mod model;
 pub(crate) mod model_search;
 pub(crate) mod needs;
+pub(crate) mod omissions;
+pub(crate) mod optima;
 pub mod performance;
+pub(crate) mod procedures;
 pub mod profile;
 pub mod prover;
 pub(crate) mod queries;
 pub(crate) mod each_query;
 pub(crate) mod references;
+pub(crate) mod refusal;
 #[cfg(test)]
 pub(crate) mod scripted;
 pub(crate) mod support;

@@ -165,23 +165,26 @@ pub fn remove_printing(script: &mut Script) {
 /// The same, but the commands that may take a solver long stay, and so does the option that they
 /// need. It can change an answer too. It moves to the front, where every solver takes it.
 pub(crate) fn remove_idle_printing(script: &mut Script) {
-    remove_printing_but(script, |command| {
-        computes(command) || command.is_other("set-option :produce-models")
-    });
+    remove_printing_but(script, |command| !prints_idly(command));
     for part in script.commands.split_mut(|command| command.is_other("reset)")) {
         part.sort_by_key(|command| !command.is_other("set-option :produce-models true"));
     }
+}
+
+/// Whether a command only prints or decides what is printed, and takes no solver long.
+pub(super) fn prints_idly(command: &Command) -> bool {
+    !computes(command) && !command.is_other("set-option :produce-models") && is_of_output(command)
+}
+
+fn is_of_output(command: &Command) -> bool {
+    only_prints(command) || (command.is_other("set-option") && !is_option_of_solver(command))
 }
 
 fn remove_printing_but(script: &mut Script, stays: impl Fn(&Command) -> bool) {
     script.commands.truncate(
         script.commands.iter().position(|command| command.is_other("exit")).unwrap_or(usize::MAX),
     );
-    script.commands.retain(|command| match command {
-        _ if stays(command) => true,
-        _ if command.is_other("set-option") => is_option_of_solver(command),
-        _ => !only_prints(command),
-    });
+    script.commands.retain(|command| stays(command) || !is_of_output(command));
 }
 
 /// The script as every solver takes it: without options, which belong to one solver, and with the

@@ -191,6 +191,11 @@ pub trait Prover: fmt::Debug + Sync {
         false
     }
 
+    /// The logic that it gets in place of this one.
+    fn rename_logic<'a>(&'a self, logic: &'a str) -> &'a str {
+        logic
+    }
+
     /// The script without the options and tactics that it does not know, as it is asked; `None` if
     /// it knows all.
     fn adapted(&self, _script: &Script) -> Option<Script> {
@@ -200,6 +205,12 @@ pub trait Prover: fmt::Debug + Sync {
     /// The same in the mode that its maintainers want defects confirmed in, if it has one.
     fn in_safe_mode(&self) -> Option<Box<dyn Prover>> {
         None
+    }
+
+    /// That mode without the user's options, which it may refuse. It tells which features are
+    /// experimental.
+    fn in_default_safe_mode(&self) -> Option<Box<dyn Prover>> {
+        self.in_safe_mode()
     }
 
     /// A faster form of it, whose replies are no evidence ([`Solver::for_screening`]); `None` if it

@@ -4,8 +4,12 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use super::OracleError;
 use super::caveats::Caveat;
+use super::judge::Judge;
+use super::judge::thresholds::SHORTEST_RUN;
 use super::needs::Need;
+use super::prover::Prover;
 use crate::smt::operator::declarations::words_of;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::signature::table;
@@ -30,6 +34,20 @@ pub(crate) enum Support {
 }
 
 impl Support {
+    /// Also asks the solver's safe mode, if it has one.
+    pub(crate) fn measure(
+        script: &Script,
+        solver: &dyn Prover,
+        judge: Judge<'_>,
+    ) -> Result<Support, OracleError> {
+        if let Some(safe) = solver.in_default_safe_mode()
+            && judge.run(safe.as_ref(), script, SHORTEST_RUN)?.is_refused()
+        {
+            return Ok(Support::Experimental);
+        }
+        Ok(Support::of(script))
+    }
+
     /// What the script alone shows. Only a run shows what a safe mode refuses.
     pub(crate) fn of(script: &Script) -> Support {
         let is_unsupported = |command: &Command| match command {

@@ -86,8 +86,8 @@ pub enum Verified {
     Undecided,
 }
 
-/// How far a reference's answer can be trusted, without the evidence.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// How far a reference's answer can be trusted, without the evidence. The worse is the greater.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Trust {
     Verified,

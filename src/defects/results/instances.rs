@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use super::{list, name_of, scripts_at};
 use crate::defects::hunt::outcome::names::FINDINGS;
 use crate::defects::store::views::{CLUSTERS, INSTANCE, PROBABLE, WITNESSES};
-use crate::smt::text::uncompressed_name;
+use crate::smt::text::{log, uncompressed_name};
 use crate::support::storage::names::{CANDIDATES, DEFECTS, PATTERN, REDUCED};
 use crate::support::storage::version;
 
@@ -57,6 +57,9 @@ impl Instance {
 }
 
 fn stem_of(file: &Path) -> String {
+    if let Some((log, start)) = log::split_path(file) {
+        return format!("{}:{start}", stem_of(log));
+    }
     uncompressed_name(file).file_stem().unwrap_or_default().to_string_lossy().into_owned()
 }
 

@@ -7,7 +7,7 @@ use anyhow::Context;
 
 use super::{PathKind, holds_defects, list};
 use crate::defects::store::views::INSTANCE;
-use crate::smt::text::uncompressed_name;
+use crate::smt::text::{log, uncompressed_name};
 use crate::support::note;
 use crate::support::number::counted;
 use crate::support::storage::{names, version};
@@ -25,7 +25,8 @@ pub(crate) fn is_standard_input(file: &Path) -> bool {
 /// A path that does not exist or cannot be read.
 pub(crate) fn scripts_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
     let unreadable = || format!("cannot read {}", path.display());
-    if is_standard_input(path) || !fs::metadata(path).with_context(unreadable)?.is_dir() {
+    let (file, _) = log::find_origin(path);
+    if is_standard_input(file) || !fs::metadata(file).with_context(unreadable)?.is_dir() {
         return Ok(vec![path.to_owned()]);
     }
 

@@ -23,7 +23,6 @@ use crate::defects::explain::{Change, Sampled};
 use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::forms::Form;
-use crate::defects::oracle::judge::thresholds::SHORTEST_RUN;
 use crate::defects::oracle::judge::{Judge, RunLog, Symptom, Thresholds};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::support::Support;
@@ -276,7 +275,7 @@ impl<'a> Analysis<'a> {
         Ok(Signature {
             symptom: self.symptom,
             pairing: self.pairing,
-            support: self.measure_support(script)?,
+            support: Support::measure(script, self.solvers.target(), self.judge())?,
             changes: self.find_changes(script, &missing)?,
             rewrites: MissingRewrites { sufficient, ..MissingRewrites::of(missing) },
             // A search makes endless products that one solver happens to simplify. A user's script
@@ -286,15 +285,6 @@ impl<'a> Analysis<'a> {
                 && !self.thresholds.is_users(),
             ..plain
         })
-    }
-
-    fn measure_support(&self, script: &Script) -> Result<Support> {
-        if let Some(safe) = self.solvers.target().in_safe_mode()
-            && self.run(safe.as_ref(), script, SHORTEST_RUN)?.answer.is_refusal()
-        {
-            return Ok(Support::Experimental);
-        }
-        Ok(Support::of(script))
     }
 
     /// The changed functions of a short run. With `missing` rewrites the target only simplifies

@@ -56,6 +56,13 @@ fn write_verdicts(out: &mut String, compared: &Compared) {
     for remark in compared.remarks() {
         let _ = writeln!(out, "<p class=\"quiet\">{}</p>", prose(&remark));
     }
+    let notes = compared.group_notes();
+    if !notes.is_empty() {
+        Table::of(&notes)
+            .column("left out or changed", |(note, _)| Cell::text(note))
+            .column("queries", |(_, rows)| Cell::count(rows.len() as u64))
+            .write(out);
+    }
     if compared.stopped.is_some() {
         out.push_str("<p class=\"alarm\">The comparison is not finished.</p>\n");
     }
@@ -63,7 +70,8 @@ fn write_verdicts(out: &mut String, compared: &Compared) {
 
 fn explain(verdict: Verdict) -> &'static str {
     match verdict {
-        Verdict::Opposite => "one says sat, the other unsat",
+        Verdict::Opposite => "sat against unsat, or two optima",
+        Verdict::Wrong => "only one answers, and is refuted",
         Verdict::Crash => "one of the two crashes",
         Verdict::Lost => "only the reference answers",
         Verdict::Slower => "the target takes 3 times as long",
@@ -139,16 +147,22 @@ fn write_queries(out: &mut String, compared: &Compared) {
         .column("change", |it| {
             it.change.map_or(Cell::missing(), |it| Cell::number(&format!("{it:03}"), it as f64))
         })
-        .column("detail", |it| Cell::text(&it.outcome.detail))
+        .column("detail", |it| Cell::text(&describe_fully(it)))
         .write(out);
 
     if !compared.left_out.is_empty() {
-        out.push_str("<h3>Skipped files</h3><ul>");
+        out.push_str("<h3>Skipped scripts</h3><ul>");
         for file in &compared.left_out {
             let _ = write!(out, "<li>{}</li>", escape(&file.reason));
         }
         out.push_str("</ul>\n");
     }
+}
+
+fn describe_fully(row: &Row) -> String {
+    let remedy = row.remedy.as_ref().map(|it| format!("with {}: {}", it.option, it.run));
+    let parts = [row.describe()].into_iter().chain(remedy).chain(row.outcome.notes.clone());
+    parts.filter(|it| !it.is_empty()).collect::<Vec<_>>().join("; ")
 }
 
 fn time(run: Option<&Run>) -> Cell {

@@ -103,7 +103,10 @@ fn write_defect(out: &mut String, cause: &[Reported<'_>], study: &Study, page: &
         _ => format!("{:03} of {}", it.number, escape(&it.run.name)),
     };
     let summary = defect.cause.map(|it| format!(": {}", prose(&it.headline()))).unwrap_or_default();
-    let _ = write!(out, "<article><h3>{}{summary}</h3>", name(defect));
+    let _ = write!(out, "<article><h3>{:03}{summary}</h3>", defect.number);
+    if study.runs().count() > 1 {
+        let _ = write!(out, "<p class=\"quiet\">Defect {}</p>", name(defect));
+    }
     write_script(out, defect);
     let _ = write!(out, "<p>{}</p>", facts(cause).join(" "));
     write_growth(out, defect);

@@ -49,7 +49,7 @@ type Scored<'a> = (&'a Row, Pair<Option<f64>>);
 fn choose_marker(verdict: Verdict) -> Option<(Shape, Ink)> {
     let series = |shape, ink| Some((Shape::of_series(shape), Ink::Series(ink)));
     match verdict {
-        Verdict::Opposite => Some((Shape::Cross, Ink::Alarm)),
+        Verdict::Opposite | Verdict::Wrong => Some((Shape::Cross, Ink::Alarm)),
         Verdict::Crash => Some((Shape::Cross, Ink::Text)),
         Verdict::Lost => series(0, 1),
         Verdict::Slower => series(2, 1),

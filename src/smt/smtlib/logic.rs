@@ -38,7 +38,13 @@ pub(crate) fn likely_logic(script: &Script) -> Option<&'static str> {
     LOGICS.iter().find(fits).map(|logic| logic.name)
 }
 
-/// The same if the script is surely of it. Sorts do not tell whether it has quantifiers, or which
+/// Also counts terms that no command uses.
+pub(crate) fn has_quantifier(script: &Script) -> bool {
+    let mut terms = (0..script.terms.len() as u32).map(TermId);
+    terms.any(|term| matches!(script.terms.head(term), Head::Forall | Head::Exists))
+}
+
+/// The likely logic, if the script is surely of it. Sorts do not tell whether it has quantifiers, or which
 /// arithmetic.
 pub(crate) fn certain_logic(script: &Script) -> Option<&'static str> {
     let script = script.compacted();

@@ -10,6 +10,7 @@ pub mod lexer;
 pub mod literal;
 pub(crate) mod logic;
 pub mod operator_set;
+pub(crate) mod outline;
 pub mod parser;
 pub mod printer;
 pub mod script;

@@ -23,12 +23,13 @@ const SOLVING_MODULES: [&str; 10] = [
     "pi",
     "combined_solver",
 ];
-/// An option or tactic with one of these in its name reads, prints, checks or starts threads,
-/// instead of choosing a procedure.
-const NOT_SOLVING: &str = "check dag dbg debug dimacs drat dump early-exit fail fresh global-decl \
-                           help incremental interactive log parallel pars pp. pqffd \
-                           preprocess-only print produce profile proof psat psmt safe seed sls \
-                           stat sygus thread trace validate warning";
+/// An option or tactic with one of these as whole words in its name reads, prints, checks or starts
+/// threads, instead of choosing a procedure.
+const NOT_SOLVING: &str = "checking checks dag dbg debug dimacs drat dump early-exit fail fresh \
+                           global-declarations help incremental interactive log logic opt-pp \
+                           parallel parse parsing partition pqffd preprocess-only print produce \
+                           profile proof proofs psat psmt safe seed sls statistics stats sygus \
+                           threads trace validate warnings";
 /// Z3's maintainers take no reports on these tactics: the first two are only for finite domains,
 /// and the third is for tests.
 pub(crate) const UNSUPPORTED_TACTICS: [&str; 3] = ["smtfd", "qffd", "subpaving"];
@@ -158,7 +159,7 @@ impl Solver {
         defaults: &Defaults,
         interrupt: &Interrupt,
     ) -> Result<Vec<Setting>, ProcessError> {
-        let Some(safe) = self.in_safe_mode() else { return Ok(Vec::new()) };
+        let Some(safe) = self.in_default_safe_mode() else { return Ok(Vec::new()) };
         let safe = safe.for_screening(interrupt);
 
         let mut regular = Vec::new();
@@ -199,7 +200,11 @@ impl Solver {
 }
 
 fn is_solving(name: &str) -> bool {
-    !NOT_SOLVING.split(' ').any(|word| name.contains(word))
+    let words = format!("-{}-", name.replace(['.', '_'], "-"));
+    // Later in a name, this word is a step of a procedure, as in `strings-check-entail-len`.
+    let checks_result = name.rsplit('.').next().is_some_and(|it| it.starts_with("check"));
+
+    !checks_result && !NOT_SOLVING.split(' ').any(|word| words.contains(&format!("-{word}-")))
 }
 
 /// Whether a text is a number, a truth value or a mode, and not a path, an address or an error.
@@ -291,6 +296,17 @@ mod tests {
         let commands: Vec<String> = settings.map(|it| it.command()).collect();
         let expected = ["smt.mbqi false", "smt.relevancy 0", "smt.relevancy 1"];
         assert_eq!(commands, expected.map(|it| format!("(set-option :{it})")));
+    }
+
+    #[test]
+    fn a_part_of_a_word_hides_no_switch() {
+        let solving = "smt.seq.regex_precheck smt.arith.nl.nra_check_assignment static-learning \
+                       strings-check-entail-len smt.ff.sparse_witness strings-lazy-pp";
+        let others = "check-models nlsat.check_lemmas type-checking stats-all opt.pp.neat \
+                      parse-only force-logic smt.threads early-exit";
+
+        assert!(solving.split(' ').all(is_solving));
+        assert!(!others.split(' ').any(is_solving));
     }
 
     #[test]

@@ -52,9 +52,17 @@ pub(crate) fn keep_only(folder: &Path, is_kept: impl Fn(&str) -> bool) -> Result
 
 /// Moves these entries of a folder to the first free `FOLDER-N`, and returns that.
 pub(crate) fn set_aside(folder: &Path, names: &[&str]) -> Result<PathBuf, RecordError> {
-    let name = folder.file_name().unwrap_or_default().to_string_lossy();
-    let mut numbered =
-        (1..u32::MAX).map(|number| folder.with_file_name(format!("{name}-{number}")));
+    set_aside_as(folder, names, folder)
+}
+
+/// The same, to the first free `PLACE-N`.
+pub(crate) fn set_aside_as(
+    folder: &Path,
+    names: &[&str],
+    place: &Path,
+) -> Result<PathBuf, RecordError> {
+    let name = place.file_name().unwrap_or_default().to_string_lossy();
+    let mut numbered = (1..u32::MAX).map(|number| place.with_file_name(format!("{name}-{number}")));
     let aside = numbered.find(|path| !path.exists()).unwrap_or_default();
     fs::create_dir(&aside).map_err(RecordError::write(&aside))?;
     version::stamp(&aside)?;

@@ -1,7 +1,8 @@
-//! Explains the verdicts: a hunt on the wrong answers, a triage of the losses, and a further
-//! comparison for each option that restores some.
+//! Explains the verdicts: a hunt on the wrong answers, a triage of the losses, their remedies, and
+//! a further comparison for each option that restores some.
 
 mod losses;
+mod remedies;
 mod suspects;
 
 use std::cmp::Reverse;
@@ -12,6 +13,7 @@ use super::rounds::Rounds;
 use super::solvers::Build;
 use crate::defects::compare::{Compared, Pair};
 use crate::solvers::solver::process::Interrupt;
+use remedies::Speed;
 
 /// Options that are tried on all queries. Each costs about half a comparison.
 const MOST_OPTIONS: usize = 3;
@@ -23,8 +25,8 @@ pub(super) enum Progress {
     Cut,
 }
 
-/// No step is cut while there is time. The hunt pauses after a third of it, because it can take any
-/// amount, and then gets what the others leave.
+/// No step is cut while there is time. The hunt and the search for remedies can take any amount.
+/// So they pause after a third of it, and then get what the others leave.
 pub(super) fn explain(
     compared: &mut Compared,
     rounds: &Rounds<'_>,
@@ -35,15 +37,26 @@ pub(super) fn explain(
     let now = Instant::now();
     let pause = now + deadline.saturating_duration_since(now) / 3;
 
+    let find_remedies = |compared: &mut Compared, speed, end| {
+        interrupt
+            .until(Some(end), |halt| remedies::find(compared, rounds, &builds.target, speed, halt))
+    };
+
+    let mut remedies = find_remedies(compared, Speed::OfReference, pause)?;
     let mut hunt = suspects::hunt(compared, rounds, builds, pause, interrupt)?;
     let triage = losses::triage(compared, rounds, deadline, interrupt)?;
+
+    if remedies == Progress::Cut {
+        remedies = find_remedies(compared, Speed::OfReference, deadline)?;
+    }
     let options = interrupt
         .until(Some(deadline), |halt| try_options(compared, rounds, &builds.target, halt))?;
-
     if hunt == Progress::Cut && Instant::now() < deadline && !interrupt.is_set() {
         hunt = suspects::hunt(compared, rounds, builds, deadline, interrupt)?;
     }
-    Ok(hunt.max(triage).max(options))
+
+    let slow_remedies = find_remedies(compared, Speed::WithinLimit, deadline)?;
+    Ok(hunt.max(triage).max(options).max(remedies).max(slow_remedies))
 }
 
 fn try_options(
@@ -66,13 +79,20 @@ fn try_options(
     Ok(Progress::Finished)
 }
 
-/// The options of the changes with most queries.
+/// The options of the changes with most queries, and the remedies of the other losses.
 fn list_options(compared: &Compared) -> Vec<String> {
     let mut queries = BTreeMap::<&String, usize>::new();
     for change in &compared.changes {
         if let Some(option) = &change.option {
             *queries.entry(option).or_default() += change.queries.len();
         }
+    }
+
+    let has_option =
+        |number| compared.changes.iter().any(|it| it.number == number && it.option.is_some());
+    let others = compared.queries.iter().filter(|row| !row.change.is_some_and(has_option));
+    for remedy in others.filter_map(|row| row.remedy.as_ref()) {
+        *queries.entry(&remedy.option).or_default() += 1;
     }
 
     let mut options: Vec<&String> = queries.keys().copied().collect();

@@ -5,8 +5,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, ensure};
-use serde::Deserialize;
 use serde::de::IgnoredAny;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 
 use super::CompareRequest;
 use super::solvers::Build;
@@ -14,15 +15,21 @@ use crate::commands::job::place::is_same;
 use crate::defects::compare::{Compared, Pair, RUNS, Run, SavedLog, Verdict};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::Stopped;
+use crate::defects::results::Instance;
 use crate::report;
 use crate::report::figure::{Columns, Data};
+use crate::smt::text::log::find_origin;
+use crate::support::digest::half_of;
 use crate::support::note;
+use crate::support::stderr::say;
 use crate::support::storage::file::UNFINISHED;
-use crate::support::storage::{RunDirectory, names, read_json, version};
+use crate::support::storage::{RunDirectory, names, read_json, rendered, version};
 
 const JSON: &str = names::COMPARISON;
 const MARKDOWN: &str = "compare.md";
 const CSV: &str = "compare.csv";
+/// With a number, the folder of a finished result that has made way for an unfinished one.
+const EARLIER: &str = "earlier";
 pub(super) const TRIAGE: &str = names::TRIAGE;
 
 /// The files worth opening in the folder of a comparison.
@@ -31,7 +38,7 @@ pub(crate) fn pages(out: &Path) -> [PathBuf; 3] {
 }
 
 fn holds_comparison(folder: &Path) -> bool {
-    folder.join(RUNS).is_file()
+    [RUNS, JSON].iter().any(|name| folder.join(name).is_file())
 }
 
 /// Refuses an output folder that has something else in it, and a `--known` that does not exist.
@@ -65,6 +72,8 @@ pub(super) fn check(request: &CompareRequest) -> anyhow::Result<()> {
 /// What is needed of an earlier `compare.json`.
 #[derive(Default, Deserialize)]
 struct Earlier {
+    #[serde(default)]
+    fingerprint: Option<String>,
     stopped: Option<Stopped>,
     changes: Vec<IgnoredAny>,
     queries: Vec<EarlierRow>,
@@ -75,12 +84,41 @@ struct EarlierRow {
     digest: String,
     verdict: Verdict,
     regression: bool,
+    known: bool,
 }
 
 impl Earlier {
     fn has_all_verdicts(&self) -> bool {
         self.stopped.is_none() || self.queries.iter().all(|it| it.verdict != Verdict::Unsettled)
     }
+
+    /// Whether it has come further than a comparison that is stopped.
+    fn outdoes(&self, compared: &Compared) -> bool {
+        let lacks_verdicts = compared.count(Verdict::Unsettled) > 0;
+        compared.stopped.is_some()
+            && (self.stopped.is_none() || (self.has_all_verdicts() && lacks_verdicts))
+    }
+}
+
+/// Equal for comparisons that must come to the same result. `None` if an input can change unseen.
+fn take_fingerprint(
+    request: &CompareRequest,
+    builds: &Pair<Build>,
+    files: &[Instance],
+) -> Option<String> {
+    if builds.both().iter().any(|it| it.is_hidden) {
+        return None;
+    }
+
+    let CompareRequest { limit, known, depth, .. } = request;
+    let identities = builds.both().map(|it| &it.identity);
+    let mut hash = Sha256::new_with_prefix(format!("{identities:?} {limit:?} {known:?} {depth:?}"));
+
+    for path in files.iter().map(Instance::best) {
+        let file = find_origin(&path).0.metadata().ok()?;
+        hash.update(format!("{} {} {:?}", path.display(), file.len(), file.modified().ok()?));
+    }
+    Some(half_of(hash))
 }
 
 /// What `--known` accepts.
@@ -113,19 +151,26 @@ impl Known {
 
 pub(super) struct Folder {
     directory: RunDirectory,
+    fingerprint: Option<String>,
+    /// The result that the folder had when it was opened.
+    stored: Option<Earlier>,
     pub(super) log: SavedLog,
     pub(super) known: Known,
 }
 
 impl Folder {
-    pub(super) fn open(request: &CompareRequest, builds: &Pair<Build>) -> anyhow::Result<Self> {
+    pub(super) fn open(
+        request: &CompareRequest,
+        builds: &Pair<Build>,
+        files: &[Instance],
+    ) -> anyhow::Result<Self> {
         let directory = RunDirectory::claim(&request.out)?;
         let hidden: Vec<&Build> = builds.both().into_iter().filter(|it| it.is_hidden).collect();
         let stale: Vec<&str> = hidden.iter().map(|build| &*build.identity).collect();
 
         // The runs of a solver that can change unseen only serve to finish their own verdicts.
-        let own: Option<Earlier> = read_json(&directory.path(JSON)).unwrap_or_default();
-        let is_resumed = own.is_some_and(|it| !it.has_all_verdicts());
+        let stored: Option<Earlier> = read_json(&directory.path(JSON)).unwrap_or_default();
+        let is_resumed = stored.as_ref().is_some_and(|it| !it.has_all_verdicts());
         for build in hidden.iter().filter(|_| is_resumed) {
             note::warn_once(&format!(
                 "this continues an unfinished comparison; if the solver behind {} has changed \
@@ -145,11 +190,62 @@ impl Folder {
                 known.causes.push(path.clone());
             }
         }
-        Ok(Folder { directory, log, known })
+
+        let fingerprint = take_fingerprint(request, builds, files);
+        Ok(Folder { directory, fingerprint, stored, log, known })
     }
 
-    pub(super) fn write(&self, compared: &Compared) -> anyhow::Result<()> {
-        self.directory.write_json(JSON, compared)?;
+    /// Writes what a kill would leave, unless the folder has more.
+    pub(super) fn write_progress(&self, compared: &Compared) -> anyhow::Result<()> {
+        if self.stored.as_ref().is_some_and(|it| it.outdoes(compared)) {
+            return Ok(());
+        }
+        self.write(compared)
+    }
+
+    /// Writes the result, but never replaces a finished one by an unfinished one. Returns whether
+    /// the folder's result has a new regression.
+    pub(super) fn write_result(&self, compared: &Compared) -> anyhow::Result<bool> {
+        let has_regression = compared.new_regressions().next().is_some();
+        let root = self.directory.root();
+
+        if let Some(stored) = self.stored.as_ref().filter(|it| it.outdoes(compared)) {
+            if stored.fingerprint.is_some() && stored.fingerprint == self.fingerprint {
+                say!(
+                    "{} keeps its result, which is of the same comparison and has come further",
+                    root.display()
+                );
+                return Ok(
+                    has_regression || stored.queries.iter().any(|it| it.regression && !it.known)
+                );
+            }
+
+            let mut moved = vec![report::COMPARISON_PAGE, MARKDOWN, CSV, report::PLOTS];
+            // Otherwise this comparison has continued the triage, or has moved it aside.
+            moved.extend(compared.changes.is_empty().then_some(TRIAGE));
+            // This file goes last, so that a move which is killed is made again.
+            moved.push(JSON);
+
+            let kept = rendered::set_aside_as(root, &moved, &root.join(EARLIER))?;
+            say!(
+                "this comparison is not finished, so the earlier one is kept in {}",
+                kept.display()
+            );
+        }
+        self.write(compared)?;
+        Ok(has_regression)
+    }
+
+    fn write(&self, compared: &Compared) -> anyhow::Result<()> {
+        #[derive(Serialize)]
+        struct Stored<'a> {
+            #[serde(flatten)]
+            compared: &'a Compared,
+            fingerprint: Option<&'a str>,
+        }
+
+        let fingerprint = self.fingerprint.as_deref();
+        self.directory.write_json(JSON, &Stored { compared, fingerprint })?;
         self.directory.write(MARKDOWN, compared.markdown().as_bytes())?;
         self.directory.write(CSV, &tabulate(compared).csv())?;
         Ok(report::write_comparison(compared, self.directory.root())?)
@@ -170,5 +266,8 @@ fn tabulate(compared: &Compared) -> Data {
         .store_some("change", |it| it.change)
         .store("detail", |it| &it.outcome.detail)
         .store("path", |it| &it.path)
+        .store_some("check", |it| Some(&it.outcome.check.as_ref()?.reason))
+        .store_some("remedy", |it| Some(&it.remedy.as_ref()?.option))
+        .store("notes", |it| it.outcome.notes.join("; "))
         .finish()
 }

@@ -7,19 +7,47 @@ use anyhow::{bail, ensure};
 use sha2::{Digest, Sha256};
 
 use super::CompareRequest;
-use crate::commands::job::input::read;
+use crate::commands::job::input::{read, split_instance};
 use crate::commands::job::place::is_within;
-use crate::commands::job::users_script::Reader;
-use crate::defects::compare::Compared;
+use crate::commands::job::users_script::{Reader, Runnable};
+use crate::defects::compare::{Compared, Outcome, Verdict};
 use crate::defects::oracle::judge::digest_script;
+use crate::defects::oracle::refusal::find_command;
 use crate::defects::results::{Instance, instances_of};
 use crate::smt::smtlib::script::Script;
+use crate::smt::text::log::find_origin;
 use crate::support::digest::half_of;
 
 pub(super) struct Query {
     /// Equal for equal scripts.
     pub(super) digest: String,
     pub(super) script: Script,
+    text: String,
+    omissions: Vec<String>,
+}
+
+impl Query {
+    /// Tells the outcome what was left out of the user's file, and in which line an error is.
+    pub(super) fn complete(&self, outcome: &mut Outcome, path: &Path) {
+        let (file, start) = find_origin(path);
+        let file = file.file_name().unwrap_or_default().display();
+
+        // One message may have the errors of both solvers.
+        let locate = |message: &str| {
+            let parts = message.split_inclusive("; ").map(|part| {
+                let Some((bytes, place)) = find_command(part, &self.text) else {
+                    return part.to_owned();
+                };
+                let line = start.advance(place).line;
+                format!("{}{file}:{line}: {}", &part[..bytes.start], &part[bytes.end..])
+            });
+            parts.collect()
+        };
+        if outcome.verdict == Verdict::Refused {
+            outcome.detail = locate(&outcome.detail);
+        }
+        outcome.notes.extend_from_slice(&self.omissions);
+    }
 }
 
 /// The scripts at the inputs, without those that a comparison has written among them.
@@ -34,16 +62,16 @@ pub(super) fn list(request: &CompareRequest) -> anyhow::Result<Vec<Instance>> {
             input.display()
         );
     }
-    Ok(files)
+    Ok(files.into_iter().flat_map(split_instance).collect())
 }
 
 pub(super) fn load(file: &Path, reader: &Reader<'_>) -> anyhow::Result<Query> {
     let text = read(file)?;
-    let script = reader.runnable(file, &text)?;
+    let Runnable { script, omissions } = reader.runnable(file, &text)?;
 
     // Verifiers write paths and line numbers into comments, which change no result.
-    let digest = digest_script(&script).unwrap_or_else(|| half_of(Sha256::new_with_prefix(text)));
-    Ok(Query { digest, script })
+    let digest = digest_script(&script).unwrap_or_else(|| half_of(Sha256::new_with_prefix(&text)));
+    Ok(Query { digest, script, text, omissions })
 }
 
 pub(super) fn check_any_read(compared: &Compared) -> anyhow::Result<()> {

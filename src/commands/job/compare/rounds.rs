@@ -7,15 +7,16 @@ use std::time::{Duration, Instant};
 use rayon::prelude::*;
 
 use super::folder::Folder;
+use super::queries::Query;
 use super::solvers::Build;
 use super::{CompareRequest, queries};
 use crate::commands::console::Console;
 use crate::commands::job::users_script::Reader;
-use crate::defects::compare::{Compared, Comparer, Pair, Round, Row, Verdict};
+use crate::defects::compare::{Checker, Compared, Comparer, Outcome, Pair, Round, Row, Verdict};
 use crate::defects::matrix::LeftOut;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::Judge;
-use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::results::Instance;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::isolate::isolated;
@@ -32,6 +33,8 @@ pub(super) struct Rounds<'a> {
     pub(super) request: &'a CompareRequest,
     pub(super) files: &'a [Instance],
     pub(super) folder: &'a Folder,
+    /// The other installed solvers, which verify answers.
+    pub(super) helpers: &'a [InstalledProver],
     pub(super) pool: &'a rayon::ThreadPool,
     pub(super) console: &'a Console,
 }
@@ -129,7 +132,8 @@ impl Rounds<'_> {
             let places = lock().list_unsettled();
             let done = AtomicUsize::new(0);
             let run = |&place: &usize| {
-                let step = self.judge_file(&self.files[place], round, &comparer, &reader)?;
+                let step =
+                    self.judge_file(&self.files[place], round, &comparer, builds, &reader)?;
                 lock().take_in(place, step);
                 log.save_if_due()?;
 
@@ -152,6 +156,7 @@ impl Rounds<'_> {
         file: &Instance,
         round: Round,
         comparer: &Comparer<'_>,
+        builds: Pair<&Build>,
         reader: &Reader<'_>,
     ) -> anyhow::Result<Step> {
         if comparer.judge.interrupt.is_set() {
@@ -164,10 +169,13 @@ impl Rounds<'_> {
                 Err(_) if comparer.judge.interrupt.is_set() => return Ok(Step::Interrupted),
                 Err(error) => return Ok(Step::Skipped(format!("{error:#}"))),
             };
-            let outcome = match comparer.compare(&query.script, round) {
+            let compared = comparer.compare(&query.script, round);
+            let mut outcome = match compared.and_then(|it| self.check(it, &query, comparer, builds))
+            {
                 Err(OracleError::Interrupted) => return Ok(Step::Interrupted),
                 outcome => outcome?,
             };
+            query.complete(&mut outcome, &file.best());
 
             let regression = outcome.is_regression();
             let known = regression && self.folder.known.has(&query.digest, outcome.verdict);
@@ -179,6 +187,35 @@ impl Rounds<'_> {
             let path = file.path.display();
             Ok(Step::Skipped(format!("{path}: internal error, please report it: {message}")))
         })
+    }
+
+    /// Checks an answer that only one solver gives, unless the folder has that check.
+    fn check(
+        &self,
+        mut outcome: Outcome,
+        query: &Query,
+        comparer: &Comparer<'_>,
+        builds: Pair<&Build>,
+    ) -> Result<Outcome, OracleError> {
+        if !outcome.needs_check() {
+            return Ok(outcome);
+        }
+
+        let Comparer { solvers, limit, judge } = *comparer;
+        let helpers: Vec<&dyn Prover> = self.helpers.iter().map(|it| it as &dyn Prover).collect();
+        let names: Vec<&str> = helpers.iter().map(|it| it.name()).collect();
+        let identities = builds.both().map(|it| &it.identity);
+        let of = format!("{} {identities:?} {names:?} {limit:?}", query.digest);
+
+        let log = &self.folder.log;
+        let checker = Checker { solvers, helpers: &helpers, limit, interrupt: judge.interrupt };
+        if let Some(check) = log.find_check(&of) {
+            outcome.apply_check(check);
+        } else if let Some(check) = checker.check(&query.script, &outcome)? {
+            log.add_check(of, check.clone());
+            outcome.apply_check(check);
+        }
+        Ok(outcome)
     }
 }
 

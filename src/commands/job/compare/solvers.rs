@@ -6,7 +6,7 @@ use anyhow::ensure;
 use sha2::{Digest, Sha256};
 
 use super::CompareRequest;
-use crate::commands::job::solvers::provided;
+use crate::commands::job::solvers::{provided, verifiers};
 use crate::defects::compare::Pair;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::prover::InstalledProver;
@@ -72,7 +72,18 @@ impl Build {
 
     pub(super) fn with_option(&self, option: &str, interrupt: &Interrupt) -> Self {
         let mut solver = self.prover.solver().clone();
-        solver.spec.options.push(option.to_owned());
+        solver.spec.options.extend(option.split(' ').map(str::to_owned));
         Build::new(solver, interrupt)
     }
+}
+
+/// The other installed solvers, which verify answers.
+pub(super) fn find_helpers(
+    request: &CompareRequest,
+    builds: &Pair<Build>,
+) -> anyhow::Result<Vec<InstalledProver>> {
+    let cache = Cache::locate()?;
+    let profiles = known_profiles(request.profiles.as_deref(), &cache)?;
+    let solvers = builds.both().map(|build| build.prover.solver());
+    Ok(verifiers(&profiles, &cache, solvers).into_iter().map(InstalledProver::new).collect())
 }

@@ -151,7 +151,23 @@ pub(super) fn findings(
     groups.iter().map(new).collect()
 }
 
+/// What is needed of a finding's record.
+#[derive(Deserialize)]
+struct Record {
+    testimonies: Vec<Testimony>,
+    /// Only the finding of a solver with a safe mode has it.
+    support: Option<Support>,
+}
+
+fn read_record(finding: &Defect, hunt: &Path) -> Option<Record> {
+    read_json(&finding.folder(hunt).join(FINDING_JSON)).ok().flatten()
+}
+
 fn is_unsupported(finding: &Defect, hunt: &Path) -> bool {
+    if let Some(support) = read_record(finding, hunt).and_then(|it| it.support) {
+        return support == Support::Experimental;
+    }
+
     let text = std::fs::read_to_string(finding.folder(hunt).join(names::REDUCED));
     let script = parse_lenient(&text.unwrap_or_default(), "", &ParseOptions::default());
     script.is_ok_and(|script| Support::of(&script) == Support::Experimental)
@@ -160,11 +176,7 @@ fn is_unsupported(finding: &Defect, hunt: &Path) -> bool {
 /// Whether the reference did the same wrong thing as the target when all solvers were asked about
 /// the reduced script.
 fn fails_alike(finding: &Defect, hunt: &Path, pair: Pair<'_>) -> bool {
-    #[derive(Deserialize)]
-    struct Record {
-        testimonies: Vec<Testimony>,
-    }
-    let record: Option<Record> = read_json(&finding.folder(hunt).join(FINDING_JSON)).ok().flatten();
+    let record = read_record(finding, hunt);
     let of = |solver: &str| record.as_ref()?.testimonies.iter().find(|it| it.solver == solver);
     of(pair.target).zip(of(pair.reference)).is_some_and(|(target, reference)| match finding.kind {
         Kind::Crash => reference.crash().is_some(),

@@ -16,6 +16,7 @@ use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::script::Script;
+use crate::smt::text::log::{Position, split_path};
 use crate::support::number::counted;
 
 /// The dialect in which seeds are recorded: the one that spells every operator.
@@ -42,6 +43,8 @@ pub(super) fn read(
         "there are no seeds in {}: no file ends in .smt2",
         folder.display()
     );
+    let files: Vec<_> = files.into_iter().flat_map(input::split_file).collect();
+
     let mut seeds = Vec::new();
     let mut normal_forms = Vec::new();
     let mut skipped = Vec::new();
@@ -95,6 +98,10 @@ fn shown<'a>(path: &'a Path, folder: &Path) -> &'a Path {
 
 /// The name of a seed's file in the record. Scripts of one name in two subfolders get two names.
 fn name_of(path: &Path, folder: &Path) -> String {
+    if let Some((log, Position { line, column })) = split_path(path) {
+        return format!("{line}-{column}--{}", name_of(log, folder));
+    }
+
     let name = shown(path, folder);
     // `a.smt` and `a.smt2` may lie in one folder.
     let has_other_ending = path != folder && name.extension().is_none_or(|it| it != "smt2");

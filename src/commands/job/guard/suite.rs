@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::ensure;
 
-use crate::commands::job::input::{read, with_query};
+use crate::commands::job::input::{read, split_file, with_query};
 use crate::commands::job::recorded::read_labels;
 use crate::commands::job::users_script::Reader;
 use crate::defects::guard::suite::{self, Files};
@@ -85,7 +85,7 @@ fn scripts_of(parts: &[Part]) -> anyhow::Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     for part in parts {
         match part.kind {
-            PathKind::File => files.push(part.path.clone()),
+            PathKind::File => files.extend(split_file(part.path.clone())),
             PathKind::Defect => files.extend(suite::script_of(&part.path)),
             _ => files.extend(scripts_of(&part.contents()?)?),
         }

@@ -183,7 +183,7 @@ impl Asked {
             (Outcome::default(), alone)
         };
         let piped = args.seeds.iter().find(|path| input::is_standard_input(path));
-        let standard_input = piped.map(|path| input::read(path)).transpose()?;
+        let standard_input = piped.map(|path| input::read_unchanged(path)).transpose()?;
         let mut arguments = args.clone();
         // Read again, perhaps, by a process that starts elsewhere.
         for path in [

@@ -6,13 +6,15 @@ use std::path::{Path, PathBuf};
 
 use sha2::{Digest, Sha256};
 
-use crate::commands::job::input::{bytes, depends_on_dialect, is_standard_input};
+use crate::commands::job::input::{
+    depends_on_dialect, is_standard_input, join_log, read_under_name,
+};
 use crate::defects::hunt::seeds::{Seeds, Unusable};
 use crate::defects::results::scripts_at;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, detect, parse};
 use crate::smt::smtlib::script::Script;
-use crate::smt::text::{self, Syntax};
+use crate::smt::text::log::place_in_file;
 use crate::support::digest::half_of;
 use crate::support::mutex::Mutex;
 use crate::support::number::counted;
@@ -157,17 +159,15 @@ impl Seeds for SeedFiles {
     fn read(&self, seed: usize) -> Result<Script, Unusable> {
         let name = self.name(seed);
         let unreadable = Unusable::Unreadable;
-        let bytes = bytes(&located(&self.folder, &self.paths[seed]))
-            .and_then(text::unpacked)
-            .map_err(|error| unreadable(format!("cannot read {name}: {error}")))?;
-        let text = text::cleaned(&bytes, &name, Syntax::SmtLib)
-            .map_err(|error| unreadable(error.to_string()))?;
+        let text = read_under_name(&located(&self.folder, &self.paths[seed]), &name)
+            .map_err(|error| unreadable(format!("{error:#}")))?;
+        let text = join_log(text, &name);
         if text.trim().is_empty() {
             return Err(unreadable(format!("{name}: the file is empty")));
         }
         let dialect = detect(&text);
         let script = parse(&text, &name, &ParseOptions { dialect: Some(dialect) })
-            .map_err(|error| unreadable(error.to_string()))?;
+            .map_err(|error| unreadable(place_in_file(error).to_string()))?;
         if depends_on_dialect(&text) {
             self.ambiguous.lock().met.insert(seed, dialect);
         }

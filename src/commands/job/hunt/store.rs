@@ -257,7 +257,8 @@ impl<'a> Store<'a> {
         }
         let solvers: Vec<&str> = self.provers.iter().map(|it| it.name()).collect();
         write(&folder, names::REPORT, &with_short_names(&page, &solvers))?;
-        write(&folder, names::FINDING_JSON, &shown.json(&defect)?)?;
+        let support = shown.measure_support(self.judge());
+        write(&folder, names::FINDING_JSON, &shown.json(&defect, support)?)?;
         Ok(defect)
     }
 

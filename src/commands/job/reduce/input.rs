@@ -1,7 +1,7 @@
 //! The script that a reduction begins with.
 
 use super::{Goal, Request};
-use crate::commands::job::input::{dialect_in_run, with_query};
+use crate::commands::job::input::{dialect_in_run, warn_of_queries_after_exit, with_query};
 use crate::commands::job::users_script::Reader;
 use crate::defects::known::{self, Pattern};
 use crate::defects::oracle::model::{
@@ -10,6 +10,7 @@ use crate::defects::oracle::model::{
 use crate::defects::reduce::property::Keeps;
 use crate::smt::smtlib::parser::{ParseOptions, parse_lenient};
 use crate::smt::smtlib::script::Script;
+use crate::smt::text::log::place_in_file;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::number::counted;
 use crate::support::stderr::say;
@@ -30,8 +31,12 @@ pub(super) fn script(
     let mut script = match parse_lenient(text, &name, &options) {
         // A user's command has no solver that could vouch for the script.
         Err(_) if !matches!(args.keep, Goal::Script(_)) => reader.whole(&args.file, text)?,
-        script => script?,
+        script => script.map_err(place_in_file)?,
     };
+    if !matches!(args.keep, Goal::Script(_)) {
+        warn_of_queries_after_exit(&args.file, &script);
+    }
+
     // A solver that has no model to print would seem to refuse the script.
     if args.keep == Goal::Slow {
         remove_idle_printing(&mut script);

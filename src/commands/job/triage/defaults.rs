@@ -7,7 +7,7 @@ use anyhow::Context;
 
 use super::solvers::limits_of;
 use super::{TriageRequest, gather};
-use crate::commands::job::input::read;
+use crate::commands::job::input::{read, split_instance};
 use crate::commands::job::place::is_within;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::reference::ReferenceSearch;
@@ -16,6 +16,7 @@ use crate::defects::oracle::judge::{Judge, Source};
 use crate::defects::results::{PathKind, instances_with_candidates};
 use crate::defects::store::Store;
 use crate::fuzzing::config::{RunConfig, RunOptions};
+use crate::smt::text::log::find_origin;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::storage::version;
@@ -73,7 +74,10 @@ impl Defaults {
         version::check(out)?;
         let Some(store) = Store::read(out)? else { return Ok(None) };
 
-        let is_input = |path: &str| inputs.iter().any(|input| is_within(Path::new(path), input));
+        let is_input = |path: &str| {
+            let (file, _) = find_origin(Path::new(path));
+            inputs.iter().any(|input| is_within(file, find_origin(input).0))
+        };
         if !store.entries().iter().any(|entry| is_input(&entry.found.path)) {
             return Ok(None);
         }
@@ -115,6 +119,7 @@ pub(crate) fn choose_reference(
 
     // The triage itself reports the files that cannot be read.
     let instances = instances_with_candidates(&request.inputs)?;
+    let instances: Vec<_> = instances.into_iter().flat_map(split_instance).collect();
     let sample = instances.iter().step_by(instances.len().div_ceil(MOST_SCRIPTS).max(1));
     let mut scripts = sample
         .filter_map(|it| reader.slow_part(&it.path, &read(&it.path).ok()?, limit).ok())

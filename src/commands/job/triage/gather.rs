@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, bail, ensure};
 
 use super::{Given, TriageRequest};
-use crate::commands::job::input::read as read_text;
+use crate::commands::job::input::{read as read_text, split_instance};
 use crate::commands::job::known::add_known;
 use crate::commands::job::patterns::known_at;
 use crate::commands::job::place::{is_same, is_within};
@@ -14,7 +14,7 @@ use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
 use crate::defects::known::{self, Pattern};
 use crate::defects::oracle::queries::up_to;
-use crate::defects::results::{holds_defects, instances_with_candidates};
+use crate::defects::results::{Instance, holds_defects, instances_with_candidates};
 use crate::defects::store::import::Scope;
 use crate::defects::store::reuse::{Begun, Inputs, Placed};
 use crate::defects::store::views::{CLUSTERS, JSON, LIST, OF_ALL_DEFECTS};
@@ -155,7 +155,11 @@ pub(super) fn inputs(
         inputs.add_run(import::of_run(root, &config.store_setting())?)?;
     }
 
-    for instance in instances {
+    // The scripts of a run are no logs, and a merge leaves most of them unread.
+    let is_of_run = |it: &Instance| runs.configs.iter().any(|(root, _)| it.path.starts_with(root));
+    let split = |it: Instance| if is_of_run(&it) { vec![it] } else { split_instance(it) };
+
+    for instance in instances.into_iter().flat_map(split) {
         let path = &instance.path;
         let shown = path.display().to_string();
         if inputs.is_counted(&shown) {

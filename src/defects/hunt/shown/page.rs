@@ -11,8 +11,10 @@ use crate::defects::hunt::witness::Witness;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::Kind;
 use crate::defects::oracle::each_query::AnswerCheck;
+use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::model::without_own_options;
 use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::support::Support;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::detect;
@@ -59,17 +61,28 @@ impl Shown<'_> {
         self.denied.as_ref().unwrap_or(&self.testimonies)
     }
 
-    pub(crate) fn json(&self, defect: &Defect) -> serde_json::Result<String> {
+    pub(crate) fn json(
+        &self,
+        defect: &Defect,
+        support: Option<Support>,
+    ) -> serde_json::Result<String> {
         #[derive(Serialize)]
         struct File<'a> {
             defect: &'a Defect,
             #[serde(skip_serializing_if = "Option::is_none")]
             seen: Option<&'a [Testimony]>,
             testimonies: &'a [Testimony],
+            #[serde(skip_serializing_if = "Option::is_none")]
+            support: Option<Support>,
         }
 
         let seen = self.is_once().then_some(&self.testimonies[..]);
-        serde_json::to_string_pretty(&File { defect, seen, testimonies: self.last_answers() })
+        serde_json::to_string_pretty(&File {
+            defect,
+            seen,
+            testimonies: self.last_answers(),
+            support,
+        })
     }
 
     /// The report.
@@ -116,6 +129,13 @@ impl Shown<'_> {
             );
         }
         Ok(page)
+    }
+
+    /// How far the guilty solver supports the script; `None` unless a safe mode can tell.
+    pub(crate) fn measure_support(&self, check: AnswerCheck<'_>) -> Option<Support> {
+        let (solver, _) = self.guilty(check.provers)?;
+        solver.in_default_safe_mode()?;
+        Support::measure(&self.script, solver, Judge::new(check.interrupt)).ok()
     }
 
     /// A paragraph on whether the solver does the same in its safe mode; empty if it has none.

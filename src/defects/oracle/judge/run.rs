@@ -5,6 +5,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::thresholds::MUCH_MEMORY;
+use crate::defects::oracle::optima::{Optimum, read_optima};
 use crate::defects::oracle::prover::{Question, Reply};
 use crate::defects::oracle::queries::spread;
 use crate::solvers::evaluate::behaviour::work_in;
@@ -23,6 +24,11 @@ pub(crate) struct Run {
     queries: usize,
     /// The lines of its output that are answers.
     said: String,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) optima: Vec<Optimum>,
+    /// The error at a command beside the queries, if the answers are of a run without those.
+    #[serde(skip)]
+    pub(crate) refusal: Option<String>,
 }
 
 impl Run {
@@ -33,6 +39,8 @@ impl Run {
         Run {
             timed,
             limit: question.limit,
+            optima: read_optima(question.script, &command, &output),
+            refusal: None,
             command,
             work: work_in(&statistics(&output)),
             queries: question.script.queries().count(),

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use super::{Form, ModelReply, OracleError, Prover, Question, Reply, Together, one_by_one};
 use crate::defects::oracle::model::{asking_as, without_own_options};
+use crate::defects::oracle::refusal::name_command;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
@@ -175,6 +176,10 @@ impl Prover for InstalledProver {
         self.solver.needs_logic()
     }
 
+    fn rename_logic<'a>(&'a self, logic: &'a str) -> &'a str {
+        self.solver.logic(logic)
+    }
+
     fn adapted(&self, script: &Script) -> Option<Script> {
         written::adapted(script, &self.solver)
     }
@@ -185,6 +190,10 @@ impl Prover for InstalledProver {
 
     fn in_safe_mode(&self) -> Option<Box<dyn Prover>> {
         Some(Box::new(InstalledProver::new(self.solver.in_safe_mode()?)))
+    }
+
+    fn in_default_safe_mode(&self) -> Option<Box<dyn Prover>> {
+        Some(Box::new(InstalledProver::new(self.solver.in_default_safe_mode()?)))
     }
 
     fn checks_models(&self) -> bool {
@@ -237,7 +246,10 @@ impl InstalledProver {
         let stands = (model && answer.is_refusal())
             .then(|| Answer::before_refusal(&run, &self.solver.profile.crashes))
             .flatten();
-        let (answer, output) = stands.unwrap_or_else(|| (answer, run.stdout_text()));
+        let (mut answer, output) = stands.unwrap_or_else(|| (answer, run.stdout_text()));
+        if let Answer::Rejected(message) = &mut answer {
+            *message = name_command(message, &text);
+        }
         Ok(Reply {
             timed: Timed::of(self.solver.within_own_limit(answer, &text, &run), &run),
             command,

@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use super::diagnosis::Baseline;
 use super::{Analysis, Result};
 use crate::defects::oracle::forms::Form;
-use crate::defects::oracle::theory::Theory;
+use crate::defects::oracle::procedures::other_procedures;
 use crate::defects::reports::Robustness;
 use crate::defects::store::Entry;
 use crate::solvers::solver::answer::Answer;
@@ -91,7 +91,7 @@ impl Analysis<'_> {
     /// Whether the option makes the target give the reference's answer, on the script and on each
     /// form that the reference answers. An option that only acts like another seed fails on some.
     fn is_cure(&self, option: &str, baseline: &Baseline<'_>) -> Result<bool> {
-        let target = self.solvers.target_with(&[option]);
+        let target = self.solvers.target_with(&option.split(' ').collect::<Vec<_>>());
         let answers = |prover, form| -> Result<bool> {
             let run = self.judge().run_form(prover, baseline.script, form, baseline.trial_limit)?;
             Ok(run.timed.answer == baseline.run.answer)
@@ -107,37 +107,5 @@ impl Analysis<'_> {
             }
         }
         Ok(true)
-    }
-}
-
-/// The options with which maintainers often reply to a report in this theory.
-fn other_procedures(family: &str, theory: Theory) -> Vec<&'static str> {
-    const Z3_ARITHMETIC: &[&str] = &["smt.arith.solver=2", "tactic.default_tactic=smt"];
-    const Z3_CORES: &[&str] = &["tactic.default_tactic=smt", "sat.smt=true"];
-
-    if family.starts_with("z3") {
-        match theory {
-            Theory::Strings | Theory::Sequences => vec!["smt.string_solver=seq"],
-            Theory::LinearArithmetic | Theory::Functions => Z3_ARITHMETIC.to_vec(),
-            Theory::NonlinearIntegers | Theory::NonlinearReals | Theory::Incremental => {
-                [Z3_ARITHMETIC, &["smt.arith.nl.grobner=false", "smt.arith.nl.nra=false"]].concat()
-            }
-            Theory::Quantifiers => [&["smt.ematching=false", "smt.mbqi=false"], Z3_CORES].concat(),
-            Theory::BitVectors | Theory::FloatingPoint | Theory::Arrays | Theory::Datatypes => {
-                Z3_CORES.to_vec()
-            }
-            Theory::Unchecked | Theory::Unrecorded => Vec::new(),
-        }
-    } else if family == "cvc5" {
-        let of_theory: &[&str] = match theory {
-            Theory::Strings | Theory::Sequences => &["--strings-fmf", "--no-strings-lazy-pp"],
-            Theory::NonlinearIntegers | Theory::NonlinearReals => &["--nl-cov", "--no-nl-cov"],
-            Theory::Quantifiers => &["--mbqi", "--enum-inst"],
-            Theory::BitVectors | Theory::FloatingPoint => &["--bv-solver=bitblast-internal"],
-            _ => &[],
-        };
-        [of_theory, &["--sat-solver=minisat", "--decision=internal"]].concat()
-    } else {
-        Vec::new()
     }
 }

@@ -6,7 +6,8 @@ use std::collections::BTreeMap;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::{Analysis, IsSlow, Result, SHORTEST_RUN};
+use super::{Analysis, IsSlow, Result};
+use crate::defects::oracle::judge::thresholds::SHORTEST_RUN;
 use crate::defects::oracle::prover::screening;
 use crate::defects::store::masking::{hidden, replaced};
 use crate::defects::store::operators::{Operators, rewrite_of};

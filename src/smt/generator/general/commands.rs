@@ -123,6 +123,11 @@ impl Draft<'_> {
                 commands.extend(self.one_of(&self.vocabulary.settings.options));
             }
         }
+        // Z3's automatic configuration would turn MBQI on again.
+        if commands.iter().any(|it| it == "(set-option :smt.mbqi false)") {
+            commands.push("(set-option :smt.auto_config false)".to_owned());
+        }
+
         let of_part =
             self.vocabulary.logics.first().copied().filter(|_| self.has(Construct::Logic));
         let logic = self.logic.or(of_part).or(self.vocabulary.default_logic);

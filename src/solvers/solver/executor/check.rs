@@ -59,10 +59,13 @@ fn can_be_preloaded(solver: &Solver) -> Result<(), String> {
         Ok(())
     } else if !head.starts_with(b"\x7fELF") {
         Err("it is a wrapper script; name the executable that it starts".to_owned())
-    } else if !names_a_loader(&head) {
+    } else if names_a_loader(&head) {
+        Ok(())
+    } else if matches!(solver.profile.source, Source::Path { .. }) {
         Err(format!("it is linked statically; {}", advise_shared_build(solver.profile.family())))
     } else {
-        Ok(())
+        // Its user has not built it, and so cannot follow advice on that.
+        Err("it is linked statically".to_owned())
     }
 }
 

@@ -57,6 +57,13 @@ impl Solver {
         Some(safe)
     }
 
+    /// That mode without the user's options. It refuses most of them, whatever the script is.
+    pub(crate) fn in_default_safe_mode(&self) -> Option<Solver> {
+        let mut safe = self.in_safe_mode()?;
+        safe.spec.options.retain(|option| !self.spec.arguments().any(|it| it == option));
+        Some(safe)
+    }
+
     /// Whether another random seed makes another search. CVC4 and cvc5 take a seed, but hardly draw
     /// a number.
     pub(crate) fn reacts_to_seed(&self) -> bool {

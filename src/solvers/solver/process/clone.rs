@@ -7,6 +7,7 @@
 use std::ffi::{c_int, c_void};
 use std::io;
 use std::os::fd::{AsRawFd, BorrowedFd, FromRawFd, OwnedFd};
+use std::sync::LazyLock;
 
 use nix::errno::Errno;
 use nix::sys::signal::{SigSet, SigmaskHow, pthread_sigmask};
@@ -29,6 +30,21 @@ pub(super) fn can_start_in_a_cgroup() -> bool {
             == Err(Errno::EINVAL)
 }
 
+/// Whether the kernel cannot tell by a descriptor that a child has ended. Distributions add that to
+/// old releases, and containers hide calls of new ones, so both signs must agree.
+#[expect(unsafe_code, reason = "pidfd_open has no safe interface")]
+static LACKS_PIDFD: LazyLock<bool> = LazyLock::new(|| {
+    let release = std::fs::read_to_string("/proc/sys/kernel/osrelease").unwrap_or_default();
+    // SAFETY: no process has the number 0, so the call makes nothing.
+    let opened = Errno::result(unsafe { libc::syscall(libc::SYS_pidfd_open, 0, 0) });
+    is_before_pidfd(&release) && opened == Err(Errno::ENOSYS)
+});
+
+fn is_before_pidfd(release: &str) -> bool {
+    let mut numbers = release.split(['.', '-']).map_while(|it| it.trim().parse::<u32>().ok());
+    numbers.next().zip(numbers.next()).is_some_and(|version| version < (5, 3))
+}
+
 /// Makes a child that runs `entry(argument)`; returns its number and a descriptor that is readable
 /// once it has ended. By then the child has either begun a new program or exited. Where the kernel
 /// refuses the control group, it starts outside of it.
@@ -46,6 +62,11 @@ pub(super) unsafe fn clone(
     argument: *mut c_void,
     cgroup: Option<BorrowedFd<'_>>,
 ) -> io::Result<(Pid, OwnedFd)> {
+    if *LACKS_PIDFD {
+        let reason = "the kernel is too old to watch solvers: use Linux 5.3 or newer";
+        return Err(io::Error::new(io::ErrorKind::Unsupported, reason));
+    }
+
     // Of numbers that are aligned as a stack must be.
     let mut stack = vec![0_u128; STACK_BYTES / size_of::<u128>()];
     let mut pidfd: c_int = -1;
@@ -138,4 +159,15 @@ unsafe fn clone_into(
     _: &mut c_int,
 ) -> Option<c_int> {
     None
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_release_before_5_3_is_too_old() {
+        assert!(["4.18.0-553.el8\n", "5.2.21"].into_iter().all(is_before_pidfd));
+        assert!(!["5.3.0", "5.15-rc1", "6.1\n", ""].into_iter().any(is_before_pidfd));
+    }
 }

@@ -1,6 +1,7 @@
 //! Packages of the Python package index: downloaded by `pip`, verified by hash, unpacked into the
 //! cache.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
@@ -98,6 +99,10 @@ pub(super) fn download(
         // pip takes the wheel of another platform for a tampered one, because its hash differs.
         if let Err(ProvisionError::ToolFailed { output, .. }) = &fetched {
             check_platform(output, &purpose)?;
+            if let Some(output) = describe_missing_release(output, package, release) {
+                let exit = "no such release".to_owned();
+                return Err(ProvisionError::ToolFailed { purpose: purpose.clone(), exit, output });
+            }
         }
         fetched.map(drop)
     };
@@ -132,6 +137,28 @@ pub(super) fn download(
     Ok(Download { file, sha256, _folder: folder })
 }
 
+/// The neighbours of a release that pip's list of versions lacks.
+fn describe_missing_release(output: &str, package: &str, release: &str) -> Option<String> {
+    // Z3's packages have a fourth number, which is no part of its version.
+    let read = |version: &str| -> Option<Vec<u32>> {
+        version.split('.').take(3).map(|it| it.parse().ok()).collect()
+    };
+    let show =
+        |version: &Vec<u32>| version.iter().map(u32::to_string).collect::<Vec<_>>().join(".");
+
+    let (listed, _) = output.split_once("(from versions: ")?.1.split_once(')')?;
+    let versions: BTreeSet<Vec<u32>> = listed.split(", ").filter_map(read).collect();
+    let wanted = read(release).filter(|it| !versions.contains(it))?;
+
+    let before = versions.range::<Vec<u32>, _>(..&wanted).next_back();
+    let nearest = match (before, versions.range::<Vec<u32>, _>(&wanted..).next()) {
+        (Some(before), Some(after)) => format!("are {} and {}", show(before), show(after)),
+        (before, after) => format!("is {}", show(before.or(after)?)),
+    };
+    let solver = if package == "z3-solver" { "Z3" } else { package };
+    Some(format!("there is no package of {solver} {}; the nearest {nearest}", show(&wanted)))
+}
+
 /// Refuses a text that names a wheel for another platform than ours.
 fn check_platform(text: &str, purpose: &str) -> Result<(), ProvisionError> {
     let tags =
@@ -151,6 +178,22 @@ fn check_platform(text: &str, purpose: &str) -> Result<(), ProvisionError> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_missing_release_is_named_with_its_neighbours() {
+        let of = |listed: &str, release| {
+            let output = format!("ERROR: Could not find a version (from versions: {listed})");
+            describe_missing_release(&output, "z3-solver", release)
+        };
+        let listed = "4.8.0.0.post1, 4.15.1.0, 4.15.3.0, 4.16.0.0";
+
+        assert_eq!(
+            of(listed, "4.15.2.0").as_deref(),
+            Some("there is no package of Z3 4.15.2; the nearest are 4.15.1 and 4.15.3")
+        );
+        assert!(of(listed, "9.0.0.0").is_some_and(|it| it.ends_with("nearest is 4.16.0")));
+        assert_eq!([of(listed, "4.15.1.0"), of("none", "4.15.1.0")], [None, None]);
+    }
 
     #[test]
     fn a_wheel_of_another_platform_is_named_as_such() {

@@ -43,7 +43,10 @@ pub(super) fn python(purpose: &str) -> Result<Command, ProvisionError> {
 
 /// Python's installer, which is needed to `purpose`.
 pub(super) fn pip(purpose: &str) -> Result<Command, ProvisionError> {
-    Ok(python(purpose)?.args(["-m", "pip", "--disable-pip-version-check"]))
+    // We install nothing, so a user's demand for a virtual environment does not apply.
+    let python =
+        python(purpose)?.env("PIP_REQUIRE_VIRTUALENV", "false").env("PIP_REQUIRE_VENV", "false");
+    Ok(python.args(["-m", "pip", "--disable-pip-version-check"]))
 }
 
 /// Runs `command`, which is to `purpose`, and returns its run if it succeeded.

@@ -9,7 +9,6 @@ use crate::commands::job::compare::queries;
 use crate::commands::job::compare::rounds::Rounds;
 use crate::commands::job::compare::solvers::Build;
 use crate::commands::job::hunt::{Keeping, Unwatched, hunted};
-use crate::commands::job::solvers::verifiers;
 use crate::commands::job::users_script::Reader;
 use crate::defects::compare::{Compared, Finding, Pair, Row, Verdict};
 use crate::defects::hunt::choices::Minimise;
@@ -17,11 +16,10 @@ use crate::defects::hunt::outcome::{Defect, Outcome, names};
 use crate::defects::hunt::source::Themselves;
 use crate::defects::hunt::{Ended, Plan, Screening};
 use crate::defects::oracle::correctness::Kind;
-use crate::defects::oracle::prover::{InstalledProver, Prover};
+use crate::defects::oracle::prover::Prover;
 use crate::smt::operator::storm::Bounds;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::provision::{Cache, known_profiles};
 use crate::support::digest::half_of;
 use crate::support::storage::read_json;
 
@@ -33,7 +31,7 @@ pub(super) fn hunt(
     interrupt: &Interrupt,
 ) -> anyhow::Result<Progress> {
     let mut suspects: Vec<&mut Row> = compared.queries.iter_mut().collect();
-    suspects.retain(|row| row.outcome.verdict.is_suspect() && !row.known);
+    suspects.retain(|row| row.outcome.is_for_hunt() && !row.known);
     suspects.sort_by(|one, other| one.name.cmp(&other.name));
     if suspects.is_empty() {
         return Ok(Progress::Finished);
@@ -42,7 +40,7 @@ pub(super) fn hunt(
     let request = rounds.request;
     let folder = name_folder(&suspects, builds);
     let out = request.out.join(&folder);
-    let helpers = find_helpers(rounds, builds)?;
+    let helpers = rounds.helpers;
     let may_have_changed = builds.both().iter().any(|build| build.is_hidden);
     let before = if may_have_changed { None } else { read_json(&out.join(names::HUNT))? };
     let keeping = Keeping {
@@ -57,7 +55,7 @@ pub(super) fn hunt(
     };
 
     let scripts = load_scripts(&suspects, rounds, interrupt)?;
-    let provers = builds.both().map(|build| &build.prover).into_iter().chain(&helpers);
+    let provers = builds.both().map(|build| &build.prover).into_iter().chain(helpers);
     let provers: Vec<&dyn Prover> = provers.map(|it| it as &dyn Prover).collect();
     let plan = Plan::new(request.limit, rounds.pool);
     let source = Themselves::new(&scripts);
@@ -85,14 +83,6 @@ fn name_folder(suspects: &[&mut Row], builds: &Pair<Build>) -> String {
         hash.update(format!("{} {}", row.name, row.digest));
     }
     format!("hunt-{}", &half_of(hash)[..8])
-}
-
-/// The other installed solvers, which verify answers.
-fn find_helpers(rounds: &Rounds<'_>, builds: &Pair<Build>) -> anyhow::Result<Vec<InstalledProver>> {
-    let cache = Cache::locate()?;
-    let profiles = known_profiles(rounds.request.profiles.as_deref(), &cache)?;
-    let solvers = builds.both().map(|build| build.prover.solver());
-    Ok(verifiers(&profiles, &cache, solvers).into_iter().map(InstalledProver::new).collect())
 }
 
 fn load_scripts(

@@ -1,0 +1,92 @@
+//! Reads single scripts of users' logs.
+
+use std::collections::VecDeque;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::time::SystemTime;
+
+use anyhow::bail;
+
+use super::{is_standard_input, read_unchanged};
+use crate::defects::results::Instance;
+use crate::smt::text::log::{self, Entry, Position};
+use crate::support::mutex::Mutex;
+
+/// Logs that stay in memory. Reading a log for each of its scripts would take quadratic time, and
+/// all logs together may be larger than the memory.
+const MOST_KEPT: usize = 4;
+
+static KEPT: Mutex<VecDeque<Arc<Log>>> = Mutex::new(VecDeque::new());
+
+struct Log {
+    path: PathBuf,
+    modified: Option<SystemTime>,
+    text: String,
+    /// Empty if the file is one script.
+    entries: Vec<Entry>,
+}
+
+fn load(path: &Path) -> anyhow::Result<Arc<Log>> {
+    let modified = path.metadata().and_then(|it| it.modified()).ok();
+    let mut kept = KEPT.lock();
+    if let Some(log) = kept.iter().find(|it| it.path == path && it.modified == modified) {
+        return Ok(Arc::clone(log));
+    }
+
+    let text = read_unchanged(path)?;
+    let log = Arc::new(Log { path: path.to_owned(), modified, entries: log::split(&text), text });
+    if !log.entries.is_empty() {
+        kept.truncate(MOST_KEPT - 1);
+        kept.push_front(Arc::clone(&log));
+    }
+    Ok(log)
+}
+
+pub(super) fn read_entry(path: &Path, start: Position) -> anyhow::Result<String> {
+    let log = load(path)?;
+    let before = log.entries.partition_point(|it| it.start <= start).saturating_sub(1);
+    let name = path.display();
+
+    match log.entries.get(before) {
+        Some(entry) if entry.start == start => Ok(log.text[entry.bytes.clone()].to_owned()),
+        Some(entry) => {
+            bail!("no script begins at {name}:{start}; one does at {name}:{}", entry.start)
+        }
+        None => bail!("{name} is one script, and no log of several: name it without :{start}"),
+    }
+}
+
+/// The entries of a file that is a log. The job that reads a file reports it if that fails.
+fn list_entries(file: &Path) -> Vec<Entry> {
+    // A pipe can be read only once.
+    let can_be_read_again = file.is_file() || is_standard_input(file);
+    let log = can_be_read_again.then(|| load(file).ok()).flatten();
+    log.map(|it| it.entries.clone()).unwrap_or_default()
+}
+
+/// The paths of a log's scripts, or else the file itself.
+pub(crate) fn split_file(file: PathBuf) -> Vec<PathBuf> {
+    let entries = list_entries(&file);
+    if entries.is_empty() {
+        vec![file]
+    } else {
+        entries.iter().map(|it| it.path_in(&file)).collect()
+    }
+}
+
+/// The same for an instance. We write no logs, so the instance of a defect stays as it is.
+pub(crate) fn split_instance(instance: Instance) -> Vec<Instance> {
+    let entries =
+        if instance.reduced.is_some() { Vec::new() } else { list_entries(&instance.path) };
+    if entries.is_empty() {
+        return vec![instance];
+    }
+
+    let of_entry = |entry: &Entry| Instance {
+        name: format!("{}:{}", instance.name, entry.start),
+        path: entry.path_in(&instance.path),
+        reduced: None,
+        assignment: None,
+    };
+    entries.iter().map(of_entry).collect()
+}

@@ -1,0 +1,200 @@
+//! Checks an answer that only one solver gives, so that a wrong answer counts as no gain and makes
+//! no loss.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::run::Run;
+use super::verdict::{Outcome, Pair, Role, Verdict};
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::all_commands::with_only;
+use crate::defects::oracle::caveats::Caveat;
+use crate::defects::oracle::model::{has_option_of_meaning, without_own_options};
+use crate::defects::oracle::model_search::ModelSearch;
+use crate::defects::oracle::optima::ask_for_better;
+use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::oracle::queries::alone;
+use crate::defects::oracle::testimony::Testimony;
+use crate::defects::oracle::verification::Trust;
+use crate::defects::oracle::worth::ModelVerdict;
+use crate::smt::smtlib::script::{Command, Script};
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
+
+/// Answers to one script that are checked. A verifier's log may win hundreds.
+const MOST_CHECKED: usize = 8;
+
+type Result<T> = std::result::Result<T, OracleError>;
+
+/// The fields are the keys of a query's `check` in `compare.json`.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Check {
+    /// Whose answer it is about.
+    pub(crate) solver: Role,
+    pub(crate) result: Trust,
+    pub(crate) reason: String,
+}
+
+#[derive(Debug)]
+pub(crate) struct Checker<'a> {
+    pub(crate) solvers: Pair<&'a dyn Prover>,
+    /// The other installed solvers.
+    pub(crate) helpers: &'a [&'a dyn Prover],
+    /// CPU time of each run.
+    pub(crate) limit: Duration,
+    pub(crate) interrupt: &'a Interrupt,
+}
+
+impl Outcome {
+    pub(crate) fn needs_check(&self) -> bool {
+        matches!(self.verdict, Verdict::Won | Verdict::Lost)
+            || (self.verdict == Verdict::Opposite && self.has_only_other_optimum())
+    }
+
+    pub(crate) fn apply_check(&mut self, check: Check) {
+        self.verdict = match (self.verdict, check.result) {
+            (Verdict::Won | Verdict::Lost, Trust::Refuted) => Verdict::Wrong,
+            (Verdict::Won, Trust::Contradicted) => Verdict::Opposite,
+            (verdict, _) => verdict,
+        };
+        self.check = Some(check);
+    }
+}
+
+impl Checker<'_> {
+    /// `None` if the outcome has no answer to check.
+    pub(crate) fn check(&self, script: &Script, outcome: &Outcome) -> Result<Option<Check>> {
+        let Some(runs) = &outcome.runs else { return Ok(None) };
+        let solver = if outcome.verdict == Verdict::Lost { Role::Reference } else { Role::Target };
+
+        if script.queries().next().is_none() {
+            return Ok(None);
+        }
+        if is_ambiguous(script) {
+            let reason = "solvers may rightly disagree about it, so it is not checked".to_owned();
+            return Ok(Some(Check { solver, result: Trust::Unverified, reason }));
+        }
+
+        if outcome.verdict == Verdict::Opposite {
+            self.check_optima(script, runs)
+        } else {
+            self.check_answers(script, runs, solver)
+        }
+    }
+
+    /// The check of the answer that deserves least trust.
+    fn check_answers(
+        &self,
+        script: &Script,
+        runs: &Pair<Run>,
+        solver: Role,
+    ) -> Result<Option<Check>> {
+        let run = runs.get(solver);
+        let name = self.solvers.get(solver).name();
+        let queries = with_only(script, &[]);
+        let mut numbers = runs.get(solver.other()).list_missing(run);
+
+        let mut worst: Option<Check> = None;
+        for number in numbers.by_ref().take(MOST_CHECKED) {
+            let mut query = alone(&queries, number);
+            query.commands.retain(|it| !it.is_optimised());
+            let answer = if run.says_sat(number) { Answer::Sat } else { Answer::Unsat };
+            let (result, why) = self.check_answer(&query, *self.solvers.get(solver), &answer)?;
+
+            let place = match run.count_queries() {
+                1 => String::new(),
+                _ => format!(" to check-sat {}", number + 1),
+            };
+            let reason = format!("{name} says {answer}{place}, {why}");
+            if worst.as_ref().is_none_or(|it| result > it.result) {
+                worst = Some(Check { solver, result, reason });
+            }
+        }
+
+        if let Some(check) = worst.as_mut().filter(|it| it.result == Trust::Verified)
+            && numbers.next().is_some()
+        {
+            check.result = Trust::Unverified;
+            check.reason = format!("{MOST_CHECKED} answers of {name} hold; more are not checked");
+        }
+        Ok(worst)
+    }
+
+    /// How far an answer can be trusted, and the end of a sentence that says why.
+    fn check_answer(
+        &self,
+        query: &Script,
+        solver: &dyn Prover,
+        answer: &Answer,
+    ) -> Result<(Trust, String)> {
+        let mut without_helpers = (Trust::Unverified, "and no check confirms that".to_owned());
+        if *answer == Answer::Sat {
+            let own = self.ask(solver, query)?;
+            if own.verdict == ModelVerdict::Satisfies {
+                return Ok((Trust::Verified, "and its model holds".to_owned()));
+            }
+            if own.model_is_wrong() {
+                without_helpers = (Trust::Refuted, "but its model is wrong".to_owned());
+            }
+        } else if self.has_small_model(query)? {
+            return Ok((Trust::Refuted, "but small values satisfy the query".to_owned()));
+        }
+
+        let plain = without_own_options(query);
+        // Versions of one solver share their mistakes.
+        for helper in self.helpers.iter().filter(|it| it.family() != solver.family()) {
+            let said = self.ask(*helper, plain.as_ref().unwrap_or(query))?;
+            let other = &said.timed.answer;
+            let name = helper.name();
+
+            return Ok(match without_helpers.0 {
+                _ if !other.is_solved() || said.model_is_wrong() => continue,
+                _ if other == answer => (Trust::Verified, format!("and {name} agrees")),
+                _ if said.verdict == ModelVerdict::Satisfies => {
+                    (Trust::Refuted, format!("but a model of {name} satisfies the query"))
+                }
+                Trust::Refuted => without_helpers,
+                _ => (Trust::Contradicted, format!("but {name} says {other}")),
+            });
+        }
+        Ok(without_helpers)
+    }
+
+    /// An optimum is wrong if our evaluator accepts a model with a better value.
+    fn check_optima(&self, script: &Script, runs: &Pair<Run>) -> Result<Option<Check>> {
+        let Some(optima) = runs.target.find_other_optimum(&runs.reference) else { return Ok(None) };
+
+        for (solver, claimed) in Role::BOTH.into_iter().zip(optima) {
+            let Some(better) = ask_for_better(script, &runs.get(solver).optima, claimed) else {
+                continue;
+            };
+            if self.ask(*self.solvers.get(solver.other()), &better)?.verdict
+                == ModelVerdict::Satisfies
+            {
+                let name = self.solvers.get(solver).name();
+                let reason = format!("{name} is wrong, because a model has a better value");
+                return Ok(Some(Check { solver, result: Trust::Refuted, reason }));
+            }
+        }
+
+        let reason = "no check shows which optimum is wrong".to_owned();
+        Ok(Some(Check { solver: Role::Target, result: Trust::Unverified, reason }))
+    }
+
+    fn has_small_model(&self, query: &Script) -> Result<bool> {
+        let reply = ModelSearch.ask(&Question::new(query, self.limit), self.interrupt)?;
+        Ok(reply.timed.answer == Answer::Sat)
+    }
+
+    fn ask(&self, prover: &dyn Prover, query: &Script) -> Result<Testimony> {
+        Testimony::of(prover, query, self.limit, self.interrupt)
+    }
+}
+
+/// Whether the assertions alone do not decide the answer.
+fn is_ambiguous(script: &Script) -> bool {
+    has_option_of_meaning(script)
+        || script.commands.iter().any(Command::is_unread_query)
+        || Caveat::all_of(script).iter().any(|it| matches!(it, Caveat::Recursion(_)))
+}

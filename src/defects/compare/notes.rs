@@ -1,0 +1,74 @@
+//! "Same" means that everything was run and compared. This puts all else into a query's outcome.
+
+use super::run::Run;
+use super::verdict::{Outcome, Pair, Role, Verdict};
+use crate::defects::oracle::omissions::Adaptation;
+use crate::defects::oracle::optima::find_first_optimising;
+use crate::defects::oracle::prover::Prover;
+use crate::smt::smtlib::script::Script;
+
+pub(super) fn add(outcome: &mut Outcome, query: &Script, solvers: Pair<&dyn Prover>) {
+    let Some(runs) = &outcome.runs else { return };
+    let adaptations = solvers.map(|solver| Adaptation::of(query, *solver));
+
+    for role in Role::BOTH {
+        let solver = solvers.get(role).name();
+        outcome.notes.extend(adaptations.get(role).describe(solver));
+
+        if let Some(error) = find_refusal(runs, role) {
+            outcome.notes.push(format!(
+                "{solver} runs without commands such as get-model, because it refuses one: {error}"
+            ));
+        }
+    }
+    if lacks_optima(query, runs) {
+        outcome.notes.push("the optima are not compared".to_owned());
+    }
+
+    // Another solver has other options by design, but an upgrade must take what worked before.
+    let is_upgrade = solvers.target.family() == solvers.reference.family();
+    let refused = describe_new_refusal(&adaptations, runs).filter(|_| is_upgrade);
+    let is_no_worse =
+        outcome.verdict.is_gain() || matches!(outcome.verdict, Verdict::Same | Verdict::Unstable);
+
+    if let Some(refused) = refused.filter(|_| is_no_worse) {
+        let target = solvers.target.name();
+        outcome.detail = format!("{target} {refused}; without that: {}", outcome.verdict);
+        outcome.verdict = Verdict::Refused;
+        outcome.is_partly_refused = true;
+    }
+}
+
+/// The error of a solver at a command beside the queries. Without a `sat` there is no model, so it
+/// says nothing if both refuse.
+fn find_refusal(runs: &Pair<Run>, role: Role) -> Option<&str> {
+    let own = runs.get(role);
+    let has_model = (0..own.count_queries()).any(|query| own.says_sat(query));
+    own.refusal.as_deref().filter(|_| has_model || runs.get(role.other()).refusal.is_none())
+}
+
+/// What only the target refuses.
+fn describe_new_refusal(adaptations: &Pair<Adaptation>, runs: &Pair<Run>) -> Option<String> {
+    let options = adaptations.target.options.difference(&adaptations.reference.options);
+    let options: Vec<&str> = options.map(String::as_str).collect();
+    if !options.is_empty() {
+        return Some(format!("does not accept {}", options.join(", ")));
+    }
+
+    // After other answers, other commands are errors.
+    let is_alone = runs.reference.refusal.is_none() && runs.target.agrees_with(&runs.reference);
+    let error = runs.target.refusal.as_ref().filter(|_| is_alone)?;
+    Some(format!("refuses a command: {error}"))
+}
+
+/// Whether both solvers satisfy a query with objectives, but one has no optimum to compare.
+fn lacks_optima(query: &Script, runs: &Pair<Run>) -> bool {
+    let Some(first) = find_first_optimising(query) else { return false };
+    let has_optima =
+        |run: &Run, number| run.optima.binary_search_by_key(&number, |it| it.query).is_ok();
+
+    (first..runs.target.count_queries()).any(|number| {
+        runs.both().iter().all(|run| run.says_sat(number))
+            && !runs.both().iter().all(|run| has_optima(run, number))
+    })
+}
