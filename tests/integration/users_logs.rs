@@ -64,5 +64,9 @@ fn a_script_that_is_cut_short_stays_one_script_and_says_so() {
     let folder = Folder::new(script, &SOLVERS);
 
     let compared = folder.json(&format!("compare a.smt2 {UPGRADE}"));
-    assert_eq!(compared["queries"][0]["notes"][0], "(exit) ends the script before 1 check-sat");
+    let note = "a query after (exit) is not run";
+    assert_eq!(compared["queries"][0]["notes"][0], note);
+    for command in ["matrix a.smt2 --solver z3@5.5.0", "regress a.smt2 --target z3@5.5.0"] {
+        has(&folder.json(command).to_string(), &[note]);
+    }
 }

@@ -58,6 +58,19 @@ fn without_a_quick_solver_a_script_is_located_and_with_one_it_is_a_defect() {
 }
 
 #[test]
+fn a_newer_release_is_the_reference_if_the_older_one_is_slow_too() {
+    let script = "(declare-const a Int)(declare-const b Int)(declare-const c Int)\
+                  (assert (= (* a b c) 180))(assert (= c (+ a b)))\
+                  (assert (and (<= 0 a 99) (<= 0 b 99) (<= 0 c 99)))(check-sat)";
+    let folder = Folder::new(script, &["z3@4.8.10", "z3@4.12.2", "z3@5.5.0"]);
+    let limit = option(ample_for(&solver("z3@5.5.0"), script));
+
+    let triage = format!("triage a.smt2 --target z3@4.12.2 --limit {limit} --budget 2s");
+    let said = run_with_only(&folder, &["4.8.10", "4.12.2", "5.5.0"], &triage);
+    has(&said, &["z3@5.5.0 is the reference"]);
+}
+
+#[test]
 fn a_script_that_is_slow_for_the_named_reference_costs_one_run_of_each_solver() {
     let folder = Folder::new(SLOW, &["z3@5.5.0"]);
     let solvers = "--target z3@5.5.0 --reference 'z3@5.5.0 smt.random_seed=1'";

@@ -147,7 +147,9 @@ pub(crate) fn run(
 
     let mut compared = compared?;
     queries::check_any_read(&compared)?;
-    compared.stopped = (is_cut && compared.count(Verdict::Unsettled) > 0).then(why_stopped);
+    compared.has_all_verdicts = !is_cut || compared.count(Verdict::Unsettled) == 0;
+    compared.stopped = (!compared.has_all_verdicts).then(why_stopped);
+
     let looks_for_causes = request.depth == Depth::Causes && compared.stopped.is_none();
     if !looks_for_causes {
         let has_new_regression = folder.write_result(&compared)?;
@@ -156,6 +158,7 @@ pub(crate) fn run(
     }
 
     compared.stopped = Some(Stopped::Interrupted);
+    folder.make_way_for_triage(&compared)?;
     folder.write_progress(&compared)?;
     on_verdicts(&compared)?;
 

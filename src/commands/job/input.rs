@@ -2,8 +2,10 @@
 
 mod logs;
 
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, Read};
+use std::os::unix::fs::FileTypeExt;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
@@ -19,7 +21,9 @@ use crate::smt::smtlib::parser::{ParseOptions, detect, parse, parse_lenient};
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::load_theory;
 use crate::smt::text::{self, Syntax, log};
+use crate::support::mutex::Mutex;
 use crate::support::note;
+use crate::support::number::counted;
 use crate::support::storage::names;
 pub(crate) use logs::{split_file, split_instance};
 
@@ -58,6 +62,20 @@ pub(crate) fn bytes(file: &Path) -> io::Result<Vec<u8>> {
     all_of(open(file)?)
 }
 
+/// The same, also of a pipe that was read before. Scripts are read more than once.
+fn bytes_again(file: &Path) -> io::Result<Vec<u8>> {
+    static PIPES: Mutex<BTreeMap<PathBuf, Vec<u8>>> = Mutex::new(BTreeMap::new());
+    if !file.metadata().is_ok_and(|it| it.file_type().is_fifo()) {
+        return bytes(file);
+    }
+
+    let mut pipes = PIPES.lock();
+    if !pipes.contains_key(file) {
+        pipes.insert(file.to_owned(), bytes(file)?);
+    }
+    Ok(pipes[file].clone())
+}
+
 fn all_of(mut reader: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     reader.read_to_end(&mut bytes)?;
@@ -73,12 +91,17 @@ pub(crate) fn read(file: &Path) -> anyhow::Result<String> {
 
 pub(crate) fn join_log(text: String, name: &str) -> String {
     let entries = log::split(&text);
-    let Some(last) = entries.last() else { return text };
+    let Some(last) = entries.last() else {
+        if let Some(omission) = describe_queries_after_exit(&text) {
+            note::on_script(&format!("{name}: {omission}"));
+        }
+        return text;
+    };
 
     note::on_script(&format!(
-        "{name} is a log of {} scripts. They are taken as one, with (reset) for (exit); \
-         {name}:{} names the last one alone",
-        entries.len(),
+        "{name} is a log of {}. It is taken as one script, with (reset) for (exit); {name}:{} \
+         names the last one alone",
+        counted(entries.len(), "script"),
         last.start
     ));
     log::join(&text, &entries)
@@ -95,8 +118,9 @@ pub(crate) fn read_under_name(file: &Path, name: &str) -> anyhow::Result<String>
         return logs::read_entry(log, start);
     }
 
-    let bytes =
-        bytes(file).and_then(text::unpacked).with_context(|| format!("cannot read {name}"))?;
+    let bytes = bytes_again(file)
+        .and_then(text::unpacked)
+        .with_context(|| format!("cannot read {name}"))?;
     Ok(text::cleaned(&bytes, name, Syntax::SmtLib)?)
 }
 
@@ -117,17 +141,10 @@ pub(crate) fn parsed(file: &Path, text: &str) -> anyhow::Result<Script> {
         &ParseOptions { dialect: dialect_in_run(file, text) },
     )
     .map_err(log::place_in_file)?;
-    warn_of_queries_after_exit(file, &script);
 
     // A solver that has no model to print would seem to refuse the script.
     remove_printing(&mut script);
     Ok(script)
-}
-
-pub(crate) fn warn_of_queries_after_exit(file: &Path, script: &Script) {
-    if let Some(omission) = describe_queries_after_exit(script) {
-        note::on_script(&format!("{}: {omission}", file.display()));
-    }
 }
 
 /// The dialect of a file's script.

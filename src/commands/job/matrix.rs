@@ -13,6 +13,7 @@ use crate::commands::job::place::new_folder;
 use crate::commands::job::solvers::provers;
 use crate::commands::job::users_script::Reader;
 use crate::defects::matrix::{Cell, LeftOut, Matrix, Measure, Subject, Verdict};
+use crate::defects::oracle::omissions::describe_queries_after_exit;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::NO_QUERY;
 use crate::defects::results::{Instance, instances_of};
@@ -187,12 +188,14 @@ fn read_all(
     }
     let (mut subjects, mut left_out) = (Vec::new(), Vec::new());
     for instance in instances_of(&args.defects)?.into_iter().flat_map(split_instance) {
-        match read_subject(&instance, args.answers, reader) {
-            Ok(subject) => subjects.push(subject),
-            Err(error) => {
-                left_out.push(LeftOut { instance: instance.name, reason: format!("{error:#}") });
+        let reason = match read_subject(&instance, args.answers, reader) {
+            Ok((subject, omission)) => {
+                subjects.push(subject);
+                omission
             }
-        }
+            Err(error) => Some(format!("{error:#}")),
+        };
+        left_out.extend(reason.map(|reason| LeftOut { instance: instance.name, reason }));
     }
     match left_out.first() {
         Some(first) if subjects.is_empty() && !first.reason.ends_with(NO_QUERY) => {
@@ -203,12 +206,12 @@ fn read_all(
 }
 
 /// Reads a script, and if it is wanted the assignment that a hunt has left beside it. One that
-/// cannot be read proves nothing.
+/// cannot be read proves nothing. The script comes with what of its file is not run.
 fn read_subject(
     instance: &Instance,
     with_assignment: bool,
     reader: &Reader<'_>,
-) -> anyhow::Result<Subject> {
+) -> anyhow::Result<(Subject, Option<String>)> {
     let (file, text) = (instance.best(), read(&instance.best())?);
     let script = reader.runnable(&file, &text)?.script;
     let script = if with_assignment { with_query(&file, script)? } else { script };
@@ -227,7 +230,9 @@ fn read_subject(
         }
         assignment => assignment.transpose()?,
     };
-    Ok(Subject { name: instance.name.clone(), script, assignment })
+
+    let subject = Subject { name: instance.name.clone(), script, assignment };
+    Ok((subject, describe_queries_after_exit(&text)))
 }
 
 /// Refuses names of which one comes twice: a column that is there already says nothing new.

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
+use crate::defects::oracle::judge::thresholds::SHORTEST_RUN;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::stuck_query;
@@ -137,7 +138,7 @@ impl ReferenceSearch<'_> {
     }
 
     /// A user may have dozens of releases. So all get a short run, and only the first of each
-    /// solver gets the whole time.
+    /// solver gets the whole time. The target's newer releases count as another solver.
     fn list_attempts(
         &self,
         target: &Solver,
@@ -145,13 +146,15 @@ impl ReferenceSearch<'_> {
         cache: &Cache,
     ) -> Vec<(Solver, Duration)> {
         let releases = list_releases(target, profiles, cache);
-        let mut names = BTreeSet::new();
-        let firsts: Vec<Solver> =
-            releases.iter().filter(|it| names.insert(&it.spec.name)).cloned().collect();
+        let mut seen = BTreeSet::new();
+        let is_first = |it: &&Solver| seen.insert((it.spec.name.clone(), is_newer(it, target)));
+        let firsts: Vec<Solver> = releases.iter().filter(is_first).cloned().collect();
+        // A solver needs some time to start.
+        let short_limit = self.short_limit().max(SHORTEST_RUN.min(self.reference_limit));
 
         let default = find(&default_reference(), profiles, cache).ok();
         let mut attempts = Vec::from_iter(default.map(|it| (it, self.reference_limit)));
-        attempts.extend(releases.into_iter().map(|it| (it, self.short_limit())));
+        attempts.extend(releases.into_iter().map(|it| (it, short_limit)));
         attempts.extend(firsts.into_iter().map(|it| (it, self.reference_limit)));
 
         attempts.retain(|(solver, _)| !solver.is_same_as(target));
@@ -190,9 +193,10 @@ fn list_releases(target: &Solver, profiles: &Profiles, cache: &Cache) -> Vec<Sol
     }
     releases.retain(|it| !it.is_same_as(target));
 
-    releases.sort_by_key(|it| {
-        let is_own = it.is_version_of(target);
-        (Reverse(is_own), is_own && it.version > target.version)
-    });
+    releases.sort_by_key(|it| (Reverse(it.is_version_of(target)), is_newer(it, target)));
     releases
+}
+
+fn is_newer(solver: &Solver, target: &Solver) -> bool {
+    solver.is_version_of(target) && solver.version > target.version
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::ensure;
 
-use super::input::{dialect_in_run, warn_of_queries_after_exit, with_query};
+use super::input::{dialect_in_run, with_query};
 use super::solvers::provided;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::{
@@ -14,7 +14,7 @@ use crate::defects::oracle::all_commands::{
 };
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::model::{children, remove_idle_printing};
-use crate::defects::oracle::omissions::list_omissions;
+use crate::defects::oracle::omissions::{describe_idle_printing, describe_queries_after_exit};
 use crate::defects::oracle::optima::ask_for_optima;
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::smt::smtlib::parser::{ParseOptions, parse_keeping};
@@ -82,8 +82,8 @@ impl<'a> Reader<'a> {
         let (mut script, unchecked) =
             parse_keeping(text, &file.display().to_string(), options).map_err(place_in_file)?;
 
-        warn_of_queries_after_exit(file, &script);
-        let omissions = list_omissions(&script);
+        let omissions = [describe_queries_after_exit(text), describe_idle_printing(&script)];
+        let omissions = omissions.into_iter().flatten().collect();
         remove_idle_printing(&mut script);
 
         if let Some(error) = unchecked.map(place_in_file) {

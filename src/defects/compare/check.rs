@@ -1,6 +1,7 @@
 //! Checks an answer that only one solver gives, so that a wrong answer counts as no gain and makes
 //! no loss.
 
+use std::cmp::Reverse;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -12,7 +13,7 @@ use crate::defects::oracle::all_commands::with_only;
 use crate::defects::oracle::caveats::Caveat;
 use crate::defects::oracle::model::{has_option_of_meaning, without_own_options};
 use crate::defects::oracle::model_search::ModelSearch;
-use crate::defects::oracle::optima::ask_for_better;
+use crate::defects::oracle::optima::{Optimum, ask_for_better, list_other_optima};
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::alone;
 use crate::defects::oracle::testimony::Testimony;
@@ -83,7 +84,8 @@ impl Checker<'_> {
         }
     }
 
-    /// The check of the answer that deserves least trust.
+    /// The check that is worst for the target. One wrong answer spoils a win, and one right answer
+    /// of the reference is a loss.
     fn check_answers(
         &self,
         script: &Script,
@@ -93,41 +95,36 @@ impl Checker<'_> {
         let run = runs.get(solver);
         let name = self.solvers.get(solver).name();
         let queries = with_only(script, &[]);
-        let mut numbers = runs.get(solver.other()).list_missing(run);
+        let missing: Vec<usize> = runs.get(solver.other()).list_missing(run).collect();
 
-        let mut worst: Option<Check> = None;
-        for number in numbers.by_ref().take(MOST_CHECKED) {
+        let mut checks = Vec::new();
+        for &number in missing.iter().take(MOST_CHECKED) {
             let mut query = alone(&queries, number);
             query.commands.retain(|it| !it.is_optimised());
             let answer = if run.says_sat(number) { Answer::Sat } else { Answer::Unsat };
-            let (result, why) = self.check_answer(&query, *self.solvers.get(solver), &answer)?;
+            let (result, why) = self.check_answer(&query, solver, &answer)?;
 
             let place = match run.count_queries() {
                 1 => String::new(),
                 _ => format!(" to check-sat {}", number + 1),
             };
             let reason = format!("{name} says {answer}{place}, {why}");
-            if worst.as_ref().is_none_or(|it| result > it.result) {
-                worst = Some(Check { solver, result, reason });
-            }
+            checks.push(Check { solver, result, reason });
         }
 
-        if let Some(check) = worst.as_mut().filter(|it| it.result == Trust::Verified)
-            && numbers.next().is_some()
-        {
-            check.result = Trust::Unverified;
-            check.reason = format!("{MOST_CHECKED} answers of {name} hold; more are not checked");
+        if missing.len() > MOST_CHECKED {
+            let reason = format!("only {MOST_CHECKED} of the answers of {name} are checked");
+            checks.push(Check { solver, result: Trust::Unverified, reason });
         }
-        Ok(worst)
+        Ok(match solver {
+            Role::Target => checks.into_iter().min_by_key(|it| Reverse(it.result)),
+            Role::Reference => checks.into_iter().min_by_key(|it| it.result),
+        })
     }
 
     /// How far an answer can be trusted, and the end of a sentence that says why.
-    fn check_answer(
-        &self,
-        query: &Script,
-        solver: &dyn Prover,
-        answer: &Answer,
-    ) -> Result<(Trust, String)> {
+    fn check_answer(&self, query: &Script, role: Role, answer: &Answer) -> Result<(Trust, String)> {
+        let solver = *self.solvers.get(role);
         let mut without_helpers = (Trust::Unverified, "and no check confirms that".to_owned());
         if *answer == Answer::Sat {
             let own = self.ask(solver, query)?;
@@ -135,7 +132,9 @@ impl Checker<'_> {
                 return Ok((Trust::Verified, "and its model holds".to_owned()));
             }
             if own.model_is_wrong() {
-                without_helpers = (Trust::Refuted, "but its model is wrong".to_owned());
+                // Its `sat` may be right all the same, so this does not excuse a loss.
+                let result = if role == Role::Target { Trust::Refuted } else { Trust::Unverified };
+                without_helpers = (result, "but its model is wrong".to_owned());
             }
         } else if self.has_small_model(query)? {
             return Ok((Trust::Refuted, "but small values satisfy the query".to_owned()));
@@ -161,25 +160,39 @@ impl Checker<'_> {
         Ok(without_helpers)
     }
 
-    /// An optimum is wrong if our evaluator accepts a model with a better value.
+    /// Only the first difference can excuse the target, because the later ones may follow from it.
     fn check_optima(&self, script: &Script, runs: &Pair<Run>) -> Result<Option<Check>> {
-        let Some(optima) = runs.target.find_other_optimum(&runs.reference) else { return Ok(None) };
+        let differences = || list_other_optima(&runs.target.optima, &runs.reference.optima);
+        let of_target = differences().take(MOST_CHECKED).map(|[own, _]| (Role::Target, own));
+        let of_reference = differences().take(1).map(|[_, own]| (Role::Reference, own));
 
-        for (solver, claimed) in Role::BOTH.into_iter().zip(optima) {
-            let Some(better) = ask_for_better(script, &runs.get(solver).optima, claimed) else {
-                continue;
-            };
-            if self.ask(*self.solvers.get(solver.other()), &better)?.verdict
-                == ModelVerdict::Satisfies
-            {
+        for (solver, claimed) in of_target.chain(of_reference) {
+            if self.has_better_model(script, runs, solver, claimed)? {
                 let name = self.solvers.get(solver).name();
-                let reason = format!("{name} is wrong, because a model has a better value");
+                let reason = format!(
+                    "{name} is wrong, because a model has a better value of {}",
+                    claimed.objective
+                );
                 return Ok(Some(Check { solver, result: Trust::Refuted, reason }));
             }
         }
 
         let reason = "no check shows which optimum is wrong".to_owned();
         Ok(Some(Check { solver: Role::Target, result: Trust::Unverified, reason }))
+    }
+
+    /// Whether the other solver finds a better value, and our evaluator accepts its model.
+    fn has_better_model(
+        &self,
+        script: &Script,
+        runs: &Pair<Run>,
+        solver: Role,
+        claimed: &Optimum,
+    ) -> Result<bool> {
+        let Some(better) = ask_for_better(script, &runs.get(solver).optima, claimed) else {
+            return Ok(false);
+        };
+        Ok(self.ask(*self.solvers.get(solver.other()), &better)?.verdict == ModelVerdict::Satisfies)
     }
 
     fn has_small_model(&self, query: &Script) -> Result<bool> {

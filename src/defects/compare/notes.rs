@@ -3,7 +3,7 @@
 use super::run::Run;
 use super::verdict::{Outcome, Pair, Role, Verdict};
 use crate::defects::oracle::omissions::Adaptation;
-use crate::defects::oracle::optima::find_first_optimising;
+use crate::defects::oracle::optima::list_optimising;
 use crate::defects::oracle::prover::Prover;
 use crate::smt::smtlib::script::Script;
 
@@ -27,15 +27,16 @@ pub(super) fn add(outcome: &mut Outcome, query: &Script, solvers: Pair<&dyn Prov
 
     // Another solver has other options by design, but an upgrade must take what worked before.
     let is_upgrade = solvers.target.family() == solvers.reference.family();
-    let refused = describe_new_refusal(&adaptations, runs).filter(|_| is_upgrade);
-    let is_no_worse =
-        outcome.verdict.is_gain() || matches!(outcome.verdict, Verdict::Same | Verdict::Unstable);
+    let refused = describe_new_refusal(&adaptations, runs);
+    let Some(refused) = refused.filter(|_| is_upgrade && !runs.reference.is_refused()) else {
+        return;
+    };
 
-    if let Some(refused) = refused.filter(|_| is_no_worse) {
+    outcome.is_partly_refused = true;
+    if outcome.verdict.is_gain() || matches!(outcome.verdict, Verdict::Same | Verdict::Unstable) {
         let target = solvers.target.name();
         outcome.detail = format!("{target} {refused}; without that: {}", outcome.verdict);
         outcome.verdict = Verdict::Refused;
-        outcome.is_partly_refused = true;
     }
 }
 
@@ -63,12 +64,12 @@ fn describe_new_refusal(adaptations: &Pair<Adaptation>, runs: &Pair<Run>) -> Opt
 
 /// Whether both solvers satisfy a query with objectives, but one has no optimum to compare.
 fn lacks_optima(query: &Script, runs: &Pair<Run>) -> bool {
-    let Some(first) = find_first_optimising(query) else { return false };
     let has_optima =
         |run: &Run, number| run.optima.binary_search_by_key(&number, |it| it.query).is_ok();
 
-    (first..runs.target.count_queries()).any(|number| {
-        runs.both().iter().all(|run| run.says_sat(number))
+    list_optimising(query).into_iter().enumerate().any(|(number, is_optimising)| {
+        is_optimising
+            && runs.both().iter().all(|run| run.says_sat(number))
             && !runs.both().iter().all(|run| has_optima(run, number))
     })
 }

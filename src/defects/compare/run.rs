@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::matrix::{Cell, Verdict};
 use crate::defects::oracle::judge::{self, thresholds::slower_than};
-use crate::defects::oracle::optima::{Optimum, find_other_optimum};
+use crate::defects::oracle::optima::{Optimum, list_other_optima};
 use crate::solvers::solver::answer::Answer;
 
 /// The fields are the keys of the `runs` of each query in `compare.json`.
@@ -139,7 +139,7 @@ impl Run {
     }
 
     pub(super) fn find_other_optimum<'a>(&'a self, other: &'a Run) -> Option<[&'a Optimum; 2]> {
-        find_other_optimum(&self.optima, &other.optima)
+        list_other_optima(&self.optima, &other.optima).next()
     }
 
     /// The queries that only the other run decides.

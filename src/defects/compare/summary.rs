@@ -23,6 +23,8 @@ pub(crate) struct Compared {
     pub(crate) counts: BTreeMap<Verdict, usize>,
     /// Why work is left, if any is.
     pub(crate) stopped: Option<Stopped>,
+    /// Whether the rounds have come to their end. A query may be unsettled all the same.
+    pub(crate) has_all_verdicts: bool,
     pub(crate) findings: Vec<Finding>,
     pub(crate) changes: Vec<Change>,
     pub(crate) options: Vec<OptionEffect>,
@@ -180,6 +182,7 @@ impl Compared {
             limit_seconds,
             counts: count_verdicts(queries.iter()),
             stopped: None,
+            has_all_verdicts: false,
             findings: Vec::new(),
             changes: Vec::new(),
             options: Vec::new(),

@@ -147,7 +147,7 @@ fn an_answer_that_only_one_solver_gives_is_checked() {
     const AGREES: Scripted = Scripted::new("agrees", |_| Answer::Unsat);
     const HARD: &str = "(declare-const n Int)(assert (= (* 2 n) 246912))(check-sat)";
 
-    let cases: [(_, _, _, &[&dyn Prover], _, _); 9] = [
+    let cases: [(_, _, _, &[&dyn Prover], _, _); 10] = [
         (HARD, HOLDS, HANGS, &[], Verdict::Won, "its model holds"),
         (HARD, FAILS, HANGS, &[], Verdict::Wrong, "its model is wrong"),
         (HARD, UNSAT, HANGS, &[&UNSAT], Verdict::Won, "no check confirms"),
@@ -155,6 +155,7 @@ fn an_answer_that_only_one_solver_gives_is_checked() {
         (HARD, UNSAT, HANGS, &[&HOLDS], Verdict::Wrong, "a model of holds"),
         (HARD, UNSAT, HANGS, &[&SAT], Verdict::Opposite, "but sat says sat"),
         (HARD, UNSAT, HANGS, &[&FAILS], Verdict::Won, "no check confirms"),
+        (HARD, HANGS, FAILS, &[], Verdict::Lost, "its model is wrong"),
         (SCRIPT, UNSAT, HANGS, &[], Verdict::Wrong, "small values"),
         (SCRIPT, HANGS, UNSAT, &[], Verdict::Wrong, "small values"),
     ];
@@ -168,12 +169,13 @@ fn an_answer_that_only_one_solver_gives_is_checked() {
         let check = checker.check(&Script::read(text), &outcome).expect("nothing is started");
         outcome.apply_check(check.expect("an answer"));
         assert_eq!(outcome.verdict, verdict, "{reason}");
-        assert_eq!(outcome.is_regression(), is_win && verdict != Verdict::Won, "{reason}");
+        let is_excused = if is_win { Verdict::Won } else { Verdict::Wrong };
+        assert_eq!(outcome.is_regression(), verdict != is_excused, "{reason}");
 
         let row = Row { outcome, ..Row::default() };
         assert!(row.describe().contains(reason), "{}", row.describe());
         let seconds = row.solving_seconds().expect("runs");
-        assert_eq!(seconds.target.or(seconds.reference).is_some(), verdict == Verdict::Won);
+        assert_eq!(seconds.target.or(seconds.reference).is_some(), !verdict.is_suspect());
     }
 }
 

@@ -3,7 +3,7 @@
 use std::fmt::{self, Write};
 
 use super::summary::{Change, Compared, OptionEffect, Remedy, Row};
-use super::verdict::Verdict;
+use super::verdict::{Pair, Verdict};
 use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Stopped;
 use crate::smt::smtlib::printer::assertions_in_brief;
@@ -53,6 +53,7 @@ impl Compared {
         if self.count(Verdict::Unsettled) > 0 {
             remarks.push(self.describe_unsettled());
         }
+        remarks.extend(self.describe_unsolved());
         remarks.extend(self.describe_unverified_wins());
         if let Some(first) = self.left_out.first() {
             let files = counted(self.left_out.len(), "script");
@@ -60,6 +61,16 @@ impl Compared {
             remarks.push(format!("Skipped: {files}. The first reason: {}.", code(reason)));
         }
         remarks
+    }
+
+    fn describe_unsolved(&self) -> Option<String> {
+        let same = self.queries.iter().filter(|row| row.outcome.verdict == Verdict::Same);
+        let is_unsolved = |it: &Pair<Option<f64>>| it.target.or(it.reference).is_none();
+        let unsolved = same.filter_map(Row::solving_seconds).filter(is_unsolved).count();
+
+        (unsolved > 0).then(|| {
+            format!("The same only because neither solver answers: {}.", count_queries(unsolved))
+        })
     }
 
     fn describe_unverified_wins(&self) -> Option<String> {

@@ -2,7 +2,7 @@
 //! target's times follow.
 //!
 //! Sizes are asked in ascending order, and no larger ones after the target ran out of time twice in
-//! a row. What ran out is censored, a lower bound; it is shown, but no law is fitted to it, nor to
+//! a row. If that leaves too few for a law, sizes between follow. What ran out is censored, a lower bound; it is shown, but no law is fitted to it, nor to
 //! what takes no longer than the script with nothing asserted (within [`NOISE_SECONDS`]), nor to
 //! what the target gave up on. The trivial script's time is taken off the others, so that a law is
 //! of the work, not of the start.
@@ -13,7 +13,9 @@ use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::fit::{Law, fit};
-use super::scaling::{Dimension, Scaled, scaled, without_assertions, without_status};
+use super::scaling::{
+    Dimension, Scaled, scale_between, scaled, without_assertions, without_status,
+};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::judge::Judge;
@@ -29,6 +31,10 @@ pub const NOISE_SECONDS: f64 = 0.05;
 const TRIVIAL_RUNS: usize = 3;
 /// Larger sizes are not asked for after so many that ran out in a row.
 const PATIENCE: usize = 2;
+/// A size between two others is worth its runs if the target's time rises so many times there.
+const LEAST_RISE: f64 = 1.3;
+/// Such sizes in one dimension. A jump has a rise between any two.
+const MOST_BETWEEN: usize = 5;
 
 /// Who is asked, and for how long.
 #[derive(Clone, Copy, Debug)]
@@ -156,7 +162,8 @@ impl Scaling<'_> {
         let share = all.left().unwrap_or_default().as_secs_f64() / copies.len().max(1) as f64;
         let budget = Budget { share, all };
         let along = |(dimension, copies): (Dimension, Vec<Scaled>)| {
-            self.along(dimension, &copies, &itself, &budget, trivial, judge)
+            let along = self.along(dimension, &copies, &itself, &budget, trivial, judge)?;
+            self.add_sizes_between(along, script, &budget.all, trivial, judge)
         };
         let dimensions = self
             .pool
@@ -202,6 +209,34 @@ impl Scaling<'_> {
         }
         let law = law_of(&points, trivial, self.limit.as_secs_f64());
         Ok(Along { dimension, points, budget_ended, law })
+    }
+
+    /// Halves the steps in which the time rises most, until there are enough sizes for a law.
+    fn add_sizes_between(
+        &self,
+        mut along: Along,
+        script: &Script,
+        budget: &Allowance,
+        trivial: f64,
+        judge: Judge<'_>,
+    ) -> Result<Along, OracleError> {
+        for _ in 0..MOST_BETWEEN {
+            if along.budget_ended || !matches!(along.law, Law::TooFewPoints { .. }) {
+                break;
+            }
+            let Some(copy) = choose_size_between(&along, script, trivial) else { break };
+            let Some((target, reference)) = self.ask_both(&copy.script, budget, &mut 0.0, judge)?
+            else {
+                along.budget_ended = true;
+                break;
+            };
+
+            let Scaled { factor, size, .. } = copy;
+            let place = along.points.partition_point(|it| it.size < size);
+            along.points.insert(place, Point { factor, size, target, reference });
+            along.law = law_of(&along.points, trivial, self.limit.as_secs_f64());
+        }
+        Ok(along)
     }
 
     /// The runs of target and reference, whose CPU seconds are added to `spent`. `None` if the
@@ -252,6 +287,20 @@ impl Scaling<'_> {
             solved: timed.answer.is_solved(),
         })
     }
+}
+
+fn choose_size_between(along: &Along, script: &Script, trivial: f64) -> Option<Scaled> {
+    let rise = |[low, high]: &[Point; 2]| {
+        high.target.seconds / low.target.seconds.max(trivial + NOISE_SECONDS)
+    };
+    let steps = along.points.array_windows().filter(|[low, _]| low.target.solved);
+    let mut steps: Vec<&[Point; 2]> = steps.filter(|it| rise(it) > LEAST_RISE).collect();
+    steps.sort_by(|one, other| rise(other).total_cmp(&rise(one)));
+
+    steps.into_iter().find_map(|[low, high]| {
+        let copy = scale_between(script, along.dimension, [low.factor, high.factor])?;
+        (low.size < copy.size && copy.size < high.size).then_some(copy)
+    })
 }
 
 fn seconds_of(run: Option<&Measured>) -> f64 {

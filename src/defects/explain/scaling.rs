@@ -143,6 +143,18 @@ pub fn scaled(script: &Script, dimension: Dimension) -> Vec<Scaled> {
     if copies.len() < 2 { Vec::new() } else { copies }
 }
 
+/// The copy halfway between two factors.
+pub(super) fn scale_between(
+    script: &Script,
+    dimension: Dimension,
+    [low, high]: [f64; 2],
+) -> Option<Scaled> {
+    // Assertions are only repeated whole.
+    let denominator = if dimension == Dimension::Assertions { 1 } else { 1024 };
+    let numerator = (f64::midpoint(low, high) * f64::from(denominator)) as u32;
+    copy(&without_status(script), dimension, Factor { numerator, denominator })
+}
+
 fn copy(script: &Script, dimension: Dimension, factor: Factor) -> Option<Scaled> {
     let mut copy = script.clone();
     let size = match dimension {

@@ -12,6 +12,7 @@ use super::test::Test;
 use crate::defects::hunt::outcome::Defect as Finding;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
 use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::omissions::describe_queries_after_exit;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::results::{home_of, scripts_at};
 use crate::defects::store::Store;
@@ -105,6 +106,7 @@ impl Suite<'_> {
                 .flat_map(str::split_whitespace)
                 .map(str::to_owned)
                 .collect(),
+            omission: describe_queries_after_exit(&text),
             limit: LIMIT,
             checks_model: true,
             checks_memory: false,

@@ -39,6 +39,8 @@ pub(crate) struct Test {
     pub(crate) expected: Vec<Option<Answer>>,
     /// The solver options for which the script states those answers.
     pub(crate) options: Vec<String>,
+    /// What of its file is not run.
+    pub(crate) omission: Option<String>,
     pub(crate) limit: Duration,
     /// Whether the model of a `sat` is part of the test.
     pub(crate) checks_model: bool,
@@ -102,7 +104,8 @@ impl Test {
             let all = AllCommands::of(&self.script, solver, self.limit, Judge::new(interrupt))?;
             let is_doubtful = solver.family().starts_with("z3") && may_be_cut_short(&all.run.timed);
             let mut tested = self.judged(all, solver, interrupt)?;
-            for note in Adaptation::of(&self.script, solver).describe("the solver") {
+            let adapted = Adaptation::of(&self.script, solver).describe("the solver");
+            for note in self.omission.iter().chain(&adapted) {
                 tested.detail = format!("{}; {note}", tested.detail);
             }
 

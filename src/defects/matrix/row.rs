@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::{Cell, Measure, Row, Subject, Verdict};
 use crate::defects::oracle::all_commands::AllCommands;
-use crate::defects::oracle::optima::{Optimum, find_other_optimum};
+use crate::defects::oracle::optima::{Optimum, list_other_optima};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::{NO_QUERY, has_warm_up, listed};
 use crate::smt::smtlib::script::Script;
@@ -145,7 +145,7 @@ impl Row {
     fn compare_optima(&mut self, runs: &[Run], provers: &[&dyn Prover]) {
         let mut pairs = (0..runs.len()).flat_map(|late| (0..late).map(move |early| [early, late]));
         let differing = pairs.find_map(|pair| {
-            Some((pair, find_other_optimum(&runs[pair[0]].optima, &runs[pair[1]].optima)?))
+            Some((pair, list_other_optima(&runs[pair[0]].optima, &runs[pair[1]].optima).next()?))
         });
         let Some((pair, optima)) = differing else { return };
 

@@ -6,22 +6,23 @@ use super::model::prints_idly;
 use super::prover::Prover;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::symbol::Symbol;
-use crate::support::number::counted;
+use crate::smt::text::log::count_unreached;
 
-/// What no solver gets of a script as it is written.
-pub(crate) fn list_omissions(script: &Script) -> Vec<String> {
+/// The commands of a script that no solver gets because they only print.
+pub(crate) fn describe_idle_printing(script: &Script) -> Option<String> {
     let before_exit = script.commands.iter().take_while(|it| !it.is_other("exit"));
     let names: BTreeSet<String> = before_exit.filter(|it| prints_idly(it)).map(name).collect();
 
-    let printing = (!names.is_empty())
-        .then(|| format!("what only prints is left out: {}", Vec::from_iter(names).join(", ")));
-    describe_queries_after_exit(script).into_iter().chain(printing).collect()
+    (!names.is_empty())
+        .then(|| format!("what only prints is left out: {}", Vec::from_iter(names).join(", ")))
 }
 
-pub(crate) fn describe_queries_after_exit(script: &Script) -> Option<String> {
-    let after_exit = script.commands.iter().skip_while(|it| !it.is_other("exit"));
-    let count = after_exit.filter(|it| it.is_query()).count();
-    (count > 0).then(|| format!("(exit) ends the script before {}", counted(count, "check-sat")))
+pub(crate) fn describe_queries_after_exit(text: &str) -> Option<String> {
+    match count_unreached(text) {
+        0 => None,
+        1 => Some("a query after (exit) is not run".to_owned()),
+        count => Some(format!("{count} queries after (exit) are not run")),
+    }
 }
 
 /// The name of a command, or that of the option which it sets.
@@ -94,18 +95,14 @@ mod tests {
 
     #[test]
     fn what_only_prints_and_what_follows_the_exit_is_named() {
-        let script = Script::read(
-            "(set-option :print-success true)(set-option :produce-models true)(echo \"a\")\
-             (check-sat)(get-model)(get-info :name)(exit)(check-sat)(labels)",
-        );
+        let text = "(set-option :print-success true)(set-option :produce-models true)(echo \"a\")\
+                    (check-sat)(get-model)(get-info :name)(exit)(check-sat)(labels)";
 
         assert_eq!(
-            list_omissions(&script),
-            [
-                "(exit) ends the script before 1 check-sat",
-                "what only prints is left out: :print-success, echo, get-info"
-            ]
+            describe_idle_printing(&Script::read(text)).as_deref(),
+            Some("what only prints is left out: :print-success, echo, get-info")
         );
-        assert!(list_omissions(&Script::read("(check-sat)(exit)")).is_empty());
+        assert_eq!(describe_idle_printing(&Script::read("(check-sat)(exit)")), None);
+        assert!(describe_queries_after_exit(text).is_some_and(|it| it.starts_with("a query")));
     }
 }

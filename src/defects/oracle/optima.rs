@@ -18,6 +18,7 @@ use crate::solvers::solver::answer::Answer;
 use crate::support::text::shortened;
 
 const QUESTION: &str = "get-objectives";
+const PRIORITY: &str = "opt.priority";
 const INFINITY: &str = "oo";
 const EPSILON: &str = "epsilon";
 /// No solver nests a value deeper.
@@ -63,39 +64,63 @@ enum Priority {
 }
 
 impl Priority {
+    /// Of a script that changes it, the one under which least can be compared.
     fn of(script: &Script, command_line: &str) -> Self {
-        let in_script = script.commands.iter().filter_map(|command| match command {
-            Command::Other(text) if command.option_name() == Some("opt.priority") => {
-                Some(text.as_str())
-            }
-            _ => None,
-        });
-        let in_arguments = command_line.split(' ').filter(|it| it.starts_with("opt.priority="));
+        let list_settings = |commands: &[Command]| -> Vec<&str> {
+            let of_command = |command: &Command| match command {
+                Command::Other(text) if command.option_name() == Some(PRIORITY) => {
+                    Some(text.as_str())
+                }
+                _ => None,
+            };
+            let arguments = command_line.split(' ').filter(|it| it.starts_with(PRIORITY));
+            arguments.chain(commands.iter().filter_map(of_command)).collect()
+        };
+        let settings = list_settings(&script.commands);
+        let before_queries =
+            list_settings(&script.commands[..script.queries().next().unwrap_or(0)]);
 
-        match in_arguments.chain(in_script).last() {
-            Some(setting) if setting.contains("pareto") => Priority::Pareto,
-            Some(setting) if setting.contains("box") => Priority::Independent,
-            _ => Priority::Lexicographic,
+        if settings.iter().any(|it| it.contains("pareto")) {
+            Priority::Pareto
+        } else if !before_queries.is_empty() && settings.iter().all(|it| it.contains("box")) {
+            Priority::Independent
+        } else {
+            Priority::Lexicographic
         }
     }
 }
 
-/// The first query that has an objective or a soft assertion before it.
-pub(crate) fn find_first_optimising(script: &Script) -> Option<usize> {
-    let first = script.commands.iter().position(Command::is_optimised)?;
-    Some(script.queries().take_while(|&place| place < first).count())
+/// For each query, whether an objective or a soft assertion is in force.
+pub(crate) fn list_optimising(script: &Script) -> Vec<bool> {
+    let mut level = 0_u64;
+    let mut of_oldest = None;
+    let mut optimising = Vec::new();
+
+    for command in &script.commands {
+        match command {
+            Command::Push(count) => level += u64::from(*count),
+            Command::Pop(count) => {
+                level = level.saturating_sub(u64::from(*count));
+                of_oldest = of_oldest.filter(|&it| it <= level);
+            }
+            _ if command.is_other("reset") => (level, of_oldest) = (0, None),
+            _ if command.is_optimised() => of_oldest = of_oldest.or(Some(level)),
+            _ if command.is_query() => optimising.push(of_oldest.is_some()),
+            _ => {}
+        }
+    }
+    optimising
 }
 
-/// Makes each query after an objective print its optima.
+/// Makes each query with an objective print its optima.
 pub(crate) fn ask_for_optima(script: &mut Script) {
-    let Some(first) = script.commands.iter().position(Command::is_optimised) else { return };
+    let mut optimising = list_optimising(script).into_iter();
+    let mut rest = std::mem::take(&mut script.commands).into_iter().peekable();
 
-    let mut rest = script.commands.split_off(first).into_iter().peekable();
     while let Some(command) = rest.next() {
-        let lacks_question =
-            command.is_query() && !rest.peek().is_some_and(|it| it.is_other(QUESTION));
+        let is_optimising = command.is_query() && optimising.next() == Some(true);
         script.commands.push(command);
-        if lacks_question {
+        if is_optimising && !rest.peek().is_some_and(|it| it.is_other(QUESTION)) {
             script.commands.push(Command::Other(Symbol::new(&format!("({QUESTION})"))));
         }
     }
@@ -156,13 +181,13 @@ fn read_list(text: &str, query: usize, priority: Priority) -> Option<Vec<Optimum
     Some(optima)
 }
 
-/// The first objective for which both lists have a value, and not the same.
-pub(crate) fn find_other_optimum<'a>(
+/// The objectives for which both lists have a value, and not the same.
+pub(crate) fn list_other_optima<'a>(
     one: &'a [Optimum],
     other: &'a [Optimum],
-) -> Option<[&'a Optimum; 2]> {
+) -> impl Iterator<Item = [&'a Optimum; 2]> {
     let key = |it: &Optimum| (it.query, it.place);
-    one.iter().find_map(|own| {
+    one.iter().filter_map(move |own| {
         let theirs = &other[other.binary_search_by_key(&key(own), key).ok()?];
         (own.value != theirs.value).then_some([own, theirs])
     })
@@ -286,7 +311,7 @@ mod tests {
     const LOAD: &str = "(declare-const load Real)(assert (< load 7))(minimize (- load))";
 
     fn read_values(options: &str, output: &str) -> Vec<String> {
-        let optima = read_optima(&Script::read(options), "z3", output);
+        let optima = read_optima(&Script::read(&format!("{options}(check-sat)")), "z3", output);
         optima.into_iter().map(|it| format!("{}: {}", it.query, it.value)).collect()
     }
 
@@ -311,19 +336,23 @@ mod tests {
 
         assert_eq!(read_values("", two), ["1: oo"]);
         assert_eq!(read_values("(set-option :opt.priority box)", two), ["1: oo", "1: 3"]);
-        assert!(read_values("(set-option :opt.priority pareto)", two).is_empty());
+        let later_order = "(set-option :opt.priority pareto)(set-option :opt.priority lex)";
+        assert!(read_values(later_order, two).is_empty());
         assert!(read_values("", "sat\n(objectives (x 1) (y (interval 0 3)))").is_empty());
         assert!(read_values("", "sat\n(objectives (x (/ 1 0)))").is_empty());
     }
 
     #[test]
-    fn each_query_after_an_objective_asks_once_for_its_optima() {
+    fn each_query_with_an_objective_asks_once_for_its_optima() {
+        let around = |queries: &str| {
+            Script::read(&format!("(check-sat)(push 1){LOAD}{queries}(pop 1)(check-sat)"))
+        };
         let asking = "(check-sat)(get-objectives)";
-        let mut script = Script::read(&format!("(check-sat){LOAD}(check-sat){asking}"));
+        let mut script = around(&format!("(check-sat)(push 1)(pop 1){asking}"));
         ask_for_optima(&mut script);
 
-        assert_eq!(script, Script::read(&format!("(check-sat){LOAD}{asking}{asking}")));
-        assert_eq!(find_first_optimising(&script), Some(1));
+        assert_eq!(script, around(&format!("{asking}(push 1)(pop 1){asking}")));
+        assert_eq!(list_optimising(&script), [false, true, true, false]);
     }
 
     #[test]

@@ -12,6 +12,7 @@ pub mod edit;
 mod expressions;
 pub mod letters;
 pub mod literals;
+mod nesting;
 pub mod property;
 pub mod search;
 mod signatures;

@@ -28,9 +28,12 @@ impl Search<'_> {
     pub fn simplify_terms(&mut self) -> Result<bool, Stop> {
         let before = self.size();
         self.drop_arguments()?;
+        self.shorten_chains()?;
+
         let mut level = 0;
         while let Some(terms) = levels(self.best()).into_iter().nth(level) {
             self.simplify_level(&terms, &Kind::ALL)?;
+            self.drop_neutral_constants()?;
             level += 1;
         }
         self.simplify_occurrences()?;

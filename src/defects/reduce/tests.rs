@@ -408,6 +408,23 @@ fn a_definition_stays_while_a_term_that_it_names_is_used() {
     assert!(!text.contains("bar") && !text.contains("status"), "{text}");
 }
 
+#[test]
+fn a_long_chain_of_hypotheses_goes_in_few_steps() {
+    let declare = |number| format!("(declare-const h{number} Bool)");
+    let declarations = (0..200).map(declare).collect::<Vec<_>>().concat();
+    let nest = |inner, number| match number {
+        70 => format!("(=> (< n 77) {inner})"),
+        _ => format!("(=> h{number} {inner})"),
+    };
+    let chain = (0..200).fold("(> n 99)".to_owned(), nest);
+    let text = format!("(declare-const n Int){declarations}(assert (not {chain}))(check-sat)");
+
+    let property = Words::new(&["(=> (< ", " 77)", " 99)"]);
+    let reduction = reduced(&script_of(&text), &property, Strategy::Levels, 1).expect("it holds");
+    assert_eq!(text_of(&reduction.script).matches("=>").count(), 1);
+    assert!(reduction.tally.accepted < 25, "{:?}", reduction.tally);
+}
+
 proptest! {
     /// Every edit of a sound script gives one: its text is read back, sort-checked, to the same
     /// script.

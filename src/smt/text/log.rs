@@ -12,7 +12,19 @@ use crate::smt::smtlib::outline::{WrittenCommand, find_commands};
 use crate::smt::smtlib::parser::{ParseError, ParseOptions, parse};
 
 /// How the names of the commands begin that give a solver something to do.
-const QUESTIONS: [&str; 4] = ["check-s", "query", "simplify", "apply"];
+const QUESTIONS: [&str; 11] = [
+    "check-s",
+    "query",
+    "simplify",
+    "apply",
+    "eval",
+    "find-synth",
+    "get-qe",
+    "get-interpol",
+    "get-abduct",
+    "get-consequences",
+    "get-implied",
+];
 
 /// A place in a file, counted from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -59,9 +71,7 @@ impl Entry {
 
 /// The scripts of a log that ask anything. There are none if the text is one script.
 pub(crate) fn split(text: &str) -> Vec<Entry> {
-    // Most scripts end at their `(exit)`, and this saves lexing those.
-    let rest = text.split_once("exit").map_or("", |(_, rest)| rest);
-    if !QUESTIONS.iter().any(|it| rest.contains(it)) {
+    if !may_ask_after_exit(text) {
         return Vec::new();
     }
 
@@ -83,11 +93,22 @@ pub(crate) fn split(text: &str) -> Vec<Entry> {
         }
     }
 
-    match &entries[..] {
-        [_] => Vec::new(),
-        [_, second] if continues_script(text, second) => Vec::new(),
-        _ => entries,
+    let after_exit = entries.iter().find(|it| it.bytes.start > 0);
+    if after_exit.is_some_and(|it| !continues_script(text, it)) { entries } else { Vec::new() }
+}
+
+/// The questions after the `(exit)` of a text that is no log.
+pub(crate) fn count_unreached(text: &str) -> usize {
+    if !may_ask_after_exit(text) {
+        return 0;
     }
+    find_commands(text).iter().skip_while(|it| !it.is("exit")).filter(|it| may_ask(it)).count()
+}
+
+/// Most scripts end at their `(exit)`, and this saves lexing those.
+fn may_ask_after_exit(text: &str) -> bool {
+    let rest = text.split_once("exit").map_or("", |(_, rest)| rest);
+    QUESTIONS.iter().any(|it| rest.contains(it))
 }
 
 /// A command that does not end may hide a question.
@@ -151,7 +172,7 @@ pub(crate) fn split_path(path: &Path) -> Option<(&Path, Position)> {
         let number = str::from_utf8(&bytes[colon + 1..]).ok()?.parse().ok()?;
         Some((Path::new(OsStr::from_bytes(&bytes[..colon])), number))
     }
-    let is_log = |path: &Path| path.as_os_str() == "-" || path.is_file();
+    let is_log = |path: &Path| path.as_os_str() == "-" || (path.exists() && !path.is_dir());
 
     let (rest, last) = split_number(path).filter(|_| !path.exists())?;
     if is_log(rest) {
@@ -195,10 +216,16 @@ mod tests {
 
     #[test]
     fn a_script_that_is_cut_short_is_no_log() {
-        for rest in ["", "(get-model)", "(check-sat)", "(assert (< n 0))(check-sat)", ";check-sat"]
-        {
+        let more = "(assert (< n 0))(check-sat)(exit)";
+        for rest in ["", "(get-model)", "(check-sat)", more, &more.repeat(2), ";check-sat"] {
             assert_eq!(split(&format!("{SCRIPT}(exit){rest}")), [], "{rest}");
         }
+    }
+
+    #[test]
+    fn each_script_that_asks_anything_counts() {
+        assert_eq!(list_starts(&format!("(get-info :name)(exit)\n{SCRIPT}")), ["2"]);
+        assert_eq!(list_starts(&format!("{SCRIPT}(exit)\n(get-qe true)")), ["1", "2"]);
     }
 
     #[test]

@@ -6,7 +6,7 @@ mod remedies;
 mod suspects;
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
 use super::rounds::Rounds;
@@ -79,20 +79,19 @@ fn try_options(
     Ok(Progress::Finished)
 }
 
-/// The options of the changes with most queries, and the remedies of the other losses.
+/// The options that are the remedy of most queries, or cure their changes.
 fn list_options(compared: &Compared) -> Vec<String> {
-    let mut queries = BTreeMap::<&String, usize>::new();
-    for change in &compared.changes {
-        if let Some(option) = &change.option {
-            *queries.entry(option).or_default() += change.queries.len();
-        }
-    }
+    let of_change =
+        |number| compared.changes.iter().find(|it| it.number == number)?.option.as_ref();
 
-    let has_option =
-        |number| compared.changes.iter().any(|it| it.number == number && it.option.is_some());
-    let others = compared.queries.iter().filter(|row| !row.change.is_some_and(has_option));
-    for remedy in others.filter_map(|row| row.remedy.as_ref()) {
-        *queries.entry(&remedy.option).or_default() += 1;
+    let mut queries = BTreeMap::<&String, usize>::new();
+    for row in &compared.queries {
+        let remedy = row.remedy.as_ref().map(|it| &it.option);
+        let options: BTreeSet<&String> =
+            remedy.into_iter().chain(row.change.and_then(of_change)).collect();
+        for option in options {
+            *queries.entry(option).or_default() += 1;
+        }
     }
 
     let mut options: Vec<&String> = queries.keys().copied().collect();

@@ -11,16 +11,19 @@ use sha2::{Digest, Sha256};
 
 use super::CompareRequest;
 use super::solvers::Build;
+use crate::commands::job::input::read_unchanged;
 use crate::commands::job::place::is_same;
 use crate::defects::compare::{Compared, Pair, RUNS, Run, SavedLog, Verdict};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::Stopped;
-use crate::defects::results::Instance;
+use crate::defects::results::{Instance, list, name_of};
 use crate::report;
 use crate::report::figure::{Columns, Data};
 use crate::smt::text::log::find_origin;
 use crate::support::digest::half_of;
+use crate::support::mutex::Mutex;
 use crate::support::note;
+use crate::support::number::counted;
 use crate::support::stderr::say;
 use crate::support::storage::file::UNFINISHED;
 use crate::support::storage::{RunDirectory, names, read_json, rendered, version};
@@ -31,6 +34,8 @@ const CSV: &str = "compare.csv";
 /// With a number, the folder of a finished result that has made way for an unfinished one.
 const EARLIER: &str = "earlier";
 pub(super) const TRIAGE: &str = names::TRIAGE;
+/// How the name of a hunt's folder begins.
+pub(super) const HUNT: &str = "hunt-";
 
 /// The files worth opening in the folder of a comparison.
 pub(crate) fn pages(out: &Path) -> [PathBuf; 3] {
@@ -75,6 +80,9 @@ struct Earlier {
     #[serde(default)]
     fingerprint: Option<String>,
     stopped: Option<Stopped>,
+    /// 0.5.0 did not write this.
+    #[serde(default)]
+    has_all_verdicts: bool,
     changes: Vec<IgnoredAny>,
     queries: Vec<EarlierRow>,
 }
@@ -89,18 +97,19 @@ struct EarlierRow {
 
 impl Earlier {
     fn has_all_verdicts(&self) -> bool {
-        self.stopped.is_none() || self.queries.iter().all(|it| it.verdict != Verdict::Unsettled)
+        self.has_all_verdicts
+            || self.stopped.is_none()
+            || self.queries.iter().all(|it| it.verdict != Verdict::Unsettled)
     }
 
     /// Whether it has come further than a comparison that is stopped.
     fn outdoes(&self, compared: &Compared) -> bool {
-        let lacks_verdicts = compared.count(Verdict::Unsettled) > 0;
         compared.stopped.is_some()
-            && (self.stopped.is_none() || (self.has_all_verdicts() && lacks_verdicts))
+            && (self.stopped.is_none() || (self.has_all_verdicts() && !compared.has_all_verdicts))
     }
 }
 
-/// Equal for comparisons that must come to the same result. `None` if an input can change unseen.
+/// Equal for comparisons that must come to the same result. `None` if a solver can change unseen.
 fn take_fingerprint(
     request: &CompareRequest,
     builds: &Pair<Build>,
@@ -114,9 +123,13 @@ fn take_fingerprint(
     let identities = builds.both().map(|it| &it.identity);
     let mut hash = Sha256::new_with_prefix(format!("{identities:?} {limit:?} {known:?} {depth:?}"));
 
-    for path in files.iter().map(Instance::best) {
-        let file = find_origin(&path).0.metadata().ok()?;
-        hash.update(format!("{} {} {:?}", path.display(), file.len(), file.modified().ok()?));
+    let scripts: Vec<PathBuf> = files.iter().map(Instance::best).collect();
+    hash.update(format!("{scripts:?}"));
+
+    let mut files: Vec<&Path> = scripts.iter().map(|it| find_origin(it).0).collect();
+    files.dedup();
+    for file in files {
+        hash.update(Sha256::digest(read_unchanged(file).unwrap_or_default()));
     }
     Some(half_of(hash))
 }
@@ -152,8 +165,8 @@ impl Known {
 pub(super) struct Folder {
     directory: RunDirectory,
     fingerprint: Option<String>,
-    /// The result that the folder had when it was opened.
-    stored: Option<Earlier>,
+    /// The result of an earlier call, while the folder has it.
+    stored: Mutex<Option<Earlier>>,
     pub(super) log: SavedLog,
     pub(super) known: Known,
 }
@@ -192,48 +205,73 @@ impl Folder {
         }
 
         let fingerprint = take_fingerprint(request, builds, files);
-        Ok(Folder { directory, fingerprint, stored, log, known })
+        Ok(Folder { directory, fingerprint, stored: Mutex::new(stored), log, known })
     }
 
     /// Writes what a kill would leave, unless the folder has more.
     pub(super) fn write_progress(&self, compared: &Compared) -> anyhow::Result<()> {
-        if self.stored.as_ref().is_some_and(|it| it.outdoes(compared)) {
+        if self.stored.lock().as_ref().is_some_and(|it| it.outdoes(compared)) {
             return Ok(());
         }
         self.write(compared)
+    }
+
+    /// The triage of other losses would change the reports that a finished result links to.
+    pub(super) fn make_way_for_triage(&self, compared: &Compared) -> anyhow::Result<()> {
+        let has_loss = compared.new_regressions().any(|row| row.outcome.verdict.is_loss());
+        let is_at_risk = |it: &mut Earlier| {
+            has_loss && !it.changes.is_empty() && it.stopped.is_none() && !self.repeats(it)
+        };
+
+        let stored = self.stored.lock().take_if(is_at_risk);
+        stored.map_or(Ok(()), |_| self.set_aside())
     }
 
     /// Writes the result, but never replaces a finished one by an unfinished one. Returns whether
     /// the folder's result has a new regression.
     pub(super) fn write_result(&self, compared: &Compared) -> anyhow::Result<bool> {
         let has_regression = compared.new_regressions().next().is_some();
-        let root = self.directory.root();
+        let stored = self.stored.lock().take();
 
-        if let Some(stored) = self.stored.as_ref().filter(|it| it.outdoes(compared)) {
-            if stored.fingerprint.is_some() && stored.fingerprint == self.fingerprint {
+        match stored.filter(|it| it.outdoes(compared)) {
+            Some(stored) if self.repeats(&stored) => {
+                let count = stored.queries.iter().filter(|it| it.regression && !it.known).count();
                 say!(
-                    "{} keeps its result, which is of the same comparison and has come further",
-                    root.display()
+                    "{} keeps its result, which is of the same comparison, has come further, and \
+                     has {}",
+                    self.directory.root().display(),
+                    counted(count, "regression")
                 );
-                return Ok(
-                    has_regression || stored.queries.iter().any(|it| it.regression && !it.known)
-                );
+                return Ok(has_regression || count > 0);
             }
-
-            let mut moved = vec![report::COMPARISON_PAGE, MARKDOWN, CSV, report::PLOTS];
-            // Otherwise this comparison has continued the triage, or has moved it aside.
-            moved.extend(compared.changes.is_empty().then_some(TRIAGE));
-            // This file goes last, so that a move which is killed is made again.
-            moved.push(JSON);
-
-            let kept = rendered::set_aside_as(root, &moved, &root.join(EARLIER))?;
-            say!(
-                "this comparison is not finished, so the earlier one is kept in {}",
-                kept.display()
-            );
+            Some(_) => self.set_aside()?,
+            None => {}
         }
+
         self.write(compared)?;
         Ok(has_regression)
+    }
+
+    fn repeats(&self, stored: &Earlier) -> bool {
+        stored.fingerprint.is_some() && stored.fingerprint == self.fingerprint
+    }
+
+    /// Moves the stored result with its reports to a folder of its own.
+    fn set_aside(&self) -> anyhow::Result<()> {
+        let root = self.directory.root();
+        let text = fs::read_to_string(root.join(JSON)).unwrap_or_default();
+        let mut reports: Vec<String> = list(root)?.iter().map(|it| name_of(it)).collect();
+        reports.retain(|name| {
+            (name == TRIAGE || name.starts_with(HUNT)) && text.contains(&format!("\"{name}/"))
+        });
+
+        // The JSON goes last, so that a move which is killed is made again.
+        let pages = [report::COMPARISON_PAGE, MARKDOWN, CSV, report::PLOTS, JSON];
+        let moved: Vec<&str> = reports.iter().map(String::as_str).chain(pages).collect();
+        let kept = rendered::set_aside_as(root, &moved, &root.join(EARLIER))?;
+
+        say!("the result of another comparison is kept in {}", kept.display());
+        Ok(())
     }
 
     fn write(&self, compared: &Compared) -> anyhow::Result<()> {

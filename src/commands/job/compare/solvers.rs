@@ -18,6 +18,8 @@ use crate::support::digest::half_of;
 
 /// A smaller file is no solver, but starts one.
 const LEAST_SOLVER_BYTES: u64 = 1 << 20;
+/// A saved run is used only with this number. It rises when a run records more.
+const RUN_FORMAT: u8 = 2;
 
 #[derive(Debug)]
 pub(super) struct Build {
@@ -54,6 +56,7 @@ impl Build {
 
         let mut hash = Sha256::new();
         hash.update(env!("CARGO_PKG_VERSION"));
+        hash.update([RUN_FORMAT]);
         hash.update(Machine::this().processor);
         hash.update(solver.label());
         hash.update(format!("{arguments:?}"));

@@ -7,7 +7,7 @@ use std::time::SystemTime;
 
 use anyhow::bail;
 
-use super::{is_standard_input, read_unchanged};
+use super::read_unchanged;
 use crate::defects::results::Instance;
 use crate::smt::text::log::{self, Entry, Position};
 use crate::support::mutex::Mutex;
@@ -58,10 +58,7 @@ pub(super) fn read_entry(path: &Path, start: Position) -> anyhow::Result<String>
 
 /// The entries of a file that is a log. The job that reads a file reports it if that fails.
 fn list_entries(file: &Path) -> Vec<Entry> {
-    // A pipe can be read only once.
-    let can_be_read_again = file.is_file() || is_standard_input(file);
-    let log = can_be_read_again.then(|| load(file).ok()).flatten();
-    log.map(|it| it.entries.clone()).unwrap_or_default()
+    load(file).map(|it| it.entries.clone()).unwrap_or_default()
 }
 
 /// The paths of a log's scripts, or else the file itself.

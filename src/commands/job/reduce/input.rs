@@ -1,7 +1,7 @@
 //! The script that a reduction begins with.
 
 use super::{Goal, Request};
-use crate::commands::job::input::{dialect_in_run, warn_of_queries_after_exit, with_query};
+use crate::commands::job::input::{dialect_in_run, with_query};
 use crate::commands::job::users_script::Reader;
 use crate::defects::known::{self, Pattern};
 use crate::defects::oracle::model::{
@@ -33,9 +33,6 @@ pub(super) fn script(
         Err(_) if !matches!(args.keep, Goal::Script(_)) => reader.whole(&args.file, text)?,
         script => script.map_err(place_in_file)?,
     };
-    if !matches!(args.keep, Goal::Script(_)) {
-        warn_of_queries_after_exit(&args.file, &script);
-    }
 
     // A solver that has no model to print would seem to refuse the script.
     if args.keep == Goal::Slow {

@@ -78,6 +78,16 @@ fn a_quadratic_is_found_and_nothing_is_asked_beyond_two_timeouts() {
 }
 
 #[test]
+fn a_steep_rise_gets_sizes_between_the_usual_ones() {
+    let target = solver("target", |size| 0.02 * size.powi(3));
+    let growth = growth(&target, &solver("reference", |_| 0.0), 1000);
+
+    let lengths = along(&growth, Dimension::StringLengths);
+    assert!(lengths.points.iter().map(|it| it.size).eq([0.0, 2.0, 3.0, 4.0, 6.0, 8.0, 12.0]));
+    assert!(matches!(&lengths.law, Law::Fitted(fit) if (fit.rate - 3.0).abs() < 1e-6));
+}
+
+#[test]
 fn slow_everywhere_stops_at_once() {
     let target = solver("target", |_| 100.0);
     let growth = growth(&target, &solver("reference", |_| 0.0), 1000);

@@ -50,7 +50,12 @@ pub(super) fn find(
         builds: Mutex::default(),
     };
 
-    let rows = compared.queries.iter_mut().filter(|row| search.needs_remedy(row));
+    let mut rows: Vec<&mut Row> = compared.queries.iter_mut().collect();
+    rows.retain(|row| search.needs_remedy(row));
+    // Only a few logs stay in memory, so the scripts of one must follow each other.
+    rows.sort_by(|one, other| one.file.cmp(&other.file));
+
+    let rows = rows.into_iter();
     let result = rounds.pool.install(|| rows.par_bridge().try_for_each(|row| search.try_all(row)));
     rounds.folder.log.save()?;
 

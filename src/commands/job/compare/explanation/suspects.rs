@@ -5,6 +5,7 @@ use std::time::Instant;
 use sha2::{Digest, Sha256};
 
 use super::Progress;
+use crate::commands::job::compare::folder::HUNT;
 use crate::commands::job::compare::queries;
 use crate::commands::job::compare::rounds::Rounds;
 use crate::commands::job::compare::solvers::Build;
@@ -82,7 +83,7 @@ fn name_folder(suspects: &[&mut Row], builds: &Pair<Build>) -> String {
     for row in suspects {
         hash.update(format!("{} {}", row.name, row.digest));
     }
-    format!("hunt-{}", &half_of(hash)[..8])
+    format!("{HUNT}{}", &half_of(hash)[..8])
 }
 
 fn load_scripts(
