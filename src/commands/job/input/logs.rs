@@ -58,6 +58,9 @@ pub(super) fn read_entry(path: &Path, start: Position) -> anyhow::Result<String>
 
 /// The entries of a file that is a log. The job that reads a file reports it if that fails.
 fn list_entries(file: &Path) -> Vec<Entry> {
+    if log::split_path(file).is_some() {
+        return Vec::new();
+    }
     load(file).map(|it| it.entries.clone()).unwrap_or_default()
 }
 
