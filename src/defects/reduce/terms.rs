@@ -27,8 +27,8 @@ impl Search<'_> {
     /// [`Stop`]
     pub fn simplify_terms(&mut self) -> Result<bool, Stop> {
         let before = self.size();
-        self.drop_arguments()?;
         self.shorten_chains()?;
+        self.drop_arguments()?;
 
         let mut level = 0;
         while let Some(terms) = levels(self.best()).into_iter().nth(level) {

@@ -75,7 +75,7 @@ pub(crate) fn split(text: &str) -> Vec<Entry> {
         return Vec::new();
     }
 
-    let commands = find_commands(text);
+    let commands = find_commands_of_log(text);
     let mut entries: Vec<Entry> = Vec::new();
     let mut end = 0;
     for script in commands.split_inclusive(|it| it.is("exit")) {
@@ -93,8 +93,31 @@ pub(crate) fn split(text: &str) -> Vec<Entry> {
         }
     }
 
-    let after_exit = entries.iter().find(|it| it.bytes.start > 0);
-    if after_exit.is_some_and(|it| !continues_script(text, it)) { entries } else { Vec::new() }
+    let later = &entries[entries.partition_point(|it| it.bytes.start == 0)..];
+    if later.is_empty() || continue_script(text, later) { Vec::new() } else { entries }
+}
+
+/// A command that does not end would hide all later scripts. So from there on, a line that begins
+/// with `(exit)` ends a script.
+fn find_commands_of_log(text: &str) -> Vec<WrittenCommand<'_>> {
+    const EXIT: &str = "(exit)";
+
+    let mut commands = find_commands(text);
+    let Some(unclosed) = commands.pop_if(|it| it.name.is_none()) else { return commands };
+
+    let mut start = unclosed.bytes.start;
+    for part in text[start..].split(&format!("\n{EXIT}")) {
+        let shift = |bytes: Range<usize>| start + bytes.start..start + bytes.end;
+        let own = find_commands(part).into_iter();
+        commands.extend(own.map(|it| WrittenCommand { bytes: shift(it.bytes), ..it }));
+
+        let exit = start + part.len() + "\n".len();
+        start = exit + EXIT.len();
+        if start <= text.len() {
+            commands.push(WrittenCommand { name: Some("exit"), bytes: exit..start });
+        }
+    }
+    commands
 }
 
 /// The questions after the `(exit)` of a text that is no log.
@@ -133,15 +156,18 @@ fn find_start(text: &str, gap: Range<usize>) -> usize {
     start
 }
 
-/// Whether the text after `(exit)` is only the rest of one script. People cut a script short so.
-fn continues_script(text: &str, second: &Entry) -> bool {
-    let own = &text[second.bytes.clone()];
+/// Whether what follows the first `(exit)` is only the rest of one script. People cut a script
+/// short so.
+fn continue_script(text: &str, later: &[Entry]) -> bool {
     let checks = |text| parse(text, "", &ParseOptions::default()).is_ok();
     let says_nothing =
         |it: &WrittenCommand<'_>| matches!(it.name, Some("exit" | "check-sat" | "check-sat-using"));
-    let is_empty = find_commands(own).iter().all(says_nothing);
+    let is_empty =
+        |entry: &Entry| find_commands(&text[entry.bytes.clone()]).iter().all(says_nothing);
+    let stands_alone = |entry: &Entry| !is_empty(entry) && checks(&text[entry.bytes.clone()]);
 
-    is_empty || (!checks(own) && checks(&text[..second.bytes.end]))
+    let fits_before = |entry: &Entry| is_empty(entry) || checks(&text[..entry.bytes.end]);
+    !later.iter().any(stands_alone) && later.first().is_some_and(fits_before)
 }
 
 /// The log as one script, in which `(reset)` stands for `(exit)`.
@@ -150,7 +176,7 @@ pub(crate) fn join(text: &str, entries: &[Entry]) -> String {
 
     let mut joined = String::with_capacity(text.len() + entries.len());
     let mut end = 0;
-    for exit in find_commands(&text[..last.bytes.start]).iter().filter(|it| it.is("exit")) {
+    for exit in find_commands_of_log(&text[..last.bytes.start]).iter().filter(|it| it.is("exit")) {
         joined += &text[end..exit.bytes.start];
         joined += &text[exit.bytes.clone()].replacen("exit", "reset", 1);
         end = exit.bytes.end;
@@ -229,9 +255,11 @@ mod tests {
     }
 
     #[test]
-    fn a_script_that_does_not_end_is_kept_so_that_its_error_shows() {
-        let log = format!("{SCRIPT}(exit)\n(assert (not true)\n(check-sat)(exit)\n{SCRIPT}");
-        assert_eq!(list_starts(&log), ["1", "2"]);
+    fn an_error_in_one_script_hides_no_other() {
+        for broken in ["(assert (not true)", "(assert (= \"a))", "(assert (< n 0))"] {
+            let log = format!("{SCRIPT}(exit)\n{broken}(check-sat)\n(exit)\n{SCRIPT}");
+            assert_eq!(list_starts(&log), ["1", "2", "4"], "{broken}");
+        }
     }
 
     #[test]
