@@ -461,7 +461,8 @@ fn folders_of_bad_scripts_end_no_search() {
     let output = program(&ground.path(), &evaluate);
     assert_eq!(output.status.code(), Some(2), "{}", stderr(&output));
     for input in &inputs {
-        let is_named = stderr(&output).contains(&format!("error: {}:", file(input)));
+        let says = |what: &str| stderr(&output).contains(&format!("error: {}:{what}", file(input)));
+        let is_named = says("") && !says(" it has no check-sat");
         assert_eq!(is_named, input.read != Well, "{}: {}", input.name, stderr(&output));
     }
 }

@@ -210,6 +210,11 @@ fn a_build_of_cvc5_has_its_commit_and_a_static_build_its_remedy() {
     has(&folder.run("matrix a.smt2 --solver ./cvc5"), &["cvc5@1.4.3.dev+main-0123abc"]);
 
     let said = folder.run("triage a.smt2 --target yices --reference cvc5@1.4.2");
+    has(&said, &["it is linked statically\n"]);
+
+    // Only a user who has built the solver can follow advice on building it.
+    std::fs::copy(solver("yices").executable, folder.path("yices-smt2")).expect("a copy");
+    let said = folder.run("triage a.smt2 --target ./yices-smt2 --reference cvc5@1.4.2 --out own");
     has(&said, &["it is linked statically; build it with `make bin`"]);
 }
 

@@ -23,7 +23,10 @@ fn a_comparison_is_known_and_continues_with_its_change() {
     left.printed(&format!("{COMPARE} --known caused --no-triage --fail-on-regression --out new"));
 
     let continued = left.printed_json(&format!("{COMPARE} --out caused"));
-    assert_eq!(continued["counts"], stored["counts"], "{continued:#}");
+    for (verdict, count) in stored["counts"].as_object().expect("counts") {
+        assert_eq!(&continued["counts"][verdict], count, "{continued:#}");
+    }
+    assert!(!left.path("caused/earlier-1").exists());
     assert_eq!(continued["changes"][0]["number"], 1, "{continued:#}");
     assert_eq!(continued["changes"][0]["cause"], stored["changes"][0]["cause"]);
 }

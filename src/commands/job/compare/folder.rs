@@ -220,7 +220,9 @@ impl Folder {
     pub(super) fn make_way_for_triage(&self, compared: &Compared) -> anyhow::Result<()> {
         let has_loss = compared.new_regressions().any(|row| row.outcome.verdict.is_loss());
         let is_at_risk = |it: &mut Earlier| {
-            has_loss && !it.changes.is_empty() && it.stopped.is_none() && !self.repeats(it)
+            // Without a fingerprint it may be the same comparison, whose triage must continue.
+            let is_other = it.fingerprint.is_some() && !self.repeats(it);
+            has_loss && is_other && !it.changes.is_empty() && it.stopped.is_none()
         };
 
         let stored = self.stored.lock().take_if(is_at_risk);
