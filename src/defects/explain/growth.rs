@@ -2,10 +2,10 @@
 //! target's times follow.
 //!
 //! Sizes are asked in ascending order, and no larger ones after the target ran out of time twice in
-//! a row. If that leaves too few for a law, sizes between follow. What ran out is censored, a lower bound; it is shown, but no law is fitted to it, nor to
-//! what takes no longer than the script with nothing asserted (within [`NOISE_SECONDS`]), nor to
-//! what the target gave up on. The trivial script's time is taken off the others, so that a law is
-//! of the work, not of the start.
+//! a row. If that leaves too few for a law, sizes between follow. What ran out is censored, a lower
+//! bound; it is shown, but no law is fitted to it, nor to what takes no longer than the script with
+//! nothing asserted (within [`NOISE_SECONDS`]), nor to what the target gave up on. The trivial
+//! script's time is taken off the others, so that a law is of the work, not of the start.
 
 use std::time::Duration;
 

@@ -44,22 +44,23 @@ pub(crate) fn has_quantifier(script: &Script) -> bool {
     terms.any(|term| matches!(script.terms.head(term), Head::Forall | Head::Exists))
 }
 
-/// The likely logic, if the script is surely of it. Sorts do not tell whether it has quantifiers, or which
-/// arithmetic.
+/// The likely logic, if the script is surely of it. Sorts do not tell whether it has quantifiers,
+/// or which arithmetic.
 pub(crate) fn certain_logic(script: &Script) -> Option<&'static str> {
     let script = script.compacted();
-    let is_beyond = |term| {
-        matches!(script.terms.head(term), Head::Forall | Head::Exists)
-            || (script.terms.sort(term) == Sort::INT
-                && !matches!(script.terms.head(term), Head::Literal(_)))
+    let is_arithmetic = |term| {
+        script.terms.sort(term) == Sort::INT && !matches!(script.terms.head(term), Head::Literal(_))
     };
-    likely_logic(&script).filter(|_| !(0..script.terms.len() as u32).map(TermId).any(is_beyond))
+    let has_arithmetic = (0..script.terms.len() as u32).map(TermId).any(is_arithmetic);
+
+    likely_logic(&script).filter(|_| !has_quantifier(&script) && !has_arithmetic)
 }
 
 /// The logic of quantifier-free arithmetic with a product of unknowns. Yices leaves that out of
 /// `ALL`.
 fn nonlinear_logic(script: &Script) -> Option<&'static str> {
-    let Script { terms, .. } = script.compacted();
+    let script = script.compacted();
+    let terms = &script.terms;
     let all = || (0..terms.len() as u32).map(TermId);
     let is_number = |term: &TermId| matches!(terms.head(*term), Head::Literal(_));
     let is_unknown = |term: &&TermId| match terms.head(**term) {
@@ -70,9 +71,7 @@ fn nonlinear_logic(script: &Script) -> Option<&'static str> {
         matches!(terms.head(term), Head::Operator(op) if op.name() == "*")
             && terms.arguments(term).iter().filter(is_unknown).count() > 1
     };
-    if !all().any(is_nonlinear)
-        || all().any(|it| matches!(terms.head(it), Head::Forall | Head::Exists))
-    {
+    if !all().any(is_nonlinear) || has_quantifier(&script) {
         return None;
     }
 
