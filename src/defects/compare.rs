@@ -13,7 +13,7 @@ pub(crate) use check::Checker;
 pub(crate) use log::{RUNS, SavedLog};
 pub(crate) use rounds::{Comparer, Round};
 pub(crate) use run::Run;
-pub(crate) use summary::{Change, Compared, Finding, Remedy, Row};
+pub(crate) use summary::{Change, Compared, Cure, Finding, Row};
 pub(crate) use verdict::{Outcome, Pair, Verdict};
 
 #[cfg(test)]

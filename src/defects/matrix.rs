@@ -140,11 +140,6 @@ impl Cell {
         Cell { result: INTERNAL_ERROR, detail: message, seconds: 0.0, verdict: Verdict::Unclear }
     }
 
-    fn add_detail(&mut self, more: &str) {
-        let gap = if self.detail.is_empty() { "" } else { "; " };
-        self.detail = format!("{}{gap}{more}", self.detail);
-    }
-
     /// Whether this program itself failed.
     pub fn is_internal_error(&self) -> bool {
         self.result == INTERNAL_ERROR

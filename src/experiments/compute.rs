@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 /// Experiments of campaigns, in complaints.
-pub(super) const CAMPAIGNS: &str = "campaigns";
+pub(super) const CAMPAIGNS: &str = "searches";
 /// Those of hunts.
 pub(super) const HUNTS: &str = "hunts";
 /// Those of coverage.

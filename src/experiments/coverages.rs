@@ -265,7 +265,7 @@ mod tests {
         );
         assert!(
             complaint("repeats = 2", "repeats = 2\nmeasure-limit = '1s'")
-                .contains("are for campaigns")
+                .contains("are for searches")
         );
         assert!(
             complaint("strategy = 'none'", "strategy = 'none'\nhunt = { depth = 3 }")

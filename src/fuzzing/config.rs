@@ -210,10 +210,7 @@ impl RunConfig {
     pub(crate) fn check_new(&self) -> anyhow::Result<()> {
         let RunConfig { variant, generator, .. } = self;
         if variant.needs_ladder() {
-            ensure!(
-                self.ladder,
-                "--variant {variant} needs the ladder of limits: leave out --no-ladder"
-            );
+            ensure!(self.ladder, "--variant {variant} needs screening: leave out --no-ladder");
             ensure!(
                 *variant != Variant::Smallest
                     || !(parts::is_scheduled(generator) || generator::is_of_swarm(generator)),
@@ -227,7 +224,7 @@ impl RunConfig {
         );
         ensure!(
             self.ladder || self.further_references.is_empty(),
-            "only the ladder of limits asks several references: name one, or leave out --variant \
+            "only a search that screens asks several references: name one, or leave out --variant \
              and --no-ladder"
         );
         ensure!(

@@ -1,10 +1,22 @@
-//! Long text in a short place.
+//! Text for the cells of tables.
 
 /// The first `most` characters of a text, and `…` if it has more.
 pub(crate) fn shortened(text: &str, most: usize) -> String {
     text.char_indices()
         .nth(most)
         .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}
+
+/// Adds a clause after a semicolon, unless the text ends with it.
+pub(crate) fn add_clause(text: &mut String, clause: &str) {
+    if text.ends_with(clause) {
+        return;
+    }
+
+    if !text.is_empty() {
+        text.push_str("; ");
+    }
+    text.push_str(clause);
 }
 
 #[cfg(test)]

@@ -79,7 +79,7 @@ fn losses_get_a_cause_and_are_no_regressions_once_they_are_known() {
     let (folder, limit) = folder_with(&[("first", &spare), ("copy", &spare), ("easy", EASY)]);
     let compare = format!("compare q {UPGRADE} {limit} --fail-on-regression");
 
-    has(&folder.ends(1, &compare), &["## 1 change", "| 001 | 2 | ", "5.4.2 → 5.5.0"]);
+    has(&folder.ends(1, &compare), &["## 1 cause", "| 001 | 2 | ", "5.4.2 → 5.5.0"]);
     let compared: Value =
         serde_json::from_str(&folder.read("compared/compare.json")).expect("JSON");
     let change = &compared["changes"][0];
@@ -125,7 +125,7 @@ fn a_comparison_offers_its_continuation_then_its_triage_and_then_a_search() {
     has(&said, &["## 1 regression", "`my query`"]);
 
     let said = folder.run(&offered(&said));
-    has(&said, &["## 1 change"]);
+    has(&said, &["## 1 cause"]);
 
     let search = offered(&said).replace("--budget 10m", "--evaluations 1 --no-triage --out run");
     folder.run(&search);
@@ -224,9 +224,9 @@ fn a_proof_that_another_solver_loses_gets_its_option_and_stays_a_proof() {
 
     let solvers = "--target cvc5@1.4.2 --reference z3@5.5.0";
     let compared = folder.json(&format!("compare a.smt2 {solvers} --limit {limit}"));
-    let remedy = &find(&compared, "a")["remedy"];
-    assert_eq!([&remedy["option"], &remedy["run"]["result"]], ["--enum-inst", "unsat"]);
-    has(&folder.read("compared/compare.md"), &["## Remedies", "restores 1 of the 1"]);
+    let cure = &find(&compared, "a")["cure"];
+    assert_eq!([&cure["option"], &cure["run"]["result"]], ["--enum-inst", "unsat"]);
+    has(&folder.read("compared/compare.md"), &["## Cures", "restores 1 of the 1"]);
 
     let report = folder.read("compared/triage/clusters/001/report.md");
     assert!(report.contains("unsat") && !report.contains("QF_"), "{report}");

@@ -159,7 +159,7 @@ fn a_crash_under_an_option_keeps_it_and_the_page_says_who_was_asked_without() {
     let (output, folder) = hunted(&scripts, &[("fragile", fragile), ("picky", picky)], &[]);
     let page = read(folder.path(), "findings/001/finding.md");
     assert!(page.contains("(set-option :mine true)"), "{page}\n{}", printed(&output));
-    assert!(page.contains("The same instance for picky@1.2.3:\n\n```smt2\n(check-sat)"), "{page}");
+    assert!(page.contains("The same script for picky@1.2.3:\n\n```smt2\n(check-sat)"), "{page}");
 }
 
 #[test]

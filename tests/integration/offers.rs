@@ -116,5 +116,5 @@ fn a_search_a_hunt_and_a_generator_offer_commands_on_their_results() {
     has(&run_offers(&folder, &folder.run(&format!("{hunt} {common} -o 'my hunt'"))), &["my hunt"]);
 
     let said = folder.run("generate qf-bv -n 1 --seed 1 -o generated");
-    has(&run_offers(&folder, &said), &["| instance | z3@"]);
+    has(&run_offers(&folder, &said), &["| script | z3@"]);
 }

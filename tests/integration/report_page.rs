@@ -25,7 +25,7 @@ const FIGURES: [(&str, &[&str]); 15] = [
     ("pareto-time-complexity", &["t-score [s]", "complexity [nodes and assertions]"]),
     ("pareto-lines-complexity", &["lines covered [lines]", "complexity [nodes and assertions]"]),
     ("cdf", &["CPU time of the target [s]", "share of the result set solved [1]", "limit 10 s"]),
-    ("cactus", &["instances solved [count]", "CPU time per instance [s]"]),
+    ("cactus", &["scripts solved [count]", "CPU time per script [s]"]),
     ("convergence-t-score", &["mean t-score [s]", "solver CPU time charged to the search [s]"]),
     (
         "convergence-lines",
@@ -199,7 +199,7 @@ fn population_sizes_are_compared_where_they_differ() {
     ] {
         assert!(written.drawn.contains(&name), "{name}: {:?}", written.missing);
         let svg = fs::read_to_string(written.plots.join(format!("{name}.svg"))).unwrap();
-        assert!(svg.contains(axis) && svg.contains("population [individuals]"), "{name}");
+        assert!(svg.contains(axis) && svg.contains("population [scripts]"), "{name}");
         let data = fs::read_to_string(written.plots.join(format!("{name}.csv"))).unwrap();
         assert_eq!(data.lines().count(), 5, "{data}");
     }
@@ -521,7 +521,7 @@ fn a_run_with_coverage_has_its_front_in_three_objectives_beside_a_run_without() 
     assert!(
         plot("pareto-space").contains("lines covered") && !plot("pareto-space").contains("random")
     );
-    has(&plot("pareto-time-complexity"), &[">with, individual", ">without, individual"]);
+    has(&plot("pareto-time-complexity"), &[">with, script", ">without, script"]);
     has(&page, &["leave out the runs that did not measure it this way: without."]);
 }
 

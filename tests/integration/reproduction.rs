@@ -64,13 +64,24 @@ fn reference_command(defect: &Path, reference: &str) -> String {
     between(row.expect("a row"), "`", "`").expect("a command").to_owned()
 }
 
+/// What the program in the issue of a growth defect prints at the size of its title.
+fn grow(issue: &Page, title: &str) -> Option<String> {
+    let program = *issue.blocks_in("python").first()?;
+    let size = between(title.rsplit_once(": over ")?.1, " at n = ", ",")?;
+
+    let printed = std::process::Command::new("python3").args(["-c", program, size]).output();
+    Some(String::from_utf8(printed.expect("Python").stdout).expect("UTF-8"))
+}
+
 /// The claims in a defect's folder that its commands do not show.
 fn false_claims(defect: &Path) -> Vec<String> {
     let issue = fs::read_to_string(defect.join("issue.md")).expect("an issue");
     let title = issue.lines().next().expect("a title");
     let target = title.split(' ').next().expect("a target");
     let command = between(&issue, "- Command: `", "`").expect("a command");
-    let reference = between(title, "; ", " says ").expect("a reference");
+
+    let (before_answer, _) = title.split_once(" says ").expect("an answer");
+    let reference = before_answer.rsplit(' ').next().expect("a reference");
     let answer = between(title, " says ", " in ").expect("an answer");
 
     let of_reference = reference_command(defect, reference);
@@ -78,8 +89,8 @@ fn false_claims(defect: &Path) -> Vec<String> {
     if title.contains(" gives up;") {
         claims.push((target.to_owned(), command, AMPLE, "unknown"));
     } else {
-        let seconds: f64 =
-            between(&issue, "- Time: ", " s").expect("a time").parse().expect("a number");
+        let time = between(&issue, "- Time: ", " s").or_else(|| between(title, ": over ", " s"));
+        let seconds: f64 = time.expect("a time").parse().expect("a number");
         claims.push((target.to_owned(), command, SHARE_OF_TIME * seconds, "timeout"));
     }
     if let Some(rest) = between(&issue, "Last working version: ", ";") {
@@ -87,8 +98,10 @@ fn false_claims(defect: &Path) -> Vec<String> {
             (target.split('@').next().expect("a name"), rest.split(' ').next().expect("a version"));
         claims.push((format!("{name}@{version}"), command, AMPLE, answer));
     }
+
     let page = Page::parse(&issue);
-    let files = [("instance.smt2", page.blocks_in("smt2")[0])];
+    let script = grow(&page, title).unwrap_or_else(|| page.blocks_in("smt2")[0].to_owned());
+    let files = [("instance.smt2", script.as_str())];
     let check = |(name, command, seconds, expected): (String, &str, f64, &str)| {
         let mut said = String::new();
         let holds = (0..ATTEMPTS).any(|_| {

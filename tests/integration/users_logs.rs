@@ -15,7 +15,7 @@ fn commands_for_many_scripts_take_each_script_by_itself() {
     let folder = Folder::new(LOG, &SOLVERS);
 
     let said = folder.ends(1, &format!("compare a.smt2 {UPGRADE} --fail-on-regression"));
-    has(&said, &["on 2 queries", "## 1 change"]);
+    has(&said, &["on 2 queries", "## 1 cause"]);
     has(&folder.read("compared/compare.csv"), &["\na:5,lost,", "\na:1,same,", ",a.smt2:5,"]);
 
     let matrix = folder.json("matrix a.smt2 --solver z3@5.4.2 --solver z3@5.5.0");

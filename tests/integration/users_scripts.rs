@@ -82,7 +82,7 @@ fn a_scripts_own_tactic_is_part_of_the_test() {
     );
     has(
         &folder.read("h/findings/001/finding.md"),
-        &["z3@5.5.0 answers unsat", "qe)", "The same instance for cvc5@1.4.2"],
+        &["z3@5.5.0 answers unsat", "qe)", "The same script for cvc5@1.4.2"],
     );
 }
 

@@ -62,7 +62,7 @@ fn verbs_take_standard_input_and_end_with_their_files() {
         .assert()
         .success();
     assert!(
-        resumed.get_output().stdout.starts_with(b"20 instances"),
+        resumed.get_output().stdout.starts_with(b"20 scripts"),
         "standard input is not needed again"
     );
     assert_eq!(run(folder.path(), "generate strings -q -o quiet", 0), "");

@@ -10,6 +10,7 @@ use crate::commands::job::destination::{for_each_script, write_one};
 use crate::commands::job::input::{dialect_in_run, load_theories, read_unchanged, warn_of_escapes};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse_lenient};
+use crate::smt::text::log::place_in_file;
 use crate::solvers::evaluate::written::with_old_regexes;
 
 /// What `--help` prints below the options.
@@ -64,7 +65,8 @@ fn convert(
         &text,
         &name,
         &ParseOptions { dialect: args.from.or_else(|| dialect_in_run(file, &text)) },
-    )?;
+    )
+    .map_err(place_in_file)?;
     if args.from.is_none() {
         warn_of_escapes(file, &text, "--from");
     }

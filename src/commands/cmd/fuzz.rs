@@ -87,8 +87,8 @@ pub(crate) struct Arguments {
     /// A file that describes further solvers
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub(crate) profiles: Option<PathBuf>,
-    /// Stop after this wall time, such as 10m or 24h. It covers search, confirmation, triage and
-    /// hunt, but not the seconds of set-up before them. A run may overrun it by 5 s [default: until
+    /// Stop after this elapsed time, such as 10m or 24h. It covers search, confirmation, triage and
+    /// hunt, but not the installation of solvers. A run may overrun it by 5 s [default: until
     /// Ctrl-C]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub(crate) budget: Option<Duration>,
@@ -105,12 +105,11 @@ pub(crate) struct Arguments {
     /// Stop after N generations without a better mean t-score
     #[arg(long, value_name = "N", value_parser = whole::<u32>, help_heading = STOP)]
     pub(crate) stagnation: Option<u32>,
-    /// How to search. corpus: fresh scripts, and offspring of those that reach rare blocks. work:
-    /// also NSGA-II on the solvers' work. diverse: mostly fresh scripts, and the best script of
-    /// each set of operators survives. fresh: random scripts. paper: the paper's search, which
-    /// records call default; with --no-learn, its exact algorithm [default: diverse with
-    /// --crossover, --mutation, --stagnation or --no-ladder; else work with an instrumented solver
-    /// or without block coverage; else corpus]
+    /// How to search. work: NSGA-II on the solvers' work, with a corpus of scripts that reach rare
+    /// blocks. corpus: the same without NSGA-II. fresh: random scripts. diverse: the best script of
+    /// each set of operators survives. paper: the paper's search, which records call default; with
+    /// --no-learn, its exact algorithm [default: work; diverse with --crossover, --mutation,
+    /// --stagnation or --no-ladder]
     #[arg(long, value_name = "VARIANT", help_heading = SEARCH)]
     pub(crate) variant: Option<Variant>,
     /// The scripts to generate: strings, a logic such as qf-bv, or all for every theory.
@@ -130,8 +129,8 @@ pub(crate) struct Arguments {
         help_heading = SEARCH
     )]
     pub(crate) known: Vec<PathBuf>,
-    /// Do not learn what makes candidates slow. Otherwise the run learns the pattern of each defect
-    /// once, and leaves it out of most scripts from then on, which the paper does not do
+    /// Do not learn what makes candidates slow. Otherwise the run avoids a cause while that costs
+    /// much of its time, which the paper does not do
     #[arg(long, help_heading = SEARCH)]
     pub(crate) no_learn: bool,
     /// The random seed [default: 0, or one more than that of the --known runs]
@@ -191,12 +190,12 @@ pub(crate) struct Arguments {
         help_heading = MEASURING
     )]
     pub(crate) jobs: Option<NonZeroUsize>,
-    /// Give a variant of the paper the fork servers and short limits of the default search
+    /// Screen scripts in fork servers and at short limits with a variant of the paper too
     #[arg(long, conflicts_with = "no_ladder", help_heading = MEASURING)]
     pub(crate) ladder: bool,
-    /// Run both solvers as new processes on every script, and the target to the whole --limit; no
-    /// small scripts. Otherwise the default search runs it briefly, and to an eighth of the limit
-    /// only if a reference answers
+    /// Do not screen: run both solvers as new processes on every script, and the target to the
+    /// whole --limit. Screening runs the target briefly, and to an eighth of the limit only if a
+    /// reference answers
     #[arg(long, help_heading = MEASURING)]
     pub(crate) no_ladder: bool,
     /// CPU time of confirmation runs [default: 4 times the limit, or 5s where the limit is 1s by

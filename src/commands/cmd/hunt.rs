@@ -36,7 +36,7 @@ Examples:
 
 /// The headings of the options.
 const SOLVERS: &str = "Solvers";
-const QUESTIONS: &str = "Instances";
+const QUESTIONS: &str = "Scripts";
 const STOP: &str = "When to stop";
 const OUTPUT: &str = "Output";
 
@@ -56,10 +56,10 @@ pub struct HuntArgs {
         help_heading = SOLVERS
     )]
     pub solvers: Vec<SolverSpec>,
-    /// A file with option sets for each solver, by name. One set is drawn for each instance
+    /// A file with option sets for each solver, by name. One set is drawn for each script
     #[arg(long, value_name = "FILE", help_heading = SOLVERS)]
     pub options: Option<PathBuf>,
-    /// The share of instances that use (check-sat-using TACTIC), for solvers whose profile lists
+    /// The share of scripts that use (check-sat-using TACTIC), for solvers whose profile lists
     /// tactics (Z3). STORM's published tool uses 0.5
     #[arg(
         long,
@@ -75,7 +75,7 @@ pub struct HuntArgs {
     /// Scripts and folders of scripts, searched recursively
     #[arg(long, short = 'i', value_name = "PATH", num_args = 1.., help_heading = QUESTIONS)]
     pub seeds: Vec<PathBuf>,
-    /// How instances are generated from the seeds
+    /// How scripts are generated from the seeds
     #[arg(long, value_enum, default_value_t = StrategyName::Storm, help_heading = QUESTIONS)]
     pub strategy: StrategyName,
     /// Use the seeds in a random order determined by --seed, instead of by name
@@ -85,14 +85,14 @@ pub struct HuntArgs {
     /// truth values are still computed by the built-in evaluator
     #[arg(long, value_name = "SOLVER", help_heading = QUESTIONS)]
     pub models_from: Option<SolverSpec>,
-    /// CPU time of each solver run. Without it, STORM stops slow instances early [default: up to 2s
+    /// CPU time of each solver run. Without it, STORM stops slow scripts early [default: up to 2s
     /// for STORM, 8s for mutants, else 2s]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = QUESTIONS)]
     pub limit: Option<Duration>,
-    /// The random seed. The same seed gives the same instances, whatever --jobs is
+    /// The random seed. The same seed gives the same scripts, whatever --jobs is
     #[arg(long, value_name = "SEED", default_value_t = 0, help_heading = QUESTIONS)]
     pub seed: u64,
-    /// Instances to run at once
+    /// Scripts to run at once
     #[arg(
         long,
         short,
@@ -102,14 +102,14 @@ pub struct HuntArgs {
         help_heading = QUESTIONS
     )]
     pub jobs: NonZeroUsize,
-    /// Stop after N instances; on --resume, earlier instances count too [default: 1000]
+    /// Stop after N scripts; on --resume, earlier scripts count too [default: 1000]
     #[arg(short = 'n', long, value_name = "N", help_heading = STOP)]
     pub instances: Option<u64>,
-    /// Stop generating instances after this much solver CPU time, including reduction; on --resume,
+    /// Stop generating scripts after this much solver CPU time, including reduction; on --resume,
     /// earlier time counts too
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub budget: Option<Duration>,
-    /// Stop after this wall time, such as 10m or 24h, even during a reduction; on --resume, earlier
+    /// Stop after this elapsed time, such as 10m, even during a reduction; on --resume, earlier
     /// time counts too
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = STOP)]
     pub time: Option<Duration>,

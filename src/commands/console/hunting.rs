@@ -83,8 +83,8 @@ impl HuntStatus {
 
     fn asked(&self) -> Vec<String> {
         let instances = match self.most_instances {
-            Some(most) => format!("{}/{most} instances", self.instances),
-            None => counted(self.instances as usize, "instance"),
+            Some(most) => format!("{}/{most} scripts", self.instances),
+            None => counted(self.instances as usize, "script"),
         };
         let new = self.instances.saturating_sub(self.instances_before);
         vec![instances + &per_second(new, self.elapsed_here)]
@@ -151,7 +151,7 @@ mod tests {
         insta::assert_snapshot!(status().after(Duration::from_secs(2)).panel("z3@5.4.1, cvc5@1.2.0", 78).join("\n"), @"
         hunt        z3@5.4.1, cvc5@1.2.0
         time        49m58s left
-        asked       12345/1000000 instances (49.6/s), round 2, seed 4000/100000
+        asked       12345/1000000 scripts (49.6/s), round 2, seed 4000/100000
         findings    1 refutation-unsoundness, 2 crash (12 times)
         solvers     z3@5.4.1: 3 timeouts and 1 refusal
         now         running solvers
@@ -168,7 +168,7 @@ mod tests {
         insta::assert_snapshot!(small.panel("z3@5.4.1, cvc5@1.2.0", 78).join("\n"), @"
         hunt        z3@5.4.1, cvc5@1.2.0
         time        10m so far
-        asked       12345 instances, round 2, seed 4000/100000
+        asked       12345 scripts, round 2, seed 4000/100000
         findings    no findings
         solvers     no timeouts or refusals
         now         reducing: z3@5.4.1 crashes
@@ -179,7 +179,7 @@ mod tests {
     fn one_line_says_the_same() {
         insta::assert_snapshot!(
             status().line(),
-            @"12345/1000000 instances (50.0/s), round 2, seed 4000/100000, 1 refutation-unsoundness, 2 crash (12 times), z3@5.4.1: 3 timeouts and 1 refusal, 50m left"
+            @"12345/1000000 scripts (50.0/s), round 2, seed 4000/100000, 1 refutation-unsoundness, 2 crash (12 times), z3@5.4.1: 3 timeouts and 1 refusal, 50m left"
         );
         let bounded = HuntStatus {
             budget_left: Some(Duration::from_secs(90)),
@@ -188,7 +188,7 @@ mod tests {
         };
         insta::assert_snapshot!(
             bounded.line(),
-            @"12345/1000000 instances (50.0/s), round 2, seed 4000/100000, 1 refutation-unsoundness, 2 crash (12 times), no timeouts or refusals, 50m left, 1m30s of solver time left"
+            @"12345/1000000 scripts (50.0/s), round 2, seed 4000/100000, 1 refutation-unsoundness, 2 crash (12 times), no timeouts or refusals, 50m left, 1m30s of solver time left"
         );
     }
 

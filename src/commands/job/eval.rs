@@ -161,7 +161,8 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
 /// A file that cannot be read, or that is no script.
 pub(crate) fn search(file: &Path, theories: &[PathBuf]) -> anyhow::Result<Vec<u8>> {
     load_theories(theories)?;
-    let script = parse(&read(file)?, &file.display().to_string(), &ParseOptions::default())?;
+    let script = parse(&read(file)?, &file.display().to_string(), &ParseOptions::default())
+        .map_err(place_in_file)?;
     Ok(model_search::answer(&script, &|| false).1.into_bytes())
 }
 

@@ -136,7 +136,7 @@ impl Begun {
             (Screening::Ladder(_), Ok((outcome, _))) if has_timeouts(&outcome.tally)
         ) {
             console.say(
-                "the hunt gave slower instances up early, as timeouts; a new hunt with --limit \
+                "the hunt gave slower scripts up early, as timeouts; a new hunt with --limit \
                  gives each the same time",
             );
         }

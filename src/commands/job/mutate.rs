@@ -18,6 +18,7 @@ use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::{PrintOptions, print_into};
 use crate::smt::smtlib::script::Script;
+use crate::smt::text::log::place_in_file;
 use crate::support::random::{FuzzRng, rng_for};
 pub use chains::TypeAware;
 
@@ -38,7 +39,8 @@ impl MutateRequest {
         let name = self.file.display().to_string();
         let text = read(&self.file)?;
         let dialect = self.dialect.unwrap_or_else(|| dialect_of(&self.file, &text));
-        let script = parse(&text, &name, &ParseOptions { dialect: Some(dialect) })?;
+        let script =
+            parse(&text, &name, &ParseOptions { dialect: Some(dialect) }).map_err(place_in_file)?;
         Ok((name, dialect, script))
     }
 }
@@ -105,10 +107,10 @@ pub fn write_storm(request: &MutateRequest, storm: StormParameters) -> anyhow::R
                     .filter_map(|far| source.cases(0, round.wrapping_add(far << 20)).ok());
                 (*kept, *cases) = (round, rounds.find_map(|cases| cases).unwrap_or_default());
             }
-            let case = cases.get(place).with_context(|| format!("{name}: no instance {number}"))?;
+            let case = cases.get(place).with_context(|| format!("{name}: no script {number}"))?;
             anyhow::ensure!(
                 case.is_satisfied(),
-                "{name}: instance {number} is not satisfied by its assignment"
+                "{name}: script {number} is not satisfied by its assignment"
             );
             print_into(text, &case.script, dialect, &options).with_context(|| name.clone())
         },

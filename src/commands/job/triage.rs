@@ -249,7 +249,7 @@ pub(super) fn triaged(
             let folder = args.out.join(names::INTERNAL_ERRORS);
             say!(
                 "internal error on {}, kept in {}: please report it",
-                counted(internal, "instance"),
+                counted(internal, "script"),
                 folder.display()
             );
         }

@@ -7,17 +7,17 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::run::Run;
-use super::verdict::{Outcome, Pair, Role, Verdict};
+use super::verdict::{Outcome, Pair, Verdict};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::with_only;
 use crate::defects::oracle::caveats::Caveat;
 use crate::defects::oracle::model::{has_option_of_meaning, without_own_options};
-use crate::defects::oracle::model_search::ModelSearch;
 use crate::defects::oracle::optima::{Optimum, ask_for_better, list_other_optima};
-use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::alone;
+use crate::defects::oracle::role::Role;
 use crate::defects::oracle::testimony::Testimony;
-use crate::defects::oracle::verification::Trust;
+use crate::defects::oracle::verification::{Trust, are_independent, has_small_model};
 use crate::defects::oracle::worth::ModelVerdict;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::solvers::solver::answer::Answer;
@@ -136,13 +136,12 @@ impl Checker<'_> {
                 let result = if role == Role::Target { Trust::Refuted } else { Trust::Unverified };
                 without_helpers = (result, "but its model is wrong".to_owned());
             }
-        } else if self.has_small_model(query)? {
+        } else if has_small_model(query, self.limit, self.interrupt)? {
             return Ok((Trust::Refuted, "but small values satisfy the query".to_owned()));
         }
 
         let plain = without_own_options(query);
-        // Versions of one solver share their mistakes.
-        for helper in self.helpers.iter().filter(|it| it.family() != solver.family()) {
+        for helper in self.helpers.iter().filter(|it| are_independent(solver, **it)) {
             let said = self.ask(*helper, plain.as_ref().unwrap_or(query))?;
             let other = &said.timed.answer;
             let name = helper.name();
@@ -193,11 +192,6 @@ impl Checker<'_> {
             return Ok(false);
         };
         Ok(self.ask(*self.solvers.get(solver.other()), &better)?.verdict == ModelVerdict::Satisfies)
-    }
-
-    fn has_small_model(&self, query: &Script) -> Result<bool> {
-        let reply = ModelSearch.ask(&Question::new(query, self.limit), self.interrupt)?;
-        Ok(reply.timed.answer == Answer::Sat)
     }
 
     fn ask(&self, prover: &dyn Prover, query: &Script) -> Result<Testimony> {

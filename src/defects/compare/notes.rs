@@ -1,10 +1,11 @@
 //! "Same" means that everything was run and compared. This puts all else into a query's outcome.
 
 use super::run::Run;
-use super::verdict::{Outcome, Pair, Role, Verdict};
+use super::verdict::{Outcome, Pair, Verdict};
 use crate::defects::oracle::omissions::Adaptation;
 use crate::defects::oracle::optima::list_optimising;
 use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::role::Role;
 use crate::smt::smtlib::script::Script;
 
 pub(super) fn add(outcome: &mut Outcome, query: &Script, solvers: Pair<&dyn Prover>) {

@@ -8,8 +8,9 @@ use std::time::Duration;
 use serde::Serialize;
 
 use super::run::Run;
-use super::verdict::{Outcome, Pair, Role, Verdict};
+use super::verdict::{Outcome, Pair, Verdict};
 use crate::defects::matrix::LeftOut;
+use crate::defects::oracle::role::Role;
 use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Stopped;
 
@@ -46,14 +47,14 @@ pub(crate) struct Row {
     pub(crate) known: bool,
     /// The number of the change that explains a loss.
     pub(crate) change: Option<usize>,
-    pub(crate) remedy: Option<Remedy>,
+    pub(crate) cure: Option<Cure>,
     #[serde(skip)]
     pub(crate) file: PathBuf,
 }
 
 /// An option with which the target does not lose a query.
 #[derive(Clone, Debug, Serialize)]
-pub(crate) struct Remedy {
+pub(crate) struct Cure {
     pub(crate) option: String,
     pub(crate) run: Run,
 }
@@ -130,18 +131,6 @@ impl Row {
 
         let parts = [Some(detail), check.map(|it| &it.reason)].into_iter().flatten();
         parts.filter(|it| !it.is_empty()).map(String::as_str).collect::<Vec<_>>().join("; ")
-    }
-
-    pub(crate) fn add_detail(&mut self, more: &str) {
-        let detail = &mut self.outcome.detail;
-        if detail.ends_with(more) {
-            return;
-        }
-
-        if !detail.is_empty() {
-            detail.push_str("; ");
-        }
-        detail.push_str(more);
     }
 
     /// How far the two times are apart. The clock does not resolve less than 10 ms.

@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Write};
 
-use super::summary::{Change, Compared, OptionEffect, Remedy, Row};
+use super::summary::{Change, Compared, Cure, OptionEffect, Row};
 use super::verdict::{Pair, Verdict};
 use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Stopped;
@@ -173,7 +173,7 @@ impl Compared {
         if !self.changes.is_empty() {
             write_changes(out, &self.changes, most)?;
         }
-        self.write_remedies(out, most)?;
+        self.write_cures(out, most)?;
         for effect in &self.options {
             writeln!(out, "\n{}", self.describe_option(effect))?;
         }
@@ -203,19 +203,19 @@ impl Compared {
         Ok(())
     }
 
-    fn write_remedies(&self, out: &mut String, most: usize) -> fmt::Result {
-        let remedies: Vec<(&Row, &Remedy)> =
-            self.queries.iter().filter_map(|row| Some((row, row.remedy.as_ref()?))).collect();
-        if remedies.is_empty() {
+    fn write_cures(&self, out: &mut String, most: usize) -> fmt::Result {
+        let cures: Vec<(&Row, &Cure)> =
+            self.queries.iter().filter_map(|row| Some((row, row.cure.as_ref()?))).collect();
+        if cures.is_empty() {
             return Ok(());
         }
 
-        let table = Table::of(remedies.iter().take(most))
+        let table = Table::of(cures.iter().take(most))
             .left("query", |(row, _)| code(&cell(&row.name)))
-            .left("option", |(_, remedy)| code(&remedy.option))
-            .right("target with it", |(_, remedy)| remedy.run.to_string());
-        write!(out, "\n## Remedies\n\n{table}")?;
-        write_rest(out, remedies.len(), most)
+            .left("option", |(_, cure)| code(&cure.option))
+            .right("target with it", |(_, cure)| cure.run.to_string());
+        write!(out, "\n## Cures\n\n{table}")?;
+        write_rest(out, cures.len(), most)
     }
 
     fn write_notes(&self, out: &mut String, most: usize) -> fmt::Result {
@@ -261,13 +261,13 @@ impl Change {
 
 fn write_changes(out: &mut String, changes: &[Change], most: usize) -> fmt::Result {
     let table = Table::of(changes.iter().take(most))
-        .right("change", |it| format!("{:03}", it.number))
+        .right("defect", |it| format!("{:03}", it.number))
         .right("queries", |it| it.queries.len())
         .left("cause", |it| cell(&it.describe()))
         .left("reduced example", |it| {
             as_code_cell(&assertions_in_brief(&it.example), MOST_OF_EXAMPLE)
         });
-    write!(out, "\n## {}\n\n{table}", counted(changes.len(), "change"))?;
+    write!(out, "\n## {}\n\n{table}", counted(changes.len(), "cause"))?;
     write_rest(out, changes.len(), most)
 }
 

@@ -6,30 +6,13 @@ use serde::{Deserialize, Serialize};
 
 use super::check::Check;
 use super::run::{Fault, Run};
+use crate::defects::oracle::role::Role;
 use crate::defects::oracle::verification::Trust;
 
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub(crate) struct Pair<T> {
     pub(crate) target: T,
     pub(crate) reference: T,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum Role {
-    Target,
-    Reference,
-}
-
-impl Role {
-    pub(super) const BOTH: [Role; 2] = [Role::Target, Role::Reference];
-
-    pub(super) fn other(self) -> Role {
-        match self {
-            Role::Target => Role::Reference,
-            Role::Reference => Role::Target,
-        }
-    }
 }
 
 impl<T> Pair<T> {

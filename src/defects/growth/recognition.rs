@@ -4,8 +4,9 @@ use super::Result;
 use super::function::Function;
 use super::growing::Growing;
 use super::series::Demand;
-use super::timer::{Instance, Role, Timer};
+use super::timer::{Instance, Timer};
 use crate::defects::oracle::judge::thresholds::still_slower_than;
+use crate::defects::oracle::role::Role;
 use crate::smt::smtlib::script::Script;
 use crate::smt::template::{EXAMPLE_SIZE, Template};
 

@@ -5,7 +5,8 @@ use super::function::Function;
 use super::growing::Growing;
 use super::recognition::is_quick_when_small;
 use super::series::Demand;
-use super::timer::{Instance, Role, Timer};
+use super::timer::{Instance, Timer};
+use crate::defects::oracle::role::Role;
 use crate::smt::template::Template;
 
 /// On a simpler template, the reference may take so many times its first time, and so many further

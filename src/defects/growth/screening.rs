@@ -3,8 +3,9 @@
 use super::Result;
 use super::function::Function;
 use super::growing::Growing;
-use super::timer::{Instance, Role, Timer};
+use super::timer::{Instance, Timer};
 use crate::defects::explain::Measured;
+use crate::defects::oracle::role::Role;
 use crate::smt::template::{MOST_BYTES, Template};
 
 const FIRST_SIZE: u32 = 6;

@@ -5,9 +5,10 @@ use serde::{Deserialize, Serialize};
 
 use super::Result;
 use super::law::{FEWEST_SIZES, Law, fit_degree};
-use super::timer::{Instance, Role, Timer};
+use super::timer::{Instance, Timer};
 use crate::defects::explain::{self, Measured};
 use crate::defects::oracle::judge::Thresholds;
+use crate::defects::oracle::role::Role;
 use crate::smt::template::{EXAMPLE_SIZE, MOST_BYTES, Template};
 
 /// CPU seconds beyond the smallest size's that are more than noise.
@@ -25,6 +26,9 @@ const JUMP: f64 = 16.0;
 /// Sizes are added between two whose times differ by more than this factor.
 const WIDEST_GAP: f64 = 5.0;
 const MOST_ADDED: usize = 14;
+/// If the answered sizes give no law, the first timeout of a user's script gets so many times its
+/// limit. A time that triples with each size has only three or four measurable ones without that.
+const LONGER: f64 = 4.0;
 /// The law is that of the largest answered sizes, where the terms of lower order count least.
 const MOST_FITTED: usize = 5;
 /// A reference that is too quick for a degree is timed alone at up to so many further sizes. Each
@@ -72,7 +76,7 @@ impl Point {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Series {
     pub(crate) law: Law,
-    /// By size. The target has no answer at the last one.
+    /// By size. The target passes its limit at the last one.
     pub(crate) points: Vec<Point>,
 }
 
@@ -93,6 +97,10 @@ impl Series {
         }
 
         measuring.fill_gaps()?;
+        if demand.0.is_users() && judge(&measuring.points).is_ok_and(|it| it.law == Law::Steep) {
+            measuring.prolong_first_timeout()?;
+        }
+
         let Shape { law, degrees } = match judge(&measuring.points) {
             Ok(shape) => shape,
             Err(why) => return Ok(Err(why)),
@@ -190,6 +198,20 @@ impl Measuring<'_> {
             }
             let Some(point) = self.measure(size)? else { break };
             self.points.insert(position, point);
+        }
+        Ok(())
+    }
+
+    fn prolong_first_timeout(&mut self) -> Result<()> {
+        let Some(point) = self.points.iter_mut().find(|it| it.target.ran_out) else {
+            return Ok(());
+        };
+
+        let instance = Instance { template: self.template, size: point.size };
+        let limit = LONGER * MARGIN * self.demand.limit(point.reference.seconds);
+        let run = self.timer.time(Role::Target, instance, limit)?;
+        if run.solved || run.ran_out {
+            point.target = run;
         }
         Ok(())
     }

@@ -3,11 +3,12 @@
 use std::time::Duration;
 
 use super::function::Function;
-use super::timer::{Instance, Role, Timer};
+use super::timer::{Instance, Timer};
 use super::*;
 use crate::defects::explain::Measured;
 use crate::defects::explain::stacks::Stacks;
 use crate::defects::oracle::judge::{Source, Thresholds};
+use crate::defects::oracle::role::Role;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::script::Script;
 use crate::smt::template::Template;
@@ -90,6 +91,31 @@ fn times_that_are_too_few_or_too_irregular_for_a_law_are_steep() {
 
     assert_eq!(judge(|n| 1e-11 * 8_f64.powf(n), linear), "grows steeply");
     assert_eq!(judge(irregular, linear), "grows steeply");
+}
+
+#[test]
+fn a_users_steep_exponential_gets_its_law_on_a_machine_of_any_speed() {
+    /// A machine that is so many times slower.
+    struct Slowed(f64);
+
+    impl Timer for Slowed {
+        fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
+            let formulas = Formulas([|n| 1e-7 * 3_f64.powf(n), linear]);
+            let run = formulas.time(role, instance, limit / self.0)?;
+            Ok(Measured { seconds: self.0 * run.seconds, ..run })
+        }
+
+        fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+            Ok((self.time(Role::Target, instance, limit)?, Stacks::default()))
+        }
+    }
+
+    let demand = Demand(Thresholds { source: Source::User, ..DEMAND.0 });
+    for percent in 50..200 {
+        let series = Series::measure(&template(), demand, &Slowed(f64::from(percent) / 100.0));
+        let law = series.expect("no error").expect("growth").law;
+        assert_eq!(law.to_string(), "grows as 3.0^n", "at {percent} %");
+    }
 }
 
 #[test]

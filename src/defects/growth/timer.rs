@@ -7,6 +7,7 @@ use crate::defects::explain::stacks::Stacks;
 use crate::defects::explain::{Measured, Sampler};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::meter::Meter;
+use crate::defects::oracle::role::Role;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::template::Template;
 use crate::solvers::evaluate::individual::Timed;
@@ -15,12 +16,6 @@ use crate::solvers::evaluate::written::text_for;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::{RunOptions, Solver};
 use crate::solvers::solver::process::{Interrupt, Limits};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Role {
-    Target,
-    Reference,
-}
 
 /// One size of a template.
 #[derive(Clone, Copy)]

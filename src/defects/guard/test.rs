@@ -213,7 +213,7 @@ impl Test {
             }
         }
         if is_warm_up_open {
-            return ended(Outcome::Pass, format!("{}; query 1 is a warm-up", listed(&answers)));
+            return ended(Outcome::Pass, format!("{}; query 1 has only axioms", listed(&answers)));
         }
         if answers.len() > 1 && !run.timed.answer.is_solved() {
             return ended(Outcome::Pass, listed(&answers));

@@ -223,22 +223,22 @@ impl Outcome {
             minimising_seconds,
             ..
         } = &self.tally;
-        let asked = counted(*instances as usize, "instance");
+        let asked = counted(*instances as usize, "script");
         let mut text =
             format!("{asked}, {:.1} s of solver CPU time\n", solver_seconds + minimising_seconds);
         match unsatisfied {
             0 => {}
-            1 => text += "1 instance was not satisfied by its assignment and was skipped\n",
+            1 => text += "1 script was not satisfied by its assignment and was skipped\n",
             _ => {
                 let _ = writeln!(
                     text,
-                    "{unsatisfied} instances were not satisfied by their assignments and were \
+                    "{unsatisfied} scripts were not satisfied by their assignments and were \
                      skipped"
                 );
             }
         }
         if *barren_seeds > 0 {
-            let _ = writeln!(text, "{} gave no instance", counted(*barren_seeds as usize, "seed"));
+            let _ = writeln!(text, "{} gave no script", counted(*barren_seeds as usize, "seed"));
         }
         text += &self.left_out();
         for (solver, counts) in answers {
@@ -278,7 +278,7 @@ impl Outcome {
             return match self.tally.nothing_compared() {
                 Some(why) => text + &why + "\n",
                 None if self.tally.judged == 0 => {
-                    text + "nothing was compared: no instance got answers from enough solvers\n"
+                    text + "nothing was compared: no script got answers from enough solvers\n"
                 }
                 None => text + "no defects\n",
             };
@@ -351,16 +351,16 @@ mod tests {
         };
         let one = text(1, 1, 1);
         for line in [
-            "1 instance, 0.0 s",
-            "1 instance was not satisfied by its assignment and was",
+            "1 script, 0.0 s",
+            "1 script was not satisfied by its assignment and was",
             "1 seed gave",
         ] {
             assert!(one.contains(line), "{line}: {one}");
         }
         let two = text(2, 2, 2);
         for line in [
-            "2 instances, 0.0 s",
-            "2 instances were not satisfied by their assignments and were",
+            "2 scripts, 0.0 s",
+            "2 scripts were not satisfied by their assignments and were",
             "2 seeds gave",
         ] {
             assert!(two.contains(line), "{line}: {two}");

@@ -35,7 +35,7 @@ pub fn markdown(found: &Found, texts: &Texts<'_>) -> String {
     let mut page = format!("# {}\n\n", plain(&finding.because));
     let _ = writeln!(
         page,
-        "{}: {}. Generated from {} (instance {}).\n",
+        "{}: {}. Generated from {} (script {}).\n",
         finding.kind,
         finding.solvers.join(", "),
         plain(&case.seed),
@@ -49,9 +49,9 @@ pub fn markdown(found: &Found, texts: &Texts<'_>) -> String {
         let _ = writeln!(page, "{}.\n", plain(&line));
     }
     if let Some(note) = texts.size_note {
-        let _ = writeln!(page, "The instance is {note}.\n");
+        let _ = writeln!(page, "The script is {note}.\n");
     }
-    let _ = writeln!(page, "## Instance\n\n{}", fenced("smt2", texts.instance));
+    let _ = writeln!(page, "## Script\n\n{}", fenced("smt2", texts.instance));
     if !texts.assignment.is_empty() {
         let _ =
             writeln!(page, "This assignment satisfies it:\n\n{}", fenced("smt2", texts.assignment));
@@ -67,7 +67,7 @@ pub fn markdown(found: &Found, texts: &Texts<'_>) -> String {
         page.push_str("## Answers\n\n");
     }
     push_answers(&mut page, texts.testimonies);
-    page.push_str("\n## How to reproduce\n\nSave the instance as `instance.smt2`");
+    page.push_str("\n## How to reproduce\n\nSave the script as `instance.smt2`");
     page.push_str(if texts.assignment.is_empty() {
         ".\n"
     } else {

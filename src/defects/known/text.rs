@@ -76,7 +76,7 @@ pub fn section(text: &str, slow: u32, tried: u32) -> String {
     format!(
         "\n## What is slow\n\n\
          {}The target is slow on {slow} of {tried} fresh {of_scripts} with it, and quick on the \
-         reduced instance without it",
+         reduced script without it",
         fenced("smt2", text.trim_end())
     )
 }
@@ -195,7 +195,7 @@ mod tests {
         {
             let expected = format!(
                 "\n## What is slow\n\n```smt2\n(pattern)\n```\n\
-                 The target is slow on {counted} with it, and quick on the reduced instance \
+                 The target is slow on {counted} with it, and quick on the reduced script \
                  without it"
             );
             assert_eq!(section("(pattern)\n", slow, tried), expected);

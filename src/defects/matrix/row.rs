@@ -12,6 +12,7 @@ use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::is_same_file;
 use crate::solvers::solver::profile::Version;
+use crate::support::text::add_clause;
 
 /// What the detail of a cell begins with if the script has several queries.
 pub(super) const QUERY: &str = "query ";
@@ -82,7 +83,7 @@ impl Run {
             cell.detail =
                 format!("{QUERY}{} of {count}: {what} (all answers: {listed})", query + 1);
         }
-        self.notes.iter().for_each(|note| cell.add_detail(note));
+        self.notes.iter().for_each(|note| add_clause(&mut cell.detail, note));
         cell
     }
 
@@ -150,7 +151,8 @@ impl Row {
         let Some((pair, optima)) = differing else { return };
 
         for (solver, Optimum { objective, value, .. }) in pair.into_iter().zip(optima) {
-            self.cells[solver].add_detail(&format!("the optimum of {objective} is {value}"));
+            let clause = format!("the optimum of {objective} is {value}");
+            add_clause(&mut self.cells[solver].detail, &clause);
         }
         self.contradiction
             .get_or_insert_with(|| pair.map(|it| provers[it].name().to_owned()).into());

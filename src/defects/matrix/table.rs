@@ -39,7 +39,7 @@ impl Matrix {
     }
 
     fn write(&self, out: &mut String) -> std::fmt::Result {
-        let mut table = Table::of(&self.rows).left("instance", |row| plain_cell(&row.instance));
+        let mut table = Table::of(&self.rows).left("script", |row| plain_cell(&row.instance));
         for (index, solver) in self.solvers.iter().enumerate() {
             table = table.right(&plain_cell(solver), |row| {
                 row.cells.get(index).map_or(String::new(), |cell| self.cell(cell, row))
@@ -79,7 +79,7 @@ impl Matrix {
         for LeftOut { instance, reason } in &self.left_out {
             writeln!(out, "- {}: {}", plain(instance), plain(reason))?;
         }
-        let noun = if self.unfinished == 1 { "instance" } else { "instances" };
+        let noun = if self.unfinished == 1 { "script" } else { "scripts" };
         if self.unfinished > 0 {
             writeln!(out, "\nInterrupted: {} more {noun} did not finish.", self.unfinished)?;
         }
@@ -147,7 +147,7 @@ impl Matrix {
         writeln!(
             out,
             "\n{table}\n\
-             Bad on: instances on which the solver fails. New: those on which no earlier version \
+             Bad on: scripts on which the solver fails. New: those on which no earlier version \
              fails. So far: those on which this or an earlier version fails."
         )
     }
@@ -197,7 +197,7 @@ mod tests {
             internal_errors: 0,
         };
         insta::assert_snapshot!(matrix.markdown(), @r"
-        | instance | z3@1 | z3@2 | z3@3 | first bad | first good after |
+        | script | z3@1 | z3@2 | z3@3 | first bad | first good after |
         | --- | ---: | ---: | ---: | --- | --- |
         | 007 | unsat! 0.01 | > 5 | sat! 0.25 | z3@2 (regression) | z3@3 |
 
@@ -208,7 +208,7 @@ mod tests {
 
         - bad: bad.smt2:1:1: no command
 
-        Interrupted: 2 more instances did not finish.
+        Interrupted: 2 more scripts did not finish.
         ");
     }
 
@@ -231,7 +231,7 @@ mod tests {
             internal_errors: 0,
         };
         insta::assert_snapshot!(matrix.markdown(), @r"
-        | instance | z3@1 | z3@2 | first bad | first good after |
+        | script | z3@1 | z3@2 | first bad | first good after |
         | --- | ---: | ---: | --- | --- |
         | 001 | wrong unsat 0.01 | wrong unsat 0.01 | z3@1 | - |
         | 002 | sat 0.25 | wrong unsat 0.01 | z3@2 (regression) | - |
@@ -243,7 +243,7 @@ mod tests {
         | z3@1 | 1 | 1 | 1 | 1 |
         | z3@2 | 2 | 2 | 1 | 2 |
 
-        Bad on: instances on which the solver fails. New: those on which no earlier version fails. So far: those on which this or an earlier version fails.
+        Bad on: scripts on which the solver fails. New: those on which no earlier version fails. So far: those on which this or an earlier version fails.
         ");
     }
 }

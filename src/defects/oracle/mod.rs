@@ -23,6 +23,7 @@ pub(crate) mod queries;
 pub(crate) mod each_query;
 pub(crate) mod references;
 pub(crate) mod refusal;
+pub(crate) mod role;
 #[cfg(test)]
 pub(crate) mod scripted;
 pub(crate) mod support;

@@ -120,20 +120,28 @@ enum Standing {
     Dependent,
 }
 
+/// Whether one solver's answer is evidence for the other's. Versions of one solver share their
+/// mistakes, and so does one file under two names.
+pub(crate) fn are_independent(one: &dyn Prover, other: &dyn Prover) -> bool {
+    let executables = one.executable().zip(other.executable());
+    one.family() != other.family() && !executables.is_some_and(|(one, other)| is_same(one, other))
+}
+
+pub(crate) fn has_small_model(
+    script: &Script,
+    limit: Duration,
+    interrupt: &Interrupt,
+) -> Result<bool, OracleError> {
+    Ok(ModelSearch.ask(&Question::new(script, limit), interrupt)?.timed.answer == Answer::Sat)
+}
+
 fn standing(reference: &dyn Prover, verifier: &dyn Prover) -> Standing {
-    // Solvers of one family are one program in the sense that matters: they share an author's
-    // mistakes. One file under two names is one program whatever the names are.
-    let is_same_file = reference
-        .executable()
-        .zip(verifier.executable())
-        .is_some_and(|(one, other)| is_same(one, other));
-    let is_same_program = is_same_file || reference.family() == verifier.family();
     let checks_models =
         ["--check-models", "model_validate=true"].iter().any(|it| verifier.name().contains(it));
-    match (is_same_program, checks_models) {
-        (false, _) => Standing::Independent,
-        (true, true) => Standing::ChecksItself,
-        (true, false) => Standing::Dependent,
+    match (are_independent(reference, verifier), checks_models) {
+        (true, _) => Standing::Independent,
+        (false, true) => Standing::ChecksItself,
+        (false, false) => Standing::Dependent,
     }
 }
 
@@ -208,8 +216,7 @@ impl Verifiers<'_> {
         interrupt: &Interrupt,
     ) -> Result<bool, OracleError> {
         if claim.timed.answer == Answer::Unsat {
-            let question = Question::new(script, self.limit);
-            return Ok(ModelSearch.ask(&question, interrupt)?.timed.answer == Answer::Sat);
+            return has_small_model(script, self.limit, interrupt);
         }
         Ok(Testimony::of(self.reference, script, self.limit, interrupt)?.model_is_wrong())
     }

@@ -94,7 +94,7 @@ pub(crate) fn candidate_report(
     format!(
         "# Candidate: {target} gives no answer in {limit} s of CPU time; {reference} says {answer} \
          in {seconds:.3} s\n\n\
-         Found by the search (individual {id}, generation {generation}), whose times are only \
+         Found by the search (script {id}, generation {generation}), whose times are only \
          indicative. {place}Not confirmed{why}.\n\n{instance}",
         place = place.map(|it| format!("{it} ")).unwrap_or_default(),
         limit = search.limit_seconds,

@@ -108,7 +108,7 @@ impl CauseReport {
         let Self { summary, .. } = self;
         let mut cause = match () {
             () if self.known_limit => {
-                format!("The witnesses need a {summary}. Maintainers usually close such reports.")
+                format!("Its scripts need a {summary}. Maintainers usually close such reports.")
             }
             () if self.missing_rewrite => format!(
                 "The cause is {summary}: the reference simplifies a term differently, and the \

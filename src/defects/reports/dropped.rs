@@ -96,7 +96,7 @@ impl fmt::Display for Reason {
             Reason::KnownCause(name) => write!(f, "the same defect as the known {name}"),
             Reason::NotConfirmed(refusal) => write!(f, "{refusal}"),
             Reason::WitnessNotConfirmed(refusal) => {
-                write!(f, "a witness of its cause was not confirmed: {refusal}")
+                write!(f, "another script of its cause was not confirmed: {refusal}")
             }
             Reason::Unfit(why) => f.write_str(why),
             Reason::Internal(message) => write!(f, "{kind}: {message}"),

@@ -56,7 +56,7 @@ impl Sections<'_> {
     fn write_instances(&self, out: &mut String) -> std::fmt::Result {
         let Confirmed { target, reference, .. } = self.confirmed;
         let Inputs { for_target, for_reference, .. } = self.inputs;
-        writeln!(out, "## Instance\n")?;
+        writeln!(out, "## Script\n")?;
         if let queries @ 2.. =
             for_target.text.lines().filter(|line| line.starts_with("(check-sat")).count()
         {
@@ -85,7 +85,7 @@ impl Sections<'_> {
         writeln!(
             out,
             "## Solvers and how to reproduce\n\n{table}\n\
-             Save the instance in an empty folder, under the file name in the command. Times and \
+             Save the script in an empty folder, under the file name in the command. Times and \
              limits are CPU time;"
         )?;
         writeln!(
@@ -168,9 +168,8 @@ impl Sections<'_> {
         }
         writeln!(
             out,
-            "**{}**: of {} seeds, {} ran out of time or memory, {} gave up (`unknown`), {} \
+            "Of {} seeds, {} ran out of time or memory, {} gave up (`unknown`), {} \
              answered ({} s each).",
-            profile.stability.label(),
             profile.seeds,
             profile.slow,
             profile.gave_up,

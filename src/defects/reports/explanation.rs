@@ -88,12 +88,12 @@ pub fn how_it_grows(growth: &Growth) -> String {
     let Growth { target, reference, limit_seconds, trivial_seconds, dimensions } = growth;
     let _ = writeln!(
         out,
-        "{target} and {reference} on scaled copies of the instance, {limit_seconds} s of CPU time \
+        "{target} and {reference} on scaled copies of the script, {limit_seconds} s of CPU time \
          each; > marks lower bounds. Without assertions, {target} takes {trivial_seconds:.3} s, \
          which is subtracted before fitting."
     );
     if dimensions.is_empty() {
-        out.push_str("\nThe instance has nothing that can be scaled.\n");
+        out.push_str("\nThe script has nothing that can be scaled.\n");
     }
     for along in dimensions {
         let _ = write_along(&mut out, along, growth);

@@ -72,7 +72,8 @@ impl GrowthReport {
         let _ = write!(
             out,
             " This is the script for n = {EXAMPLE_SIZE}:\n\n{}\n{}\n\
-             `python3 {PROGRAM} {size} > instance.smt2` writes a slow one:\n\n{}",
+             Save this program as `{PROGRAM}` in an empty folder. \
+             `python3 {PROGRAM} {size} > instance.smt2` then writes a slow script:\n\n{}",
             fenced("smt2", self.example.trim_end()),
             self.table(target, reference),
             fenced("python", self.python.trim_end())

@@ -199,7 +199,7 @@ impl List {
     /// Only a confirmed cause counts as a defect.
     fn heading(&self) -> String {
         let (confirmed, all, instances) =
-            (self.confirmed(), self.defects.len(), counted(self.instances, "instance"));
+            (self.confirmed(), self.defects.len(), counted(self.instances, "script"));
         if all == 0 {
             return format!("No distinct defect in {instances}");
         }
@@ -228,7 +228,7 @@ fn table(defects: &[&DefectReport]) -> String {
         .right(first, |it| format!("{:03}", it.number))
         .left("class", |it| it.label())
         .right("times slower", |it| times_slower(&it.severity))
-        .right("instances", |it| it.severity.members);
+        .right("scripts", |it| it.severity.members);
     if defects.iter().any(|it| it.cause.probable > 0) {
         table = table.right("probable", |it| it.cause.probable);
     }

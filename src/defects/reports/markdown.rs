@@ -28,7 +28,8 @@ impl DefectReport {
                 if let Some(growth) = &self.cause.growth =>
             {
                 format!(
-                    "# {}\n\n{}\n`reduced.smt2` is that instance. `triage` plots the times in `growth.svg`.\n\n{cause}\n{}",
+                    "# {}\n\n{}\n`reduced.smt2` is that script. `triage` plots the times in \
+                     `growth.svg`.\n\n{cause}\n{}",
                     plain(&self.title),
                     growth.markdown(&confirmed.target, &confirmed.reference),
                     evidence::runs(confirmed, inputs).trim_end()
@@ -112,7 +113,7 @@ impl DefectReport {
         }
 
         let table = Table::of(self.members.iter().zip(&self.cause.joined))
-            .left("instance", |(member, _)| plain_cell(&member.name))
+            .left("script", |(member, _)| plain_cell(&member.name))
             .right("bytes", |(member, _)| member.found.bytes)
             .right("reduced", |(Member { reduced, unfinished, .. }, _)| {
                 let bytes = reduced.map_or("-".to_owned(), |size| size.bytes.to_string());

@@ -26,7 +26,7 @@ impl Class {
         match self {
             Class::GivesUp => "gives up",
             Class::SeedSensitive => "seed-sensitive",
-            Class::Stable => "stable",
+            Class::Stable => "no answer",
         }
     }
 }
@@ -70,7 +70,6 @@ impl Severity {
     pub(crate) fn label_by(&self, confirmed: Option<&Confirmed>) -> &'static str {
         match confirmed.filter(|_| self.class == Class::Stable as u8) {
             Some(confirmed) if let Some(class) = confirmed.symptom().name_class() => class,
-            Some(confirmed) if confirmed.profile.seeds == 0 => "confirmed",
             _ => self.label(),
         }
     }

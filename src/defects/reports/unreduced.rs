@@ -29,7 +29,7 @@ pub(super) fn describe_unreduced(causes: &[UnreducedCause]) -> String {
     let table = Table::of(causes)
         .left("possible cause", |it| cell(&it.summary))
         .left("likely ranked last, because", |it| it.folded.map_or("-", Fold::reason))
-        .right("instances", |it| it.members.len())
+        .right("scripts", |it| it.members.len())
         .right("probable", |it| it.probable)
         .left("example", |it| plain_cell(&it.example));
     format!(

@@ -18,7 +18,7 @@ impl Stabilities {
 
     fn write(&self, out: &mut String) -> fmt::Result {
         let mut table = Table::of(&self.rows)
-            .left("instance", |row| plain_cell(&row.instance))
+            .left("script", |row| plain_cell(&row.instance))
             .left("solver", |row| plain_cell(&row.solver))
             .right("as it is", |row| row.runs[0].cell());
         for (heading, change) in ["seeds", "renamings", "orders"].into_iter().zip(Change::ALL) {

@@ -49,7 +49,7 @@ impl Link {
             Link::First => "the others are compared with it".into(),
             Link::Culprit => "it has the same first bad commit".into(),
             Link::Growth => "the cost of the same function grows with its size".into(),
-            Link::Shape => "it equals a witness up to names and literals".into(),
+            Link::Shape => "it equals another script up to names and literals".into(),
             Link::Rewrite => {
                 let rewrites = list_operators(key.naming_operators(), None);
                 format!("the reference's rewrite of {rewrites} makes it quick")
@@ -63,7 +63,7 @@ impl Link {
             Link::Pattern => "the learned pattern occurs in it".into(),
             Link::Stacks(alike) => stacks(alike),
             Link::Theory => "it fails in the same way in the same theory".into(),
-            Link::Witness => "it needs the operators of another witness".into(),
+            Link::Witness => "it needs the operators of another script".into(),
             Link::Changes => "it runs only the changed functions of this and other causes".into(),
         };
         Joined { because, certainty: self.certainty() }

@@ -141,9 +141,9 @@ fn a_confirmed_defect_that_is_joined_later_leaves_a_line_that_says_why() {
 #[test]
 fn a_known_limit_keeps_its_number_and_comes_last() {
     insta::assert_snapshot!(List::of(&of(&[PRODUCT, ATOMS[4], BOTH, AT]), None).markdown(), @r#"
-    # 2 distinct defects in 4 instances: 2 confirmed
+    # 2 distinct defects in 4 scripts: 2 confirmed
 
-    | defect | class | times slower | instances | cause | stuck in | assertions |
+    | defect | class | times slower | scripts | cause | stuck in | assertions |
     | ---: | --- | ---: | ---: | --- | --- | --- |
     | 002 | by the run | - | 2 | `str.at` | - | `(assert (= (str.at a n) "x"))` |
     | 001 | by the run | - | 2 | wide multiplication or division (a known limit) | - | `(assert (= (bvmul v v) v))` |

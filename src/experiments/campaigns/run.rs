@@ -58,7 +58,7 @@ pub(super) fn run(campaigns: &Campaigns, run: &TaskRun<'_>) -> anyhow::Result<()
     {
         progress!("counting the causes of {task}");
         census(run, settings, campaigns.config(task.arm, run.seed())?.limit)
-            .context("the census")?;
+            .context("the count of causes")?;
     }
     Ok(())
 }

@@ -182,10 +182,10 @@ fn what_is_wrong_is_named() {
     assert!(complaint("'seed.smt2'", "'none.smt2'").contains("the defect `d` has no seed"));
     assert!(
         complaint("'sizes'", "'results'")
-            .contains("the table `results` is for campaigns, but this experiment runs hunts")
+            .contains("the table `results` is for searches, but this experiment runs hunts")
     );
     assert!(
-        complaint("repeats = 2", "repeats = 2\nmeasure-limit = '1s'").contains("are for campaigns")
+        complaint("repeats = 2", "repeats = 2\nmeasure-limit = '1s'").contains("are for searches")
     );
     assert!(
         complaint("name = 'both'", "name = 'depth-4-assertions-16'")

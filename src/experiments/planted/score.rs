@@ -83,7 +83,8 @@ pub(super) const RULE: &str = "| --- | ---: | ---: | ---: | ---: | --- | --- |";
 
 /// One row for each arm. `name` says how the names of arms and causes are written.
 pub(super) fn table(scores: &[Score], name: fn(&str) -> String) -> Table {
-    let note = "A plant is lost by merging if it explains a witness, but no reported script.";
+    let note = "A planted cause is lost by merging if it explains a script of a defect, but no \
+                reported one.";
     let mut table = Table::new("planted", "Defects for each planted cause", note);
     table
         .fill(scores)

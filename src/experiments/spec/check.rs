@@ -56,7 +56,7 @@ impl Spec {
 
     pub(in crate::experiments) fn check_coverage(&self) -> Result<(), String> {
         if self.fuzzes() {
-            return Err(format!("{FUZZING} are for campaigns, and it has [coverage]"));
+            return Err(format!("{FUZZING} are for searches, and it has [coverage]"));
         }
         if self.hunts() {
             return Err("`grid`, `defect` and `hunt` are for hunts, and it has [coverage]".into());
@@ -94,7 +94,7 @@ impl Spec {
     pub(in crate::experiments) fn check_campaigns(&self) -> Result<(), String> {
         self.check_no_coverage()?;
         match &self.baseline {
-            None => return Err("campaigns need a `baseline`, one of the arms".into()),
+            None => return Err("searches need a `baseline`, one of the arms".into()),
             Some(name) if self.arm.iter().all(|arm| arm.name != *name) => {
                 return Err(format!("the baseline `{name}` is not one of its arms"));
             }
@@ -116,7 +116,7 @@ impl Spec {
     pub(in crate::experiments) fn check_hunts(&self) -> Result<(), String> {
         self.check_no_coverage()?;
         if self.fuzzes() {
-            return Err(format!("{FUZZING} are for campaigns, and it has [hunt]"));
+            return Err(format!("{FUZZING} are for searches, and it has [hunt]"));
         }
         let all = self
             .scale
@@ -182,8 +182,7 @@ mod tests {
         );
         assert!(complaint(&SPEC.replace("repeats = 2", "repeat = 2")).contains("line 7, column 1"));
         assert!(
-            complaint(&SPEC.replace("baseline = 'a'\n", ""))
-                .contains("campaigns need a `baseline`")
+            complaint(&SPEC.replace("baseline = 'a'\n", "")).contains("searches need a `baseline`")
         );
         assert!(
             complaint(&SPEC.replace("measure-limit = '2s'\n", ""))

@@ -55,7 +55,7 @@ fn curves(arms: &[Found<'_>], finished: &str) -> Table {
     let title = "Distinct confirmed defects by the solver time of the search";
     let note = format!(
         "Means over the runs after the given CPU seconds of search, including pattern learning. A \
-         defect counts from the evaluation of the first instance that the triage assigns to it. \
+         defect counts from the evaluation of the first script that the triage assigns to it. \
          {finished}."
     );
 

@@ -102,7 +102,7 @@ pub(super) fn tables(hunted: &Hunted<'_>) -> [Table; 2] {
     [
         table(
             "iterations",
-            &format!("Instances until a defect is found, {what}"),
+            &format!("Scripts until a defect is found, {what}"),
             note(hunted) + &gain(&depths, &assertions, of_all),
             "median_instances",
             instances,
@@ -122,7 +122,7 @@ fn note(hunted: &Hunted<'_>) -> String {
     let config = first.and_then(|arm| hunted.hunts.config_of(arm).ok());
     let sizes = config.map_or(String::new(), |config| {
         let (instances, limit) = (config.instances, format_duration(config.limit));
-        format!(" within at most {instances} instances, {limit} of CPU time each")
+        format!(" within at most {instances} scripts, {limit} of CPU time each")
     });
     format!(
         "Medians over the runs, for all defects together and then for each. In parentheses: how \
@@ -144,7 +144,7 @@ fn gain(depths: &[u32], assertions: &[u32], median: impl Fn(u32, u32) -> Option<
         return String::new();
     };
     format!(
-        " At depth {depth}, {least} assertions take {:.1} times the instances of {most} (in the \
+        " At depth {depth}, {least} assertions take {:.1} times the scripts of {most} (in the \
          paper up to 12 times at depth 4).",
         small / large
     )

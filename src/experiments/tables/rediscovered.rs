@@ -30,7 +30,7 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
         .add("Solver", "solver", |it| &it.solver)
         .add("Fixed in", "fixed", |it| it.fixed.as_ref().map_or(String::new(), ToString::to_string))
         .add_count("Runs", "runs", |it| sum(it, |_| 1))
-        .add_count("Instances", "instances", |it| sum(it, |run| run.instances))
+        .add_count("Scripts", "instances", |it| sum(it, |run| run.instances))
         .add_count("Runs with a wrong unsat", "runs_wrong", |it| sum(it, |run| run.found.into()))
         .add_count("Findings", "findings", |it| sum(it, findings))
         .add_count("Fixed: sat", "fixed_sat", |it| sum(it, sat_when_fixed))

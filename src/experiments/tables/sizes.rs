@@ -73,12 +73,12 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
         all.push((defect, each));
     }
 
-    let title = "Instance sizes before and after reduction: bytes / assertions / depth";
+    let title = "Script sizes before and after reduction: bytes / assertions / depth";
     let note = format!(
-        "Medians over the repeats; within a repeat, all arms reduce the same instance. Depth: \
-         nesting of connectives, 0 for a predicate. –: no run produced a smaller instance. If only \
+        "Medians over the repeats; within a repeat, all arms reduce the same script. Depth: \
+         nesting of connectives, 0 for a predicate. –: no run produced a smaller script. If only \
          some did, their number is in parentheses and the sizes are theirs. Reductions: the share \
-         of bytes removed, over all defects, and zero where no smaller instance was produced; the \
+         of bytes removed, over all defects, and zero where no smaller script was produced; the \
          paper's values for its own defects are in parentheses. CPU seconds: the total of all \
          runs, counting solver time for the built-in reducer and the whole process tree for an \
          external one. {}.",

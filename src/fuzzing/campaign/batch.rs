@@ -201,7 +201,7 @@ impl<'a> Campaign<'a> {
                 tracing::error!(
                     id = %individual.id,
                     message,
-                    "this program failed on an individual"
+                    "this program failed on a script"
                 );
                 self.recorder.internal_error(
                     individual.id.0,

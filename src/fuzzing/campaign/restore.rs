@@ -125,8 +125,7 @@ fn member(
     setup: &Setup<'_>,
     recorder: &mut Recorder,
 ) -> Result<Member, CampaignError> {
-    let unfit =
-        |what: String| CampaignError::Checkpoint(format!("individual {}: {what}", record.id));
+    let unfit = |what: String| CampaignError::Checkpoint(format!("script {}: {what}", record.id));
     let options = ParseOptions { dialect: Some(DIALECT) };
     let script = parser::parse(&record.script, "checkpoint", &options)
         .map_err(|error| unfit(error.to_string()))?;
@@ -161,11 +160,11 @@ fn known(
     }
     let Source::Solvers { evaluate, .. } = setup.source else {
         return Err(CampaignError::Checkpoint(format!(
-            "the evaluation of individual {} is lost",
+            "the evaluation of script {} is lost",
             individual.id
         )));
     };
-    let note = format!("the evaluation of individual {} is lost; it is made again", individual.id);
+    let note = format!("the evaluation of script {} is lost; it is made again", individual.id);
     tracing::warn!(target: TOLD, "{note}");
     setup.monitor.note(&note);
     let observation = evaluate.observe(&individual, setup.interrupt)?;

@@ -26,8 +26,7 @@ pub(super) fn retrace(
     if lost.is_empty() {
         return Ok(Retraced::default());
     }
-    let note =
-        format!("the traces of {} individuals are lost; these are evaluated again", lost.len());
+    let note = format!("the traces of {} scripts are lost; these are evaluated again", lost.len());
     tracing::warn!(target: TOLD, "{note}");
     setup.monitor.note(&note);
     let individuals: Vec<Arc<Individual>> =

@@ -13,11 +13,11 @@ use crate::support::duration;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
 pub enum CoverageMode {
-    /// All individuals of a generation are scored against the archive as it was at the start of
+    /// All scripts of a generation are scored against the archive as it was at the start of
     /// that generation.
     #[default]
     Snapshot,
-    /// As printed in the paper: the archive is updated after each individual, in slot order.
+    /// As printed in the paper: the archive is updated after each script, in slot order.
     Paper,
 }
 
@@ -38,7 +38,7 @@ pub enum Rescore {
     /// Parents and offspring, every generation (Algorithm 1, line 10).
     #[default]
     EachGeneration,
-    /// Once, when an individual is first evaluated.
+    /// Once, when a script is first evaluated.
     AtBirth,
 }
 

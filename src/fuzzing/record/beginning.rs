@@ -110,7 +110,7 @@ pub(crate) fn check_ladder(config: &RunConfig, root: &Path) -> Result<(), Record
     let table = fs::File::open(root.join(names::EVALUATIONS)).map(BufReader::new);
     let header = table.ok().and_then(|table| table.lines().next()?.ok()).unwrap_or_default();
     if !config.ladder && header.contains(WORK_COLUMN) {
-        let why = "the run has a ladder of limits, but neither [screening] here nor \
+        let why = "the run screens its scripts, but neither [screening] here nor \
                    screening.toml describes it; copy that from a run with the same solvers";
         return Err(RecordError::damaged(&root.join(names::CONFIG), why));
     }

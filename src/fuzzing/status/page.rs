@@ -171,7 +171,7 @@ fn hunting(hunt: &Hunting, elapsed: f64, lines: &mut Vec<String>) {
     lines.extend(wrapped(&hunt.solvers));
     lines.push(format!(
         "  {}{}, {} ({} probably the same as one of these)",
-        tallied(hunt.instances, "instance"),
+        tallied(hunt.instances, "script"),
         rate(hunt.instances, elapsed),
         tallied(hunt.findings, "finding"),
         hunt.alike,
@@ -291,7 +291,7 @@ mod tests {
 
         runs/my hunt  stopped, 1m
           z3@5.4.1, cvc5@1.4.2
-          1 instance (1/min), 1 finding (2 probably the same as one of these)
+          1 script (1/min), 1 finding (2 probably the same as one of these)
           resume with: mulstringfuzz hunt --resume 'runs/my hunt'
 
         1 running, 1 stopped: 1 defect confirmed, 1 finding of hunts

@@ -116,7 +116,7 @@ fn write_change(out: &mut String, change: &Change) {
     let stuck = stuck.map(|it| format!("<p>Stuck in <code>{}</code></p>", escape(it)));
     let _ = writeln!(
         out,
-        "<article><h3>Change {:03}</h3><p>{}</p>{}<div class=\"copyable\"><button type=\"button\" \
+        "<article><h3>Defect {:03}</h3><p>{}</p>{}<div class=\"copyable\"><button type=\"button\" \
          class=\"copy\">copy</button><pre>{}</pre></div><details><summary>Queries: {}</summary>\
          <p>{}</p></details><p><a href=\"{}\">report</a></p></article>",
         change.number,
@@ -144,7 +144,7 @@ fn write_queries(out: &mut String, compared: &Compared) {
         .column("target", |it| time(it.outcome.runs.as_ref().map(|runs| &runs.target)))
         .column("reference", |it| time(it.outcome.runs.as_ref().map(|runs| &runs.reference)))
         .column("ratio", ratio)
-        .column("change", |it| {
+        .column("defect", |it| {
             it.change.map_or(Cell::missing(), |it| Cell::number(&format!("{it:03}"), it as f64))
         })
         .column("detail", |it| Cell::text(&describe_fully(it)))
@@ -160,8 +160,8 @@ fn write_queries(out: &mut String, compared: &Compared) {
 }
 
 fn describe_fully(row: &Row) -> String {
-    let remedy = row.remedy.as_ref().map(|it| format!("with {}: {}", it.option, it.run));
-    let parts = [row.describe()].into_iter().chain(remedy).chain(row.outcome.notes.clone());
+    let cure = row.cure.as_ref().map(|it| format!("with {}: {}", it.option, it.run));
+    let parts = [row.describe()].into_iter().chain(cure).chain(row.outcome.notes.clone());
     parts.filter(|it| !it.is_empty()).collect::<Vec<_>>().join("; ")
 }
 

@@ -186,7 +186,7 @@ fn commands(one: &Suspicion<'_>) -> String {
             dialects.filter(|(own, other)| role == "reference" && own != other)
         {
             read = "reference.smt2".into();
-            let _ = writeln!(out, "# the reference reads {other}, the instance is in {own}");
+            let _ = writeln!(out, "# the reference reads {other}, the script is in {own}");
             let _ = writeln!(out, "mulstringfuzz convert --dialect {other} {instance} > {read}");
         }
         let _ = writeln!(

@@ -225,7 +225,7 @@ fn describe_limits(limit: Duration, last_rung: Option<Duration>, population: u32
     match last_rung {
         None => format!("{limit} s of CPU time, {population} scripts per generation"),
         Some(last) => format!(
-            "{limit} s of CPU time (the ladder stops at {} s), a population of {population}",
+            "{limit} s of CPU time (screening stops at {} s), a population of {population}",
             short(last.as_secs_f64())
         ),
     }
@@ -422,7 +422,7 @@ mod tests {
         assert_eq!(describe_limits(limit, None, 40), "5 s of CPU time, 40 scripts per generation");
         assert_eq!(
             describe_limits(limit, Some(Duration::from_millis(625)), 40),
-            "5 s of CPU time (the ladder stops at 0.625 s), a population of 40"
+            "5 s of CPU time (screening stops at 0.625 s), a population of 40"
         );
     }
 }

@@ -35,7 +35,7 @@ pub(in crate::report) fn figure(growth: &Growth) -> Figure {
             short(*limit_seconds)
         ),
         drawing: if panels.is_empty() {
-            Err("The instance has nothing to scale.".into())
+            Err("The script has nothing to scale.".into())
         } else {
             Ok(draw(growth, &panels))
         },
@@ -133,7 +133,7 @@ fn draw_panel(canvas: Canvas, panel: &Panel<'_>) {
         chart.line(&[(low, limit), (high, limit)], dotted);
     }
     if let Some(itself) = points.iter().find(|point| point.factor == 1.0) {
-        chart.vertical(x_of(itself), "the instance");
+        chart.vertical(x_of(itself), "the script");
     }
     for (number, (name, measured)) in solvers.iter().enumerate() {
         let (shape, ink) = (Shape::of_series(number), Ink::Series(number));

@@ -21,16 +21,16 @@ const OPACITIES: (f64, f64) = (0.08, 0.85);
 pub(in crate::report) fn heat_map(matrix: &Matrix) -> Figure {
     Figure {
         name: "matrix",
-        title: "Instances on solvers",
+        title: "Scripts on solvers",
         caption: format!(
-            "CPU time of each solver on each instance, shown by the cell's shade on a logarithmic \
+            "CPU time of each solver on each script, shown by the cell's shade on a logarithmic \
              scale from {LEAST_SECONDS} s to the limit of {} s. Each cell gives the time of the \
              answer, what is wrong with it, or why there is none; `?` means that the solver \
-             rejects the instance.",
+             rejects the script.",
             matrix.limit_seconds
         ),
         drawing: if matrix.rows.is_empty() {
-            Err("There are no instances.".into())
+            Err("There are no scripts.".into())
         } else {
             Ok(draw(matrix))
         },

@@ -227,7 +227,7 @@ fn tooltip(point: &Point) -> String {
     let values: Vec<String> = each
         .map(|it| format!("{} {}", point.axes.names()[it].0, short(point.objectives[it])))
         .collect();
-    format!("{}, individual {} ({}): {}", point.run, point.id, point.result, values.join(", "))
+    format!("{}, script {} ({}): {}", point.run, point.id, point.result, values.join(", "))
 }
 
 fn legend(study: &Study, points: &[Point]) -> Vec<Entry> {

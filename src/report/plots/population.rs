@@ -113,7 +113,7 @@ fn columns(study: &Study, quantity: &Quantity, unit: f64) -> Vec<Column> {
 
 fn draw(quantity: &Quantity, columns: &[Column]) -> Drawing {
     let x = Axis::new(
-        "population [individuals]",
+        "population [scripts]",
         Scale::linear_from_zero(columns.iter().map(|it| it.population)),
     );
     let values = columns.iter().flat_map(|column| column.values.iter().copied());

@@ -38,7 +38,7 @@ pub(in crate::report) fn figure(matrix: &Matrix) -> Figure {
             matrix.limit_seconds
         ),
         drawing: if matrix.rows.is_empty() {
-            Err("There are no instances.".into())
+            Err("There are no scripts.".into())
         } else {
             Ok(draw(matrix, &releases))
         },

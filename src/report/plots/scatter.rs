@@ -102,7 +102,7 @@ fn draw(study: &Study, points: &[(f64, f64)]) -> (Drawing, Thinned) {
             {
                 let at = (member.target_seconds.max(LEAST), member.reference_seconds.max(LEAST));
                 let title = format!(
-                    "{}, individual {}: {} s {}, {} s {}",
+                    "{}, script {}: {} s {}, {} s {}",
                     run.label,
                     member.id,
                     short(at.0),
@@ -180,7 +180,7 @@ impl Contradiction {
         let (target, reference) = &self.answers;
         let (slow, quick) = self.times;
         format!(
-            "{}, individual {}: target {target} ({} s), reference {reference} ({} s)",
+            "{}, script {}: target {target} ({} s), reference {reference} ({} s)",
             self.run,
             self.id,
             short(slow),

@@ -152,7 +152,7 @@ pub(super) fn cactus_figure(study: &Study) -> Figure {
     let (target, reference) = study.short_solvers();
     Figure {
         name: "cactus",
-        title: "Instances solved by target and reference",
+        title: "Scripts solved by target and reference",
         caption: format!(
             "A point at n gives the time within which a solver answers each of its n easiest \
              scripts of the result set. Thick lines are {target} and thin lines {reference}; a \
@@ -167,9 +167,9 @@ fn draw_cactus(study: &Study, pools: &[Pool]) -> Drawing {
     let times = pools
         .iter()
         .flat_map(|pool| pool.target().into_iter().chain(pool.reference()).chain([pool.limit]));
-    let y = Axis::new("CPU time per instance [s]", Scale::logarithmic(times));
+    let y = Axis::new("CPU time per script [s]", Scale::logarithmic(times));
     let counts = pools.iter().map(|pool| pool.members.len() as f64);
-    let x = Axis::new("instances solved [count]", Scale::linear_up_to(counts));
+    let x = Axis::new("scripts solved [count]", Scale::linear_up_to(counts));
     let mut legend = Vec::new();
     for (number, arm) in study.arms.iter().enumerate() {
         let (target, reference) = study.short_solvers();

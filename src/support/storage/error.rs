@@ -57,7 +57,7 @@ pub enum RecordError {
     },
     /// A replay needs an evaluation that was not recorded.
     #[error(
-        "{path} holds no evaluation of individual {id} (generation {generation}): a replay cannot \
+        "{path} holds no evaluation of script {id} (generation {generation}): a replay cannot \
          run solvers"
     )]
     NotRecorded {
@@ -69,9 +69,7 @@ pub enum RecordError {
         generation: u32,
     },
     /// A replay needs a similarity that was not recorded.
-    #[error(
-        "{path} holds no similarity of individuals {one} and {other}: a replay cannot run solvers"
-    )]
+    #[error("{path} holds no similarity of scripts {one} and {other}: a replay cannot run solvers")]
     NoSimilarity {
         /// The record.
         path: PathBuf,

@@ -437,11 +437,11 @@ fn main_stays_short_and_every_file_says_what_it_is() {
     }
 }
 
-/// In "The way of one instance", each `function()` stands behind the path of its file.
+/// In "The way of one script", each `function()` stands behind the path of its file.
 #[test]
 fn every_function_on_the_way_of_one_instance_is_in_its_file() {
     let text = fs::read_to_string(root().join("ARCHITECTURE.md")).expect("ARCHITECTURE.md");
-    let way = text.split("\n## The way of one instance\n").nth(1).expect("the section");
+    let way = text.split("\n## The way of one script\n").nth(1).expect("the section");
     let way = way.split("\n## ").next().unwrap_or_default();
     let (mut file, mut found) = (String::new(), 0);
     for word in way.split('`').skip(1).step_by(2) {

@@ -190,6 +190,57 @@ fn every_link_of_the_manual_leads_somewhere() {
 }
 
 #[test]
+fn the_glossary_is_short_and_no_page_or_help_has_a_second_word_for_its_terms() {
+    const MOST_TERMS: usize = 50;
+    const SECOND_WORDS: [&str; 9] = [
+        "campaign",
+        "census",
+        "folded",
+        "individual",
+        "instance",
+        "ladder",
+        "provisional",
+        "remedy",
+        "witness",
+    ];
+
+    fn list_help(command: &clap::Command) -> Vec<String> {
+        let own = command.get_arguments().filter_map(|it| it.get_long_help().or(it.get_help()));
+        let own = own.chain(command.get_about()).map(ToString::to_string);
+        own.chain(command.get_subcommands().flat_map(list_help)).collect()
+    }
+
+    let glossary = fs::read_to_string(root().join("docs/glossary.md")).expect("the glossary");
+    let rows = glossary.lines().filter(|it| it.starts_with("| ") && !it.starts_with("| term |"));
+    assert!(rows.filter(|it| !it.starts_with("| ---")).count() <= MOST_TERMS);
+
+    // The upgrade steps name the older words.
+    let manual = DOCS.into_iter().flat_map(entries).chain([root().join("README.md")]);
+    let manual = manual.filter(|it| it.extension().is_some_and(|it| it == "md"));
+    let manual = manual.filter(|it| !it.ends_with("releases.md"));
+    let texts = manual.map(|it| fs::read_to_string(it).expect("a page"));
+
+    for text in texts.chain(list_help(&CommandLine::command())) {
+        // Code, flags and paths keep their released names.
+        let prose = text.split('`').step_by(2).flat_map(str::split_whitespace);
+        let words = prose.filter(|it| !it.contains("--") && !it.contains('/'));
+
+        for word in words.filter(|it| !it.contains(".smt2")).map(str::to_lowercase) {
+            assert!(!SECOND_WORDS.iter().any(|it| word.contains(it)), "{word} in {text:.200}");
+        }
+    }
+}
+
+#[test]
+fn the_table_of_subcommands_has_each() {
+    let spans = Page::read(&root().join("docs/reference/commands.md")).spans;
+    for subcommand in CommandLine::command().get_subcommands().filter(|it| !it.is_hide_set()) {
+        let name = subcommand.get_name();
+        assert!(name == "help" || spans.iter().any(|it| it == name), "{name}");
+    }
+}
+
+#[test]
 fn the_indexes_list_every_page_and_every_result() {
     let pages = DOCS
         .into_iter()

@@ -22,7 +22,7 @@ pub struct TaskArgs {
     /// The run by its folder in DIR/runs: ARM/NNN or ARM/DEFECT/NNN
     #[arg(long, value_name = "RUN", required_unless_present = "index")]
     run: Option<String>,
-    /// Scripts at once in a campaign's search and in the measurement of its result set
+    /// Scripts at once in the search and in the measurement of its result set
     #[arg(
         long,
         short,

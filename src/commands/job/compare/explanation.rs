@@ -1,8 +1,8 @@
-//! Explains the verdicts: a hunt on the wrong answers, a triage of the losses, their remedies, and
+//! Explains the verdicts: a hunt on the wrong answers, a triage of the losses, their cures, and
 //! a further comparison for each option that restores some.
 
 mod losses;
-mod remedies;
+mod cures;
 mod suspects;
 
 use std::cmp::Reverse;
@@ -13,7 +13,7 @@ use super::rounds::Rounds;
 use super::solvers::Build;
 use crate::defects::compare::{Compared, Pair};
 use crate::solvers::solver::process::Interrupt;
-use remedies::Speed;
+use cures::Speed;
 
 /// Options that are tried on all queries. Each costs about half a comparison.
 const MOST_OPTIONS: usize = 3;
@@ -25,7 +25,7 @@ pub(super) enum Progress {
     Cut,
 }
 
-/// No step is cut while there is time. The hunt and the search for remedies can take any amount.
+/// No step is cut while there is time. The hunt and the search for cures can take any amount.
 /// So they pause after a third of it, and then get what the others leave.
 pub(super) fn explain(
     compared: &mut Compared,
@@ -37,17 +37,17 @@ pub(super) fn explain(
     let now = Instant::now();
     let pause = now + deadline.saturating_duration_since(now) / 3;
 
-    let find_remedies = |compared: &mut Compared, speed, end| {
+    let find_cures = |compared: &mut Compared, speed, end| {
         interrupt
-            .until(Some(end), |halt| remedies::find(compared, rounds, &builds.target, speed, halt))
+            .until(Some(end), |halt| cures::find(compared, rounds, &builds.target, speed, halt))
     };
 
-    let mut remedies = find_remedies(compared, Speed::OfReference, pause)?;
+    let mut cures = find_cures(compared, Speed::OfReference, pause)?;
     let mut hunt = suspects::hunt(compared, rounds, builds, pause, interrupt)?;
     let triage = losses::triage(compared, rounds, deadline, interrupt)?;
 
-    if remedies == Progress::Cut {
-        remedies = find_remedies(compared, Speed::OfReference, deadline)?;
+    if cures == Progress::Cut {
+        cures = find_cures(compared, Speed::OfReference, deadline)?;
     }
     let options = interrupt
         .until(Some(deadline), |halt| try_options(compared, rounds, &builds.target, halt))?;
@@ -55,8 +55,8 @@ pub(super) fn explain(
         hunt = suspects::hunt(compared, rounds, builds, deadline, interrupt)?;
     }
 
-    let slow_remedies = find_remedies(compared, Speed::WithinLimit, deadline)?;
-    Ok(hunt.max(triage).max(options).max(remedies).max(slow_remedies))
+    let slow_cures = find_cures(compared, Speed::WithinLimit, deadline)?;
+    Ok(hunt.max(triage).max(options).max(cures).max(slow_cures))
 }
 
 fn try_options(
@@ -79,16 +79,16 @@ fn try_options(
     Ok(Progress::Finished)
 }
 
-/// The options that are the remedy of most queries, or cure their changes.
+/// The options that cure most queries, or their causes.
 fn list_options(compared: &Compared) -> Vec<String> {
     let of_change =
         |number| compared.changes.iter().find(|it| it.number == number)?.option.as_ref();
 
     let mut queries = BTreeMap::<&String, usize>::new();
     for row in &compared.queries {
-        let remedy = row.remedy.as_ref().map(|it| &it.option);
+        let cure = row.cure.as_ref().map(|it| &it.option);
         let options: BTreeSet<&String> =
-            remedy.into_iter().chain(row.change.and_then(of_change)).collect();
+            cure.into_iter().chain(row.change.and_then(of_change)).collect();
         for option in options {
             *queries.entry(option).or_default() += 1;
         }

@@ -307,7 +307,7 @@ fn tabulate(compared: &Compared) -> Data {
         .store("detail", |it| &it.outcome.detail)
         .store("path", |it| &it.path)
         .store_some("check", |it| Some(&it.outcome.check.as_ref()?.reason))
-        .store_some("remedy", |it| Some(&it.remedy.as_ref()?.option))
+        .store_some("cure", |it| Some(&it.cure.as_ref()?.option))
         .store("notes", |it| it.outcome.notes.join("; "))
         .finish()
 }

@@ -38,7 +38,7 @@ pub(crate) struct Regress {
     /// 128 on bad input
     #[arg(long)]
     bisect: bool,
-    /// Also try up to eight more witnesses of each defect
+    /// Also try up to eight more scripts of each defect
     #[arg(long)]
     witnesses: bool,
     /// Runs at once

@@ -18,7 +18,7 @@ const HEAD: &str = "\
 # crash       an output line that contains one of these is a crash message; a signal always counts \
                     as a crash
 # ignore      an output that contains one of these is ignored: that solver's result for the \
-                    instance is discarded
+                    script is discarded
 # duplicates  a finding whose reason or evidence contains one of these is known: it is counted, \
                     but not reported
 #

@@ -12,7 +12,7 @@ pub struct StormParameters {
     /// Maximum nesting depth of connectives in an assertion
     #[arg(long, value_name = "N", default_value_t = Bounds::default().depth)]
     pub depth: u32,
-    /// Maximum number of assertions per instance
+    /// Maximum number of assertions per script
     #[arg(
         long,
         value_name = "N",
@@ -20,7 +20,7 @@ pub struct StormParameters {
         value_parser = clap::value_parser!(u32).range(1..)
     )]
     pub assertions: u32,
-    /// The share of incremental instances, which have several queries with push and pop
+    /// The share of incremental scripts, which have several queries with push and pop
     #[arg(
         long,
         value_name = "SHARE",

@@ -107,7 +107,7 @@ impl Shown<'_> {
         );
         if without_own_options(&self.script).is_some() {
             page += "\n\
-                     The instance has options or tactics of its own. Before you report it, check \
+                     The script has options or tactics of its own. Before you report it, check \
                      that none of them permits this result.\n";
         }
         let mut others = std::collections::BTreeMap::<String, Vec<&str>>::new();
@@ -123,7 +123,7 @@ impl Shown<'_> {
         for (text, solvers) in others {
             let _ = write!(
                 page,
-                "\nThe same instance for {}:\n\n{}",
+                "\nThe same script for {}:\n\n{}",
                 plain(&solvers.join(", ")),
                 fenced("smt2", &text)
             );

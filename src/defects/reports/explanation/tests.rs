@@ -115,7 +115,7 @@ fn growth_is_told_by_a_law_and_a_table() {
     insta::assert_snapshot!(how_it_grows(&growth), @r#"
 ## How it grows
 
-z3str3@4.8.10 and cvc4@1.6 on scaled copies of the instance, 5 s of CPU time each; > marks lower bounds. Without assertions, z3str3@4.8.10 takes 0.020 s, which is subtracted before fitting.
+z3str3@4.8.10 and cvc4@1.6 on scaled copies of the script, 5 s of CPU time each; > marks lower bounds. Without assertions, z3str3@4.8.10 takes 0.020 s, which is subtracted before fitting.
 
 ### By characters of string literals
 

@@ -87,6 +87,9 @@ impl List {
             self.target.has_versions.then_some(&self.conditions.reference),
             defect.comparison.as_ref(),
         );
+        history.has_law = self.target.has_versions
+            && defect.cause.folded.is_none()
+            && defect.cause.growth.as_ref().is_some_and(|it| it.law.is_fitted());
         if let Some(onset) = &defect.cause.onset {
             history.add(onset);
         }

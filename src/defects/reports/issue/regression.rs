@@ -29,6 +29,8 @@ pub(crate) struct History {
     newest: Option<Version>,
     comparison: Option<Comparison>,
     is_answer_verified: bool,
+    /// Whether only the target's time follows a law over several sizes, which is no luck.
+    pub(super) has_law: bool,
 }
 
 impl Issue<'_> {
@@ -71,6 +73,7 @@ impl Issue<'_> {
             older,
             comparison: comparison.cloned(),
             is_answer_verified: self.confirmed.verification.is_verified(),
+            has_law: false,
             name: target
                 .as_ref()
                 .filter(|it| !it.is_path())
@@ -122,7 +125,8 @@ impl History {
     }
 
     pub(crate) fn is_regression(&self) -> bool {
-        self.last_good().is_some() && self.comparison.as_ref().is_some_and(|it| !it.may_be_luck())
+        let is_no_luck = self.comparison.as_ref().map_or(self.has_law, |it| !it.may_be_luck());
+        self.last_good().is_some() && is_no_luck
     }
 }
 
@@ -161,6 +165,7 @@ impl fmt::Display for History {
             .map(|it| format!(" {}", plain(&it.to_string())))
             .unwrap_or_default();
         let verdict = match self.comparison.as_ref().map(Comparison::conclude) {
+            None if self.has_law => "Yes, by the times at several sizes",
             None => "Perhaps, by single runs",
             Some(Conclusion::Significant) => "Yes",
             Some(Conclusion::InEveryForm) => "Yes, in every form that was tried",

@@ -170,11 +170,11 @@ fn doubtful_defects_are_counted_after_the_others_and_claim_nothing() {
 
     let list = List::of(&store, None);
     insta::assert_snapshot!(list.brief(), @r"
-    # 5 distinct defects in 5 instances: 5 confirmed, 4 of them ranked last
+    # 5 distinct defects in 5 scripts: 5 confirmed, 4 of them ranked last
 
-    | defect | class | times slower | instances | cause | stuck in | assertions |
+    | defect | class | times slower | scripts | cause | stuck in | assertions |
     | ---: | --- | ---: | ---: | --- | --- | --- |
-    | 005 | stable | > 192 | 1 | the string solver (1 → 6): `str.prefixof` | - | `(assert (str.prefixof a a))` |
+    | 005 | no answer | > 192 | 1 | the string solver (1 → 6): `str.prefixof` | - | `(assert (str.prefixof a a))` |
 
     - 1 defect ranked last, because the lost rewrite is slow only in a costly context that the fuzzer built: 004
     - 1 defect ranked last, because nobody has verified the reference's answer: 003

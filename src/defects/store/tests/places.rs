@@ -210,9 +210,9 @@ fn a_list_counts_probable_members_apart_and_a_defect_keeps_a_sample() {
 
     let list = List::of(&store, None);
     insta::assert_snapshot!(list.markdown(), @r#"
-    # 1 distinct defect in 4 instances: 1 confirmed
+    # 1 distinct defect in 4 scripts: 1 confirmed
 
-    | defect | class | times slower | instances | probable | cause | stuck in | assertions |
+    | defect | class | times slower | scripts | probable | cause | stuck in | assertions |
     | ---: | --- | ---: | ---: | ---: | --- | --- | --- |
     | 001 | by the run | - | 1 | 2 | `str.at` | - | `(assert (= (str.at a n) "x"))` |
 

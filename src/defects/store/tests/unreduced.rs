@@ -37,7 +37,7 @@ fn the_list_has_a_row_for_each_and_the_folded_ones_come_last() {
     find(&mut store, BOTH, SPLIT);
 
     insta::assert_snapshot!(List::of(&store, None).markdown(), @r"
-    # No distinct defect in 4 instances
+    # No distinct defect in 4 scripts
 
 
     Not listed above:
@@ -49,7 +49,7 @@ fn the_list_has_a_row_for_each_and_the_folded_ones_come_last() {
 
     Only short runs have shown them. `triage RUN --out RUN/triage` reduces and confirms those of a run.
 
-    | possible cause | likely ranked last, because | instances | probable | example |
+    | possible cause | likely ranked last, because | scripts | probable | example |
     | --- | --- | ---: | ---: | --- |
     | the string solver (1 → 2): `str.at` and `str.from_int` | - | 2 | 1 | candidates/003/instance.smt2 |
     | the string solver (1 → 3): `str.from_int` | nobody has verified the reference's answer | 1 | 0 | candidates/001/instance.smt2 |

@@ -16,6 +16,7 @@ use crate::defects::store::views::{CLUSTERS, REPORT};
 use crate::solvers::solver::process::Interrupt;
 use crate::support::number::counted;
 use crate::support::stderr::progress;
+use crate::support::text::add_clause;
 
 /// Below this limit, a reduction drifts towards scripts that are only a little slow.
 const LEAST_LIMIT: Duration = Duration::from_millis(500);
@@ -98,12 +99,14 @@ fn note_dropped(losses: &mut [&mut Row], places: &HashMap<String, usize>, droppe
         let Some(&place) = places.get(instance) else { continue };
         match reason {
             Reason::KnownCause(_) | Reason::KnownPattern(_) => losses[place].known = true,
-            Reason::NotTried(_) => losses[place].add_detail("its triage is not finished"),
+            Reason::NotTried(_) => {
+                add_clause(&mut losses[place].outcome.detail, "its triage is not finished")
+            }
             Reason::SameAs(first) if let Some(&first) = places.get(first) => {
                 losses[place].change = losses[first].change;
                 losses[place].known = losses[first].known;
             }
-            _ => losses[place].add_detail(&format!("triage: {reason}")),
+            _ => add_clause(&mut losses[place].outcome.detail, &format!("triage: {reason}")),
         }
     }
 }

@@ -23,6 +23,7 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::digest::half_of;
 use crate::support::storage::read_json;
+use crate::support::text::add_clause;
 
 pub(super) fn hunt(
     compared: &mut Compared,
@@ -115,6 +116,6 @@ fn note_findings(row: &mut Row, outcome: &Outcome, solvers: Pair<&str>) {
     if row.outcome.verdict == Verdict::Opposite && is_wrong.target != is_wrong.reference {
         let wrong = if is_wrong.target { solvers.target } else { solvers.reference };
         row.regression = is_wrong.target;
-        row.add_detail(&format!("{wrong} is wrong"));
+        add_clause(&mut row.outcome.detail, &format!("{wrong} is wrong"));
     }
 }

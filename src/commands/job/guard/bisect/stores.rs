@@ -27,8 +27,9 @@ struct Listed {
 pub(super) fn record(verdicts: &[Verdict<'_>]) -> anyhow::Result<()> {
     let by_store = culprits::by_store(verdicts, &read)?;
     by_store.iter().try_for_each(|(home, culprits)| {
-        update(home, culprits)
-            .with_context(|| format!("the culprits are not recorded in {}", home.display()))
+        update(home, culprits).with_context(|| {
+            format!("the first bad commits are not recorded in {}", home.display())
+        })
     })
 }
 
@@ -56,7 +57,7 @@ fn update(home: &Path, culprits: &Culprits) -> anyhow::Result<()> {
         recount(&run, &mut summary, folders.tally())?;
     }
     progress!(
-        "{}: the culprits are recorded; it has {} now. Defects with the same first bad commit are \
+        "{}: the first bad commits are recorded; it has {} now. Defects with the same first bad commit are \
          merged, and `triage` confirms any cause that was split off",
         home.display(),
         counted(store.defects().count(), "confirmed defect")

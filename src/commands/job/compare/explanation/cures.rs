@@ -11,7 +11,7 @@ use crate::commands::job::compare::queries;
 use crate::commands::job::compare::rounds::Rounds;
 use crate::commands::job::compare::solvers::Build;
 use crate::commands::job::users_script::Reader;
-use crate::defects::compare::{Compared, Pair, Remedy, Row, Run, Verdict};
+use crate::defects::compare::{Compared, Cure, Pair, Row, Run, Verdict};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::run_whole;
 use crate::defects::oracle::forms::Form;
@@ -24,7 +24,7 @@ use crate::defects::oracle::theory::Theory;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::mutex::Mutex;
 
-/// How quick a remedy must be.
+/// How quick a cure must be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Speed {
     /// The target is not slower than the reference. These runs are short.
@@ -51,7 +51,7 @@ pub(super) fn find(
     };
 
     let mut rows: Vec<&mut Row> = compared.queries.iter_mut().collect();
-    rows.retain(|row| search.needs_remedy(row));
+    rows.retain(|row| search.needs_cure(row));
     // Only a few logs stay in memory, so the scripts of one must follow each other.
     rows.sort_by(|one, other| one.file.cmp(&other.file));
 
@@ -77,13 +77,13 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    fn needs_remedy(&self, row: &Row) -> bool {
+    fn needs_cure(&self, row: &Row) -> bool {
         let verdict = row.outcome.verdict;
         let is_loss = match self.speed {
             Speed::OfReference => verdict.is_loss(),
             Speed::WithinLimit => verdict == Verdict::Lost,
         };
-        is_loss && !row.known && row.remedy.is_none()
+        is_loss && !row.known && row.cure.is_none()
     }
 
     fn try_all(&self, row: &mut Row) -> Result<(), OracleError> {
@@ -102,7 +102,7 @@ impl Search<'_> {
             let run = Run::from(&run);
 
             if run.solves_as_much_as(reference) && !run.contradicts(reference) {
-                row.remedy = Some(Remedy { option: option.to_owned(), run });
+                row.cure = Some(Cure { option: option.to_owned(), run });
                 break;
             }
         }
