@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Reproduces a list of results/defects: an hour of the default search with one job, and a further triage.
 #
-#   scripts/measurements/defects.sh PROGRAM z3|cvc5|z3str3 [STEP…]
+#   scripts/measurements/defects.sh PROGRAM z3|cvc5|cvc5-z3|z3str3 [STEP…]
 #
 # The steps are `search`, `triage` and `publish`; the default is all three. The run stays in runs/defects,
 # and a search that was interrupted continues.
@@ -12,7 +12,7 @@ fail() {
     exit 2
 }
 
-[[ $# -ge 2 && $2 =~ ^(z3|cvc5|z3str3)$ ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
+[[ $# -ge 2 && $2 =~ ^(z3|cvc5|cvc5-z3|z3str3)$ ]] || { sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2; }
 program=$(realpath -se "$(command -v "$1")")
 name=$2
 shift 2
@@ -33,6 +33,10 @@ z3)
 cvc5)
     target=cvc5@1.5.0
     options=(--reference cvc5@1.3.2 --generator all)
+    ;;
+cvc5-z3)
+    target=cvc5@1.5.0
+    options=(--reference z3@5.5.0 --generator all)
     ;;
 z3str3)
     target=z3str3@4.8.10

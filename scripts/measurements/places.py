@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures the provisional places of runs, for results/places.
+"""Measures the provisional places of runs, for results/grouping.
 
 count RUN...                    prints a CSV row of each run's scripts, places and defects
 hold PROGRAM RUN COUNT OUT      examines provisional places, drawn by seed, until COUNT scripts are really slow
