@@ -40,7 +40,7 @@ cvc5-z3)
     ;;
 z3str3)
     target=z3str3@4.8.10
-    options=(--reference cvc4@1.6 --generator strings)
+    options=(--reference cvc4@1.6 --generator strings --instrumented none)
     ;;
 esac
 

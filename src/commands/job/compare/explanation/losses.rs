@@ -100,7 +100,7 @@ fn note_dropped(losses: &mut [&mut Row], places: &HashMap<String, usize>, droppe
         match reason {
             Reason::KnownCause(_) | Reason::KnownPattern(_) => losses[place].known = true,
             Reason::NotTried(_) => {
-                add_clause(&mut losses[place].outcome.detail, "its triage is not finished")
+                add_clause(&mut losses[place].outcome.detail, "its triage is not finished");
             }
             Reason::SameAs(first) if let Some(&first) = places.get(first) => {
                 losses[place].change = losses[first].change;

@@ -57,8 +57,8 @@ fn update(home: &Path, culprits: &Culprits) -> anyhow::Result<()> {
         recount(&run, &mut summary, folders.tally())?;
     }
     progress!(
-        "{}: the first bad commits are recorded; it has {} now. Defects with the same first bad commit are \
-         merged, and `triage` confirms any cause that was split off",
+        "{}: the first bad commits are recorded; it has {} now. Defects with the same first bad \
+         commit are merged, and `triage` confirms any cause that was split off",
         home.display(),
         counted(store.defects().count(), "confirmed defect")
     );
