@@ -88,20 +88,21 @@ publish_findings() {
     done
 }
 
-# The archive has the defects and all candidates' scripts. The records of all other scripts take over 30 MB.
+# The archive has the defect store, from which `triage` writes all reports. The other records take over 100 MB.
 pack_run() {
     local copy
     copy=$(mktemp -d)
-    cp -Rp "$run"/{format,config.toml,environment.json,summary.json,defects.jsonl,defects,triage} "$copy"
+    cp -Rp "$run"/{format,config.toml,environment.json,summary.json,defects.jsonl} "$copy"
+    mkdir "$copy/defects"
     [ ! -d "$run/hunt" ] || cp -Rp "$run/hunt" "$copy"
     sed -i -E -f scripts/measurements/portable-environment.sed "$copy/environment.json"
 
-    tar -c -C "$copy" --sort=name --owner=0 --group=0 --numeric-owner . | xz -9 >"$list/run.tar.xz"
+    tar -c -C "$copy" --sort=name --owner=0 --group=0 --numeric-owner . | xz >"$list/run.tar.xz"
     rm -r "$copy"
 }
 
 publish() {
-    local numbers number
+    local numbers number folder evidence
     mapfile -t numbers < <(print_listed)
     [ ${#numbers[@]} != 0 ] || fail "$run lists no defect: search first"
 
@@ -109,7 +110,11 @@ publish() {
     mkdir -p "$list"
     cp "$run/triage/triage.md" "$list/README.md"
     for number in "${numbers[@]}"; do
-        install -D -m 644 -t "$list/$number" "$run/triage/clusters/$number"/{reduced.smt2,issue.md}
+        folder=$run/triage/clusters/$number
+        # The script of a growth defect has megabytes, and its issue has a program that prints it.
+        evidence=reduced.smt2
+        [ ! -f "$folder/grow.py" ] || evidence=growth.svg
+        install -D -m 644 -t "$list/$number" "$folder"/{"$evidence",issue.md}
         sed -i -E "s,^\| $number \|,| [$number]($number/issue.md) |," "$list/README.md"
     done
 

@@ -44,6 +44,8 @@ cp -R "$runs/report/plots" "$results/"
 # These have a row for each script, and `report` makes them again from the runs.
 rm -f "$results"/plots/{defects,scatter}.csv
 scripts/measurements/arm-plots.sh "$program" "results/$name/arm-plots.txt" "$runs" "$results/plots"
+# The pages show the PNG of each plot.
+find "$results/plots" -name '*.svg' -delete
 first=$(find "$runs/runs" -name environment.json | sort | head -n 1)
 python3 - "$first" >"$results/environment.json" <<'PYTHON'
 """The machine and the solvers, without the paths and the command line of the one run that they are read from."""

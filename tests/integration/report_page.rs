@@ -37,7 +37,7 @@ const FIGURES: [(&str, &[&str]); 15] = [
     ),
     (
         "convergence-timeouts",
-        &["members that time out [count]", "solver CPU time charged to the search [s]"],
+        &["scripts that time out [count]", "solver CPU time charged to the search [s]"],
     ),
     ("convergence-generations", &["mean t-score [s]", "generation [count]"]),
     (

@@ -33,7 +33,7 @@ impl fmt::Display for Purpose {
             Purpose::FirstLooks => "quick checks",
             Purpose::Reductions => "reductions",
             Purpose::Patterns => "patterns",
-            Purpose::Attribution => "attribution",
+            Purpose::Attribution => "grouping",
             Purpose::Traces => "traces",
             Purpose::Confirmation => "confirmation",
             Purpose::Explanation => "explanation",

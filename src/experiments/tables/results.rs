@@ -48,7 +48,7 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         .unwrap_or_default();
     let note = format!(
         "Means over the runs; the paper's values are in parentheses. {}. CPU limit in the search \
-         {} (so that the t-score is at most {}; in the paper 5s and 10s); Num_timeout: members of \
+         {} (so that the t-score is at most {}; in the paper 5s and 10s); Num_timeout: scripts of \
          the result set on which the target ran out of time (or memory) in {} of CPU time (in the \
          paper 40m); Defects: those of them that the reference answered within a tenth of that. \
          Avg_tScore is Eq. 1 in every row; where the search is by the target's time alone \

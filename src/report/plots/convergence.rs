@@ -80,8 +80,8 @@ const QUANTITIES: [Quantity; 5] = [
     Quantity {
         name: "convergence-timeouts",
         title: "Timeouts in the population",
-        axis: "members that time out [count]",
-        meaning: "Members of the population that the target did not answer within the search \
+        axis: "scripts that time out [count]",
+        meaning: "Scripts of the population that the target did not answer within the search \
                   limit.",
         of: Of::Generation(|row| row.timeouts as f64),
         by_generation: false,

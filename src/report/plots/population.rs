@@ -27,7 +27,7 @@ const QUANTITIES: [Quantity; 2] = [
         name: "population-timeouts",
         title: "Timeouts against population size",
         axis: "timeouts, relative [1]",
-        meaning: "Members of the result set on which the target ran out of time or memory, at the \
+        meaning: "Scripts of the result set on which the target ran out of time or memory, at the \
                   highest limit at which they were run.",
         of: |run| Some(run.timeouts() as f64),
     },

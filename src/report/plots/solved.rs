@@ -69,7 +69,7 @@ pub(in crate::report) fn source(study: &Study) -> String {
     let whence = if measured == 0 {
         "the times are those of the search".to_owned()
     } else if measured == study.runs().count() {
-        "both solvers ran again on every member of the result sets".to_owned()
+        "both solvers ran again on every script of the result sets".to_owned()
     } else {
         format!(
             "both solvers ran again on the result sets of {}; arms without such a run use the \

@@ -1,0 +1,3 @@
+(declare-fun a () Real)
+(assert (= 0.5 (* a a)))
+(check-sat)

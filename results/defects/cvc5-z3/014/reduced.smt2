@@ -1,0 +1,3 @@
+(declare-fun a () Int)
+(assert (forall ((b Int)) (= 0 (div 1 (div a b)))))
+(check-sat)

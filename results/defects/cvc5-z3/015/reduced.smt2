@@ -1,0 +1,4 @@
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (str.< (str.++ b "a" a) b))
+(check-sat)

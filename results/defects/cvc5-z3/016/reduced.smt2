@@ -1,0 +1,5 @@
+(declare-fun a () Real)
+(declare-fun b () Real)
+(push 1)
+(assert (distinct (* a (+ (* a a) b)) a))
+(check-sat)

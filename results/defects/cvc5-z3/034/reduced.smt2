@@ -1,0 +1,5 @@
+(set-logic QF_NIA)
+(declare-fun a () Int)
+(push 1)
+(assert (= a (div 262143 a)))
+(check-sat)

@@ -1,0 +1,3 @@
+(declare-fun a () String)
+(assert (str.suffixof (str.++ "aa" a) (str.++ a "abab")))
+(check-sat)

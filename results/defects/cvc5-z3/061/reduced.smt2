@@ -1,0 +1,3 @@
+(declare-fun a () (_ BitVec 32))
+(assert (= (bv2nat a) 1))
+(check-sat)
