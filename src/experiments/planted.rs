@@ -164,7 +164,7 @@ impl Planted {
         if let Some((_, name)) =
             sets.iter().enumerate().find(|(place, name)| sets[..*place].contains(name))
         {
-            return Err(refusal(format!("two plants are called {name}: remove one")));
+            return Err(refusal(format!("two planted causes are called {name}: remove one")));
         }
         if self.reference.is_none() && !names.is_empty() {
             if let Some(name) = names.iter().find(|name| !sets.contains(name)) {
@@ -204,7 +204,7 @@ impl Planted {
     fn set_of(&self, arm: &Arm) -> Result<PlantSet, ExperimentError> {
         let (name, _) = self.parts(arm);
         let set = self.sets().into_iter().find(|set| set.name == name);
-        set.ok_or_else(|| refusal(format!("the arm {name} has no plants")))
+        set.ok_or_else(|| refusal(format!("the arm {name} has no planted cause")))
     }
 
     fn begun(&self, seed: u64) -> Begun {

@@ -150,6 +150,6 @@ fn members_are_measured_at_once_and_an_interrupt_records_none_of_them() {
 fn a_search_with_a_budget_of_wall_time_gets_one_core() {
     let folder = finished(&TINY.replace("generations = 1", r#"generations = 1, budget = "10h""#));
     fs::remove_dir_all(folder.path(RUN)).expect("a folder");
-    has(&folder.ends(2, &format!("{TASK} --jobs 2")), &["wall time", "leave out --jobs"]);
+    has(&folder.ends(2, &format!("{TASK} --jobs 2")), &["elapsed time", "leave out --jobs"]);
     assert!(!folder.path(RUN).exists());
 }

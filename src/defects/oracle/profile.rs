@@ -26,7 +26,7 @@ pub enum Stability {
 }
 
 impl Stability {
-    /// The word that reports use.
+    /// Its name in words.
     pub fn label(self) -> &'static str {
         match self {
             Stability::Stable => "stable",

@@ -26,7 +26,7 @@ impl Class {
         match self {
             Class::GivesUp => "gives up",
             Class::SeedSensitive => "seed-sensitive",
-            Class::Stable => "no answer",
+            Class::Stable => "stable",
         }
     }
 }
@@ -61,16 +61,16 @@ impl Severity {
         Severity { class, other_versions, ratio, complexity, members }
     }
 
-    /// The word that a report uses for the class.
+    /// The name of the class.
     pub fn label(&self) -> &'static str {
         Class::of_number(self.class).map_or("not confirmed", Class::label)
     }
 
-    /// The same, where the confirmation tells the defects of the highest class apart.
+    /// The word that lists use. In the highest class it says how the target fails.
     pub(crate) fn label_by(&self, confirmed: Option<&Confirmed>) -> &'static str {
         match confirmed.filter(|_| self.class == Class::Stable as u8) {
-            Some(confirmed) if let Some(class) = confirmed.symptom().name_class() => class,
-            _ => self.label(),
+            Some(confirmed) => confirmed.symptom().name_class().unwrap_or("no answer"),
+            None => self.label(),
         }
     }
 

@@ -31,8 +31,8 @@ pub(super) fn run(campaigns: &Campaigns, run: &TaskRun<'_>) -> anyhow::Result<()
         let settings = campaigns.options(task.arm, run.seed());
         ensure!(
             run.threads.get() == 1 || settings.budget.is_none(),
-            "it has a `budget` of wall time, so more cores would favour it over the others: leave \
-             out --jobs"
+            "it has a `budget` of elapsed time, so more cores would favour it over the others: \
+             leave out --jobs"
         );
         let suspects = if campaigns.check_suspects { Suspects::Checked } else { Suspects::Kept };
         run.jobs.fuzz(&run.root(), settings, suspects, run.threads)?;

@@ -80,7 +80,7 @@ fn check(
             && (given.is_solved() || matches!(given, Answer::Crash(_)));
         ensure!(
             !is_wrong,
-            "{} makes the solver wrong ({given} for {right}): remove that plant",
+            "{} makes the solver wrong ({given} for {right}): remove it from `plants`",
             set.name
         );
     }

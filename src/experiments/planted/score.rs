@@ -91,7 +91,7 @@ pub(super) fn table(scores: &[Score], name: fn(&str) -> String) -> Table {
         .add("arm", "arm", |it| name(&it.arm))
         .add("defects", "defects", |it| it.defects)
         .add("causes", "causes", |it| it.causes.len())
-        .add("of one plant", "single_plant_causes", |it| it.single_plant_causes)
+        .add("of one function", "single_plant_causes", |it| it.single_plant_causes)
         .show("defects per cause", |it| it.ratio().map_or(String::new(), |it| format!("{it:.2}")))
         .store_some("defects_per_cause", Score::ratio)
         .add("lost by merging", "lost", |it| {
@@ -103,7 +103,7 @@ pub(super) fn table(scores: &[Score], name: fn(&str) -> String) -> Table {
 
 /// One row for each cause of each arm.
 pub(super) fn causes(scores: &[Score]) -> Table {
-    let note = "Wall time from the start of the run until its first defect with this cause was \
+    let note = "Elapsed time from the start of the run until its first defect with this cause was \
                 confirmed.";
     let mut table = Table::new("causes", "Seconds to each cause", note);
     table

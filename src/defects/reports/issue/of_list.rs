@@ -87,9 +87,10 @@ impl List {
             self.target.has_versions.then_some(&self.conditions.reference),
             defect.comparison.as_ref(),
         );
-        history.has_law = self.target.has_versions
-            && defect.cause.folded.is_none()
-            && defect.cause.growth.as_ref().is_some_and(|it| it.law.is_fitted());
+        let growth = defect.cause.growth.as_ref().filter(|_| defect.cause.folded.is_none());
+        if growth.is_some_and(|it| it.law.is_fitted()) {
+            history.add_law();
+        }
         if let Some(onset) = &defect.cause.onset {
             history.add(onset);
         }

@@ -30,7 +30,7 @@ pub(crate) struct History {
     comparison: Option<Comparison>,
     is_answer_verified: bool,
     /// Whether only the target's time follows a law over several sizes, which is no luck.
-    pub(super) has_law: bool,
+    has_law: bool,
 }
 
 impl Issue<'_> {
@@ -89,6 +89,11 @@ impl Issue<'_> {
 }
 
 impl History {
+    /// Records that the target's time follows a law. That counts if the reference is older.
+    pub(super) fn add_law(&mut self) {
+        self.has_law = self.last_good().is_some();
+    }
+
     /// Adds the two releases that short runs have found.
     pub(crate) fn add(&mut self, Onset { good, bad, .. }: &Onset) {
         for (version, verdict) in [(good, Verdict::Answers), (bad, Verdict::Slow)] {
@@ -181,5 +186,39 @@ impl fmt::Display for History {
         let seconds = seconds.map(|seconds| format!(" ({seconds:.2} s)")).unwrap_or_default();
         let bad = self.describe_first_bad(last_good);
         write!(f, "{verdict}. Last working version: {good}{seconds}; {bad}.{counts}")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn describe_law(older: &[&str]) -> (bool, String) {
+        let answers = |version: &&str| Trial {
+            version: version.parse().expect("a version"),
+            verdict: Verdict::Answers,
+            seconds: Some(0.02),
+        };
+        let mut history = History {
+            older: older.iter().map(answers).collect(),
+            target: "5.5.0".to_owned(),
+            name: "z3".to_owned(),
+            newest: "5.5.0".parse().ok(),
+            comparison: None,
+            is_answer_verified: true,
+            has_law: false,
+        };
+
+        history.add_law();
+        (history.is_regression(), history.to_string())
+    }
+
+    #[test]
+    fn a_law_is_a_regression_only_against_an_older_version() {
+        let (is_regression, text) = describe_law(&["5.4.2"]);
+        assert!(is_regression && text.contains("Yes, by the times at several sizes"), "{text}");
+
+        let (is_regression, text) = describe_law(&[]);
+        assert!(!is_regression && text.contains("I don't know"), "{text}");
     }
 }
