@@ -2,5 +2,5 @@
 (declare-fun a () Int)
 (declare-fun b () Int)
 (push 1)
-(assert (distinct (mod a b) (mod b (ite (distinct (mod a b) (mod b a)) (mod a b) a))))
+(assert (not (<= (- (* a (+ a (* b b b)) a) a) 1)))
 (check-sat)

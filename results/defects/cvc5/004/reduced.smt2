@@ -1,5 +1,3 @@
-(declare-fun a () Int)
-(declare-fun b () Int)
-(declare-fun c () Int)
-(assert (distinct (abs a) (+ a b (* (- c b) 4097))))
+(declare-fun a () Real)
+(assert (forall ((b Real)) (> (/ (- a) a) (/ a (- b)))))
 (check-sat)

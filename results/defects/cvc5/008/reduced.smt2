@@ -1,3 +1,3 @@
-(declare-fun a () (_ BitVec 8))
-(assert (forall ((b (_ BitVec 8))) (not (bvslt b (bvmul (ite (not (bvslt b (bvmul a a))) a b) b)))))
+(declare-fun a () (_ BitVec 1))
+(assert (forall ((b (_ BitVec 1))) (= (bvadd (bvsrem a (bvudiv b a)) #b1) b)))
 (check-sat)

@@ -1,3 +1,6 @@
-(declare-fun a () String)
-(assert (= re.none (re.range "a" a)))
+(declare-fun a () (Array Int Int))
+(declare-fun b () Int)
+(assert (= (store a 0 b) a))
+(assert (distinct 0 (* b b)))
+(maximize b)
 (check-sat)

@@ -1,4 +1,4 @@
-(declare-fun a () (Seq RoundingMode))
-(declare-fun b () (Seq RoundingMode))
-(assert (not (seq.suffixof a b)))
+(declare-fun a () Real)
+(push 1)
+(assert (= a (cos 1.0)))
 (check-sat)

@@ -1,4 +1,5 @@
-(declare-fun a () Real)
-(define-fun-rec r0 ((q0 Int)) Real (ite (< q0 0) a (r0 (- q0 1))))
-(assert (= (r0 613) 2.0))
+(declare-fun a () (Array Int Int))
+(declare-fun b () (Array Int Int))
+(assert (= a (store a 0 0)))
+(assert (forall ((c Int)) (not (distinct (store b c c) (store b c 2)))))
 (check-sat)

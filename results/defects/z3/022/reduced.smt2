@@ -1,3 +1,4 @@
-(declare-fun x0 () String)
-(assert (str.in_re "00ba1c" (re.+ (str.to_re x0))))
+(declare-fun a (RoundingMode) (_ FloatingPoint 8 24))
+(declare-fun b () RoundingMode)
+(assert (fp.eq (_ NaN 8 24) (a b)))
 (check-sat)

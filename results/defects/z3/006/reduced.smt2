@@ -1,5 +1,0 @@
-(set-option :sat.smt true)
-(declare-fun a () Real)
-(declare-fun b () Real)
-(assert (or (< 0.0 0.0) (ite (= b (* (+ (+ 0.0 a) 1.0) (+ (+ 0.0 a) 1.0))) (= a b) true)))
-(check-sat-using (then (or-else sat skip) smt))

@@ -1,4 +1,0 @@
-(declare-fun a () Int)
-(push 1)
-(assert (not (exists ((b Int)) (> b (- a b)))))
-(check-sat)

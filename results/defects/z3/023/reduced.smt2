@@ -1,0 +1,5 @@
+(declare-fun a () Int)
+(declare-fun b () Int)
+(assert (not (forall ((c Int)) (= a c))))
+(assert (= a (^ 2 b)))
+(check-sat)

@@ -1,6 +1,0 @@
-(declare-fun a () Real)
-(declare-fun b () Bool)
-(declare-fun c () (_ BitVec 64))
-(assert (forall ((d Real)) (ite (forall ((d Real)) (= d a)) b (>= d a))))
-(assert (= c #x0000000000000000))
-(check-sat)

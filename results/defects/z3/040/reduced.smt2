@@ -1,0 +1,3 @@
+(declare-datatypes ((a 0)) (((b (c Int)) (d))))
+(assert (forall ((e a)) (> (c e) 0)))
+(check-sat)
