@@ -84,7 +84,14 @@ fn false_claims(defect: &Path) -> Vec<String> {
     let reference = before_answer.rsplit(' ').next().expect("a reference");
     let answer = between(title, " says ", " in ").expect("an answer");
 
-    let of_reference = reference_command(defect, reference);
+    // Another defect's report may lack an option that this script needs, such as `--incremental`.
+    let is_version = reference.split('@').next() == target.split('@').next();
+    let of_reference = if is_version && !defect.join("report.md").is_file() {
+        command.to_owned()
+    } else {
+        reference_command(defect, reference)
+    };
+
     let mut claims = vec![(reference.to_owned(), of_reference.as_str(), AMPLE, answer)];
     if title.contains(" gives up;") {
         claims.push((target.to_owned(), command, AMPLE, "unknown"));
