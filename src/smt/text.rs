@@ -9,7 +9,9 @@ mod pasted;
 use std::io;
 use std::path::Path;
 
-use crate::smt::smtlib::parser::{ParseError, decode};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::parser::{ParseError, ParseOptions, decode, parse, parse_lenient};
+use crate::smt::smtlib::script::Script;
 pub(crate) use compression::{decompressing, uncompressed_name};
 
 /// What comments and literals look like.
@@ -35,6 +37,26 @@ pub(crate) fn unpacked(bytes: Vec<u8>) -> io::Result<Vec<u8>> {
 pub(crate) fn cleaned(bytes: &[u8], file: &str, syntax: Syntax) -> Result<String, ParseError> {
     let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
     decode(pasted::normalised(&pasted::unfenced(bytes, file, syntax)?, file, syntax)?, file)
+}
+
+/// The script in the text of a user's file. An error has the line of the file, also if `file` names
+/// one script of a log. Without a dialect, the text decides.
+pub(crate) fn parse_file(
+    file: &Path,
+    text: &str,
+    dialect: Option<Dialect>,
+) -> Result<Script, ParseError> {
+    parse(text, &file.display().to_string(), &ParseOptions { dialect }).map_err(log::place_in_file)
+}
+
+/// The same by [`parse_lenient`].
+pub(crate) fn parse_file_leniently(
+    file: &Path,
+    text: &str,
+    dialect: Option<Dialect>,
+) -> Result<Script, ParseError> {
+    parse_lenient(text, &file.display().to_string(), &ParseOptions { dialect })
+        .map_err(log::place_in_file)
 }
 
 fn invalid(why: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> io::Error {

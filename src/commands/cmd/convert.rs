@@ -9,8 +9,7 @@ use super::closing::close_scripts;
 use crate::commands::job::destination::{for_each_script, write_one};
 use crate::commands::job::input::{dialect_in_run, load_theories, read_unchanged, warn_of_escapes};
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse_lenient};
-use crate::smt::text::log::place_in_file;
+use crate::smt::text::parse_file_leniently;
 use crate::solvers::evaluate::written::with_old_regexes;
 
 /// What `--help` prints below the options.
@@ -61,12 +60,8 @@ fn convert(
 ) -> anyhow::Result<()> {
     let name = file.display().to_string();
     let text = read_unchanged(file)?;
-    let script = parse_lenient(
-        &text,
-        &name,
-        &ParseOptions { dialect: args.from.or_else(|| dialect_in_run(file, &text)) },
-    )
-    .map_err(place_in_file)?;
+    let dialect = args.from.or_else(|| dialect_in_run(file, &text));
+    let script = parse_file_leniently(file, &text, dialect)?;
     if args.from.is_none() {
         warn_of_escapes(file, &text, "--from");
     }

@@ -15,11 +15,11 @@ use crate::smt::semantics::model;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::lexer::{Lexer, TokenKind, line_and_column};
 use crate::smt::smtlib::outline::{WrittenCommand, find_commands};
-use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::print_term;
 use crate::smt::smtlib::script::{Command, Script};
 use crate::smt::smtlib::term::{TermId, Terms};
-use crate::smt::text::log::{find_origin, place_in_file};
+use crate::smt::text::log::find_origin;
+use crate::smt::text::parse_file;
 use crate::solvers::solver::answer::Answer;
 use crate::support::text::shortened;
 
@@ -85,8 +85,8 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
         "the script and the model cannot both be standard input"
     );
     load_theories(&args.theory)?;
-    let (name, text) = (args.file.display().to_string(), read(&args.file)?);
-    let script = parse(&text, &name, &ParseOptions::default()).map_err(place_in_file)?;
+    let text = read(&args.file)?;
+    let script = parse_file(&args.file, &text, None)?;
     let name = find_origin(&args.file).0.display().to_string();
     let printed = read(&args.model)?;
     let needs_model = script.declarations().next().is_some();
@@ -161,8 +161,7 @@ pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
 /// A file that cannot be read, or that is no script.
 pub(crate) fn search(file: &Path, theories: &[PathBuf]) -> anyhow::Result<Vec<u8>> {
     load_theories(theories)?;
-    let script = parse(&read(file)?, &file.display().to_string(), &ParseOptions::default())
-        .map_err(place_in_file)?;
+    let script = parse_file(file, &read(file)?, None)?;
     Ok(model_search::answer(&script, &|| false).1.into_bytes())
 }
 

@@ -7,7 +7,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::os::unix::fs::FileTypeExt;
 use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
+use std::sync::Arc;
 
 use anyhow::Context as _;
 
@@ -17,7 +17,7 @@ use crate::defects::oracle::queries::NO_QUERY;
 pub(crate) use crate::defects::results::is_standard_input;
 use crate::fuzzing::config::{RunOptions, absolute};
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, detect, parse, parse_lenient};
+use crate::smt::smtlib::parser::{ParseOptions, detect, parse_lenient};
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::load_theory;
 use crate::smt::text::{self, Syntax, log};
@@ -35,21 +35,19 @@ pub(crate) fn load_theories(files: &[PathBuf]) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Standard input, once it was read.
-static STANDARD_INPUT: OnceLock<Result<Vec<u8>, io::ErrorKind>> = OnceLock::new();
+/// What was read from standard input and from pipes, so that they can be opened again as files can.
+static PIPES: Mutex<BTreeMap<PathBuf, Arc<[u8]>>> = Mutex::new(BTreeMap::new());
 
 /// Makes `-` mean this text from now on, unless it was read already: what is resumed has the input
 /// that it began with.
 pub(crate) fn restore_standard_input(text: &str) {
-    STANDARD_INPUT.get_or_init(|| Ok(text.into()));
+    PIPES.lock().entry("-".into()).or_insert_with(|| text.as_bytes().into());
 }
 
-/// Opens a file, or standard input. That is read once and kept, so it can be opened again as a file
-/// can.
+/// Opens a file, a pipe or standard input.
 pub(crate) fn open(file: &Path) -> io::Result<Box<dyn Read + Send>> {
-    if is_standard_input(file) {
-        let kept = STANDARD_INPUT.get_or_init(|| all_of(io::stdin()).map_err(|error| error.kind()));
-        return Ok(Box::new(kept.as_deref().map_err(|kind| *kind)?));
+    if is_standard_input(file) || file.metadata().is_ok_and(|it| it.file_type().is_fifo()) {
+        return Ok(Box::new(io::Cursor::new(read_pipe(file)?)));
     }
     if file.is_dir() {
         return Err(io::Error::new(io::ErrorKind::IsADirectory, "expected one file, not a folder"));
@@ -57,23 +55,18 @@ pub(crate) fn open(file: &Path) -> io::Result<Box<dyn Read + Send>> {
     Ok(Box::new(File::open(file)?))
 }
 
-/// The bytes of a file, or of standard input.
-pub(crate) fn bytes(file: &Path) -> io::Result<Vec<u8>> {
-    all_of(open(file)?)
+fn read_pipe(pipe: &Path) -> io::Result<Arc<[u8]>> {
+    let mut pipes = PIPES.lock();
+    if !pipes.contains_key(pipe) {
+        let bytes = if is_standard_input(pipe) { all_of(io::stdin()) } else { std::fs::read(pipe) };
+        pipes.insert(pipe.to_owned(), bytes?.into());
+    }
+    Ok(Arc::clone(&pipes[pipe]))
 }
 
-/// The same, also of a pipe that was read before. Scripts are read more than once.
-fn bytes_again(file: &Path) -> io::Result<Vec<u8>> {
-    static PIPES: Mutex<BTreeMap<PathBuf, Vec<u8>>> = Mutex::new(BTreeMap::new());
-    if !file.metadata().is_ok_and(|it| it.file_type().is_fifo()) {
-        return bytes(file);
-    }
-
-    let mut pipes = PIPES.lock();
-    if !pipes.contains_key(file) {
-        pipes.insert(file.to_owned(), bytes(file)?);
-    }
-    Ok(pipes[file].clone())
+/// The bytes of a file, a pipe or standard input.
+pub(crate) fn bytes(file: &Path) -> io::Result<Vec<u8>> {
+    all_of(open(file)?)
 }
 
 fn all_of(mut reader: impl Read) -> io::Result<Vec<u8>> {
@@ -118,9 +111,8 @@ pub(crate) fn read_under_name(file: &Path, name: &str) -> anyhow::Result<String>
         return logs::read_entry(log, start);
     }
 
-    let bytes = bytes_again(file)
-        .and_then(text::unpacked)
-        .with_context(|| format!("cannot read {name}"))?;
+    let bytes =
+        bytes(file).and_then(text::unpacked).with_context(|| format!("cannot read {name}"))?;
     Ok(text::cleaned(&bytes, name, Syntax::SmtLib)?)
 }
 
@@ -135,12 +127,7 @@ pub(crate) fn read_script(file: &Path) -> anyhow::Result<(Script, u64)> {
 
 /// The script that a file's text is, without the commands that only print.
 pub(crate) fn parsed(file: &Path, text: &str) -> anyhow::Result<Script> {
-    let mut script = parse(
-        text,
-        &file.display().to_string(),
-        &ParseOptions { dialect: dialect_in_run(file, text) },
-    )
-    .map_err(log::place_in_file)?;
+    let mut script = text::parse_file(file, text, dialect_in_run(file, text))?;
 
     // A solver that has no model to print would seem to refuse the script.
     remove_printing(&mut script);

@@ -15,10 +15,9 @@ use crate::smt::operator::Context;
 use crate::smt::operator::seed::normalise_seed;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
 use crate::smt::smtlib::printer::{PrintOptions, print_into};
 use crate::smt::smtlib::script::Script;
-use crate::smt::text::log::place_in_file;
+use crate::smt::text::parse_file;
 use crate::support::random::{FuzzRng, rng_for};
 pub use chains::TypeAware;
 
@@ -39,8 +38,7 @@ impl MutateRequest {
         let name = self.file.display().to_string();
         let text = read(&self.file)?;
         let dialect = self.dialect.unwrap_or_else(|| dialect_of(&self.file, &text));
-        let script =
-            parse(&text, &name, &ParseOptions { dialect: Some(dialect) }).map_err(place_in_file)?;
+        let script = parse_file(&self.file, &text, Some(dialect))?;
         Ok((name, dialect, script))
     }
 }

@@ -12,9 +12,9 @@ use crate::commands::job::input::{
 use crate::defects::hunt::seeds::{Seeds, Unusable};
 use crate::defects::results::scripts_at;
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, detect, parse};
+use crate::smt::smtlib::parser::detect;
 use crate::smt::smtlib::script::Script;
-use crate::smt::text::log::place_in_file;
+use crate::smt::text::parse_file;
 use crate::support::digest::half_of;
 use crate::support::mutex::Mutex;
 use crate::support::number::counted;
@@ -166,8 +166,8 @@ impl Seeds for SeedFiles {
             return Err(unreadable(format!("{name}: the file is empty")));
         }
         let dialect = detect(&text);
-        let script = parse(&text, &name, &ParseOptions { dialect: Some(dialect) })
-            .map_err(|error| unreadable(place_in_file(error).to_string()))?;
+        let script = parse_file(Path::new(&name), &text, Some(dialect))
+            .map_err(|error| unreadable(error.to_string()))?;
         if depends_on_dialect(&text) {
             self.ambiguous.lock().met.insert(seed, dialect);
         }

@@ -8,9 +8,8 @@ use crate::defects::oracle::model::{
     remove_idle_printing, remove_options_of_meaning, remove_printing,
 };
 use crate::defects::reduce::property::Keeps;
-use crate::smt::smtlib::parser::{ParseOptions, parse_lenient};
 use crate::smt::smtlib::script::Script;
-use crate::smt::text::log::place_in_file;
+use crate::smt::text::parse_file_leniently;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::number::counted;
 use crate::support::stderr::say;
@@ -22,16 +21,14 @@ pub(super) fn script(
     known: &[Pattern],
     interrupt: &Interrupt,
 ) -> anyhow::Result<Script> {
-    let (name, options) = (
-        args.file.display().to_string(),
-        ParseOptions { dialect: dialect_in_run(&args.file, text) },
-    );
+    let name = args.file.display();
     let reader =
         Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
-    let mut script = match parse_lenient(text, &name, &options) {
+    let mut script = match parse_file_leniently(&args.file, text, dialect_in_run(&args.file, text))
+    {
         // A user's command has no solver that could vouch for the script.
         Err(_) if !matches!(args.keep, Goal::Script(_)) => reader.whole(&args.file, text)?,
-        script => script.map_err(place_in_file)?,
+        script => script?,
     };
 
     // A solver that has no model to print would seem to refuse the script.
