@@ -93,7 +93,6 @@ pack_run() {
     local copy
     copy=$(mktemp -d)
     cp -Rp "$run"/{format,config.toml,environment.json,summary.json,defects.jsonl} "$copy"
-    mkdir "$copy/defects"
     [ ! -d "$run/hunt" ] || cp -Rp "$run/hunt" "$copy"
     sed -i -E -f scripts/measurements/portable-environment.sed "$copy/environment.json"
 

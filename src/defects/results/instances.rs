@@ -4,7 +4,7 @@
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
-use super::{list, name_of, scripts_at};
+use super::{has_store, list, name_of, scripts_at};
 use crate::defects::hunt::outcome::names::FINDINGS;
 use crate::defects::store::views::{CLUSTERS, INSTANCE, PROBABLE, WITNESSES};
 use crate::smt::text::{log, uncompressed_name};
@@ -66,7 +66,7 @@ fn stem_of(file: &Path) -> String {
 /// Whether this folder is a run directory, a triage or a hunt: of such a one only the defects and
 /// candidates are read.
 pub(crate) fn holds_defects(path: &Path) -> bool {
-    WITH_CANDIDATES.iter().any(|name| path.join(name).is_dir())
+    has_store(path) || WITH_CANDIDATES.iter().any(|name| path.join(name).is_dir())
 }
 
 /// The instances at these paths: a script itself (`-` is standard input), the scripts below a
@@ -104,7 +104,7 @@ fn instances_in(path: &Path, homes: &[&str]) -> anyhow::Result<Vec<Instance>> {
     version::check(path)?;
     let mut homes: Vec<PathBuf> = homes.iter().map(|name| path.join(name)).collect();
     homes.retain(|home| home.is_dir());
-    if homes.is_empty() {
+    if homes.is_empty() && !has_store(path) {
         return Ok(scripts_at(path)?.iter().filter_map(|file| instance_of(file, path)).collect());
     }
 
