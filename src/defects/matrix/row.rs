@@ -87,6 +87,10 @@ impl Run {
         cell
     }
 
+    fn is_stuck(&self) -> bool {
+        self.cells.iter().any(|cell| cell.verdict == Verdict::Slow)
+    }
+
     /// The first query that it does not answer rightly, else the last.
     pub(super) fn summary(&self) -> Cell {
         self.at(self
@@ -106,13 +110,10 @@ impl Row {
         provers: &[&dyn Prover],
         measure: Measure,
     ) -> Row {
+        let is_stuck = |solver: usize| measure == Measure::Time && runs[solver].is_stuck();
         let at = |query| {
-            Row::of_query(
-                instance,
-                runs.iter().map(|run| run.at(query)).collect(),
-                provers,
-                measure,
-            )
+            let cells = runs.iter().map(|run| run.at(query)).collect();
+            Row::of_query(instance, cells, provers, measure, &is_stuck)
         };
         let mut rows: Vec<Row> =
             (0..runs.iter().map(|run| run.cells.len()).max().unwrap_or(1)).map(at).collect();
@@ -178,14 +179,17 @@ impl Row {
             cells,
             &named.iter().map(|it| it as &dyn Prover).collect::<Vec<_>>(),
             measure,
+            &|_| false,
         )
     }
 
+    /// A solver that `is_stuck` on any query of the script is not called good again.
     fn of_query(
         instance: &str,
         cells: Vec<Cell>,
         provers: &[&dyn Prover],
         measure: Measure,
+        is_stuck: &dyn Fn(usize) -> bool,
     ) -> Row {
         // Where it is decided who is wrong, nobody else contradicts anybody.
         let solved = |word: &str| {
@@ -208,8 +212,10 @@ impl Row {
             provers[early].family() == provers[late].family() && version(early) <= version(late)
         };
         let bad = (0..cells.len()).find(|&index| is(index, true));
-        let good_after =
-            |bad: usize| (bad..cells.len()).find(|&index| is(index, false) && follows(bad, index));
+        let good_after = |bad: usize| {
+            (bad..cells.len())
+                .find(|&index| is(index, false) && !is_stuck(index) && follows(bad, index))
+        };
         // A program cannot regress from itself, whatever its seed and options are.
         let precedes = |early: usize, late: usize| {
             let files = provers[early].executable().zip(provers[late].executable());
@@ -228,5 +234,34 @@ impl Row {
             contradiction: contradiction.map(|(one, other)| (named(one), named(other))),
             cells,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::defects::oracle::scripted::Scripted;
+
+    #[test]
+    fn a_version_that_is_stuck_on_a_later_query_is_not_good_again() {
+        let run = |verdicts: [Verdict; 2]| {
+            let cell = |verdict| Cell { verdict, ..Cell::failed(String::new()) };
+            Run { cells: verdicts.map(cell).into(), ..Run::default() }
+        };
+        let runs = [
+            run([Verdict::Answers, Verdict::Answers]),
+            run([Verdict::Slow, Verdict::Unclear]),
+            run([Verdict::Answers, Verdict::Slow]),
+            run([Verdict::Answers, Verdict::Answers]),
+        ];
+
+        let solvers = ["z3@1", "z3@2", "z3@3", "z3@4"].map(|it| Scripted::new(it, |_| Answer::Sat));
+        let provers: Vec<&dyn Prover> = solvers.iter().map(|it| it as &dyn Prover).collect();
+        let script = Script::read("(check-sat)(check-sat)");
+        let subject = Subject { name: "a".to_owned(), script, assignment: None };
+
+        let row = Row::of(&subject, &runs, &provers, Measure::Time);
+        assert_eq!(row.regressed_on.as_deref(), Some("z3@2"));
+        assert_eq!(row.first_good.as_deref(), Some("z3@4"));
     }
 }
