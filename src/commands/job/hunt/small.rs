@@ -77,7 +77,11 @@ impl Store<'_> {
         match shrunk(&bounded, &kept, dialect, self.interrupt) {
             Ok(Some(reduction)) => Ok(Small::of(script, reduction.script, &kept, dialect)),
             Ok(None) if bounded == *script && !kept.is_spent() && !self.interrupt.is_set() => {
-                Ok(Small::not_at_all(script, kept.spent(), Some("the finding did not reproduce")))
+                Ok(Small::not_at_all(
+                    script,
+                    kept.spent(),
+                    Some("the first check of its reduction failed"),
+                ))
             }
             Ok(None) | Err(OracleError::Interrupted) => {
                 Ok(Small::of(script, bounded, &kept, dialect))
