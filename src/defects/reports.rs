@@ -19,6 +19,7 @@ pub(crate) mod list;
 pub(crate) mod markdown;
 pub(crate) mod names;
 pub(crate) mod rank;
+mod related;
 pub mod severity;
 mod symptom;
 mod unreduced;

@@ -70,6 +70,30 @@ fn a_large_script_gets_its_law_a_program_and_a_regression_test() {
 }
 
 #[test]
+fn growth_between_releases_gets_its_first_bad_release_and_its_cure() {
+    // With CaDiCaL, cvc5 searches all terms for a cycle after each split on a constructor.
+    let mut selectors = String::new();
+    let mut commands = String::new();
+    for copy in 0..512 {
+        let _ = write!(selectors, " (s{copy} D)");
+        let _ = write!(commands, "(declare-const t{copy} D)(assert (= x (s t{copy})))");
+    }
+    let script = format!(
+        "(declare-datatypes ((D 0)) (((leaf) (node (s D){selectors}))))(declare-const x D)\
+         (declare-const y D)(assert (= (s x) y)){commands}(check-sat)"
+    );
+    let folder = Folder::new(&script, &["cvc5@1.3.2", "cvc5@1.3.4", "cvc5@1.4.0", "cvc5@1.4.2"]);
+
+    let list = folder.json("triage a.smt2 --target cvc5@1.4.2 --reference cvc5@1.3.2 --out out");
+    let defect = &list["defects"][0];
+    assert_eq!(defect["kind"], "growth", "{list:#}");
+    assert_eq!(defect["cause"]["diagnosis"]["first_bad"], "1.4.0", "{defect:#}");
+
+    let issue = folder.read("out/clusters/001/issue.md");
+    has(&issue, &["Last working version: 1.3.4;", "answers with `--sat-solver=minisat`"]);
+}
+
+#[test]
 fn an_explanation_has_the_template_in_place_of_scaled_copies() {
     let folder = Folder::new(&conjunctions(24), &SOLVERS);
 

@@ -50,6 +50,6 @@ impl Issue<'_> {
             logic,
             versions,
         };
-        issue.markdown(&issue.history(None, None))
+        issue.markdown(&issue.history(None, issue::Basis::SingleRuns))
     }
 }

@@ -53,6 +53,10 @@ pub enum Verification {
 const NOBODY: &str = "nobody";
 
 impl Verification {
+    pub(crate) fn trust(&self) -> Trust {
+        if self.is_verified() { Trust::Verified } else { Trust::Unverified }
+    }
+
     pub(crate) fn nobody() -> Self {
         Verification::Agreed { by: NOBODY.to_owned() }
     }

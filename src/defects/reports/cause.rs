@@ -6,7 +6,8 @@ use std::fmt::{self, Write};
 use serde::{Deserialize, Serialize};
 
 use super::growth::GrowthReport;
-use super::{Diagnosis, Fold};
+use super::related::Related;
+use super::{Diagnosis, Fold, Robustness};
 use crate::defects::explain::Location;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::Support;
@@ -36,6 +37,8 @@ pub(crate) struct CauseReport {
     /// The defect's place in the list, from 1. It is 0 in a report from before format 6.
     pub(crate) rank: usize,
     pub(crate) folded: Option<Fold>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) related: Option<Related>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) diagnosis: Option<Diagnosis>,
     /// Options with which the target answers.
@@ -76,10 +79,40 @@ impl CauseReport {
         }
     }
 
+    /// The headline for a table of several defects.
+    pub(super) fn headline_cell(&self) -> String {
+        let related = self.related.as_ref().map(|it| format!("; related to {:03}", it.defect));
+        cell(&self.headline()) + &related.unwrap_or_default()
+    }
+
+    /// Whether it is a growth defect that has no law, or that some seeds or orders do not show.
+    pub(super) fn is_growth_doubtful(&self) -> bool {
+        self.growth.as_ref().is_some_and(|it| !it.law.is_fitted() || self.depends_on_form())
+    }
+
+    fn depends_on_form(&self) -> bool {
+        self.diagnosis.as_ref().is_some_and(|it| it.robustness != Robustness::Stable)
+    }
+
+    /// Sentences on the options, and for a growth defect on the forms, with which the target is
+    /// quick.
+    pub(super) fn describe_quick_runs(&self) -> Option<String> {
+        let cures: Vec<String> = self.cures.iter().map(|it| code(it)).collect();
+        let options =
+            (!cures.is_empty()).then(|| format!("The target answers with {}.", cures.join(" or ")));
+        let forms = (self.growth.is_some() && self.depends_on_form())
+            .then(|| "The difference did not show with every random seed or order.".to_owned());
+
+        [options, forms].into_iter().flatten().reduce(|one, other| format!("{one} {other}"))
+    }
+
     /// The sections on the cause and on where the solver is stuck.
     pub(super) fn markdown(&self) -> String {
+        let related = self.related.as_ref().map(|it| format!("\n{it}\n"));
         let stuck = self.location.as_ref().map(|location| format!("\n{}", location.markdown(true)));
-        format!("## Cause\n\n{}{}", self.explanation(), stuck.unwrap_or_default())
+        let further: String = [related, stuck].into_iter().flatten().collect();
+
+        format!("## Cause\n\n{}{further}", self.explanation())
     }
 
     /// The function in which the target loops, for a table.
@@ -149,12 +182,8 @@ impl CauseReport {
         if let Some(releases) = self.describe_releases() {
             let _ = write!(cause, "\n\n{releases}");
         }
-        if !self.cures.is_empty() {
-            let _ = write!(
-                cause,
-                "\n\nThe target answers with {}.",
-                self.cures.iter().map(|it| code(it)).collect::<Vec<_>>().join(" or ")
-            );
+        if let Some(quick) = self.describe_quick_runs() {
+            let _ = write!(cause, "\n\n{quick}");
         }
         let shown = self.location.iter().flat_map(|location| &location.rewrites).map(
             |[term, ours, theirs]| {

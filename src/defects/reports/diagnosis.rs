@@ -52,6 +52,13 @@ impl Diagnosis {
         self.cure.as_ref().filter(|it| it.kind != OptionChangeKind::NewSwitchOff)
     }
 
+    /// Whether both scripts fail in one component since one release.
+    pub(crate) fn begins_as(&self, other: &Diagnosis) -> bool {
+        self.component.is_some()
+            && self.component == other.component
+            && self.first_bad == other.first_bad
+    }
+
     /// The change in the solver in a line of Markdown, with a `summary` of what the example needs.
     /// A rewrite that is sufficient says more than the component.
     pub(crate) fn headline(&self, summary: &str, has_sufficient_rewrite: bool) -> String {

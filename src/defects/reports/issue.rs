@@ -15,6 +15,7 @@ use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Step};
 use crate::defects::oracle::verification::Verification;
 use crate::support::markdown::{code, fenced, plain};
+pub(crate) use regression::Basis;
 
 /// Instances of more bytes than this are to be attached.
 const MOST_INLINE: usize = 8 << 10;
@@ -106,8 +107,9 @@ impl Issue<'_> {
         let times = seconds.join(", ");
         format!(
             "- Time: {times} of CPU time until it ended or was stopped\n- Memory: {memory}\n\
-             - Command: {}, with this script in that file",
-            self.command()
+             - Command: {}, with this script in that file\n{}",
+            self.command(),
+            self.reference_command()
         )
     }
 
@@ -157,6 +159,16 @@ impl Issue<'_> {
     /// The target's command line, as a span of code.
     fn command(&self) -> String {
         code(self.target_row().map_or("", |row| &row.command))
+    }
+
+    fn reference_row(&self) -> Option<&RunRow> {
+        self.confirmed.runs.iter().find(|row| matches!(row.step, Step::Reference(_)))
+    }
+
+    /// The item of a list with the reference's command line.
+    fn reference_command(&self) -> String {
+        let command = code(self.reference_row().map_or("", |row| &row.command));
+        format!("- Command of {}: {command}", plain(&self.confirmed.reference))
     }
 
     /// Other solvers and versions that were asked.
@@ -244,7 +256,7 @@ pub(crate) mod tests {
             versions,
         };
 
-        let mut history = issue.history(None, None);
+        let mut history = issue.history(None, Basis::SingleRuns);
         if let Some(onset) = onset {
             history.add(onset);
         }

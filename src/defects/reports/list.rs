@@ -234,7 +234,7 @@ fn table(defects: &[&DefectReport]) -> String {
     }
 
     table
-        .left("cause", |it| cell(&it.cause.headline()))
+        .left("cause", |it| it.cause.headline_cell())
         .left("stuck in", |it| it.cause.function_cell())
         .left("assertions", |it| code(&cell(&assertions_in_brief(&it.instance))))
         .to_string()

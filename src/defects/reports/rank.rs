@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::related::relate;
 use super::{DefectReport, Robustness};
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::Confirmed;
@@ -42,8 +43,7 @@ impl Fold {
     ) -> Option<Fold> {
         let is_luck = comparison.is_some_and(Comparison::may_be_luck);
         let robustness = if is_luck { Robustness::Luck } else { Robustness::Stable };
-        let is_verified = confirmed.verification.is_verified();
-        Fold::of(support, robustness, if is_verified { Trust::Verified } else { Trust::Unverified })
+        Fold::of(support, robustness, confirmed.verification.trust())
     }
 
     /// A clause that can follow "because".
@@ -88,22 +88,30 @@ pub(crate) fn split_folded<T>(
 
 /// Sorts defects, and notes each one's place.
 pub(crate) fn rank(defects: &mut [DefectReport]) {
+    // The first order decides which of two related defects keeps its place.
+    sort(defects);
+    relate(defects);
+    sort(defects);
+
+    for (defect, place) in defects.iter_mut().zip(1..) {
+        defect.cause.rank = place;
+    }
+}
+
+fn sort(defects: &mut [DefectReport]) {
     defects.sort_by_key(|it| {
         (
             !it.is_confirmed(),
             it.cause.folded,
             it.cause.known_limit,
             Reverse(it.severity.class),
-            it.cause.growth.as_ref().is_some_and(|it| !it.law.is_fitted()),
+            it.cause.is_growth_doubtful(),
             it.cause.support,
+            it.cause.related.is_some(),
             Reverse(it.severity.other_versions),
             Reverse(it.severity.members + it.cause.probable),
             it.severity.key(),
             it.number,
         )
     });
-
-    for (defect, place) in defects.iter_mut().zip(1..) {
-        defect.cause.rank = place;
-    }
 }

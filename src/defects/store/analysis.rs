@@ -5,6 +5,7 @@
 pub(crate) mod cores;
 mod cures;
 mod diagnosis;
+mod growth;
 mod narrowing;
 mod onset;
 mod reduction;

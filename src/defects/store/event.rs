@@ -19,12 +19,9 @@ use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRow, Verdict};
 use crate::defects::oracle::support::Support;
-use crate::defects::reports::Conditions;
-use crate::defects::reports::Culprit;
-use crate::defects::reports::Evidence;
-use crate::defects::reports::Fold;
 use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::expenses::Expense;
+use crate::defects::reports::{Conditions, Culprit, Diagnosis, Evidence, Fold, Onset};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::parser::{ParseOptions, parse, parse_keeping, parse_lenient};
 use crate::smt::smtlib::printer::PrintError;
@@ -365,6 +362,11 @@ pub(crate) struct Explained {
     pub(crate) variants: Vec<Variant>,
     /// Options with which the target answers.
     pub(crate) cures: Vec<String>,
+    /// These two are only of a growth defect. The signature has those of any other.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) diagnosis: Option<Diagnosis>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) onset: Option<Onset>,
     /// Whether the target fails in its safe mode too, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) fails_in_safe_mode: Option<bool>,

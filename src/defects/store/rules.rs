@@ -271,9 +271,7 @@ fn share_cure(one: &Diagnosis, other: &Diagnosis) -> bool {
 /// Whether both fail in one component since one release. A script that a changed default explains
 /// stays apart from one that it does not, and so does one on which solvers disagree.
 fn share_component(one: &Diagnosis, other: &Diagnosis) -> bool {
-    one.component.is_some()
-        && one.component == other.component
-        && one.first_bad == other.first_bad
+    one.begins_as(other)
         && one.changed_default() == other.changed_default()
         && (one.answer == Trust::Contradicted) == (other.answer == Trust::Contradicted)
 }

@@ -351,8 +351,9 @@ impl Examine for Session {
     }
 
     fn can_explain_more(&self, entry: &Entry) -> bool {
-        if entry.growing().is_some() {
-            return false;
+        if let Some(growing) = entry.growing() {
+            // Any option or release may change the time of a hard problem.
+            return entry.explained.is_none() && !growing.function.is_sat_search();
         }
         let Some(Explained { versions, growth, where_time_goes, .. }) = entry.explained.as_deref()
         else {

@@ -1,11 +1,11 @@
 //! The text of an issue for each confirmed defect, and one for all: maintainers want a fuzzer's
 //! findings gathered.
 
-use super::Issue;
+use super::{Basis, Issue};
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::reports::rank::split_folded;
 use crate::defects::reports::{DefectReport, Evidence, List, Member};
-use crate::support::markdown::{Table, cell, plain};
+use crate::support::markdown::{Table, plain};
 use crate::support::number::counted;
 
 /// GitHub refuses an issue or comment of more than 65,536 characters.
@@ -52,7 +52,7 @@ impl List {
                 false if defect.is_unstable_in_both() => "unstable in both",
                 false => "not known",
             })
-            .left("cause", |(defect, _)| cell(&defect.cause.headline()))
+            .left("cause", |(defect, _)| defect.cause.headline_cell())
             .left("stuck in", |(defect, _)| defect.cause.function_cell());
         let head = format!("{target}: {defects}{origin}\n\n{table}{}", self.folded_items());
 
@@ -63,6 +63,18 @@ impl List {
             })
             .collect();
         split(head.split_inclusive('\n').chain(sections.iter().map(String::as_str)))
+    }
+
+    fn find_basis(&self, defect: &DefectReport) -> Basis {
+        let growth = defect.cause.growth.as_ref().filter(|_| defect.cause.folded.is_none());
+        // A law compares the target with the reference, and with no other version.
+        let has_law = self.target.has_versions && growth.is_some_and(|it| it.law.is_fitted());
+
+        match &defect.comparison {
+            Some(comparison) => Basis::Forms(comparison.clone()),
+            None if has_law => Basis::Law,
+            None => Basis::SingleRuns,
+        }
     }
 
     fn text(&self, defect: &DefectReport) -> Option<Text> {
@@ -83,14 +95,8 @@ impl List {
             logic: defect.logic,
             versions: defect.versions.as_ref(),
         };
-        let mut history = issue.history(
-            self.target.has_versions.then_some(&self.conditions.reference),
-            defect.comparison.as_ref(),
-        );
-        let growth = defect.cause.growth.as_ref().filter(|_| defect.cause.folded.is_none());
-        if growth.is_some_and(|it| it.law.is_fitted()) {
-            history.add_law();
-        }
+        let other_build = self.target.has_versions.then_some(self.conditions.reference.as_str());
+        let mut history = issue.history(other_build, self.find_basis(defect));
         if let Some(onset) = &defect.cause.onset {
             history.add(onset);
         }
@@ -104,7 +110,7 @@ impl List {
             _ => String::new(),
         };
         let markdown = match &defect.cause.growth {
-            Some(growth) => issue.markdown_of_growth(growth, &history) + &spelling,
+            Some(growth) => issue.markdown_of_growth(growth, &defect.cause, &history) + &spelling,
             None => format!(
                 "{}{spelling}\n### Cause\n\n{}{}",
                 issue.markdown(&history),

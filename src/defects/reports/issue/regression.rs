@@ -6,7 +6,6 @@ use std::fmt;
 use super::Issue;
 use crate::defects::matrix::Verdict;
 use crate::defects::oracle::comparison::{Comparison, Conclusion};
-use crate::defects::oracle::performance::Step;
 use crate::defects::reports::cause::Onset;
 use crate::solvers::solver::profile::{Profiles, SolverSpec, Version};
 use crate::support::markdown::plain;
@@ -19,6 +18,16 @@ struct Trial {
     seconds: Option<f64>,
 }
 
+/// What shows that the difference to an older version is no luck.
+#[derive(Clone)]
+pub(crate) enum Basis {
+    SingleRuns,
+    /// Only the target's time follows a law over several sizes.
+    Law,
+    /// Both versions ran the same forms.
+    Forms(Comparison),
+}
+
 pub(crate) struct History {
     /// The oldest comes first.
     older: Vec<Trial>,
@@ -27,20 +36,14 @@ pub(crate) struct History {
     name: String,
     /// The target's version, if its name has one.
     newest: Option<Version>,
-    comparison: Option<Comparison>,
+    basis: Basis,
     is_answer_verified: bool,
-    /// Whether only the target's time follows a law over several sizes, which is no luck.
-    has_law: bool,
 }
 
 impl Issue<'_> {
     /// `other_build` names a solver that is known to be of the target's family, which a path does
     /// not tell.
-    pub(crate) fn history(
-        &self,
-        other_build: Option<&str>,
-        comparison: Option<&Comparison>,
-    ) -> History {
+    pub(crate) fn history(&self, other_build: Option<&str>, basis: Basis) -> History {
         let (target, profiles) =
             (SolverSpec::parse(&self.confirmed.target).ok(), Profiles::built_in());
         let older = |name: &str| {
@@ -56,8 +59,7 @@ impl Issue<'_> {
             let is_older = theirs < ours || (theirs == ours && target.is_path());
             other.version.filter(|_| is_of_family && is_run_alike && is_older)
         };
-        let reference =
-            self.confirmed.runs.iter().find(|row| matches!(row.step, Step::Reference(_)));
+        let reference = self.reference_row();
         let reference =
             reference.map(|row| (row.solver.as_str(), Verdict::Answers, row.timed.cpu_seconds));
         let asked =
@@ -71,9 +73,8 @@ impl Issue<'_> {
 
         History {
             older,
-            comparison: comparison.cloned(),
+            basis,
             is_answer_verified: self.confirmed.verification.is_verified(),
-            has_law: false,
             name: target
                 .as_ref()
                 .filter(|it| !it.is_path())
@@ -89,11 +90,6 @@ impl Issue<'_> {
 }
 
 impl History {
-    /// Records that the target's time follows a law. That counts if the reference is older.
-    pub(super) fn add_law(&mut self) {
-        self.has_law = self.last_good().is_some();
-    }
-
     /// Adds the two releases that short runs have found.
     pub(crate) fn add(&mut self, Onset { good, bad, .. }: &Onset) {
         for (version, verdict) in [(good, Verdict::Answers), (bad, Verdict::Slow)] {
@@ -130,7 +126,11 @@ impl History {
     }
 
     pub(crate) fn is_regression(&self) -> bool {
-        let is_no_luck = self.comparison.as_ref().map_or(self.has_law, |it| !it.may_be_luck());
+        let is_no_luck = match &self.basis {
+            Basis::SingleRuns => false,
+            Basis::Law => true,
+            Basis::Forms(comparison) => !comparison.may_be_luck(),
+        };
         self.last_good().is_some() && is_no_luck
     }
 }
@@ -164,22 +164,26 @@ impl fmt::Display for History {
                 asked => write!(f, "I don't know: none of {asked} answers."),
             };
         };
-        let counts = self
-            .comparison
-            .as_ref()
-            .map(|it| format!(" {}", plain(&it.to_string())))
-            .unwrap_or_default();
-        let verdict = match self.comparison.as_ref().map(Comparison::conclude) {
-            None if self.has_law => "Yes, by the times at several sizes",
-            None => "Perhaps, by single runs",
-            Some(Conclusion::Significant) => "Yes",
-            Some(Conclusion::InEveryForm) => "Yes, in every form that was tried",
-            Some(Conclusion::UnstableInBoth) => {
-                return write!(f, "Not shown: the script is unstable in both versions.{counts}");
-            }
-            Some(Conclusion::NotSignificant) => {
-                return write!(f, "Not shown: the difference is not significant.{counts}");
-            }
+        let counts = match &self.basis {
+            Basis::Forms(comparison) => format!(" {}", plain(&comparison.to_string())),
+            Basis::SingleRuns | Basis::Law => String::new(),
+        };
+        let verdict = match &self.basis {
+            Basis::SingleRuns => "Perhaps, by single runs",
+            Basis::Law => "Yes, by the times at several sizes",
+            Basis::Forms(comparison) => match comparison.conclude() {
+                Conclusion::Significant => "Yes",
+                Conclusion::InEveryForm => "Yes, in every form that was tried",
+                Conclusion::UnstableInBoth => {
+                    return write!(
+                        f,
+                        "Not shown: the script is unstable in both versions.{counts}"
+                    );
+                }
+                Conclusion::NotSignificant => {
+                    return write!(f, "Not shown: the difference is not significant.{counts}");
+                }
+            },
         };
 
         let Trial { version: good, seconds, .. } = &self.older[last_good];
@@ -199,17 +203,15 @@ mod tests {
             verdict: Verdict::Answers,
             seconds: Some(0.02),
         };
-        let mut history = History {
+        let history = History {
             older: older.iter().map(answers).collect(),
             target: "5.5.0".to_owned(),
             name: "z3".to_owned(),
             newest: "5.5.0".parse().ok(),
-            comparison: None,
+            basis: Basis::Law,
             is_answer_verified: true,
-            has_law: false,
         };
 
-        history.add_law();
         (history.is_regression(), history.to_string())
     }
 

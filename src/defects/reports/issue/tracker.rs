@@ -6,6 +6,7 @@ use std::fmt::{self, Write};
 use super::Issue;
 use super::regression::History;
 use crate::defects::oracle::performance::Confirmed;
+use crate::defects::reports::CauseReport;
 use crate::defects::reports::growth::GrowthReport;
 use crate::solvers::solver::installed::SAFE_MODE;
 use crate::solvers::solver::profile::{Profiles, SolverSpec, Source};
@@ -27,7 +28,12 @@ impl Issue<'_> {
     }
 
     /// The text on a defect that grows with size. It fits one screen, and suits every tracker.
-    pub(super) fn markdown_of_growth(&self, growth: &GrowthReport, history: &History) -> String {
+    pub(super) fn markdown_of_growth(
+        &self,
+        growth: &GrowthReport,
+        cause: &CauseReport,
+        history: &History,
+    ) -> String {
         let Confirmed { target, reference, .. } = self.confirmed;
         let origin = match self.family {
             "cvc5" if self.is_fuzzed => {
@@ -35,12 +41,14 @@ impl Issue<'_> {
             }
             _ => String::new(),
         };
+        let quick = cause.describe_quick_runs().map(|it| format!(" {it}")).unwrap_or_default();
 
         format!(
-            "{}\n\n{}\n- Command: {}\n- Version: {}\n- System: {}\n\n{history}\n{origin}",
+            "{}\n\n{}\n- Command: {}\n{}\n- Version: {}\n- System: {}\n\n{history}{quick}\n{origin}",
             plain(self.title),
             growth.markdown(target, reference),
             self.command(),
+            self.reference_command(),
             self.version(),
             self.machine
         )
@@ -114,6 +122,7 @@ mod tests {
         - Time: 5.0 s, 5.0 s, 5.0 s of CPU time until it ended or was stopped
         - Memory: 81 MB at most
         - Command: `z3 instance.smt2`, with this script in that file
+        - Command of bitwuzla@0.10.0: `bi instance.smt2`
         - Version: 5.4.1
         - System: A, 2 cores, Debian 12
 
@@ -140,6 +149,7 @@ mod tests {
         - Time: 5.0 s, 5.0 s, 5.0 s of CPU time until it ended or was stopped
         - Memory: 81 MB at most
         - Command: `cv instance.smt2`, with this script in that file
+        - Command of bitwuzla@0.10.0: `bi instance.smt2`
 
         Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s
 
@@ -174,6 +184,7 @@ mod tests {
         - Time: 5.0 s, 5.0 s, 5.0 s of CPU time until it ended or was stopped
         - Memory: 81 MB at most
         - Command: `bo instance.smt2`, with this script in that file
+        - Command of bitwuzla@0.10.0: `bi instance.smt2`
         - Version: 3.2.4
         - System: A, 2 cores, Debian 12
 

@@ -7,8 +7,9 @@ use super::diagnosis::Baseline;
 use super::{Analysis, Result};
 use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::procedures::other_procedures;
-use crate::defects::reports::Robustness;
-use crate::defects::store::Entry;
+use crate::defects::reports::{Diagnosis, Robustness};
+use crate::defects::store::signature::Signature;
+use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::settings::OptionChange;
 
@@ -54,11 +55,12 @@ impl Analysis<'_> {
 
     /// All cures for a report: the option that has changed, and those that choose another procedure
     /// for the script's theory.
-    pub(in crate::defects::store) fn find_cures(&self, entry: &Entry) -> Result<Vec<String>> {
-        let Some(signature) = entry.signature() else { return Ok(Vec::new()) };
-        let script = entry.reported();
-        let diagnosis = if entry.reports_smallest_form() { entry.diagnosis() } else { None };
-
+    pub(in crate::defects::store) fn find_cures(
+        &self,
+        script: &Script,
+        signature: &Signature,
+        diagnosis: Option<&Diagnosis>,
+    ) -> Result<Vec<String>> {
         // A changed option or a missing rewrite explains the defect, so it needs no further hint.
         if let Some(cure) = diagnosis.and_then(|it| it.cure.as_ref()) {
             return Ok(vec![cure.argument.clone()]);

@@ -13,7 +13,7 @@ use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::to_query;
 use crate::defects::oracle::verification::{Trust, Verifiers};
 use crate::defects::reduce::property::not_quick;
-use crate::defects::reports::{Diagnosis, Robustness};
+use crate::defects::reports::{Diagnosis, Onset, Robustness};
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Dismissal, Entry, Fact};
 use crate::smt::smtlib::script::Script;
@@ -32,14 +32,14 @@ pub(super) struct Baseline<'a> {
 }
 
 /// How the target ends on a script.
-enum Outcome {
+pub(super) enum Outcome {
     Answers,
     Fails(Failure),
     /// It crashes, refuses the script or takes much memory.
     Other,
 }
 
-struct Failure {
+pub(super) struct Failure {
     symptom: Symptom,
     component: Option<Component>,
     /// The looping function, or the reason for `unknown`.
@@ -131,7 +131,8 @@ impl Analysis<'_> {
         let mut signature = analysis.measure_signature(&rewritten, missing)?;
 
         signature.onset = analysis.find_onset(&baseline, Scan::ToLastGood)?;
-        signature.set_diagnosis(self.diagnose(&baseline, failure, trust, &signature)?);
+        let diagnosis = self.diagnose(&baseline, failure, trust, signature.onset.as_ref())?;
+        signature.set_diagnosis(diagnosis);
         Ok(Some(Fact::Diagnosed(Box::new(signature))))
     }
 
@@ -149,20 +150,20 @@ impl Analysis<'_> {
         signature.onset = self.find_onset(&baseline, Scan::All)?;
         if let Outcome::Fails(failure) = self.observe_target(&baseline)? {
             let trust = self.check_reference(&baseline)?;
-            signature.set_diagnosis(self.diagnose(&baseline, failure, trust, signature)?);
+            let diagnosis = self.diagnose(&baseline, failure, trust, signature.onset.as_ref())?;
+            signature.set_diagnosis(diagnosis);
         }
         Ok(())
     }
 
-    fn diagnose(
+    pub(super) fn diagnose(
         &self,
         baseline: &Baseline<'_>,
         failure: Failure,
         trust: Trust,
-        signature: &Signature,
+        onset: Option<&Onset>,
     ) -> Result<Diagnosis> {
         let newest = self.solvers.target().version();
-        let onset = signature.onset.as_ref();
         let last_good = onset.map_or(baseline.reference.version(), |it| it.good.as_str());
         let first_bad = onset.map_or(newest, |it| it.bad.as_str());
         let first_bad_build = if first_bad == newest {
@@ -216,7 +217,7 @@ impl Analysis<'_> {
         })
     }
 
-    fn observe_target(&self, baseline: &Baseline<'_>) -> Result<Outcome> {
+    pub(super) fn observe_target(&self, baseline: &Baseline<'_>) -> Result<Outcome> {
         let limit = LONGEST_SAMPLE.max(baseline.trial_limit).min(self.thresholds.limit);
         let sampled = self.solvers.sample_target(baseline.script, limit, self.work)?;
         let run = match sampled.run {

@@ -47,7 +47,7 @@ impl Session {
             explained.limit_seconds = limit.as_secs_f64();
             explained.variants =
                 variants::run_with(script, &self.target, limit, work.threads, self.judge(work))?;
-            explained.cures = self.analysis_of(entry, work).find_cures(entry)?;
+            explained.cures = self.find_cures(entry, work)?;
             explained.fails_in_safe_mode = self.fails_in_safe_mode(entry, work)?;
         }
 
@@ -66,6 +66,13 @@ impl Session {
                 Some(explainer.growth(script, &self.target, reference, work.threads, judge)?);
         }
         Ok(explained)
+    }
+
+    fn find_cures(&self, entry: &Entry, work: &Work<'_>) -> Result<Vec<String>, Error> {
+        let Some(signature) = entry.signature() else { return Ok(Vec::new()) };
+        let diagnosis = entry.diagnosis().filter(|_| entry.reports_smallest_form());
+
+        Ok(self.analysis_of(entry, work).find_cures(entry.reported(), signature, diagnosis)?)
     }
 
     /// `None` if the target has no safe mode, or that refuses the script. Safe mode takes other

@@ -83,8 +83,24 @@ impl Session {
                 .map(Fact::Judged),
             Step::Locate => Some(Fact::Located(Box::new(self.locate_growth(growing, work)?))),
             Step::Generalise => Some(Fact::Generalised(None)),
-            Step::Attribute | Step::Check(_) | Step::Narrow | Step::Explain => None,
+            Step::Explain => self.explain_growth(growing, entry, work)?,
+            Step::Attribute | Step::Check(_) | Step::Narrow => None,
         })
+    }
+
+    fn explain_growth(
+        &self,
+        growing: &Growing,
+        entry: &Entry,
+        work: &Work<'_>,
+    ) -> Result<Option<Fact>> {
+        let Some((signature, confirmed)) = entry.signature().zip(entry.confirmation()) else {
+            return Ok(None);
+        };
+
+        let trust = confirmed.verification.trust();
+        let explained = self.analysis(work).explain_growth(growing, signature, trust)?;
+        Ok(Some(Fact::Explained(Box::new(explained))))
     }
 
     fn reduce_template(&self, growing: &Growing, work: &Work<'_>) -> Result<Fact> {

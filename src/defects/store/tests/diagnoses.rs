@@ -1,5 +1,6 @@
 //! Grouping and ranking between two releases.
 
+use super::super::event::Explained;
 use super::super::examine::{Depth, Error, Runs, start_threads};
 use super::super::steps::{Occasion, Step};
 use super::*;
@@ -96,6 +97,35 @@ fn a_cure_joins_first_and_then_release_and_component_whatever_the_operators() {
     }
 
     assert_eq!(groups(&store), [vec![0, 1], vec![2], vec![3], vec![4, 5]]);
+}
+
+#[test]
+fn a_defect_that_is_related_to_a_higher_one_follows_the_unrelated_ones() {
+    let cure =
+        Some(OptionChange { argument: "old".into(), kind: OptionChangeKind::ChangedDefault });
+    let mut store = of(&[]);
+    for (diagnosis, cures) in [
+        (strings_since("2"), vec!["other"]),
+        (strings_since("3"), vec!["new", "other"]),
+        (Diagnosis { cure, ..strings_since("2") }, vec!["old"]),
+        // Only a defect that is related itself has this cure.
+        (strings_since("4"), vec!["new"]),
+    ] {
+        let atom = [AT, "(= (str.at a n) a)", "(= (str.at a 1) a)", BOTH][store.entries.len()];
+        let id = add_reduced(&mut store, atom, diagnosis);
+        judge(&mut store, id, "cvc5", 10);
+
+        let cures = cures.into_iter().map(str::to_owned).collect();
+        store.note(id, Fact::Explained(Box::new(Explained { cures, ..Explained::default() })));
+    }
+
+    let list = List::of(&store, None);
+    assert!(list.defects.iter().map(|it| it.number).eq([1, 4, 2, 3]), "{}", list.markdown());
+    assert_eq!(list.markdown().matches("; related to 001 |").count(), 2);
+
+    let [by_cure, by_component] = [2, 3].map(|place| list.defects[place].markdown());
+    assert!(by_cure.contains("defect 001: the target answers both with `other`."), "{by_cure}");
+    assert!(by_component.contains("defect 001: both begin in one release"), "{by_component}");
 }
 
 #[test]

@@ -116,6 +116,8 @@ fn cause_report(
     let measured = if best.reports_smallest_form() { best.signature() } else { None };
     // If a larger form is reported, the script as it was found is nearer to that.
     let as_found = best.diagnosed.as_deref().filter(|_| measured.is_none());
+    let diagnosis = measured.or(as_found).and_then(|it| it.diagnosis.clone());
+    let onset = measured.and_then(|it| it.onset.clone());
 
     let mut caveats: Vec<String> =
         Caveat::all_of(best.reported()).iter().map(Caveat::to_string).collect();
@@ -137,8 +139,9 @@ fn cause_report(
         support: best.support(),
         rank: 0,
         folded: store.fold_of(cause),
-        diagnosis: measured.or(as_found).and_then(|it| it.diagnosis.clone()),
-        onset: measured.and_then(|it| it.onset.clone()),
+        related: None,
+        diagnosis: diagnosis.or_else(|| explained?.diagnosis.clone()),
+        onset: onset.or_else(|| explained?.onset.clone()),
         onset_as_found: as_found.and_then(|it| it.onset.clone()),
         cures: explained.map(|it| it.cures.clone()).unwrap_or_default(),
         culprit: links.iter().find_map(|&(id, _)| store.entries[id].culprit.clone()),
