@@ -75,9 +75,14 @@ impl Run {
         Run { optima: all.optima.clone(), ..run }
     }
 
+    fn cell(&self, query: usize) -> &Cell {
+        &self.cells[query.min(self.cells.len() - 1)]
+    }
+
+    /// The cell with all that a reader is told of it.
     fn at(&self, query: usize) -> Cell {
-        let (count, mut cell) =
-            (self.cells.len(), self.cells[query.min(self.cells.len() - 1)].clone());
+        let count = self.cells.len();
+        let mut cell = self.cell(query).clone();
         if let Some(listed) = &self.listed {
             let what = if cell.detail.is_empty() { cell.result } else { &cell.detail };
             cell.detail =
@@ -87,8 +92,13 @@ impl Run {
         cell
     }
 
-    fn is_stuck(&self) -> bool {
-        self.cells.iter().any(|cell| cell.verdict == Verdict::Slow)
+    /// Whether it is bad on a query that one of the `earlier` runs answers.
+    fn has_lost_query(&self, earlier: &[Run], measure: Measure) -> bool {
+        let is_answered =
+            |query| earlier.iter().any(|it| it.cell(query).verdict == Verdict::Answers);
+        let is_bad = |query: usize| self.cells[query].verdict.is_bad(measure) == Some(true);
+
+        (0..self.cells.len()).any(|query| is_bad(query) && is_answered(query))
     }
 
     /// The first query that it does not answer rightly, else the last.
@@ -110,10 +120,11 @@ impl Row {
         provers: &[&dyn Prover],
         measure: Measure,
     ) -> Row {
-        let is_stuck = |solver: usize| measure == Measure::Time && runs[solver].is_stuck();
+        let has_loss = |solver: usize| runs[solver].has_lost_query(&runs[..solver], measure);
+        let losses: Vec<bool> = (0..runs.len()).map(has_loss).collect();
         let at = |query| {
             let cells = runs.iter().map(|run| run.at(query)).collect();
-            Row::of_query(instance, cells, provers, measure, &is_stuck)
+            Row::of_query(instance, cells, provers, measure, &losses)
         };
         let mut rows: Vec<Row> =
             (0..runs.iter().map(|run| run.cells.len()).max().unwrap_or(1)).map(at).collect();
@@ -179,17 +190,17 @@ impl Row {
             cells,
             &named.iter().map(|it| it as &dyn Prover).collect::<Vec<_>>(),
             measure,
-            &|_| false,
+            &vec![false; solvers.len()],
         )
     }
 
-    /// A solver that `is_stuck` on any query of the script is not called good again.
+    /// `losses` says which solvers have lost any query of the script. They are not good again.
     fn of_query(
         instance: &str,
         cells: Vec<Cell>,
         provers: &[&dyn Prover],
         measure: Measure,
-        is_stuck: &dyn Fn(usize) -> bool,
+        losses: &[bool],
     ) -> Row {
         // Where it is decided who is wrong, nobody else contradicts anybody.
         let solved = |word: &str| {
@@ -214,7 +225,7 @@ impl Row {
         let bad = (0..cells.len()).find(|&index| is(index, true));
         let good_after = |bad: usize| {
             (bad..cells.len())
-                .find(|&index| is(index, false) && !is_stuck(index) && follows(bad, index))
+                .find(|&index| is(index, false) && !losses[index] && follows(bad, index))
         };
         // A program cannot regress from itself, whatever its seed and options are.
         let precedes = |early: usize, late: usize| {
@@ -242,17 +253,18 @@ mod tests {
     use super::*;
     use crate::defects::oracle::scripted::Scripted;
 
-    #[test]
-    fn a_version_that_is_stuck_on_a_later_query_is_not_good_again() {
+    /// The first good version after the second, which is stuck on the first of two queries. Each
+    /// of the others answers that one, and has this verdict on the second.
+    fn find_first_good([oldest, third, newest]: [Verdict; 3]) -> Option<String> {
         let run = |verdicts: [Verdict; 2]| {
             let cell = |verdict| Cell { verdict, ..Cell::failed(String::new()) };
             Run { cells: verdicts.map(cell).into(), ..Run::default() }
         };
         let runs = [
-            run([Verdict::Answers, Verdict::Answers]),
+            run([Verdict::Answers, oldest]),
             run([Verdict::Slow, Verdict::Unclear]),
-            run([Verdict::Answers, Verdict::Slow]),
-            run([Verdict::Answers, Verdict::Answers]),
+            run([Verdict::Answers, third]),
+            run([Verdict::Answers, newest]),
         ];
 
         let solvers = ["z3@1", "z3@2", "z3@3", "z3@4"].map(|it| Scripted::new(it, |_| Answer::Sat));
@@ -260,8 +272,15 @@ mod tests {
         let script = Script::read("(check-sat)(check-sat)");
         let subject = Subject { name: "a".to_owned(), script, assignment: None };
 
-        let row = Row::of(&subject, &runs, &provers, Measure::Time);
-        assert_eq!(row.regressed_on.as_deref(), Some("z3@2"));
-        assert_eq!(row.first_good.as_deref(), Some("z3@4"));
+        Row::of(&subject, &runs, &provers, Measure::Time).first_good
+    }
+
+    #[test]
+    fn a_version_that_has_lost_another_query_is_not_good_again() {
+        for loss in [Verdict::Slow, Verdict::Fails] {
+            let first_good = find_first_good([Verdict::Answers, loss, Verdict::Answers]);
+            assert_eq!(first_good.as_deref(), Some("z3@4"));
+        }
+        assert_eq!(find_first_good([Verdict::Slow; 3]).as_deref(), Some("z3@3"));
     }
 }
