@@ -90,7 +90,7 @@ fn growth_between_releases_gets_its_first_bad_release_and_its_cure() {
     assert_eq!(defect["cause"]["diagnosis"]["first_bad"], "1.4.0", "{defect:#}");
 
     let issue = folder.read("out/clusters/001/issue.md");
-    has(&issue, &["Last working version: 1.3.4;", "answers with `--sat-solver=minisat`"]);
+    has(&issue, &["Last working version: 1.3.4;", "is quick with `--sat-solver=minisat`"]);
 }
 
 #[test]

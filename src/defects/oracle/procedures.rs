@@ -37,3 +37,17 @@ pub(crate) fn other_procedures(family: &str, theory: Theory) -> Vec<&'static str
         Vec::new()
     }
 }
+
+/// Whether an option of [`other_procedures`] avoids so much code that it cures unrelated faults.
+pub(crate) fn replaces_whole_solver(option: &str) -> bool {
+    [
+        "smt.string_solver=seq",
+        "smt.arith.solver=2",
+        "tactic.default_tactic=smt",
+        "sat.smt=true",
+        "--bv-solver=bitblast-internal",
+        "--sat-solver=minisat",
+        "--decision=internal",
+    ]
+    .contains(&option)
+}

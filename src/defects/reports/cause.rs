@@ -87,28 +87,41 @@ impl CauseReport {
 
     /// Whether it is a growth defect that has no law, or that some seeds or orders do not show.
     pub(super) fn is_growth_doubtful(&self) -> bool {
-        self.growth.as_ref().is_some_and(|it| !it.law.is_fitted() || self.depends_on_form())
+        let has_no_law = self.growth.as_ref().is_some_and(|it| !it.law.is_fitted());
+        has_no_law || self.describe_forms_of_law().is_some()
     }
 
-    fn depends_on_form(&self) -> bool {
-        self.diagnosis.as_ref().is_some_and(|it| it.robustness != Robustness::Stable)
+    /// A sentence on a law that depends on the script's form. Other defects have a statistical test.
+    fn describe_forms_of_law(&self) -> Option<&'static str> {
+        self.growth.as_ref().filter(|it| it.law.is_fitted())?;
+        match self.diagnosis.as_ref()?.robustness {
+            Robustness::Stable => None,
+            Robustness::Sensitive => Some("Only some other random seeds or orders show this."),
+            Robustness::Luck => Some("No other random seed or order that was tried shows this."),
+        }
     }
 
-    /// Sentences on the options, and for a growth defect on the forms, with which the target is
-    /// quick.
-    pub(super) fn describe_quick_runs(&self) -> Option<String> {
-        let cures: Vec<String> = self.cures.iter().map(|it| code(it)).collect();
-        let options =
-            (!cures.is_empty()).then(|| format!("The target answers with {}.", cures.join(" or ")));
-        let forms = (self.growth.is_some() && self.depends_on_form())
-            .then(|| "The difference did not show with every random seed or order.".to_owned());
+    /// Sentences on the options and forms with which the target is quick.
+    pub(super) fn describe_quick_runs(&self) -> Vec<String> {
+        let mut sentences = Vec::new();
+        if !self.cures.is_empty() {
+            let cures: Vec<String> = self.cures.iter().map(|it| code(it)).collect();
+            let answers = match &self.growth {
+                Some(growth) => format!("At n = {}, the target is quick", growth.size),
+                None => "The target answers".to_owned(),
+            };
+            sentences.push(format!("{answers} with {}.", cures.join(" or ")));
+        }
 
-        [options, forms].into_iter().flatten().reduce(|one, other| format!("{one} {other}"))
+        sentences.extend(self.describe_forms_of_law().map(str::to_owned));
+        sentences
     }
 
     /// The sections on the cause and on where the solver is stuck.
     pub(super) fn markdown(&self) -> String {
-        let related = self.related.as_ref().map(|it| format!("\n{it}\n"));
+        let related = self.related.as_ref().map(|Related { defect, because }| {
+            format!("\nOne fix may cure this and defect {defect:03}: {because}.\n")
+        });
         let stuck = self.location.as_ref().map(|location| format!("\n{}", location.markdown(true)));
         let further: String = [related, stuck].into_iter().flatten().collect();
 
@@ -182,8 +195,8 @@ impl CauseReport {
         if let Some(releases) = self.describe_releases() {
             let _ = write!(cause, "\n\n{releases}");
         }
-        if let Some(quick) = self.describe_quick_runs() {
-            let _ = write!(cause, "\n\n{quick}");
+        for sentence in self.describe_quick_runs() {
+            let _ = write!(cause, "\n\n{sentence}");
         }
         let shown = self.location.iter().flat_map(|location| &location.rewrites).map(
             |[term, ours, theirs]| {

@@ -52,6 +52,11 @@ impl Diagnosis {
         self.cure.as_ref().filter(|it| it.kind != OptionChangeKind::NewSwitchOff)
     }
 
+    /// The cure of both scripts, if it undoes a change.
+    pub(crate) fn find_shared_cure(&self, other: &Diagnosis) -> Option<&OptionChange> {
+        self.undoing_cure().filter(|&it| Some(it) == other.undoing_cure())
+    }
+
     /// Whether both scripts fail in one component since one release.
     pub(crate) fn begins_as(&self, other: &Diagnosis) -> bool {
         self.component.is_some()

@@ -119,6 +119,8 @@ pub(super) struct Fit {
     reference_limit: Option<Duration>,
     /// A shorter check would stop the target before it shows how it fails.
     least_check: Duration,
+    /// A release, option or form fails only if it needs longer than this.
+    least_trial: Duration,
     /// Whether the target is known to answer in the end. Its time then falls step by step in a
     /// reduction, which the shortest checks would miss.
     is_gradual: bool,
@@ -188,6 +190,7 @@ impl<'a> Analysis<'a> {
             },
             is_gradual,
             stays_unsat: reference.answer == Answer::Unsat,
+            ..Fit::default()
         })
     }
 

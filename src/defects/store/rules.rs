@@ -145,7 +145,7 @@ fn by_changed_function(pair: &Pair<'_>) -> Ruling {
 
 /// This precedes the release, because a later release can lead further scripts to the same change.
 fn by_cure(pair: &Pair<'_>) -> Ruling {
-    let is_shared = pair.diagnoses().any(|(one, other)| share_cure(one, other));
+    let is_shared = pair.diagnoses().any(|(one, other)| one.find_shared_cure(other).is_some());
     if is_shared { Ruling::Same(Link::Cure) } else { Ruling::Unknown }
 }
 
@@ -260,12 +260,9 @@ pub(super) fn may_share_cause(one: &Signature, other: &Signature) -> bool {
 /// Whether two diagnoses show one change in the solver.
 pub(super) fn share_change(one: &Signature, other: &Signature) -> bool {
     let diagnoses = one.diagnosis.as_ref().zip(other.diagnosis.as_ref());
-    diagnoses
-        .is_some_and(|(ours, theirs)| share_cure(ours, theirs) || share_component(ours, theirs))
-}
-
-fn share_cure(one: &Diagnosis, other: &Diagnosis) -> bool {
-    one.undoing_cure().is_some() && one.undoing_cure() == other.undoing_cure()
+    diagnoses.is_some_and(|(ours, theirs)| {
+        ours.find_shared_cure(theirs).is_some() || share_component(ours, theirs)
+    })
 }
 
 /// Whether both fail in one component since one release. A script that a changed default explains

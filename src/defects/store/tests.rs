@@ -146,7 +146,7 @@ fn a_known_limit_keeps_its_number_and_comes_last() {
     | defect | class | times slower | scripts | cause | stuck in | assertions |
     | ---: | --- | ---: | ---: | --- | --- | --- |
     | 002 | by the run | - | 2 | `str.at` | - | `(assert (= (str.at a n) "x"))` |
-    | 001 | by the run | - | 2 | wide multiplication or division | - | `(assert (= (bvmul v v) v))` |
+    | 001 | by the run | - | 2 | wide multiplication or division (known to be hard) | - | `(assert (= (bvmul v v) v))` |
     "#);
 }
 

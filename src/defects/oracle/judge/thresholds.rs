@@ -135,6 +135,11 @@ impl Thresholds {
         self.reference_limit().max(SHORTEST_GROWTH / 2)
     }
 
+    /// Its limit on a size that it has answered within that time, so that noise gets a margin.
+    pub(crate) fn repeated_growth_reference_limit(self) -> Duration {
+        2 * self.growth_reference_limit()
+    }
+
     /// A time that the reference keeps despite noise, and a slower target does not.
     fn beyond(self, reference_seconds: f64) -> Duration {
         let trial = whole_milliseconds(TRIAL_FACTOR * reference_seconds);

@@ -41,10 +41,10 @@ impl Issue<'_> {
             }
             _ => String::new(),
         };
-        let quick = cause.describe_quick_runs().map(|it| format!(" {it}")).unwrap_or_default();
+        let context = [vec![history.to_string()], cause.describe_quick_runs()].concat().join(" ");
 
         format!(
-            "{}\n\n{}\n- Command: {}\n{}\n- Version: {}\n- System: {}\n\n{history}{quick}\n{origin}",
+            "{}\n\n{}\n- Command: {}\n{}\n- Version: {}\n- System: {}\n\n{context}\n{origin}",
             plain(self.title),
             growth.markdown(target, reference),
             self.command(),

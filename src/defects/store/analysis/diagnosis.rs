@@ -201,7 +201,7 @@ impl Analysis<'_> {
         if !run.answer.is_solved() {
             return Ok(None);
         }
-        let trial_limit = self.thresholds.trial_limit(run.cpu_seconds);
+        let trial_limit = self.thresholds.trial_limit(run.cpu_seconds).max(self.fit.least_trial);
         Ok(Some(Baseline { script, reference, run, trial_limit }))
     }
 

@@ -4,7 +4,7 @@ use super::diagnosis::Outcome;
 use super::onset::Scan;
 use super::{Analysis, Result};
 use crate::defects::growth::{Demand, Growing};
-use crate::defects::oracle::judge::{Symptom, Thresholds};
+use crate::defects::oracle::judge::thresholds::clearly_within;
 use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::{Diagnosis, Onset};
 use crate::defects::store::event::Explained;
@@ -27,13 +27,14 @@ impl Analysis<'_> {
         Ok(Explained { cures, diagnosis, onset, ..Explained::default() })
     }
 
-    /// A growth defect has its own limits, because both solvers need longer on a large script.
+    /// A growth defect has its own limits. A release or option that is only slower by a constant
+    /// factor must pass a trial.
     fn fit_to_size(mut self, growing: &Growing) -> Self {
         let limit = growing.test_limit(Demand(self.thresholds));
 
-        self.fit.reference_limit = Some(2 * self.thresholds.growth_reference_limit());
-        self.thresholds = Thresholds { limit, ..self.thresholds };
-        self.symptom = Symptom::NoAnswer;
+        self.fit.reference_limit = Some(self.thresholds.repeated_growth_reference_limit());
+        self.fit.least_trial = clearly_within(limit);
+        self.thresholds.limit = limit;
         self
     }
 

@@ -165,8 +165,7 @@ impl Session {
             Ok(Verdict::NotConfirmed(Box::new(refusal)))
         };
 
-        // The series has found this size within the limit, so noise gets a margin.
-        let quick = 2 * thresholds.growth_reference_limit();
+        let quick = thresholds.repeated_growth_reference_limit();
         let mut runs = vec![run(performance::Step::Reference(0), self.reference(), quick)?];
         let answer = runs[0].timed.answer.clone();
         if !answer.is_solved() {

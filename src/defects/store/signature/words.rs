@@ -62,7 +62,9 @@ impl Signature {
     fn describe_terms(&self, script: Option<&Script>) -> String {
         let operators = list_operators(self.naming_operators(), script);
         match self.theory {
-            _ if self.known_limit => "wide multiplication or division".to_owned(),
+            _ if self.known_limit => {
+                "wide multiplication or division (known to be hard)".to_owned()
+            }
             _ if !self.rewrites.is_empty() => format!("a missing rewrite of {operators}"),
             Theory::Unrecorded if operators.is_empty() => "no particular operator".to_owned(),
             theory if operators.is_empty() => theory.to_string(),

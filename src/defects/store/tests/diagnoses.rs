@@ -10,7 +10,7 @@ use crate::defects::oracle::performance::{Confirmed, Verdict};
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::verification::{Trust, Verification};
 use crate::defects::reports::issue::tests::confirmed;
-use crate::defects::reports::{Diagnosis, Fold, Robustness};
+use crate::defects::reports::{DefectReport, Diagnosis, Fold, Robustness};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::settings::{OptionChange, OptionChangeKind};
 
@@ -103,29 +103,34 @@ fn a_cure_joins_first_and_then_release_and_component_whatever_the_operators() {
 fn a_defect_that_is_related_to_a_higher_one_follows_the_unrelated_ones() {
     let cure =
         Some(OptionChange { argument: "old".into(), kind: OptionChangeKind::ChangedDefault });
+    let within = |component| Diagnosis { component: Some(component), ..strings_since("2") };
+
     let mut store = of(&[]);
-    for (diagnosis, cures) in [
-        (strings_since("2"), vec!["other"]),
-        (strings_since("3"), vec!["new", "other"]),
-        (Diagnosis { cure, ..strings_since("2") }, vec!["old"]),
-        // Only a defect that is related itself has this cure.
-        (strings_since("4"), vec!["new"]),
+    for (atom, diagnosis, cures) in [
+        (AT, strings_since("2"), &["narrow", "sat.smt=true"][..]),
+        (NUMBER, within(Component::Arrays), &["narrow"]),
+        (BOTH, Diagnosis { cure, ..strings_since("2") }, &["old"]),
+        // Another release outweighs a shared cure, and another core says nothing.
+        (ATOMS[6], strings_since("3"), &["narrow"]),
+        (ATOMS[5], within(Component::Quantifiers), &["sat.smt=true"]),
     ] {
-        let atom = [AT, "(= (str.at a n) a)", "(= (str.at a 1) a)", BOTH][store.entries.len()];
         let id = add_reduced(&mut store, atom, diagnosis);
         judge(&mut store, id, "cvc5", 10);
 
-        let cures = cures.into_iter().map(str::to_owned).collect();
+        let cures = cures.iter().map(|&it| it.to_owned()).collect();
         store.note(id, Fact::Explained(Box::new(Explained { cures, ..Explained::default() })));
     }
+    // The most scripts put the first defect at the top.
+    add_unreduced(&mut store, AT, strings_since("2"));
 
     let list = List::of(&store, None);
-    assert!(list.defects.iter().map(|it| it.number).eq([1, 4, 2, 3]), "{}", list.markdown());
+    let related = list.defects.iter().map(|it| it.cause.related.as_ref().map(|it| it.defect));
+    assert!(related.eq([None, None, None, Some(1), Some(1)]), "{}", list.markdown());
     assert_eq!(list.markdown().matches("; related to 001 |").count(), 2);
 
-    let [by_cure, by_component] = [2, 3].map(|place| list.defects[place].markdown());
-    assert!(by_cure.contains("defect 001: the target answers both with `other`."), "{by_cure}");
-    assert!(by_component.contains("defect 001: both begin in one release"), "{by_component}");
+    let reports: String = list.defects.iter().map(DefectReport::markdown).collect();
+    assert!(reports.contains("defect 001: the target answers both with `narrow`."), "{reports}");
+    assert!(reports.contains("defect 001: both fail in the string solver (1 → 2)."), "{reports}");
 }
 
 #[test]
