@@ -39,6 +39,9 @@ pub(crate) struct CauseReport {
     pub(crate) folded: Option<Fold>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) related: Option<Related>,
+    /// Whether only its operators tell it from a higher defect of its theory.
+    #[serde(skip)]
+    pub(crate) repeats_theory: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) diagnosis: Option<Diagnosis>,
     /// Options with which the target answers.

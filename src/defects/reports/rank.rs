@@ -1,7 +1,7 @@
 //! The order of defects: first what a maintainer will fix. Every list uses this order.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -88,13 +88,25 @@ pub(crate) fn split_folded<T>(
 
 /// Sorts defects, and notes each one's place.
 pub(crate) fn rank(defects: &mut [DefectReport]) {
-    // The first order decides which of two related defects keeps its place.
+    // The first order decides which of two alike defects keeps its place.
     sort(defects);
     relate(defects);
+    mark_repeated_theories(defects);
     sort(defects);
 
     for (defect, place) in defects.iter_mut().zip(1..) {
         defect.cause.rank = place;
+    }
+}
+
+/// Without a diagnosis, nothing shows whether the defects of one theory need different fixes.
+fn mark_repeated_theories(defects: &mut [DefectReport]) {
+    let mut listed = BTreeSet::new();
+    for cause in defects.iter_mut().map(|it| &mut it.cause) {
+        let is_explained = cause.diagnosis.is_some() || cause.missing_rewrite;
+        if !is_explained && cause.growth.is_none() && cause.related.is_none() {
+            cause.repeats_theory = !listed.insert(cause.theory);
+        }
     }
 }
 
@@ -107,7 +119,7 @@ fn sort(defects: &mut [DefectReport]) {
             Reverse(it.severity.class),
             it.cause.is_growth_doubtful(),
             it.cause.support,
-            it.cause.related.is_some(),
+            (it.cause.related.is_some(), it.cause.repeats_theory),
             Reverse(it.severity.other_versions),
             Reverse(it.severity.members + it.cause.probable),
             it.severity.key(),

@@ -121,6 +121,15 @@ proptest! {
 }
 
 #[test]
+fn without_diagnoses_each_theory_is_listed_before_a_second_defect_of_one() {
+    let store = of(&[AT, AT, AT, NUMBER, NUMBER, "(= (mod n 7) n)"]);
+
+    let list = List::of(&store, None);
+    let scripts = list.defects.iter().map(|it| it.members.len());
+    assert!(scripts.eq([3, 1, 2]), "{}", list.markdown());
+}
+
+#[test]
 fn a_confirmed_defect_that_is_joined_later_leaves_a_line_that_says_why() {
     let mut store = of(&[AT, NUMBER]);
     let (last_good, first_bad, subject) = ("a".to_owned(), "b".to_owned(), Some(String::new()));
