@@ -96,7 +96,7 @@ pack_run() {
     [ ! -d "$run/hunt" ] || cp -Rp "$run/hunt" "$copy"
     sed -i -E -f scripts/measurements/portable-environment.sed "$copy/environment.json"
 
-    tar -c -C "$copy" --sort=name --owner=0 --group=0 --numeric-owner . | xz >"$list/run.tar.xz"
+    tar -c -C "$copy" --sort=name --owner=0 --group=0 --numeric-owner . | xz -9e >"$list/run.tar.xz"
     rm -r "$copy"
 }
 

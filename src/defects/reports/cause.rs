@@ -39,9 +39,6 @@ pub(crate) struct CauseReport {
     pub(crate) folded: Option<Fold>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) related: Option<Related>,
-    /// Whether only its operators tell it from a higher defect of its theory.
-    #[serde(skip)]
-    pub(crate) repeats_theory: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) diagnosis: Option<Diagnosis>,
     /// Options with which the target answers.
@@ -94,7 +91,7 @@ impl CauseReport {
         has_no_law || self.describe_forms_of_law().is_some()
     }
 
-    /// A sentence on a law that depends on the script's form. Other defects have a statistical test.
+    /// A sentence on a law that depends on the script's form. Other defects have Fisher's test.
     fn describe_forms_of_law(&self) -> Option<&'static str> {
         self.growth.as_ref().filter(|it| it.law.is_fitted())?;
         match self.diagnosis.as_ref()?.robustness {

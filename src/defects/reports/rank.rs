@@ -89,28 +89,33 @@ pub(crate) fn split_folded<T>(
 /// Sorts defects, and notes each one's place.
 pub(crate) fn rank(defects: &mut [DefectReport]) {
     // The first order decides which of two alike defects keeps its place.
-    sort(defects);
+    sort(defects, &BTreeSet::new());
     relate(defects);
-    mark_repeated_theories(defects);
-    sort(defects);
+    let repeating_theory = find_repeating_theory(defects);
+    sort(defects, &repeating_theory);
 
     for (defect, place) in defects.iter_mut().zip(1..) {
         defect.cause.rank = place;
     }
 }
 
-/// Without a diagnosis, nothing shows whether the defects of one theory need different fixes.
-fn mark_repeated_theories(defects: &mut [DefectReport]) {
+/// The reported entries of the undiagnosed defects that follow one of their theory. They often lack
+/// the same technique. Growth counts as one further theory, so that it displaces no frequent cause.
+fn find_repeating_theory(defects: &[DefectReport]) -> BTreeSet<usize> {
     let mut listed = BTreeSet::new();
-    for cause in defects.iter_mut().map(|it| &mut it.cause) {
+    let mut repeating = BTreeSet::new();
+
+    for DefectReport { cause, ids, .. } in defects {
         let is_explained = cause.diagnosis.is_some() || cause.missing_rewrite;
-        if !is_explained && cause.growth.is_none() && cause.related.is_none() {
-            cause.repeats_theory = !listed.insert(cause.theory);
+        let theory = cause.growth.is_none().then_some(cause.theory);
+        if !is_explained && cause.related.is_none() && !listed.insert(theory) {
+            repeating.insert(ids[0]);
         }
     }
+    repeating
 }
 
-fn sort(defects: &mut [DefectReport]) {
+fn sort(defects: &mut [DefectReport], repeating_theory: &BTreeSet<usize>) {
     defects.sort_by_key(|it| {
         (
             !it.is_confirmed(),
@@ -119,7 +124,7 @@ fn sort(defects: &mut [DefectReport]) {
             Reverse(it.severity.class),
             it.cause.is_growth_doubtful(),
             it.cause.support,
-            (it.cause.related.is_some(), it.cause.repeats_theory),
+            (it.cause.related.is_some(), repeating_theory.contains(&it.ids[0])),
             Reverse(it.severity.other_versions),
             Reverse(it.severity.members + it.cause.probable),
             it.severity.key(),

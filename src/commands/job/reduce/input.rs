@@ -24,8 +24,9 @@ pub(super) fn script(
     let name = args.file.display();
     let reader =
         Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt);
-    let mut script = match parse_file_leniently(&args.file, text, dialect_in_run(&args.file, text))
-    {
+    let dialect = dialect_in_run(&args.file, text);
+
+    let mut script = match parse_file_leniently(&args.file, text, dialect) {
         // A user's command has no solver that could vouch for the script.
         Err(_) if !matches!(args.keep, Goal::Script(_)) => reader.whole(&args.file, text)?,
         script => script?,

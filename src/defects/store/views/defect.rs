@@ -140,7 +140,6 @@ fn cause_report(
         rank: 0,
         folded: store.fold_of(cause),
         related: None,
-        repeats_theory: false,
         diagnosis: diagnosis.or_else(|| explained?.diagnosis.clone()),
         onset: onset.or_else(|| explained?.onset.clone()),
         onset_as_found: as_found.and_then(|it| it.onset.clone()),
