@@ -64,6 +64,12 @@ impl GrowthReport {
             Law::Steep => " The measured sizes are too few or too irregular for a law.",
         };
 
+        // The program prints SMT-LIB 2.6.
+        let spelling = match &self.dialect {
+            Some(dialect) => format!(" | mulstringfuzz convert - --dialect {dialect}"),
+            None => String::new(),
+        };
+
         let mut out =
             format!("The CPU time of {} {law}, where n is {measure}.{words}", plain(target));
         if let Some(function) = &self.function {
@@ -73,18 +79,11 @@ impl GrowthReport {
             out,
             " This is the script for n = {EXAMPLE_SIZE}:\n\n{}\n{}\n\
              Save this program as `{PROGRAM}` in an empty folder. \
-             `python3 {PROGRAM} {size} > instance.smt2` then writes a slow script:\n\n{}",
+             `python3 {PROGRAM} {size}{spelling} > instance.smt2` then writes a slow script:\n\n{}",
             fenced("smt2", self.example.trim_end()),
             self.table(target, reference),
             fenced("python", self.python.trim_end())
         );
-        if let Some(dialect) = &self.dialect {
-            let _ = writeln!(
-                out,
-                "\nThe program prints SMT-LIB 2.6. `mulstringfuzz convert --dialect {dialect}` spells \
-                 that for this target."
-            );
-        }
         out
     }
 
