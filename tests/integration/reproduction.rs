@@ -2,7 +2,6 @@
 //! shell, in a clean folder.
 
 use std::fs;
-use std::iter::once;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -52,25 +51,19 @@ fn result(ended: &Run) -> String {
     result.filter(|_| !printed.contains("(error")).unwrap_or(&printed).to_owned()
 }
 
-/// Only a report has the reference's command. A published defect without one takes it from another
-/// report of its list.
-fn reference_command(defect: &Path, reference: &str) -> String {
-    let mut folders = once(defect.to_owned()).chain(below(defect.parent().expect("a list")));
-    let report = folders.find_map(|it| fs::read_to_string(it.join("report.md")).ok());
-    let report = report.expect("a report");
+/// What the command in the issue of a growth defect writes.
+fn grow(issue: &str, page: &Page) -> Option<String> {
+    let program = *page.blocks_in("python").first()?;
+    let command = between(issue, "in an empty folder. `", " > instance.smt2`").expect("a command");
+    let command = command.replace("mulstringfuzz", "\"$0\"");
 
-    let start = format!("| {reference} |");
-    let row = report.lines().find(|line| line.starts_with(&start) && line.ends_with("` |"));
-    between(row.expect("a row"), "`", "`").expect("a command").to_owned()
-}
-
-/// What the program in the issue of a growth defect prints at the size of its title.
-fn grow(issue: &Page, title: &str) -> Option<String> {
-    let program = *issue.blocks_in("python").first()?;
-    let size = between(title.rsplit_once(": over ")?.1, " at n = ", ",")?;
-
-    let printed = std::process::Command::new("python3").args(["-c", program, size]).output();
-    Some(String::from_utf8(printed.expect("Python").stdout).expect("UTF-8"))
+    let folder = tempfile::tempdir().expect("a folder");
+    fs::write(folder.path().join("grow.py"), program).expect("a file");
+    let printed = std::process::Command::new("/bin/sh")
+        .args(["-c", &command, env!("CARGO_BIN_EXE_mulstringfuzz")])
+        .current_dir(folder.path())
+        .output();
+    Some(String::from_utf8(printed.expect("a shell").stdout).expect("UTF-8"))
 }
 
 /// The claims in a defect's folder that its commands do not show.
@@ -83,16 +76,9 @@ fn false_claims(defect: &Path) -> Vec<String> {
     let (before_answer, _) = title.split_once(" says ").expect("an answer");
     let reference = before_answer.rsplit(' ').next().expect("a reference");
     let answer = between(title, " says ", " in ").expect("an answer");
+    let of_reference = between(&issue, &format!("- Command of {reference}: `"), "`");
 
-    // Another defect's report may lack an option that this script needs, such as `--incremental`.
-    let is_version = reference.split('@').next() == target.split('@').next();
-    let of_reference = if is_version && !defect.join("report.md").is_file() {
-        command.to_owned()
-    } else {
-        reference_command(defect, reference)
-    };
-
-    let mut claims = vec![(reference.to_owned(), of_reference.as_str(), AMPLE, answer)];
+    let mut claims = vec![(reference.to_owned(), of_reference.expect("a command"), AMPLE, answer)];
     if title.contains(" gives up;") {
         claims.push((target.to_owned(), command, AMPLE, "unknown"));
     } else {
@@ -107,7 +93,7 @@ fn false_claims(defect: &Path) -> Vec<String> {
     }
 
     let page = Page::parse(&issue);
-    let script = grow(&page, title).unwrap_or_else(|| page.blocks_in("smt2")[0].to_owned());
+    let script = grow(&issue, &page).unwrap_or_else(|| page.blocks_in("smt2")[0].to_owned());
     let files = [("instance.smt2", script.as_str())];
     let check = |(name, command, seconds, expected): (String, &str, f64, &str)| {
         let mut said = String::new();

@@ -1,4 +1,5 @@
-(set-option :produce-models true)
-(declare-fun a () Int)
-(assert (distinct #b0000000000 (bvmul (bvsdiv #b0000000000 (bvmul (bvmul #b1111101010 #b1111101010) ((_ int2bv 10) (* a a)))) ((_ int2bv 10) (* a a)))))
+(declare-fun a () Real)
+(declare-fun b () Bool)
+(assert (xor (not (is_int a)) b))
+(assert (is_int (+ a a)))
 (check-sat)

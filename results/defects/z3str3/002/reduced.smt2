@@ -1,3 +1,4 @@
-(declare-fun a () Int)
-(assert (= 1 (str.len (int.to.str a))))
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (= (str.++ "R" b) (str.++ a b "j")))
 (check-sat)

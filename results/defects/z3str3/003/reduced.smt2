@@ -1,3 +1,4 @@
 (declare-fun a () String)
-(assert (str.in.re "VH(3C>bsIIVH" (re.* (str.to.re a))))
+(declare-fun b () String)
+(assert (str.contains b (str.++ "a" a)))
 (check-sat)

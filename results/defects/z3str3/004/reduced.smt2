@@ -1,4 +1,4 @@
 (declare-fun a () String)
-(declare-fun b () String)
-(assert (str.contains b (str.++ a "0")))
+(declare-fun b () Int)
+(assert (= (str.++ "a" a) (int.to.str b)))
 (check-sat)

@@ -1,4 +1,3 @@
 (declare-fun a () String)
-(declare-fun b () String)
-(assert (= (str.++ "}" b) (str.++ a b "l")))
+(assert (str.in.re "a(3C>bsIIVH" (re.loop (str.to.re a) 3)))
 (check-sat)

@@ -1,4 +1,5 @@
-(declare-fun a () String)
+(declare-fun a () Int)
 (declare-fun b () String)
-(assert (distinct (str.replace a "0" (str.++ "0" b b "0")) (str.++ b "a" b)))
+(declare-fun c () Bool)
+(assert (< 0 (str.len (ite c (str.++ b (str.substr "0" a 1)) (str.++ "a" (str.substr "0" a 1))))))
 (check-sat)

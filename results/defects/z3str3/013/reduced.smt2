@@ -1,6 +1,0 @@
-(declare-fun a () String)
-(declare-fun b () String)
-(declare-fun c () String)
-(assert (str.< a ""))
-(assert (not (distinct (str.++ a a c) c (str.++ c b a))))
-(check-sat)

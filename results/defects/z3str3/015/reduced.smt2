@@ -1,5 +1,0 @@
-(declare-fun a () String)
-(declare-fun b () String)
-(assert (str.prefixof "bab" a))
-(assert (not (str.prefixof a (str.++ "a" a a "a" b))))
-(check-sat)
