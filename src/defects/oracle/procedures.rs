@@ -1,53 +1,77 @@
 //! The documented options that make a solver use another procedure.
 
-use super::theory::Theory;
+use super::theory::Theory::{
+    self, Arrays, BitVectors, Datatypes, FloatingPoint, Functions, Incremental, LinearArithmetic,
+    NonlinearIntegers, NonlinearReals, Quantifiers, Sequences, Strings,
+};
+use Replaces::{Technique, WholeSolver};
 
-/// Z3's automatic configuration would turn MBQI on again.
-const WITHOUT_MBQI: &str = "smt.mbqi=false smt.auto_config=false";
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Replaces {
+    Technique,
+    /// The option avoids so much code that it cures unrelated faults.
+    WholeSolver,
+}
+
+/// An option, and the groups of theories in which it is tried. With no group it is always tried.
+struct Procedure(&'static str, Replaces, &'static [&'static [Theory]]);
+
+const STRINGS: &[Theory] = &[Strings, Sequences];
+const LINEAR: &[Theory] = &[LinearArithmetic, Functions];
+const NONLINEAR: &[Theory] = &[NonlinearIntegers, NonlinearReals];
+const INCREMENTAL: &[Theory] = &[Incremental];
+const QUANTIFIERS: &[Theory] = &[Quantifiers];
+const BITS: &[Theory] = &[BitVectors, FloatingPoint];
+const STRUCTURES: &[Theory] = &[Arrays, Datatypes];
+
+const Z3: &[Procedure] = &[
+    Procedure("smt.string_solver=seq", WholeSolver, &[STRINGS]),
+    Procedure("smt.arith.solver=2", WholeSolver, &[LINEAR, NONLINEAR, INCREMENTAL]),
+    Procedure("smt.ematching=false", Technique, &[QUANTIFIERS]),
+    // The automatic configuration would turn MBQI on again.
+    Procedure("smt.mbqi=false smt.auto_config=false", Technique, &[QUANTIFIERS]),
+    Procedure(
+        "tactic.default_tactic=smt",
+        WholeSolver,
+        &[LINEAR, NONLINEAR, INCREMENTAL, QUANTIFIERS, BITS, STRUCTURES],
+    ),
+    Procedure("sat.smt=true", WholeSolver, &[QUANTIFIERS, BITS, STRUCTURES]),
+    Procedure("smt.arith.nl.grobner=false", Technique, &[NONLINEAR, INCREMENTAL]),
+    Procedure("smt.arith.nl.nra=false", Technique, &[NONLINEAR, INCREMENTAL]),
+];
+
+const CVC5: &[Procedure] = &[
+    Procedure("--strings-fmf", Technique, &[STRINGS]),
+    Procedure("--no-strings-lazy-pp", Technique, &[STRINGS]),
+    Procedure("--nl-cov", Technique, &[NONLINEAR]),
+    Procedure("--no-nl-cov", Technique, &[NONLINEAR]),
+    Procedure("--enum-inst", Technique, &[QUANTIFIERS]),
+    Procedure("--mbqi", Technique, &[QUANTIFIERS]),
+    Procedure("--finite-model-find", Technique, &[QUANTIFIERS]),
+    Procedure("--bv-solver=bitblast-internal", WholeSolver, &[BITS]),
+    Procedure("--sat-solver=minisat", WholeSolver, &[]),
+    Procedure("--decision=internal", WholeSolver, &[]),
+];
 
 /// The options with which maintainers often reply to a report in this theory. Blanks separate
 /// options that only work together.
 pub(crate) fn other_procedures(family: &str, theory: Theory) -> Vec<&'static str> {
-    const Z3_ARITHMETIC: &[&str] = &["smt.arith.solver=2", "tactic.default_tactic=smt"];
-    const Z3_CORES: &[&str] = &["tactic.default_tactic=smt", "sat.smt=true"];
+    let procedures = match family {
+        "cvc5" => CVC5,
+        _ if family.starts_with("z3") => Z3,
+        _ => &[],
+    };
 
-    if family.starts_with("z3") {
-        match theory {
-            Theory::Strings | Theory::Sequences => vec!["smt.string_solver=seq"],
-            Theory::LinearArithmetic | Theory::Functions => Z3_ARITHMETIC.to_vec(),
-            Theory::NonlinearIntegers | Theory::NonlinearReals | Theory::Incremental => {
-                [Z3_ARITHMETIC, &["smt.arith.nl.grobner=false", "smt.arith.nl.nra=false"]].concat()
-            }
-            Theory::Quantifiers => [&["smt.ematching=false", WITHOUT_MBQI], Z3_CORES].concat(),
-            Theory::BitVectors | Theory::FloatingPoint | Theory::Arrays | Theory::Datatypes => {
-                Z3_CORES.to_vec()
-            }
-            Theory::Unchecked | Theory::Unrecorded => Vec::new(),
+    let mut options = Vec::new();
+    for &Procedure(option, _, groups) in procedures {
+        if groups.is_empty() || groups.iter().any(|it| it.contains(&theory)) {
+            options.push(option);
         }
-    } else if family == "cvc5" {
-        let of_theory: &[&str] = match theory {
-            Theory::Strings | Theory::Sequences => &["--strings-fmf", "--no-strings-lazy-pp"],
-            Theory::NonlinearIntegers | Theory::NonlinearReals => &["--nl-cov", "--no-nl-cov"],
-            Theory::Quantifiers => &["--enum-inst", "--mbqi", "--finite-model-find"],
-            Theory::BitVectors | Theory::FloatingPoint => &["--bv-solver=bitblast-internal"],
-            _ => &[],
-        };
-        [of_theory, &["--sat-solver=minisat", "--decision=internal"]].concat()
-    } else {
-        Vec::new()
     }
+    options
 }
 
-/// Whether an option of [`other_procedures`] avoids so much code that it cures unrelated faults.
 pub(crate) fn replaces_whole_solver(option: &str) -> bool {
-    [
-        "smt.string_solver=seq",
-        "smt.arith.solver=2",
-        "tactic.default_tactic=smt",
-        "sat.smt=true",
-        "--bv-solver=bitblast-internal",
-        "--sat-solver=minisat",
-        "--decision=internal",
-    ]
-    .contains(&option)
+    let mut procedures = Z3.iter().chain(CVC5);
+    procedures.any(|&Procedure(name, replaces, _)| name == option && replaces == WholeSolver)
 }
