@@ -14,7 +14,7 @@ use crate::defects::oracle::queries::to_query;
 use crate::defects::oracle::verification::{Trust, Verifiers};
 use crate::defects::reduce::property::not_quick;
 use crate::defects::reports::{Diagnosis, Onset, Robustness};
-use crate::defects::store::signature::{Pairing, Signature};
+use crate::defects::store::signature::Pairing;
 use crate::defects::store::{Dismissal, Entry, Fact};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
@@ -32,19 +32,26 @@ pub(super) struct Baseline<'a> {
 }
 
 /// How the target ends on a script.
-pub(super) enum Outcome {
+enum Outcome {
     Answers,
     Fails(Failure),
     /// It crashes, refuses the script or takes much memory.
     Other,
 }
 
-pub(super) struct Failure {
+struct Failure {
     symptom: Symptom,
     component: Option<Component>,
     /// The looping function, or the reason for `unknown`.
     place: Option<String>,
     robustness: Robustness,
+}
+
+/// What short runs show of the change between two releases that a script meets.
+#[derive(Default)]
+pub(super) struct Change {
+    pub(super) onset: Option<Onset>,
+    pub(super) diagnosis: Option<Diagnosis>,
 }
 
 impl Analysis<'_> {
@@ -136,27 +143,29 @@ impl Analysis<'_> {
         Ok(Some(Fact::Diagnosed(Box::new(signature))))
     }
 
-    /// Adds the onset and the diagnosis to the signature of a reduced script. They are measured
-    /// again, because a reduction can slip to another change.
-    pub(super) fn diagnose_witness(
+    /// Diagnoses a script that is known to be slow, so nothing dismisses it. Without `trust`, the
+    /// reference's answer is checked here.
+    pub(super) fn find_change(
         &self,
         script: &Script,
-        signature: &mut Signature,
-    ) -> Result<()> {
+        scan: Scan,
+        trust: Option<Trust>,
+    ) -> Result<Change> {
         let Some(baseline) = self.measure_baseline(script, self.solvers.reference())? else {
-            return Ok(());
+            return Ok(Change::default());
         };
 
-        signature.onset = self.find_onset(&baseline, Scan::All)?;
-        if let Outcome::Fails(failure) = self.observe_target(&baseline)? {
-            let trust = self.check_reference(&baseline)?;
-            let diagnosis = self.diagnose(&baseline, failure, trust, signature.onset.as_ref())?;
-            signature.set_diagnosis(diagnosis);
-        }
-        Ok(())
+        let onset = self.find_onset(&baseline, scan)?;
+        let Outcome::Fails(failure) = self.observe_target(&baseline)? else {
+            return Ok(Change { onset, diagnosis: None });
+        };
+
+        let trust = trust.map_or_else(|| self.check_reference(&baseline), Ok)?;
+        let diagnosis = self.diagnose(&baseline, failure, trust, onset.as_ref())?;
+        Ok(Change { onset, diagnosis: Some(diagnosis) })
     }
 
-    pub(super) fn diagnose(
+    fn diagnose(
         &self,
         baseline: &Baseline<'_>,
         failure: Failure,
@@ -217,7 +226,7 @@ impl Analysis<'_> {
         })
     }
 
-    pub(super) fn observe_target(&self, baseline: &Baseline<'_>) -> Result<Outcome> {
+    fn observe_target(&self, baseline: &Baseline<'_>) -> Result<Outcome> {
         let limit = LONGEST_SAMPLE.max(baseline.trial_limit).min(self.thresholds.limit);
         let sampled = self.solvers.sample_target(baseline.script, limit, self.work)?;
         let run = match sampled.run {

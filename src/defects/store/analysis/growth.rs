@@ -1,15 +1,13 @@
 //! Explains a confirmed growth defect as any other: by its first bad release and its cures.
 
-use super::diagnosis::Outcome;
+use super::diagnosis::Change;
 use super::onset::Scan;
 use super::{Analysis, Result};
 use crate::defects::growth::{Demand, Growing};
 use crate::defects::oracle::judge::thresholds::clearly_within;
 use crate::defects::oracle::verification::Trust;
-use crate::defects::reports::{Diagnosis, Onset};
 use crate::defects::store::event::Explained;
 use crate::defects::store::signature::{Pairing, Signature};
-use crate::smt::smtlib::script::Script;
 
 impl Analysis<'_> {
     /// All runs are on the size of the confirmation, which has shown how far to `trust` the answer.
@@ -22,7 +20,12 @@ impl Analysis<'_> {
         let analysis = self.fit_to_size(growing);
         let script = growing.script();
 
-        let (diagnosis, onset) = analysis.diagnose_size(&script, trust)?;
+        let Change { onset, diagnosis } = if analysis.pairing == Pairing::Releases {
+            analysis.find_change(&script, Scan::ToLastGood, Some(trust))?
+        } else {
+            Change::default()
+        };
+
         let cures = analysis.find_cures(&script, signature, diagnosis.as_ref())?;
         Ok(Explained { cures, diagnosis, onset, ..Explained::default() })
     }
@@ -36,26 +39,5 @@ impl Analysis<'_> {
         self.fit.least_trial = clearly_within(limit);
         self.thresholds.limit = limit;
         self
-    }
-
-    fn diagnose_size(
-        &self,
-        script: &Script,
-        trust: Trust,
-    ) -> Result<(Option<Diagnosis>, Option<Onset>)> {
-        if self.pairing != Pairing::Releases {
-            return Ok((None, None));
-        }
-        let Some(baseline) = self.measure_baseline(script, self.solvers.reference())? else {
-            return Ok((None, None));
-        };
-
-        let onset = self.find_onset(&baseline, Scan::ToLastGood)?;
-        let Outcome::Fails(failure) = self.observe_target(&baseline)? else {
-            return Ok((None, onset));
-        };
-
-        let diagnosis = self.diagnose(&baseline, failure, trust, onset.as_ref())?;
-        Ok((Some(diagnosis), onset))
     }
 }

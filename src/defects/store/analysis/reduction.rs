@@ -4,6 +4,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use super::narrowing::drop_unneeded_commands;
+use super::onset::Scan;
 use super::{Analysis, Result, SAMPLED};
 use crate::defects::explain::stacks::Shares;
 use crate::defects::known::{Modulo, Pattern};
@@ -121,7 +122,12 @@ impl Analysis<'_> {
         let mut signature = self.measure_signature(&script, missing)?;
         let mut shares = Shares::new();
         if self.pairing == Pairing::Releases {
-            self.diagnose_witness(&script, &mut signature)?;
+            // The candidate's diagnosis is not kept: a reduction can slip to another change.
+            let change = self.find_change(&script, Scan::All, None)?;
+            signature.onset = change.onset;
+            if let Some(diagnosis) = change.diagnosis {
+                signature.set_diagnosis(diagnosis);
+            }
         } else {
             let sampled = self.solvers.sample_target(
                 &script,
