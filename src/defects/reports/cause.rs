@@ -6,7 +6,7 @@ use std::fmt::{self, Write};
 use serde::{Deserialize, Serialize};
 
 use super::growth::GrowthReport;
-use super::related::Related;
+use super::related::{Overlap, Related};
 use super::{Diagnosis, Fold, Robustness};
 use crate::defects::explain::Location;
 use crate::defects::oracle::needs::Need;
@@ -39,6 +39,8 @@ pub(crate) struct CauseReport {
     pub(crate) folded: Option<Fold>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) related: Option<Related>,
+    #[serde(skip)]
+    pub(crate) overlap: Overlap,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) diagnosis: Option<Diagnosis>,
     /// Options with which the target answers.
@@ -88,13 +90,17 @@ impl CauseReport {
     /// Whether it is a growth defect that has no law, or that some seeds or orders do not show.
     pub(super) fn is_growth_doubtful(&self) -> bool {
         let has_no_law = self.growth.as_ref().is_some_and(|it| !it.law.is_fitted());
-        has_no_law || self.describe_forms_of_law().is_some()
+        has_no_law || self.robustness_of_law().is_some_and(|it| it != Robustness::Stable)
     }
 
-    /// A sentence on a law that depends on the script's form. Other defects have Fisher's test.
-    fn describe_forms_of_law(&self) -> Option<&'static str> {
+    /// How many forms of the script show a fitted law. Other defects have Fisher's test.
+    fn robustness_of_law(&self) -> Option<Robustness> {
         self.growth.as_ref().filter(|it| it.law.is_fitted())?;
-        match self.diagnosis.as_ref()?.robustness {
+        Some(self.diagnosis.as_ref()?.robustness)
+    }
+
+    fn describe_forms_of_law(&self) -> Option<&'static str> {
+        match self.robustness_of_law()? {
             Robustness::Stable => None,
             Robustness::Sensitive => Some("Only some other random seeds or orders show this."),
             Robustness::Luck => Some("No other random seed or order that was tried shows this."),

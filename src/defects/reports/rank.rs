@@ -1,7 +1,7 @@
 //! The order of defects: first what a maintainer will fix. Every list uses this order.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
@@ -89,33 +89,16 @@ pub(crate) fn split_folded<T>(
 /// Sorts defects, and notes each one's place.
 pub(crate) fn rank(defects: &mut [DefectReport]) {
     // The first order decides which of two alike defects keeps its place.
-    sort(defects, &BTreeSet::new());
+    sort(defects);
     relate(defects);
-    let repeating_theory = find_repeating_theory(defects);
-    sort(defects, &repeating_theory);
+    sort(defects);
 
     for (defect, place) in defects.iter_mut().zip(1..) {
         defect.cause.rank = place;
     }
 }
 
-/// The reported entries of the undiagnosed defects that follow one of their theory. They often lack
-/// the same technique. Growth counts as one further theory, so that it displaces no frequent cause.
-fn find_repeating_theory(defects: &[DefectReport]) -> BTreeSet<usize> {
-    let mut listed = BTreeSet::new();
-    let mut repeating = BTreeSet::new();
-
-    for DefectReport { cause, ids, .. } in defects {
-        let is_explained = cause.diagnosis.is_some() || cause.missing_rewrite;
-        let theory = cause.growth.is_none().then_some(cause.theory);
-        if !is_explained && cause.related.is_none() && !listed.insert(theory) {
-            repeating.insert(ids[0]);
-        }
-    }
-    repeating
-}
-
-fn sort(defects: &mut [DefectReport], repeating_theory: &BTreeSet<usize>) {
+fn sort(defects: &mut [DefectReport]) {
     defects.sort_by_key(|it| {
         (
             !it.is_confirmed(),
@@ -124,7 +107,7 @@ fn sort(defects: &mut [DefectReport], repeating_theory: &BTreeSet<usize>) {
             Reverse(it.severity.class),
             it.cause.is_growth_doubtful(),
             it.cause.support,
-            (it.cause.related.is_some(), repeating_theory.contains(&it.ids[0])),
+            it.cause.overlap,
             Reverse(it.severity.other_versions),
             Reverse(it.severity.members + it.cause.probable),
             it.severity.key(),

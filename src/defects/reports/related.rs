@@ -1,6 +1,8 @@
 //! Defects that one fix may cure together. The evidence is too weak to call them one defect, so
 //! each keeps its report, and a list only shows the others first.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use super::{CauseReport, DefectReport, Diagnosis};
@@ -16,20 +18,48 @@ pub(crate) struct Related {
     pub(crate) because: String,
 }
 
-/// Relates each confirmed defect of a sorted list to the first one that is like it, and that is not
-/// related to another itself.
-pub(super) fn relate(defects: &mut [DefectReport]) {
-    for position in 0..defects.len() {
-        let defect = &defects[position];
-        let relate_to = |higher: &DefectReport| {
-            let because = describe_likeness(&defect.cause, &higher.cause)?;
-            Some(Related { defect: higher.number, because })
-        };
+/// How much a defect has in common with those above it in a list.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Overlap {
+    #[default]
+    Nothing,
+    /// Unexplained defects of one theory often lack the same technique.
+    Theory,
+    Related,
+}
 
-        let mut unrelated = defects[..position].iter().filter(|it| it.cause.related.is_none());
-        let related = unrelated.find_map(relate_to).filter(|_| defect.is_confirmed());
-        defects[position].cause.related = related;
+/// Notes what each defect of a sorted list has in common with those above it.
+pub(super) fn relate(defects: &mut [DefectReport]) {
+    let mut theories = BTreeSet::new();
+
+    for position in 0..defects.len() {
+        let related = find_related(&defects[position], &defects[..position]);
+        let cause = &mut defects[position].cause;
+        let is_explained = cause.diagnosis.is_some() || cause.missing_rewrite;
+        // Growth counts as one further theory, so that it displaces no frequent cause.
+        let theory = cause.growth.is_none().then_some(cause.theory);
+
+        cause.overlap = if related.is_some() {
+            Overlap::Related
+        } else if is_explained || theories.insert(theory) {
+            Overlap::Nothing
+        } else {
+            Overlap::Theory
+        };
+        cause.related = related;
     }
+}
+
+/// The first higher defect that is like a confirmed one, and that is not related to another itself.
+fn find_related(defect: &DefectReport, higher: &[DefectReport]) -> Option<Related> {
+    if !defect.is_confirmed() {
+        return None;
+    }
+
+    higher.iter().filter(|it| it.cause.related.is_none()).find_map(|other| {
+        let because = describe_likeness(&defect.cause, &other.cause)?;
+        Some(Related { defect: other.number, because })
+    })
 }
 
 /// `None` if two causes share nothing, or begin apart.
