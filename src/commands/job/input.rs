@@ -65,7 +65,7 @@ fn read_pipe(pipe: &Path) -> io::Result<Arc<[u8]>> {
 }
 
 /// The bytes of a file, a pipe or standard input.
-pub(crate) fn bytes(file: &Path) -> io::Result<Vec<u8>> {
+fn bytes(file: &Path) -> io::Result<Vec<u8>> {
     all_of(open(file)?)
 }
 

@@ -66,7 +66,12 @@ fn stem_of(file: &Path) -> String {
 /// Whether this folder is a run directory, a triage or a hunt: of such a one only the defects and
 /// candidates are read.
 pub(crate) fn holds_defects(path: &Path) -> bool {
-    has_store(path) || WITH_CANDIDATES.iter().any(|name| path.join(name).is_dir())
+    is_result(path, WITH_CANDIDATES)
+}
+
+/// A run has its store before it has any of the folders `homes`.
+fn is_result(path: &Path, homes: &[&str]) -> bool {
+    has_store(path) || homes.iter().any(|name| path.join(name).is_dir())
 }
 
 /// The instances at these paths: a script itself (`-` is standard input), the scripts below a
@@ -102,14 +107,12 @@ fn gather(paths: &[impl AsRef<Path>], homes: &[&str]) -> anyhow::Result<Vec<Inst
 
 fn instances_in(path: &Path, homes: &[&str]) -> anyhow::Result<Vec<Instance>> {
     version::check(path)?;
-    let mut homes: Vec<PathBuf> = homes.iter().map(|name| path.join(name)).collect();
-    homes.retain(|home| home.is_dir());
-    if homes.is_empty() && !has_store(path) {
+    if !is_result(path, homes) {
         return Ok(scripts_at(path)?.iter().filter_map(|file| instance_of(file, path)).collect());
     }
 
     let mut folders = Vec::new();
-    for home in homes {
+    for home in homes.iter().map(|name| path.join(name)).filter(|it| it.is_dir()) {
         folders.extend(list(&home)?.into_iter().filter(|it| it.join(INSTANCE).is_file()));
     }
     Ok(folders.iter().map(|folder| Instance::in_folder(folder)).collect())
