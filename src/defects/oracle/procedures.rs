@@ -13,7 +13,7 @@ enum Replaces {
     WholeSolver,
 }
 
-/// An option, and the groups of theories in which it is tried. With no group it is always tried.
+/// An option, and the groups of theories in which it is tried.
 struct Procedure(&'static str, Replaces, &'static [&'static [Theory]]);
 
 const STRINGS: &[Theory] = &[Strings, Sequences];
@@ -23,6 +23,7 @@ const INCREMENTAL: &[Theory] = &[Incremental];
 const QUANTIFIERS: &[Theory] = &[Quantifiers];
 const BITS: &[Theory] = &[BitVectors, FloatingPoint];
 const STRUCTURES: &[Theory] = &[Arrays, Datatypes];
+const ALWAYS: &[&[Theory]] = &[];
 
 const Z3: &[Procedure] = &[
     Procedure("smt.string_solver=seq", WholeSolver, &[STRINGS]),
@@ -49,8 +50,8 @@ const CVC5: &[Procedure] = &[
     Procedure("--mbqi", Technique, &[QUANTIFIERS]),
     Procedure("--finite-model-find", Technique, &[QUANTIFIERS]),
     Procedure("--bv-solver=bitblast-internal", WholeSolver, &[BITS]),
-    Procedure("--sat-solver=minisat", WholeSolver, &[]),
-    Procedure("--decision=internal", WholeSolver, &[]),
+    Procedure("--sat-solver=minisat", WholeSolver, ALWAYS),
+    Procedure("--decision=internal", WholeSolver, ALWAYS),
 ];
 
 /// The options with which maintainers often reply to a report in this theory. Blanks separate
@@ -64,7 +65,7 @@ pub(crate) fn other_procedures(family: &str, theory: Theory) -> Vec<&'static str
 
     let mut options = Vec::new();
     for &Procedure(option, _, groups) in procedures {
-        if groups.is_empty() || groups.iter().any(|it| it.contains(&theory)) {
+        if groups == ALWAYS || groups.iter().any(|it| it.contains(&theory)) {
             options.push(option);
         }
     }

@@ -69,7 +69,7 @@ pub(crate) fn holds_defects(path: &Path) -> bool {
     is_result(path, WITH_CANDIDATES)
 }
 
-/// A run has its store before it has any of the folders `homes`.
+/// Whether it has a store or one of the folders `homes`. A new run has only the store.
 fn is_result(path: &Path, homes: &[&str]) -> bool {
     has_store(path) || homes.iter().any(|name| path.join(name).is_dir())
 }

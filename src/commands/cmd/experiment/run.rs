@@ -61,7 +61,7 @@ pub struct RunArgs {
     /// Solver CPU time for each run; overrides the scale
     #[arg(long, value_name = "TIME", value_parser = parse_duration)]
     solver_budget: Option<Duration>,
-    /// The master seed of the first repeat; overrides the specification
+    /// The random seed of the first repeat; overrides the specification
     #[arg(long, value_name = "N")]
     seed: Option<u64>,
     /// A file with more solver profiles

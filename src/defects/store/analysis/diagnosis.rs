@@ -49,7 +49,7 @@ struct Failure {
 
 /// What short runs show of the change between two releases that a script meets.
 #[derive(Default)]
-pub(super) struct Change {
+pub(super) struct Diagnosed {
     pub(super) onset: Option<Onset>,
     pub(super) diagnosis: Option<Diagnosis>,
 }
@@ -145,24 +145,24 @@ impl Analysis<'_> {
 
     /// Diagnoses a script that is known to be slow, so nothing dismisses it. Without `trust`, the
     /// reference's answer is checked here.
-    pub(super) fn find_change(
+    pub(super) fn diagnose_slow_script(
         &self,
         script: &Script,
         scan: Scan,
         trust: Option<Trust>,
-    ) -> Result<Change> {
+    ) -> Result<Diagnosed> {
         let Some(baseline) = self.measure_baseline(script, self.solvers.reference())? else {
-            return Ok(Change::default());
+            return Ok(Diagnosed::default());
         };
 
         let onset = self.find_onset(&baseline, scan)?;
         let Outcome::Fails(failure) = self.observe_target(&baseline)? else {
-            return Ok(Change { onset, diagnosis: None });
+            return Ok(Diagnosed { onset, diagnosis: None });
         };
 
         let trust = trust.map_or_else(|| self.check_reference(&baseline), Ok)?;
         let diagnosis = self.diagnose(&baseline, failure, trust, onset.as_ref())?;
-        Ok(Change { onset, diagnosis: Some(diagnosis) })
+        Ok(Diagnosed { onset, diagnosis: Some(diagnosis) })
     }
 
     fn diagnose(

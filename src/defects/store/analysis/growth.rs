@@ -1,6 +1,6 @@
 //! Explains a confirmed growth defect as any other: by its first bad release and its cures.
 
-use super::diagnosis::Change;
+use super::diagnosis::Diagnosed;
 use super::onset::Scan;
 use super::{Analysis, Result};
 use crate::defects::growth::{Demand, Growing};
@@ -20,10 +20,10 @@ impl Analysis<'_> {
         let analysis = self.fit_to_size(growing);
         let script = growing.script();
 
-        let Change { onset, diagnosis } = if analysis.pairing == Pairing::Releases {
-            analysis.find_change(&script, Scan::ToLastGood, Some(trust))?
+        let Diagnosed { onset, diagnosis } = if analysis.pairing == Pairing::Releases {
+            analysis.diagnose_slow_script(&script, Scan::ToLastGood, Some(trust))?
         } else {
-            Change::default()
+            Diagnosed::default()
         };
 
         let cures = analysis.find_cures(&script, signature, diagnosis.as_ref())?;

@@ -123,9 +123,9 @@ impl Analysis<'_> {
         let mut shares = Shares::new();
         if self.pairing == Pairing::Releases {
             // The candidate's diagnosis is not kept: a reduction can slip to another change.
-            let change = self.find_change(&script, Scan::All, None)?;
-            signature.onset = change.onset;
-            if let Some(diagnosis) = change.diagnosis {
+            let diagnosed = self.diagnose_slow_script(&script, Scan::All, None)?;
+            signature.onset = diagnosed.onset;
+            if let Some(diagnosis) = diagnosed.diagnosis {
                 signature.set_diagnosis(diagnosis);
             }
         } else {
