@@ -93,7 +93,7 @@ impl Run {
     }
 
     /// Whether it is bad on a query that one of the `earlier` runs answers.
-    fn has_lost_query(&self, earlier: &[Run], measure: Measure) -> bool {
+    fn has_lost_query(&self, earlier: &[&Run], measure: Measure) -> bool {
         let is_answered =
             |query| earlier.iter().any(|it| it.cell(query).verdict == Verdict::Answers);
         let is_bad = |query: usize| self.cells[query].verdict.is_bad(measure) == Some(true);
@@ -111,6 +111,12 @@ impl Run {
     }
 }
 
+/// Whether `late` is the same or a newer version of `early`. Only then is a failure a regression.
+fn is_followed_by(early: &dyn Prover, late: &dyn Prover) -> bool {
+    early.family() == late.family()
+        && Version::number_in(early.version()) <= Version::number_in(late.version())
+}
+
 impl Row {
     /// The row of the first query with a regression, else with a contradiction, a bad solver or no
     /// answer; else of the last. A warm-up that nobody decides does not count.
@@ -120,7 +126,11 @@ impl Row {
         provers: &[&dyn Prover],
         measure: Measure,
     ) -> Row {
-        let has_loss = |solver: usize| runs[solver].has_lost_query(&runs[..solver], measure);
+        let has_loss = |late: usize| {
+            let versions = (0..late).filter(|&early| is_followed_by(provers[early], provers[late]));
+            let earlier: Vec<&Run> = versions.map(|early| &runs[early]).collect();
+            runs[late].has_lost_query(&earlier, measure)
+        };
         let losses: Vec<bool> = (0..runs.len()).map(has_loss).collect();
         let at = |query| {
             let cells = runs.iter().map(|run| run.at(query)).collect();
@@ -216,12 +226,7 @@ impl Row {
         let is = |index: usize, bad: bool| {
             cells[index].verdict.is_bad(measure) == Some(bad) && !is_doubtful(&cells[index])
         };
-        // That one solver is bad where another is good, or an older version where a newer one is,
-        // is no regression.
-        let follows = |early: usize, late: usize| {
-            let version = |index: usize| Version::number_in(provers[index].version());
-            provers[early].family() == provers[late].family() && version(early) <= version(late)
-        };
+        let follows = |early: usize, late: usize| is_followed_by(provers[early], provers[late]);
         let bad = (0..cells.len()).find(|&index| is(index, true));
         let good_after = |bad: usize| {
             (bad..cells.len())
@@ -255,7 +260,10 @@ mod tests {
 
     /// The first good version after the second, which is stuck on the first of two queries. Each
     /// of the others answers that one, and has this verdict on the second.
-    fn find_first_good([oldest, third, newest]: [Verdict; 3]) -> Option<String> {
+    fn find_first_good(
+        first_solver: &'static str,
+        [oldest, third, newest]: [Verdict; 3],
+    ) -> Option<String> {
         let run = |verdicts: [Verdict; 2]| {
             let cell = |verdict| Cell { verdict, ..Cell::failed(String::new()) };
             Run { cells: verdicts.map(cell).into(), ..Run::default() }
@@ -267,7 +275,8 @@ mod tests {
             run([Verdict::Answers, newest]),
         ];
 
-        let solvers = ["z3@1", "z3@2", "z3@3", "z3@4"].map(|it| Scripted::new(it, |_| Answer::Sat));
+        let names = [first_solver, "z3@2", "z3@3", "z3@4"];
+        let solvers = names.map(|it| Scripted::new(it, |_| Answer::Sat));
         let provers: Vec<&dyn Prover> = solvers.iter().map(|it| it as &dyn Prover).collect();
         let script = Script::read("(check-sat)(check-sat)");
         let subject = Subject { name: "a".to_owned(), script, assignment: None };
@@ -278,9 +287,15 @@ mod tests {
     #[test]
     fn a_version_that_has_lost_another_query_is_not_good_again() {
         for loss in [Verdict::Slow, Verdict::Fails] {
-            let first_good = find_first_good([Verdict::Answers, loss, Verdict::Answers]);
+            let first_good = find_first_good("z3@1", [Verdict::Answers, loss, Verdict::Answers]);
             assert_eq!(first_good.as_deref(), Some("z3@4"));
         }
-        assert_eq!(find_first_good([Verdict::Slow; 3]).as_deref(), Some("z3@3"));
+        assert_eq!(find_first_good("z3@1", [Verdict::Slow; 3]).as_deref(), Some("z3@3"));
+    }
+
+    #[test]
+    fn a_query_that_only_another_solver_answers_is_not_lost() {
+        let second_query = [Verdict::Answers, Verdict::Slow, Verdict::Slow];
+        assert_eq!(find_first_good("cvc5@1", second_query).as_deref(), Some("z3@3"));
     }
 }
