@@ -10,7 +10,7 @@ use crate::defects::explain::{Growth, WhereTime};
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::performance::{Confirmed, NotConfirmed};
 use crate::defects::reduce::size::Size;
-use crate::defects::reports::severity::Severity;
+use crate::defects::reports::severity::{NO_ANSWER, Severity};
 use crate::defects::reports::{DefectReport, markdown};
 pub use crate::defects::reports::{Member, PatternReport};
 use crate::support::markdown::plain_cell;
@@ -163,7 +163,17 @@ impl Defect {
         match (&self.confirmed, &self.not_confirmed) {
             (None, _) if self.confirmed_by_run => "by the run",
             (None, None) => "not tried",
-            (confirmed, _) => self.severity.label_by(now(confirmed.as_ref())),
+            (confirmed, _) => self.name_class(now(confirmed.as_ref())),
+        }
+    }
+
+    /// The released interface has two words for the class that lists call `no answer`.
+    fn name_class(&self, confirmed: Option<&Confirmed>) -> &'static str {
+        let has_no_seeds = confirmed.is_some_and(|it| it.profile.seeds == 0);
+        match self.severity.label_by(confirmed) {
+            NO_ANSWER if has_no_seeds => "confirmed",
+            NO_ANSWER => self.severity.label(),
+            label => label,
         }
     }
 
@@ -229,6 +239,7 @@ impl From<DefectReport> for Defect {
 #[cfg(test)]
 pub(super) mod tests {
     use super::*;
+    use crate::defects::reports::issue::tests::confirmed;
 
     /// A defect that nobody tried to confirm, found as `name`.
     pub(crate) fn untried(number: usize, name: &str) -> Defect {
@@ -257,6 +268,19 @@ pub(super) mod tests {
             versions: None,
             where_time_goes: None,
             growth: None,
+        }
+    }
+
+    #[test]
+    fn a_timeout_keeps_its_released_label() {
+        for (seeds, label) in [(10, "stable"), (0, "confirmed")] {
+            let mut confirmed = confirmed("z3@5.4.1");
+            confirmed.profile.seeds = seeds;
+            let severity = Severity::of(Some(&confirmed), 0, 3, 1);
+
+            let defect =
+                Defect { severity, confirmed: Some(Known::Now(confirmed)), ..untried(1, "a") };
+            assert_eq!(defect.label(), label);
         }
     }
 

@@ -6,6 +6,9 @@ use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::profile::Stability;
 use crate::solvers::solver::answer::Answer;
 
+/// What lists call a defect of the highest class on which the target times out.
+pub(crate) const NO_ANSWER: &str = "no answer";
+
 /// How the target fails on a confirmed defect. The numbers are stored in [`Severity::class`].
 #[derive(Clone, Copy)]
 pub(crate) enum Class {
@@ -69,7 +72,7 @@ impl Severity {
     /// The word that lists use. In the highest class it says how the target fails.
     pub(crate) fn label_by(&self, confirmed: Option<&Confirmed>) -> &'static str {
         match confirmed.filter(|_| self.class == Class::Stable as u8) {
-            Some(confirmed) => confirmed.symptom().name_class().unwrap_or("no answer"),
+            Some(confirmed) => confirmed.symptom().name_class().unwrap_or(NO_ANSWER),
             None => self.label(),
         }
     }
