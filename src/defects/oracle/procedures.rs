@@ -2,7 +2,7 @@
 
 use super::theory::Theory::{
     self, Arrays, BitVectors, Datatypes, FloatingPoint, Functions, Incremental, LinearArithmetic,
-    NonlinearIntegers, NonlinearReals, Quantifiers, Sequences, Strings,
+    NonlinearIntegers, NonlinearReals, Quantifiers, Sequences, Strings, Unchecked, Unrecorded,
 };
 use Replaces::{Technique, WholeSolver};
 
@@ -23,7 +23,9 @@ const INCREMENTAL: &[Theory] = &[Incremental];
 const QUANTIFIERS: &[Theory] = &[Quantifiers];
 const BITS: &[Theory] = &[BitVectors, FloatingPoint];
 const STRUCTURES: &[Theory] = &[Arrays, Datatypes];
-const ALWAYS: &[&[Theory]] = &[];
+const UNKNOWN: &[Theory] = &[Unchecked, Unrecorded];
+const ALL: &[&[Theory]] =
+    &[STRINGS, LINEAR, NONLINEAR, INCREMENTAL, QUANTIFIERS, BITS, STRUCTURES, UNKNOWN];
 
 const Z3: &[Procedure] = &[
     Procedure("smt.string_solver=seq", WholeSolver, &[STRINGS]),
@@ -50,8 +52,8 @@ const CVC5: &[Procedure] = &[
     Procedure("--mbqi", Technique, &[QUANTIFIERS]),
     Procedure("--finite-model-find", Technique, &[QUANTIFIERS]),
     Procedure("--bv-solver=bitblast-internal", WholeSolver, &[BITS]),
-    Procedure("--sat-solver=minisat", WholeSolver, ALWAYS),
-    Procedure("--decision=internal", WholeSolver, ALWAYS),
+    Procedure("--sat-solver=minisat", WholeSolver, ALL),
+    Procedure("--decision=internal", WholeSolver, ALL),
 ];
 
 /// The options with which maintainers often reply to a report in this theory. Blanks separate
@@ -65,7 +67,7 @@ pub(crate) fn other_procedures(family: &str, theory: Theory) -> Vec<&'static str
 
     let mut options = Vec::new();
     for &Procedure(option, _, groups) in procedures {
-        if groups == ALWAYS || groups.iter().any(|it| it.contains(&theory)) {
+        if groups.iter().any(|it| it.contains(&theory)) {
             options.push(option);
         }
     }
