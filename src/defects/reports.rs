@@ -33,5 +33,4 @@ pub(crate) use dropped::{Dropped, Reason};
 pub use list::{Conditions, Stopped};
 pub(crate) use list::{Finding, List, Target};
 pub(crate) use rank::Fold;
-pub(crate) use related::Overlap;
 pub(crate) use unreduced::UnreducedCause;

@@ -6,7 +6,7 @@ use std::fmt::{self, Write};
 use serde::{Deserialize, Serialize};
 
 use super::growth::GrowthReport;
-use super::related::{Overlap, Related};
+use super::related::Related;
 use super::{Diagnosis, Fold, Robustness};
 use crate::defects::explain::Location;
 use crate::defects::oracle::needs::Need;
@@ -39,8 +39,10 @@ pub(crate) struct CauseReport {
     pub(crate) folded: Option<Fold>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) related: Option<Related>,
+    /// Whether it and a higher defect of its theory are unexplained. Such defects often lack the
+    /// same technique.
     #[serde(skip)]
-    pub(crate) overlap: Overlap,
+    pub(crate) repeats_theory: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) diagnosis: Option<Diagnosis>,
     /// Options with which the target answers.
@@ -91,6 +93,13 @@ impl CauseReport {
     pub(super) fn is_growth_doubtful(&self) -> bool {
         let has_no_law = self.growth.as_ref().is_some_and(|it| !it.law.is_fitted());
         has_no_law || self.robustness_of_law().is_some_and(|it| it != Robustness::Stable)
+    }
+
+    /// Whether its law may count as evidence of a regression.
+    pub(super) fn has_reliable_law(&self) -> bool {
+        self.folded.is_none()
+            && self.growth.as_ref().is_some_and(|it| it.law.is_fitted())
+            && self.robustness_of_law() != Some(Robustness::Luck)
     }
 
     /// How many forms of the script show a fitted law. Other defects have Fisher's test.
@@ -333,7 +342,29 @@ impl fmt::Display for Culprit {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
+    use crate::defects::growth::Law;
+
+    #[test]
+    fn a_law_that_no_other_form_shows_is_not_reliable() {
+        for (robustness, is_reliable) in [("stable", true), ("sensitive", true), ("luck", false)] {
+            let stored = json!({
+                "growth": {
+                    "law": Law::Polynomial { degree: 2.0 }, "measure": "", "size": 3, "sizes": [],
+                    "example": "", "python": "",
+                },
+                "diagnosis": {
+                    "last_good": "1", "first_bad": "2", "robustness": robustness,
+                    "answer": "verified",
+                },
+            });
+
+            let cause: CauseReport = serde_json::from_value(stored).expect("a cause");
+            assert_eq!(cause.has_reliable_law(), is_reliable, "{robustness}");
+        }
+    }
 
     #[test]
     fn the_releases_of_the_unreduced_script_are_named_as_such() {

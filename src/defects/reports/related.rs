@@ -18,16 +18,6 @@ pub(crate) struct Related {
     pub(crate) because: String,
 }
 
-/// How much a defect has in common with those above it in a list.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Overlap {
-    #[default]
-    Nothing,
-    /// Unexplained defects of one theory often lack the same technique.
-    Theory,
-    Related,
-}
-
 /// Notes what each defect of a sorted list has in common with those above it.
 pub(super) fn relate(defects: &mut [DefectReport]) {
     let mut theories = BTreeSet::new();
@@ -39,13 +29,9 @@ pub(super) fn relate(defects: &mut [DefectReport]) {
         // Growth counts as one further theory, so that it displaces no frequent cause.
         let theory = cause.growth.is_none().then_some(cause.theory);
 
-        cause.overlap = if related.is_some() {
-            Overlap::Related
-        } else if is_explained || theories.insert(theory) {
-            Overlap::Nothing
-        } else {
-            Overlap::Theory
-        };
+        if related.is_none() && !is_explained {
+            cause.repeats_theory = !theories.insert(theory);
+        }
         cause.related = related;
     }
 }

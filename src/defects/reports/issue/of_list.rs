@@ -66,9 +66,8 @@ impl List {
     }
 
     fn find_basis(&self, defect: &DefectReport) -> Basis {
-        let growth = defect.cause.growth.as_ref().filter(|_| defect.cause.folded.is_none());
         // A law compares the target with the reference, and with no other version.
-        let has_law = self.target.has_versions && growth.is_some_and(|it| it.law.is_fitted());
+        let has_law = self.target.has_versions && defect.cause.has_reliable_law();
 
         match &defect.comparison {
             Some(comparison) => Basis::Forms(comparison.clone()),
