@@ -200,7 +200,7 @@ fn the_glossary_is_short_and_no_page_or_help_has_a_second_word_for_its_terms() {
         "instance",
         "ladder",
         "provisional",
-        "remedy",
+        "remed",
         "witness",
     ];
 
