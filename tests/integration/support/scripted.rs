@@ -16,6 +16,7 @@ use mulstringfuzz::evaluate::{Evaluate, EvaluateError};
 use mulstringfuzz::generator::stringfuzz::Stringbreak;
 use mulstringfuzz::generator::{Generator, Grammar, Parameters, StringGenerator, Swarm};
 use mulstringfuzz::oracle::machine::Machine;
+use mulstringfuzz::oracle::performance::{RunRow, Step};
 use mulstringfuzz::record::format::{Environment, LineTable};
 use mulstringfuzz::record::{
     OBSERVATION_LOG, ObservationLog, Recorder, RunDirectory, names, read_lines,
@@ -152,6 +153,25 @@ pub(crate) fn lines() -> LineTable {
 pub(crate) fn config(toml: &str) -> Config {
     let settings: Settings = toml::from_str(toml).expect("settings");
     Config::resolve(settings).expect("configuration")
+}
+
+/// A confirmation's run that takes no time. Confirmations get a share of the elapsed time, and a
+/// scripted search may take only milliseconds.
+pub(crate) fn instant_run() -> RunRow {
+    RunRow {
+        step: Step::Reference(0),
+        solver: "reference".into(),
+        version: "1".into(),
+        command: "reference".into(),
+        seed: None,
+        limit_seconds: 2.0,
+        timed: Timed {
+            answer: Answer::Sat,
+            cpu_seconds: 0.0,
+            wall_seconds: 0.0,
+            peak_memory_bytes: 0,
+        },
+    }
 }
 
 /// What a test may choose besides the configuration.

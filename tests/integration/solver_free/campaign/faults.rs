@@ -3,12 +3,13 @@
 
 use super::learning::Teacher;
 use crate::support::faults::{Kind, at_change};
-use crate::support::scripted::{Options, assert_same_results, config, read, resume, run};
+use crate::support::scripted::{
+    Options, assert_same_results, config, instant_run, read, resume, run,
+};
 use crate::support::sweep::Sweep;
 use mulstringfuzz::campaign::{CampaignError, Confirm, Report};
-use mulstringfuzz::evaluate::individual::Timed;
 use mulstringfuzz::oracle::OracleError;
-use mulstringfuzz::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRow, Step, Verdict};
+use mulstringfuzz::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRow, Verdict};
 use mulstringfuzz::record::read_lessons;
 use mulstringfuzz::smtlib::script::Script;
 use mulstringfuzz::solver::answer::Answer;
@@ -34,20 +35,7 @@ impl Confirm for Doubter {
         on_run: &(dyn Fn(&RunRow) + Sync),
         _: &Interrupt,
     ) -> Result<Verdict, OracleError> {
-        let run = RunRow {
-            step: Step::Reference(0),
-            solver: "reference".into(),
-            version: "1".into(),
-            command: "reference".into(),
-            seed: None,
-            limit_seconds: 2.0,
-            timed: Timed {
-                answer: Answer::Sat,
-                cpu_seconds: 0.001,
-                wall_seconds: 0.001,
-                peak_memory_bytes: 0,
-            },
-        };
+        let run = instant_run();
         assert!(known.len() <= 1, "a run that was made is not made again");
         if known.is_empty() {
             on_run(&run);

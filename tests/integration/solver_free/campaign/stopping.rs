@@ -1,13 +1,12 @@
 //! Why a run stops, and what it leaves.
 
 use crate::support::scripted::{
-    Fault, Options, assert_same_results, config, read, replay, resume, run,
+    Fault, Options, assert_same_results, config, instant_run, read, replay, resume, run,
 };
 use crate::support::timing::{option, wait_until, with_enough_time};
 use mulstringfuzz::campaign::{Confirm, StopReason};
-use mulstringfuzz::evaluate::individual::Timed;
 use mulstringfuzz::oracle::OracleError;
-use mulstringfuzz::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRow, Step, Verdict};
+use mulstringfuzz::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRow, Verdict};
 use mulstringfuzz::smtlib::script::Script;
 use mulstringfuzz::solver::answer::Answer;
 use mulstringfuzz::solver::process::Interrupt;
@@ -162,20 +161,7 @@ impl Confirm for Sceptic {
         _: &Interrupt,
     ) -> Result<Verdict, OracleError> {
         assert!(script.assertions().next().is_some() && known.is_empty());
-        let run = RunRow {
-            step: Step::Reference(0),
-            solver: "reference".into(),
-            version: "1".into(),
-            command: "reference".into(),
-            seed: None,
-            limit_seconds: 2.0,
-            timed: Timed {
-                answer: Answer::Sat,
-                cpu_seconds: 0.001,
-                wall_seconds: 0.001,
-                peak_memory_bytes: 0,
-            },
-        };
+        let run = instant_run();
         on_run(&run);
         let first = self.0.fetch_add(1, Ordering::Relaxed) == 0;
         let reason = if first { Reason::TargetEnds(Answer::Sat) } else { Reason::Unverified };
