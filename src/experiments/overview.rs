@@ -18,6 +18,13 @@ pub(crate) struct Standing<'a> {
     pub(crate) planned_seconds: f64,
 }
 
+impl Standing<'_> {
+    /// A finished run's process needs a moment to end.
+    fn has_ended(&self) -> bool {
+        self.state.phase == Phase::Finished && !self.state.running
+    }
+}
+
 /// Where all runs stand at one moment.
 #[derive(Clone, Debug)]
 pub(crate) struct Overview<'a> {
@@ -33,8 +40,7 @@ impl<'a> Overview<'a> {
         Self::read_again(folder, None)
     }
 
-    /// Reads the states of those that were not finished when `earlier` was read: what is finished
-    /// stays so.
+    /// Reads only the states that may have changed since `earlier` was read.
     pub(crate) fn read_again(
         folder: &'a ExperimentFolder,
         earlier: Option<&Self>,
@@ -43,8 +49,8 @@ impl<'a> Overview<'a> {
         let mut tasks = Vec::new();
         for task in plan.tasks() {
             let known = earlier.and_then(|earlier| earlier.tasks.get(task.index));
-            if let Some(finished) = known.filter(|known| known.state.phase == Phase::Finished) {
-                tasks.push(finished.clone());
+            if let Some(ended) = known.filter(|known| known.has_ended()) {
+                tasks.push(ended.clone());
                 continue;
             }
             let state = folder.state_of(&task)?;
@@ -112,12 +118,29 @@ mod tests {
         overview.left().map(|left| left.as_secs_f64())
     }
 
-    #[test]
-    fn the_time_left_is_that_of_what_is_done_so_far() {
+    fn plan_three_runs() -> Plan {
         let plan = "title = ''\nreproduces = ''\nbaseline = 'a'\ncompute = []\nscale = 's'\n\
                     seed = 1\nrepeats = 3\nmeasure-limit = '1s'\nsettings = {}\n\
                     arm = [{ name = 'a' }]";
-        let plan: Plan = toml::from_str(plan).unwrap();
+        toml::from_str(plan).unwrap()
+    }
+
+    #[test]
+    fn a_finished_run_is_read_again_until_its_process_has_ended() {
+        let folder = ExperimentFolder::with_plan(Path::new("/nonexistent"), plan_three_runs());
+        let mut earlier = Overview::read(&folder).unwrap();
+        earlier.tasks[0].state.phase = Phase::Finished;
+        earlier.tasks[1].state.phase = Phase::Finished;
+        earlier.tasks[1].state.running = true;
+
+        let now = Overview::read_again(&folder, Some(&earlier)).unwrap();
+        assert_eq!(now.running(), 0);
+        assert_eq!(now.tasks[0].state.phase, Phase::Finished);
+    }
+
+    #[test]
+    fn the_time_left_is_that_of_what_is_done_so_far() {
+        let plan = plan_three_runs();
         // 200 of 300 are left, which took 1.5 times as long as planned, for two processes.
         assert_eq!(
             left(&plan, [(0.5, true, 70.0), (0.5, true, 80.0), (0.0, false, 0.0)]),
