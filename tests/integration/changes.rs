@@ -5,18 +5,8 @@ use std::time::Duration;
 use serde_json::json;
 
 use crate::support::folder::{Folder, has};
+use crate::support::regressions::{ALSO_SLOW, GIVES_UP_ON_STRINGS, SLOW};
 use crate::support::timing::{limit_for, option};
-
-/// The new string solver of Z3 5.5.0 loops on the first two, and gives up on the third.
-const STRINGS: [&str; 3] = [
-    "(assert (not (str.prefixof (str.++ a b) b)))",
-    "(assert (<= (str.len a) (str.len b)))(assert (str.contains a b))(assert (not (= b a)))",
-    r#"(assert (=> (str.contains "01" a) false))(assert (= 0 (str.len a)))"#,
-];
-
-fn of_strings(assertions: &str) -> String {
-    format!("(declare-const a String)(declare-const b String){assertions}(check-sat)")
-}
 
 fn limits(reference: &str, script: &str) -> String {
     let limit = option(limit_for(reference, script, Duration::from_secs(1)));
@@ -26,8 +16,8 @@ fn limits(reference: &str, script: &str) -> String {
 #[test]
 fn a_new_string_solver_is_one_defect_and_a_wrong_reference_is_none() {
     let folder = Folder::new("", &["z3@4.15.4", "z3@5.4.2", "z3@5.5.0", "cvc5@1.4.2"]);
-    for (number, assertions) in STRINGS.iter().enumerate() {
-        folder.write(&format!("in/{number}.smt2"), of_strings(assertions));
+    for (number, script) in [SLOW, ALSO_SLOW, GIVES_UP_ON_STRINGS].iter().enumerate() {
+        folder.write(&format!("in/{number}.smt2"), script);
     }
     folder.write(
         "in/wrong.smt2",
@@ -35,7 +25,7 @@ fn a_new_string_solver_is_one_defect_and_a_wrong_reference_is_none() {
          (assert (= (lambda ((i Int)) (ite a 1 0)) (store (lambda ((i Int)) i) 0 0)))(check-sat)",
     );
 
-    let limits = limits("z3@4.15.4", &of_strings(STRINGS[1]));
+    let limits = limits("z3@4.15.4", ALSO_SLOW);
     let list = folder.json(&format!("triage in --target z3@5.5.0 {limits} --no-explain --out t"));
 
     assert_eq!(list["defects"].as_array().map(Vec::len), Some(1), "{list}");
@@ -44,7 +34,8 @@ fn a_new_string_solver_is_one_defect_and_a_wrong_reference_is_none() {
     has(
         &folder.read("t/triage.md"),
         &[
-            "| the string solver (5.4.2 → 5.5.0): `str.prefixof` |",
+            "| the string solver (5.4.2 → 5.5.0): ",
+            "`str.in_re` |",
             "wrong: the reference has a fault",
         ],
     );
@@ -79,15 +70,15 @@ fn a_changed_default_is_named_and_an_experimental_operator_is_ranked_last() {
 #[test]
 #[ignore = "a long check"]
 fn a_known_change_covers_its_component_until_the_solver_is_built_again() {
-    let folder = Folder::new(&of_strings(STRINGS[0]), &["z3@5.4.2", "z3@5.5.0", "cvc5@1.4.2"]);
-    folder.write("b.smt2", of_strings(STRINGS[1]));
+    let folder = Folder::new(SLOW, &["z3@5.4.2", "z3@5.5.0", "cvc5@1.4.2"]);
+    folder.write("b.smt2", ALSO_SLOW);
     folder.link("z3", "z3@5.5.0");
     std::fs::create_dir(folder.path("nights")).expect("a folder");
 
     let fuzz = format!(
         "fuzz --target ./z3 {} --evaluations 1 --jobs 1 --no-hunt --no-triage --known nights \
          --fail-on-regression",
-        limits("z3@5.4.2", &of_strings(STRINGS[1]))
+        limits("z3@5.4.2", ALSO_SLOW)
     );
     folder.ends(1, &format!("{fuzz} --seeds a.smt2 --out nights/1"));
     let second = folder.run(&format!("{fuzz} --seeds b.smt2 --out nights/2"));

@@ -6,14 +6,10 @@ use serde_json::Value;
 
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
+use crate::support::regressions::{GIVES_UP_ON_STRINGS, SLOW};
 use crate::support::shell_solver::solver_that;
 use crate::support::timing::{ample_for, limit_for, option, with_enough_time};
 
-/// Z3 5.4.2 answers both. 5.5.0 is slow on the first, and gives up on the second.
-const SLOW: &str = "(declare-const a Int)(declare-const b Int)(declare-const c String)\
-                    (assert (not (str.prefixof (str.substr c b a) c)))(check-sat)";
-const GIVES_UP: &str = "(declare-const a String)(assert (=> (str.contains \"01\" a) false))\
-                        (assert (= 0 (str.len a)))(check-sat)";
 const EASY: &str = "(declare-const p Bool)(assert p)(check-sat)(get-model)";
 const UNSATISFIABLE: &str = "(assert false)(check-sat)(get-model)";
 const HOSTILE_NAME: &str = "=1+1 <img src=x>";
@@ -44,7 +40,7 @@ fn count_runs(folder: &Folder, out: &str) -> usize {
 fn each_query_gets_its_verdict_and_names_stay_text() {
     let later_query = format!("(check-sat)(push 1){SLOW}(pop 1)(check-sat)");
     let (folder, limit) = folder_with(&[
-        (HOSTILE_NAME, GIVES_UP),
+        (HOSTILE_NAME, GIVES_UP_ON_STRINGS),
         ("log", &later_query),
         ("easy", EASY),
         ("no model", UNSATISFIABLE),
@@ -75,7 +71,7 @@ fn each_query_gets_its_verdict_and_names_stay_text() {
 
 #[test]
 fn losses_get_a_cause_and_are_no_regressions_once_they_are_known() {
-    let spare = format!("(declare-const spare Int)(assert (> spare 7)){GIVES_UP}");
+    let spare = format!("(declare-const spare Int)(assert (> spare 7)){GIVES_UP_ON_STRINGS}");
     let (folder, limit) = folder_with(&[("first", &spare), ("copy", &spare), ("easy", EASY)]);
     let compare = format!("compare q {UPGRADE} {limit} --fail-on-regression");
 
@@ -88,7 +84,7 @@ fn losses_get_a_cause_and_are_no_regressions_once_they_are_known() {
     assert!(folder.path("compared").join(report).is_file());
 
     // The same file is known by its text, and another one by its cause.
-    folder.write("q/other.smt2", GIVES_UP);
+    folder.write("q/other.smt2", GIVES_UP_ON_STRINGS);
     let said = folder.run(&format!("{compare} --known compared --out second"));
     has(&said, &["Known already: 3 regressions"]);
     has(&folder.ends(2, &format!("{compare} --known compared")), &["is also --out"]);
@@ -111,7 +107,7 @@ fn an_option_that_restores_a_loss_is_tried_on_all_queries() {
 
 #[test]
 fn a_comparison_offers_its_continuation_then_its_triage_and_then_a_search() {
-    let (folder, limit) = folder_with(&[("my query", GIVES_UP)]);
+    let (folder, limit) = folder_with(&[("my query", GIVES_UP_ON_STRINGS)]);
     let offered = |said: &str| {
         let offer = said.lines().find_map(|line| line.strip_prefix("next: mulstringfuzz "));
         offer.expect("an offer").to_owned()
@@ -134,7 +130,7 @@ fn a_comparison_offers_its_continuation_then_its_triage_and_then_a_search() {
 
 #[test]
 fn an_unfinished_comparison_replaces_no_finished_one() {
-    let (folder, limit) = folder_with(&[("lost", GIVES_UP)]);
+    let (folder, limit) = folder_with(&[("lost", GIVES_UP_ON_STRINGS)]);
     let compare = format!("compare q {UPGRADE} {limit} --no-triage --fail-on-regression");
     folder.ends(1, &compare);
     let finished = folder.read("compared/compare.json");
@@ -307,7 +303,7 @@ fn a_search_first_runs_a_seed_with_its_options_and_later_queries() {
          --no-confirm --no-learn --out run"
     ));
     let candidate = folder.read("run/candidates/001/instance.smt2");
-    has(&candidate, &[":smt.relevancy 0", "str.prefixof"]);
+    has(&candidate, &[":smt.relevancy 0", "str.in_re"]);
     assert_eq!(candidate.matches("(check-sat)").count(), 2);
     assert!(!candidate.contains(":timeout"), "{candidate}");
 }
@@ -334,7 +330,8 @@ fn a_lost_query_gets_a_cause_although_both_solvers_are_stuck_on_a_later_one() {
     let factors = "(declare-const n (_ BitVec 62))\
                    (assert (bvult (_ bv1 62) n))(assert (bvult n (_ bv2305843009213693951 62)))\
                    (assert (= (bvurem (_ bv2305843009213693951 62) n) (_ bv0 62)))(check-sat)";
-    let (folder, limit) = folder_with(&[("log", &format!("{GIVES_UP}(reset){factors}"))]);
+    let (folder, limit) =
+        folder_with(&[("log", &format!("{GIVES_UP_ON_STRINGS}(reset){factors}"))]);
 
     let compared = folder.json(&format!("compare q {UPGRADE} {limit}"));
     assert_eq!(find(&compared, "log")["detail"], "check-sat 1 of 2", "{compared}");

@@ -4,14 +4,9 @@ use std::time::Duration;
 
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
+use crate::support::regressions::{ALSO_SLOW, GIVES_UP_ON_SEQUENCES, SLOW};
 use crate::support::shell_solver::write_executable;
 use crate::support::timing::{limit_for, option};
-
-/// Z3 5.4.2 answers both. 5.5.0 is slow on the first, and gives up on the second.
-const SLOW: &str = "(declare-const a Int)(declare-const b Int)(declare-const c String)\
-                    (assert (not (str.prefixof (str.substr c b a) c)))(check-sat)";
-const GIVES_UP: &str = "(declare-const a Int)(declare-const b (Seq Int))\
-                        (assert (not (seq.contains b (seq.++ b (seq.extract b 1 a)))))(check-sat)";
 
 /// Writes `z3`, a release of Z3 that first does `disturbance` on scripts with `word`. `$runs`
 /// counts those, from 1.
@@ -60,12 +55,7 @@ fn a_regression_that_one_night_did_not_confirm_fails_the_next() {
     has(&said, &["that the runs of --known left unconfirmed"]);
     has(
         &folder.read("nights/2/summary.md"),
-        &[
-            "1 regression",
-            "str.prefixof",
-            "gives no answer in",
-            "\nbuild/z3@5.5.0 against z3@5.4.2",
-        ],
+        &["1 regression", "str.in_re", "gives no answer in", "\nbuild/z3@5.5.0 against z3@5.4.2"],
     );
     assert!(
         folder.read("nights/2/defects/001/issue.md").starts_with("build/z3@5.5.0 gives no answer")
@@ -98,9 +88,9 @@ fn fail_on_defect_fails_once_and_takes_every_earlier_candidate_as_known() {
 
 #[test]
 fn one_slow_run_does_not_lose_a_defect_on_which_the_target_gives_up() {
-    let folder = Folder::new(GIVES_UP, &["z3@5.4.2", "cvc5@1.4.2"]);
+    let folder = Folder::new(GIVES_UP_ON_SEQUENCES, &["z3@5.4.2", "cvc5@1.4.2"]);
     disturbed(&folder, "z3@5.5.0", "seq.extract", "[ $runs != 1 ] || while :; do :; done");
-    let limit = option(limit_for("z3@5.4.2", GIVES_UP, Duration::from_secs(2)));
+    let limit = option(limit_for("z3@5.4.2", GIVES_UP_ON_SEQUENCES, Duration::from_secs(2)));
     folder.run(&format!(
         "triage a.smt2 --target ./z3 --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} \
          --no-explain --jobs 1 --out out"
@@ -111,9 +101,9 @@ fn one_slow_run_does_not_lose_a_defect_on_which_the_target_gives_up() {
 #[test]
 fn z3_does_not_pass_a_test_by_a_run_in_which_a_time_slice_went_by_without_work() {
     let folder = Folder::new(SLOW, &[]);
-    disturbed(&folder, "z3@5.4.2", "str.prefixof", "sleep 2");
+    disturbed(&folder, "z3@5.4.2", "str.in_re", "sleep 2");
     has(&folder.ends(1, "regress a.smt2 --target ./z3"), &["ERROR", "the machine is too busy"]);
-    disturbed(&folder, "z3@5.4.2", "str.prefixof", "[ $runs != 1 ] || sleep 2");
+    disturbed(&folder, "z3@5.4.2", "str.in_re", "[ $runs != 1 ] || sleep 2");
     has(&folder.run("regress a.smt2 --target ./z3"), &["passes 1 of 1"]);
 }
 
@@ -123,20 +113,19 @@ fn a_script_that_a_fix_has_missed_becomes_a_defect_again() {
     let (folder, fuzz) = nights();
     let fuzz = fuzz.replace("--evaluations 1", "--evaluations 2") + " --fail-on-regression";
     folder.write("in/slow.smt2", SLOW);
-    folder.write(
-        "in/missed.smt2",
-        "(declare-const a String)(declare-const b String)(assert (<= (str.len a) (str.len b)))\
-         (assert (str.contains a b))(assert (not (= b a)))(check-sat)",
-    );
+    folder.write("in/unfixed.smt2", ALSO_SLOW);
     folder.ends(1, &format!("{fuzz} --seeds in --no-triage --out nights/1"));
-    has(&folder.read("nights/1/summary.md"), &["# 1 new defect", "str.prefixof"]);
+    has(&folder.read("nights/1/summary.md"), &["# 1 new defect", "str.in_re"]);
 
     // The pattern of the defect occurs in the missed script too.
-    folder.write("nights/1/defects/001/pattern.smt2", "(define-fun fixed ((a Bool)) Bool (not a))");
+    folder.write(
+        "nights/1/defects/001/pattern.smt2",
+        "(define-fun fixed ((a String) (b String)) String (str.++ a b))",
+    );
 
     let good = solver("z3@5.4.2").executable;
-    disturbed(&folder, "z3@5.5.0", "str.prefixof", &format!("exec '{}' \"$@\"", good.display()));
+    disturbed(&folder, "z3@5.5.0", "str.in_re", &format!("exec '{}' \"$@\"", good.display()));
     std::fs::rename(folder.path("z3"), folder.path("build/z3")).expect("a build");
     folder.ends(1, &format!("{fuzz} --seeds easy.smt2 --no-triage --out nights/2"));
-    has(&folder.read("nights/2/summary.md"), &["# 1 new defect", "str.contains", "**fixed**"]);
+    has(&folder.read("nights/2/summary.md"), &["# 1 new defect", "str.to_int", "**fixed**"]);
 }

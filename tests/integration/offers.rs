@@ -5,13 +5,9 @@ use std::time::Duration;
 
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
+use crate::support::regressions::{GIVES_UP_ON_SEQUENCES, SLOW};
 use crate::support::timing::{ample_for, option};
 
-/// Z3 5.4.2 answers both. 5.5.0 is slow on the first, and gives up on the second.
-const SLOW: &str = "(declare-const a Int)(declare-const b Int)(declare-const c String)\
-                    (assert (not (str.prefixof (str.substr c b a) c)))(check-sat)";
-const GIVES_UP: &str = "(declare-const a Int)(declare-const b (Seq Int))\
-                        (assert (not (seq.contains b (seq.++ b (seq.extract b 1 a)))))(check-sat)";
 /// The order of the axioms decides whether Z3's one instance finds the contradiction.
 const UNSTABLE: &str = "(set-option :auto_config false)(set-option :smt.mbqi false)\
                         (set-option :smt.qi.max_instances 0)(declare-fun f (Int) Int)\
@@ -81,7 +77,7 @@ fn matrix_and_explain_offer_a_triage_that_confirms_their_slow_script() {
 
 #[test]
 fn triage_and_reduce_offer_a_matrix_that_shows_what_they_found() {
-    let (folder, common) = folder_with(GIVES_UP);
+    let (folder, common) = folder_with(GIVES_UP_ON_SEQUENCES);
     let said = folder.run(&format!("triage 'my query.smt2' {PAIR} {common} --no-explain"));
     has(&run_offers(&folder, &said), &["new@5.5.0 (regression)"]);
 

@@ -14,6 +14,7 @@ pub(crate) mod markdown;
 pub(crate) mod own_process;
 pub(crate) mod program;
 pub(crate) mod recorded;
+pub(crate) mod regressions;
 pub(crate) mod scripted;
 pub(crate) mod shell_solver;
 pub(crate) mod sweep;

@@ -4,13 +4,10 @@ use std::time::Duration;
 
 use crate::support::folder::{Folder, has};
 use crate::support::installed::{cache, solver};
+use crate::support::regressions::SLOW;
 use crate::support::shell_solver::{solver_that, write_executable};
 use crate::support::timing::{ample_for, option};
 
-/// Z3 5.4.2 answers it, and 5.5.0 does not.
-const SLOW: &str = "(declare-const a Int)(declare-const b Int)(declare-const c String)\
-                    (declare-const spare Int)(assert (> spare 7))\
-                    (assert (not (str.prefixof (str.substr c b a) c)))(check-sat)";
 const EASY: &str = "(set-logic ALL)(check-sat)";
 
 /// A limit within half of which the solver answers the script.
@@ -39,13 +36,14 @@ fn run_with_only(folder: &Folder, releases: &[&str], line: &str) -> String {
 
 #[test]
 fn without_a_quick_solver_a_script_is_located_and_with_one_it_is_a_defect() {
-    let folder = Folder::new(SLOW, &["z3@5.4.2", "z3@5.5.0"]);
+    let padded = format!("(declare-const spare Int)(assert (> spare 7)){SLOW}");
+    let folder = Folder::new(&padded, &["z3@5.4.2", "z3@5.5.0"]);
     let common = format!("a.smt2 --target z3@5.5.0 --limit {}", limit("z3@5.4.2", SLOW));
 
     let said = run_with_only(&folder, &["5.5.0"], &format!("triage {common} --fail-on-defect"));
     has(&said, &["No defect without a quick reference, but 1 cause", "| no reference |"]);
     let report = folder.read("triaged/clusters/001/report.md");
-    has(&report, &["**no defect**", "str.prefixof", "It is in `"]);
+    has(&report, &["**no defect**", "str.in_re", "It is in `"]);
     assert!(!folder.read("triaged/clusters/001/reduced.smt2").contains('7'));
     assert!(!folder.path("triaged/issue.md").exists());
 
