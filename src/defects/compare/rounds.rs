@@ -52,7 +52,7 @@ impl Round {
 impl fmt::Display for Round {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Round::Screening => f.write_str("first round"),
+            Round::Screening => f.write_str("screening"),
             Round::Timing(limit) => write!(f, "limit {}", format_duration(*limit)),
         }
     }

@@ -80,12 +80,13 @@ impl fmt::Display for Comparison {
         let tried = forms + repeated;
         write!(f, "With the same {tried} {changes} and {limit_seconds} s each, ")?;
         if *repeated > 0 {
-            write!(f, "of which {repeated} repeat another run's work and do not count, ")?;
+            write!(f, "of which only {forms} did not repeat another run's work, ")?;
         }
         write!(f, "this version fails on {target_fails} and {other} on {other_fails}")?;
 
         match self.conclude() {
             Conclusion::InEveryForm => f.write_str(". That is too few for a statistical test."),
+            _ if self.chance() < 0.001 => f.write_str(" (Fisher's exact test: p < 0.001)."),
             _ => write!(f, " (Fisher's exact test: p = {:.3}).", self.chance()),
         }
     }
@@ -128,6 +129,13 @@ mod tests {
     fn a_failure_on_each_of_too_few_forms_gives_no_p_value() {
         let few = Comparison { forms: 1, target_fails: 1, ..compare(|_| Answer::Timeout) };
         assert!(few.to_string().ends_with("on 0. That is too few for a statistical test."));
+    }
+
+    #[test]
+    fn a_tiny_p_value_is_not_rounded_to_zero() {
+        let clear =
+            Comparison { forms: 10, target_fails: 10, significant: true, ..Comparison::default() };
+        assert!(clear.to_string().ends_with("p < 0.001)."));
     }
 
     #[test]

@@ -135,7 +135,8 @@ impl Issue<'_> {
             _ if !self.is_reduced => {
                 "The reduction did not finish, so a smaller script may show this too.".to_owned()
             }
-            _ => "No smaller script was found that shows this.".to_owned(),
+            // A smaller one may exist, but have failed its confirmation or the test for luck.
+            _ => "No smaller script was found that shows this as clearly.".to_owned(),
         };
         let others: Vec<_> = self
             .asked()

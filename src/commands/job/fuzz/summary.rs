@@ -48,7 +48,7 @@ impl Others {
             (self.explained, "with a cause already found"),
             (self.unreduced, "with a cause that is not reduced yet"),
             (self.placed, "probably like an examined one"),
-            (self.unconfirmed, "failed a closer check"),
+            (self.unconfirmed, "dismissed by a closer check"),
             (self.unexamined, "not examined yet"),
         ];
         let shares: Vec<_> = shares

@@ -76,8 +76,8 @@ impl Issue<'_> {
             .map(|(profile, _)| profile.source)
         {
             Some(Source::Pypi { .. }) => {
-                "Those of cvc5's Python package. The command was mulstringfuzz's launcher on its \
-                 library."
+                "Those of cvc5's Python package. It has no executable, so a small program passed \
+                 the options and the script to its library."
             }
             Some(Source::Debian { .. }) => "Those of Debian's package.",
             _ => "Not known: add those of your build.",
@@ -166,7 +166,7 @@ mod tests {
         **Operating system**: Debian 12
 
         **`configure.sh` options**
-        Those of cvc5's Python package. The command was mulstringfuzz's launcher on its library.
+        Those of cvc5's Python package. It has no executable, so a small program passed the options and the script to its library.
         ");
     }
 
