@@ -94,6 +94,9 @@ impl Campaign<'_> {
             .or_else(|| individuals.last().filter(|_| individuals.len() < recorded));
         let Some(other) = other else { return Ok(()) };
         if let Source::Replay(log) = self.setup.source {
+            if let Some(scripts) = &self.replayed {
+                scripts.check_has(generation)?;
+            }
             return Err(
                 RecordError::NotRecorded { path: log.path(), id: other.id.0, generation }.into()
             );

@@ -94,6 +94,17 @@ impl ScriptLog {
         self.places.contains_key(&generation)
     }
 
+    /// Fails if the file has lost a generation. One without the first is of an older format.
+    pub(crate) fn check_has(&self, generation: u32) -> Result<(), RecordError> {
+        if self.has(generation) || !self.has(0) {
+            return Ok(());
+        }
+
+        let reason =
+            format!("it lacks generation {generation}, which the replay cannot breed again");
+        Err(RecordError::damaged(self.file.path(), reason))
+    }
+
     /// The individuals of a generation; none if it is not recorded, or a script of it cannot be
     /// read.
     pub(crate) fn generation(
