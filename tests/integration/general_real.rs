@@ -28,7 +28,9 @@ fn solvers_of_any_age_refuse_few_scripts() {
         ));
         let (rows, refused) = rows_and_refused(&folder);
         assert!(refused < 15, "{target} or {reference} refuses {refused}: {rows}");
-        has(&rows, &["mixed-BitVec", "mixed-FloatingPoint"]);
+        has(&rows, &["mixed-BitVec"]);
+        // The safe mode of cvc5 refuses floating-point numbers.
+        assert_eq!(rows.contains("mixed-FloatingPoint"), !target.starts_with("cvc5"));
         assert_eq!(rows.contains("mixed-String"), target != "bitwuzla");
         assert!(!folder.read("run/vocabulary.json").contains("smtfd"), "Z3 does not support it");
     }

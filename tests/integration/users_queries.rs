@@ -194,9 +194,9 @@ fn the_issue_of_a_users_script_says_only_what_is_true() {
 #[test]
 #[ignore = "a long check"]
 fn a_script_that_takes_a_gigabyte_has_that_property_and_a_small_one_does_not() {
-    // Z3 keeps every power of two below the width.
-    let wide =
-        "(declare-const x (_ BitVec 150000))(assert (bvule x (bvnot (_ bv0 150000))))(check-sat)";
+    // Z3 keeps every power of two below the width. A large numeral would make it a growth defect.
+    let wide = "(declare-const x (_ BitVec 150))\
+                (assert (bvule ((_ repeat 999) x) (bvnot ((_ repeat 999) (_ bv0 150)))))(check-sat)";
     let folder = Folder::new(wide, &["z3@5.5.0", "cvc5@1.4.2"]);
     let reduce = "--keep memory --target z3@5.5.0 --reference cvc5@1.4.2 --limit 30s --strategy \
                   ddmin --keep-names";
@@ -209,13 +209,13 @@ fn a_script_that_takes_a_gigabyte_has_that_property_and_a_small_one_does_not() {
         &issue,
         &[
             "GB of memory or more",
-            "(_ bv0 150000)",
+            "(_ bv0 149850)",
             "The failure needs `bvule`",
-            "Reduced from 87 bytes",
+            "Reduced from 115 bytes",
         ],
     );
     has(&folder.ends(1, "regress t --target z3@5.5.0"), &["FAIL", " MB "]);
-    folder.write("b.smt2", wide.replace("150000", "8"));
+    folder.write("b.smt2", wide.replace("999", "2"));
     has(&folder.ends(2, &format!("reduce b.smt2 {reduce}")), &["where it must take 1000 MB"]);
 }
 

@@ -72,7 +72,11 @@ fn cvc5_is_also_tried_in_safe_mode_without_expert_options_or_claims_about_seeds(
     let issue = folder.read("t/clusters/001/issue.md");
     has(
         &issue,
-        &["`cvc5 --lang smt2.6 instance.smt2`", "also shows with `--safe-mode=safe`", "launcher"],
+        &[
+            "`cvc5 --lang smt2.6 instance.smt2`",
+            "also shows with `--safe-mode=safe`",
+            "its library",
+        ],
     );
     assert!(!issue.contains("seed") && !issue.contains("fuzzer"), "{issue}");
     has(&folder.read("t/benchexec.xml"), &["<option>--lang</option>\n  <option>smt2.6</option>"]);
