@@ -34,8 +34,7 @@ fn a_new_string_solver_is_one_defect_and_a_wrong_reference_is_none() {
     has(
         &folder.read("t/triage.md"),
         &[
-            "| the string solver (5.4.2 → 5.5.0): ",
-            "`str.in_re` |",
+            "| the string solver (5.4.2 → 5.5.0): a missing rewrite of `str.in_re` |",
             "wrong: the reference has a fault",
         ],
     );

@@ -55,7 +55,7 @@ fn take_over(setup: Setup<'_>, log: &ObservationLog, out: &Path) -> anyhow::Resu
         .into());
     }
     setup.monitor.note(&format!(
-        "{} has an older format that keeps only some scripts: its {} evaluations agree with its \
+        "{} lacks some of its scripts, as older formats do: its {} evaluations agree with its \
          log, and its generations are copied as recorded",
         root.display(),
         rows.len()

@@ -20,7 +20,7 @@ use crate::smt::smtlib::script::Script;
 use crate::support::duration::format_duration;
 use crate::support::number::counted;
 
-/// The limit of the first round, within which most queries of a test suite end.
+/// The limit of screening, within which most queries of a test suite end.
 const SCREENING_LIMIT: Duration = Duration::from_millis(100);
 /// Each later limit is so many times the one before, so that repeated work stays at 2 %.
 const ROUND_FACTOR: u32 = 50;

@@ -80,7 +80,7 @@ impl fmt::Display for Comparison {
         let tried = forms + repeated;
         write!(f, "With the same {tried} {changes} and {limit_seconds} s each, ")?;
         if *repeated > 0 {
-            write!(f, "of which only {forms} did not repeat another run's work, ")?;
+            write!(f, "not counting {repeated} that repeat another run's work, ")?;
         }
         write!(f, "this version fails on {target_fails} and {other} on {other_fails}")?;
 

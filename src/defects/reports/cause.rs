@@ -148,7 +148,7 @@ impl CauseReport {
         let own = self
             .own_function
             .as_ref()
-            .map(|name| format!(", and, more than other defects, in {}", code(&cell(name))));
+            .map(|name| format!("; more than other defects in {}", code(&cell(name))));
         self.function
             .as_ref()
             .map_or_else(|| "-".to_owned(), |name| code(&cell(name)) + &own.unwrap_or_default())

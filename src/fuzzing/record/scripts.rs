@@ -94,7 +94,7 @@ impl ScriptLog {
         self.places.contains_key(&generation)
     }
 
-    /// Fails if the file has lost a generation. One without the first is of an older format.
+    /// Fails if the file has lost a generation. One without the first may be of an older format.
     pub(crate) fn check_has(&self, generation: u32) -> Result<(), RecordError> {
         if self.has(generation) || !self.has(0) {
             return Ok(());

@@ -117,6 +117,23 @@ fn a_missing_record_is_named() {
     assert!(error.to_string().contains("a replay cannot run solvers"));
 }
 
+#[test]
+fn a_record_of_scripts_that_has_lost_its_end_is_named() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = |name: &str| folder.path().join(name);
+    run(&path("run"), &config("population = 6\ngenerations = 2"), &Options::default()).unwrap();
+
+    let scripts = path("run/observations/scripts");
+    let bytes = std::fs::read(&scripts).unwrap();
+    std::fs::write(&scripts, &bytes[..bytes.len() - 1]).unwrap();
+    let text = read(&path("run"), "config.toml").replace("seed = 0", "seed = 1");
+    std::fs::write(path("run/config.toml"), text).unwrap();
+
+    let error = replay(&path("run"), &path("replay"), &Options::default()).unwrap_err().to_string();
+    assert!(error.contains("observations/scripts"), "{error}");
+    assert!(error.contains("lacks generation 2"), "{error}");
+}
+
 /// Another seed breeds other scripts, as another generator does. These variants draw nothing else.
 #[test]
 fn a_replay_and_a_resumed_run_use_the_recorded_scripts() {
