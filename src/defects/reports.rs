@@ -25,7 +25,7 @@ mod symptom;
 mod unreduced;
 
 pub use candidate::{DefectRecord, DefectState};
-pub(crate) use cause::{CauseReport, Certainty, Culprit, Joined, Onset};
+pub(crate) use cause::{CauseReport, Certainty, Culprit, Joined, Novelty, Onset};
 pub(crate) use defect::{DefectReport, Evidence, Example};
 pub use defect::{Member, PatternReport};
 pub(crate) use diagnosis::{Diagnosis, Robustness};

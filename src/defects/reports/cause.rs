@@ -39,10 +39,8 @@ pub(crate) struct CauseReport {
     pub(crate) folded: Option<Fold>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) related: Option<Related>,
-    /// Whether it and a higher defect of its theory are unexplained. Such defects often lack the
-    /// same technique.
     #[serde(skip)]
-    pub(crate) repeats_theory: bool,
+    pub(crate) novelty: Novelty,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) diagnosis: Option<Diagnosis>,
     /// Options with which the target answers.
@@ -72,6 +70,15 @@ pub(crate) struct CauseReport {
     pub(crate) probable: usize,
     #[serde(skip)]
     pub(crate) location: Option<Location>,
+}
+
+/// Whether a defect adds a theory to those above it in a list. The better value comes first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Novelty {
+    #[default]
+    New,
+    /// It and a higher defect of its theory are unexplained, so they may lack the same technique.
+    RepeatsTheory,
 }
 
 impl CauseReport {

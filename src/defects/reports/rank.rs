@@ -108,7 +108,7 @@ fn sort(defects: &mut [DefectReport]) {
             it.cause.is_growth_doubtful(),
             it.cause.support,
             it.cause.related.is_some(),
-            it.cause.repeats_theory,
+            it.cause.novelty,
             Reverse(it.severity.other_versions),
             Reverse(it.severity.members + it.cause.probable),
             it.severity.key(),

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::{CauseReport, DefectReport, Diagnosis};
+use super::{CauseReport, DefectReport, Diagnosis, Novelty};
 use crate::defects::oracle::procedures::replaces_whole_solver;
 use crate::support::markdown::code;
 
@@ -30,7 +30,8 @@ pub(super) fn relate(defects: &mut [DefectReport]) {
         let theory = cause.growth.is_none().then_some(cause.theory);
 
         if related.is_none() && !is_explained {
-            cause.repeats_theory = !theories.insert(theory);
+            let is_new = theories.insert(theory);
+            cause.novelty = if is_new { Novelty::New } else { Novelty::RepeatsTheory };
         }
         cause.related = related;
     }

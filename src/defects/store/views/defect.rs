@@ -11,7 +11,7 @@ use crate::defects::reduce::size::Size;
 use crate::defects::reports::evidence::title;
 use crate::defects::reports::growth::{self, GrowthReport};
 use crate::defects::reports::severity::Severity;
-use crate::defects::reports::{CauseReport, DefectReport, Example, Member, PatternReport};
+use crate::defects::reports::{CauseReport, DefectReport, Example, Member, Novelty, PatternReport};
 use crate::defects::store::grouping::Cause;
 use crate::defects::store::link::Link;
 use crate::defects::store::{Entry, Signature, Store};
@@ -140,7 +140,7 @@ fn cause_report(
         rank: 0,
         folded: store.fold_of(cause),
         related: None,
-        repeats_theory: false,
+        novelty: Novelty::New,
         diagnosis: diagnosis.or_else(|| explained?.diagnosis.clone()),
         onset: onset.or_else(|| explained?.onset.clone()),
         onset_as_found: as_found.and_then(|it| it.onset.clone()),
