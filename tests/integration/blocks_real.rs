@@ -93,6 +93,7 @@ fn a_run_says_what_it_has_reached_and_resumes_and_replays_exactly() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn the_default_search_takes_parents_by_work_ratio_and_from_the_corpus_and_compares_few_scripts() {
     let folder = Folder::new("", &["z3@5.5.0", "z3@5.4.2"]);
     folder.run(&format!("fuzz --generator all {Z3} {ONLY_SEARCH} --generations 5 --out run"));

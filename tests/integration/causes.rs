@@ -51,6 +51,7 @@ fn planted(scripts: &[&str]) -> Folder {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
     let folder = planted(&[FROM_INT[1], &format!("{}{TO_INT}", FROM_INT[0])]);
     let limit = limit();

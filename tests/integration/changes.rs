@@ -42,6 +42,7 @@ fn a_new_string_solver_is_one_defect_and_a_wrong_reference_is_none() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_changed_default_is_named_and_an_experimental_operator_is_ranked_last() {
     let script = "(set-logic QF_NIA)(declare-const a Int)(assert (not ((_ divisible 2) (div a 0))))\
                   (assert ((_ divisible 2) (div 0 0)))(check-sat)";

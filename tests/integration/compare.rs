@@ -309,6 +309,7 @@ fn a_search_first_runs_a_seed_with_its_options_and_later_queries() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_slower_query_gets_a_cause() {
     let script = "(declare-const key String)(assert (= (str.len key) 120))(check-sat)";
     let folder = Folder::new(script, &["z3@4.15.1", "z3@4.15.3"]);

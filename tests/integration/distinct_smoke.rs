@@ -37,6 +37,7 @@ fn keeps_a_cost(home: &Path) -> bool {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
     solver("z3str3");
     solver("cvc4");

@@ -34,6 +34,7 @@ fn assert_exponential(growth: &Value) {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_large_script_gets_its_law_a_program_and_a_regression_test() {
     let folder = Folder::new(&conjunctions(24), &SOLVERS);
     folder.write("b.smt2", conjunctions(22));

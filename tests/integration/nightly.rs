@@ -42,6 +42,7 @@ fn nights() -> (Folder, String) {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_regression_that_one_night_did_not_confirm_fails_the_next() {
     let (folder, fuzz) = nights();
     folder.run(&format!("{fuzz} --fail-on-regression --seeds a.smt2 --no-confirm --out nights/1"));

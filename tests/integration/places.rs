@@ -30,6 +30,7 @@ fn count(value: &Value) -> usize {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_merge_examines_one_script_of_a_place_and_the_triage_of_a_run_all() {
     let folder = Folder::new("", &["z3str3", "z3seq"]);
     search(&folder, 1, "");

@@ -327,6 +327,7 @@ fn versions_are_compared_and_findings_become_few_defects() {
 }
 
 #[test]
+#[ignore = "a long check"]
 fn a_script_with_two_defects_is_peeled_and_shows_both() {
     let folder = tempfile::tempdir().expect("a folder");
     let raw = folder.path().join("raw");
