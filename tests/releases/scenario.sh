@@ -127,6 +127,8 @@ cp seeds/slow.smt2 twins/a.smt2
 sed 's/"a"/"bc"/' seeds/slow.smt2 >twins/b.smt2
 mulstringfuzz fuzz --instrumented none --seeds twins "${limits[@]}" --observe-limit 100ms --trace-max-lines 200 \
     --variant diverse --pop 2 --generations 0 --no-triage --no-hunt --out witnessed >/dev/null
+# A search may give the second seed only a probable cause; a triage examines it.
+mulstringfuzz triage witnessed --jobs 1 --no-explain --out witnessed/triage >/dev/null
 rm -r twins
 use regress-fails regress confirmed --target z3str3 --json
 use regress-passes regress confirmed --target z3seq --limit 10s
