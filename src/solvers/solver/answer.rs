@@ -386,9 +386,10 @@ fn of_all(mut answers: Vec<Answer>) -> Option<Answer> {
         return answers.pop();
     };
     Some(match answers.swap_remove(open) {
-        Answer::Unknown(reason) if count > 1 => Answer::Unknown(
-            format!("query {} of {count}: {reason}", open + 1).trim_end_matches(": ").to_owned(),
-        ),
+        Answer::Unknown(reason) if count > 1 => {
+            let numbered = format!("query {} of {count}: {reason}", open + 1);
+            Answer::Unknown(message(numbered.trim_end_matches(": ")))
+        }
         answer => answer,
     })
 }

@@ -261,6 +261,15 @@ fn every_check_sat_is_listed_and_an_undecided_one_counts() {
 }
 
 #[test]
+fn a_reason_with_the_number_of_its_query_is_as_short_as_any_other() {
+    let output = format!("unknown\n(:reason-unknown \"{}\")\nunsat\n", "x".repeat(MESSAGE_BYTES));
+    let answer = Answer::of(&printed(0, &output, ""));
+
+    assert!(answer.detail().starts_with("query 1 of 2: x"), "{answer}");
+    assert_eq!(answer.detail().len(), MESSAGE_BYTES);
+}
+
+#[test]
 fn answers_survive_json() {
     for answer in [Answer::Sat, Answer::MemoryOut, Answer::Rejected("(error \"x\")".to_owned())] {
         let json = serde_json::to_string(&answer).expect("to JSON");
