@@ -85,7 +85,9 @@ fn growth_between_releases_gets_its_first_bad_release_and_its_cure() {
     );
     let folder = Folder::new(&script, &["cvc5@1.3.2", "cvc5@1.3.4", "cvc5@1.4.0", "cvc5@1.4.2"]);
 
-    let list = folder.json("triage a.smt2 --target cvc5@1.4.2 --reference cvc5@1.3.2 --out out");
+    // If no template were found, a reduction without a budget would take over half an hour.
+    let pair = "--target cvc5@1.4.2 --reference cvc5@1.3.2";
+    let list = folder.json(&format!("triage a.smt2 {pair} --budget 4m --out out"));
     let defect = &list["defects"][0];
     assert_eq!(defect["kind"], "growth", "{list:#}");
     assert_eq!(defect["cause"]["diagnosis"]["first_bad"], "1.4.0", "{defect:#}");

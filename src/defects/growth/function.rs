@@ -72,8 +72,13 @@ impl Function {
         Function { name, hot: BTreeSet::new() }
     }
 
-    /// A deep recursion cuts the outer end of a stack off, so this measures from the inner end.
     pub(super) fn of(stacks: &Stacks) -> Self {
+        Function::find_innermost(stacks, MOST)
+    }
+
+    /// The innermost function that has at least this share. A deep recursion cuts the outer end of
+    /// a stack off, so this measures from the inner end.
+    fn find_innermost(stacks: &Stacks, least_share: f64) -> Self {
         if stacks.samples() < LEAST_SAMPLES {
             return Function::default();
         }
@@ -89,8 +94,8 @@ impl Function {
         }
         sums.retain(|name, (share, _)| *share >= MUCH && !is_container(name));
 
-        let with_most = sums.iter().filter(|(_, (share, _))| *share >= MOST);
-        let distances = with_most.map(|(name, (share, distances))| (distances / share, *name));
+        let with_enough = sums.iter().filter(|(_, (share, _))| *share >= least_share);
+        let distances = with_enough.map(|(name, (share, distances))| (distances / share, *name));
         let innermost = distances.min_by(|one, other| one.0.total_cmp(&other.0));
         Function {
             name: innermost.map(|(_, name)| name.to_owned()),
@@ -116,6 +121,12 @@ impl Function {
     pub(crate) fn is_sat_search(&self) -> bool {
         self.name.as_ref().is_some_and(|name| SEARCH.iter().any(|part| name.contains(part)))
     }
+}
+
+/// Whether a second run would be in the SAT search too. That is open if a function below the search
+/// has much of the time, since it may then have most.
+pub(super) fn is_surely_sat_search(stacks: &Stacks) -> bool {
+    [MOST, MUCH].into_iter().all(|share| Function::find_innermost(stacks, share).is_sat_search())
 }
 
 fn is_container(function: &str) -> bool {

@@ -1,7 +1,7 @@
 //! Recognises a large script as one size of a template on which the target's time grows too fast.
 
 use super::Result;
-use super::function::Function;
+use super::function::is_surely_sat_search;
 use super::growing::Growing;
 use super::series::Demand;
 use super::timer::{Instance, Timer};
@@ -22,9 +22,11 @@ pub(crate) fn recognise(
     timer: &dyn Timer,
 ) -> Result<Option<Growing>> {
     for (template, size) in Template::find_in(script) {
-        let slow = look_at(template, size, demand, timer)?;
-        let Some(growing) = slow.filter(|it| !it.function.is_sat_search()) else { continue };
+        if !is_worth_measuring(Instance { template: &template, size }, demand, timer)? {
+            continue;
+        }
 
+        let growing = Growing { template, size, ..Growing::default() };
         match growing.measure(demand, timer)? {
             Ok(measured) if measured.function.is_sat_search() || measured.is_only_steep() => {}
             Ok(measured) => return Ok(Some(measured)),
@@ -34,32 +36,21 @@ pub(crate) fn recognise(
     Ok(None)
 }
 
-/// The template, if the target is quick on its example and slower than the reference at this size.
-fn look_at(
-    template: Template,
-    size: u32,
-    demand: Demand,
-    timer: &dyn Timer,
-) -> Result<Option<Growing>> {
-    if !is_quick_when_small(&template, timer)? {
-        return Ok(None);
+/// Whether the target is quick on the template's example, and slower than the reference at this
+/// size. One short sample only rules out a run that is surely in the SAT search.
+fn is_worth_measuring(instance: Instance<'_>, demand: Demand, timer: &dyn Timer) -> Result<bool> {
+    if !is_quick_when_small(instance.template, timer)? {
+        return Ok(false);
     }
 
-    let instance = Instance { template: &template, size };
     let reference = timer.time(Role::Reference, instance, demand.reference_limit())?;
     if !reference.solved {
-        return Ok(None);
+        return Ok(false);
     }
 
     let slower = still_slower_than(reference.seconds).as_secs_f64();
     let (target, stacks) = timer.sample(instance, 2.0 * slower)?;
-    Ok((target.seconds >= slower).then(|| Growing {
-        template,
-        size,
-        reference_seconds: reference.seconds,
-        function: Function::of(&stacks),
-        series: None,
-    }))
+    Ok(target.seconds >= slower && !is_surely_sat_search(&stacks))
 }
 
 pub(super) fn is_quick_when_small(template: &Template, timer: &dyn Timer) -> Result<bool> {

@@ -208,6 +208,40 @@ fn a_users_script_is_recognised_and_reduced_to_what_is_slow() {
 }
 
 #[test]
+fn the_measured_size_decides_a_script_that_is_not_surely_in_the_sat_search() {
+    const SIZE: u32 = 1000;
+
+    /// The percentage of the stacks in a theory's function. The SAT search has the others.
+    struct Shares {
+        at_users_size: u32,
+        at_others: u32,
+    }
+
+    impl Timer for Shares {
+        fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
+            Formulas([quadratic, linear]).time(role, instance, limit)
+        }
+
+        fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+            let share = if instance.size == SIZE { self.at_users_size } else { self.at_others };
+            let stacks =
+                sample(&[("main;sat::check;find_cycle", share), ("main;sat::check", 100 - share)]);
+            Ok((self.time(Role::Target, instance, limit)?, stacks))
+        }
+    }
+
+    let find_function = |at_users_size, at_others| {
+        let timer = Shares { at_users_size, at_others };
+        recognise(&script(SIZE), DEMAND, &timer).expect("no error")?.function.name
+    };
+
+    assert_eq!(find_function(53, 63).as_deref(), Some("find_cycle"));
+    assert_eq!(find_function(47, 63).as_deref(), Some("find_cycle"));
+    assert_eq!(find_function(47, 47), None);
+    assert_eq!(find_function(10, 63), None, "a hard problem is not worth a series");
+}
+
+#[test]
 fn the_function_is_the_innermost_with_most_of_the_time_that_is_no_container() {
     let of = |folded: &[(&str, u32)]| Function::of(&sample(folded));
 
