@@ -26,8 +26,11 @@ const JUMP: f64 = 16.0;
 /// Sizes are added between two whose times differ by more than this factor.
 const WIDEST_GAP: f64 = 5.0;
 const MOST_ADDED: usize = 14;
-/// If the answered sizes give no law, the first timeout of a user's script gets so many times its
-/// limit. A time that triples with each size has only three or four measurable ones without that.
+/// If a user's script has no law, its sizes are timed again up to so many times. On a shared machine,
+/// one run can take twice the CPU time of the next.
+const MOST_REPETITIONS: usize = 3;
+/// If it still has none, its first timeout gets so many times its limit. A time that triples with
+/// each size has only three or four measurable ones without that.
 const LONGER: f64 = 4.0;
 /// The law is that of the largest answered sizes, where the terms of lower order count least.
 const MOST_FITTED: usize = 5;
@@ -97,8 +100,8 @@ impl Series {
         }
 
         measuring.fill_gaps()?;
-        if demand.0.is_users() && judge(&measuring.points).is_ok_and(|it| it.law == Law::Steep) {
-            measuring.prolong_first_timeout()?;
+        if demand.0.is_users() {
+            measuring.seek_law()?;
         }
 
         let Shape { law, degrees } = match judge(&measuring.points) {
@@ -198,6 +201,37 @@ impl Measuring<'_> {
             }
             let Some(point) = self.measure(size)? else { break };
             self.points.insert(position, point);
+        }
+        Ok(())
+    }
+
+    /// Makes further runs while the times are only steep.
+    fn seek_law(&mut self) -> Result<()> {
+        for _ in 0..MOST_REPETITIONS {
+            if self.is_only_steep() {
+                self.repeat_answered_sizes()?;
+            }
+        }
+
+        if self.is_only_steep() {
+            self.prolong_first_timeout()?;
+        }
+        Ok(())
+    }
+
+    fn is_only_steep(&self) -> bool {
+        judge(&self.points).is_ok_and(|it| it.law == Law::Steep)
+    }
+
+    /// Load on the machine only adds time, so each size keeps the target's shortest run.
+    fn repeat_answered_sizes(&mut self) -> Result<()> {
+        for point in self.points.iter_mut().filter(|it| it.target.solved) {
+            let instance = Instance { template: self.template, size: point.size };
+            let run = self.timer.time(Role::Target, instance, point.target.seconds)?;
+
+            if run.result == point.target.result && run.seconds < point.target.seconds {
+                point.target = run;
+            }
         }
         Ok(())
     }

@@ -1,5 +1,7 @@
 //! The judgements, on times that follow a formula. `tests/integration/growth.rs` has real solvers.
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::function::Function;
@@ -19,6 +21,7 @@ const DEMAND: Demand = Demand(Thresholds {
     limit: Duration::from_secs(5),
     confirm_limit: Duration::from_secs(20),
 });
+const USERS_DEMAND: Demand = Demand(Thresholds { source: Source::User, ..DEMAND.0 });
 
 /// The seconds of the target and of the reference at each size. Without `abs`, the target is as
 /// quick as the reference.
@@ -68,6 +71,10 @@ fn quadratic(size: f64) -> f64 {
     linear(size) + 1e-6 * size * size
 }
 
+fn irregular(size: f64) -> f64 {
+    quadratic(size) / if (size as u32).is_power_of_two() { 1.0 } else { 6.0 }
+}
+
 fn judge(target: fn(f64) -> f64, reference: fn(f64) -> f64) -> String {
     let series = Series::measure(&template(), DEMAND, &Formulas([target, reference]));
     series.expect("no error").map_or_else(|why| why, |it| it.law.to_string())
@@ -87,8 +94,6 @@ fn a_series_tells_polynomials_exponentials_and_jumps_apart() {
 
 #[test]
 fn times_that_are_too_few_or_too_irregular_for_a_law_are_steep() {
-    let irregular = |n: f64| quadratic(n) / if (n as u32).is_power_of_two() { 1.0 } else { 6.0 };
-
     assert_eq!(judge(|n| 1e-11 * 8_f64.powf(n), linear), "grows steeply");
     assert_eq!(judge(irregular, linear), "grows steeply");
 }
@@ -110,12 +115,39 @@ fn a_users_steep_exponential_gets_its_law_on_a_machine_of_any_speed() {
         }
     }
 
-    let demand = Demand(Thresholds { source: Source::User, ..DEMAND.0 });
     for percent in 50..200 {
-        let series = Series::measure(&template(), demand, &Slowed(f64::from(percent) / 100.0));
+        let series =
+            Series::measure(&template(), USERS_DEMAND, &Slowed(f64::from(percent) / 100.0));
         let law = series.expect("no error").expect("growth").law;
         assert_eq!(law.to_string(), "grows as 3.0^n", "at {percent} %");
     }
+}
+
+#[test]
+fn a_users_script_gets_its_law_despite_disturbed_runs_but_none_if_it_is_irregular() {
+    /// The target's first run at some sizes takes six times as long.
+    #[derive(Default)]
+    struct Disturbed(RefCell<BTreeSet<u32>>);
+
+    impl Timer for Disturbed {
+        fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
+            let is_first = role == Role::Target && self.0.borrow_mut().insert(instance.size);
+            let target = if is_first { |n| 6.0 * irregular(n) } else { quadratic };
+            Formulas([target, linear]).time(role, instance, limit)
+        }
+
+        fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+            Ok((self.time(Role::Target, instance, limit)?, Stacks::default()))
+        }
+    }
+
+    let find_law = |timer: &dyn Timer| {
+        let series = Series::measure(&template(), USERS_DEMAND, timer);
+        series.expect("no error").expect("growth").law.to_string()
+    };
+
+    assert_eq!(find_law(&Disturbed::default()), "grows as n^2.0");
+    assert_eq!(find_law(&Formulas([irregular, linear])), "grows steeply");
 }
 
 #[test]
