@@ -119,8 +119,8 @@ pub(super) struct Fit {
     reference_limit: Option<Duration>,
     /// A shorter check would stop the target before it shows how it fails.
     least_check: Duration,
-    /// A release, option or form fails only if it needs longer than this.
-    least_trial: Duration,
+    /// A release, option, form or sampled run of a growth defect gets at least this time.
+    least_trial: Option<Duration>,
     /// Whether the target is known to answer in the end. Its time then falls step by step in a
     /// reduction, which the shortest checks would miss.
     is_gradual: bool,

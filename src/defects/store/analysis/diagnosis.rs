@@ -210,7 +210,9 @@ impl Analysis<'_> {
         if !run.answer.is_solved() {
             return Ok(None);
         }
-        let trial_limit = self.thresholds.trial_limit(run.cpu_seconds).max(self.fit.least_trial);
+
+        let least = self.fit.least_trial.unwrap_or_default();
+        let trial_limit = self.thresholds.trial_limit(run.cpu_seconds).max(least);
         Ok(Some(Baseline { script, reference, run, trial_limit }))
     }
 
@@ -227,7 +229,10 @@ impl Analysis<'_> {
     }
 
     fn observe_target(&self, baseline: &Baseline<'_>) -> Result<Outcome> {
-        let limit = LONGEST_SAMPLE.max(baseline.trial_limit).min(self.thresholds.limit);
+        // A growth defect may only just pass its limit, so noise could let the target answer in it.
+        let wanted = self.fit.least_trial.unwrap_or(LONGEST_SAMPLE);
+        let limit = wanted.max(baseline.trial_limit).min(self.thresholds.limit);
+
         let sampled = self.solvers.sample_target(baseline.script, limit, self.work)?;
         let run = match sampled.run {
             Some(run) => run,

@@ -36,7 +36,7 @@ impl Analysis<'_> {
         let limit = growing.test_limit(Demand(self.thresholds));
 
         self.fit.reference_limit = Some(self.thresholds.repeated_growth_reference_limit());
-        self.fit.least_trial = clearly_within(limit);
+        self.fit.least_trial = Some(clearly_within(limit));
         self.thresholds.limit = limit;
         self
     }

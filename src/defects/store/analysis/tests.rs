@@ -4,7 +4,9 @@ mod solvers;
 
 use super::*;
 use crate::defects::explain::Component;
+use crate::defects::growth::{Growing, Law, Series};
 use crate::defects::oracle::judge::Source;
+use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::{Diagnosis, Robustness};
 use crate::defects::store::operators::has_named;
 use crate::defects::store::tests::{AT, NUMBER, script};
@@ -110,6 +112,17 @@ fn a_script_that_the_reference_answers_wrongly_is_dismissed() {
     let unsatisfiable = "(= (lambda ((i Int)) 0) (store (lambda ((i Int)) i) 0 0))";
     let fact = attribute(unsatisfiable, |it| slow_if(it.release == 4));
     assert!(matches!(fact, Fact::Dismissed(Dismissal::WrongReference)), "{fact:?}");
+}
+
+#[test]
+fn a_growth_defect_gets_its_diagnosis_if_the_target_answers_just_within_its_limit() {
+    let series = Series { law: Law::Steep, points: Vec::new() };
+    let growing = Growing { series: Some(series), ..Growing::default() };
+    let solvers = Releases::new(|it| slow_if(it.release >= 3)).answer_after(0.9);
+
+    let explained =
+        solvers.analyse(|it| it.explain_growth(&growing, &Signature::default(), Trust::Verified));
+    assert_eq!(explained.diagnosis.expect("a diagnosis").first_bad, "3.0");
 }
 
 #[test]

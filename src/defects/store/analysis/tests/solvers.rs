@@ -45,6 +45,8 @@ struct Release {
     version: String,
     arguments: Vec<String>,
     rule: Rule,
+    /// CPU seconds after which a timeout of the rule ends in `sat`.
+    slow_seconds: f64,
 }
 
 impl Prover for Release {
@@ -70,7 +72,7 @@ impl Prover for Release {
         });
 
         let needed = match answer {
-            Answer::Timeout => f64::INFINITY,
+            Answer::Timeout => self.slow_seconds,
             // Giving up takes longer than a quick check.
             Answer::Unknown(_) => 0.4,
             _ => 0.01,
@@ -78,6 +80,8 @@ impl Prover for Release {
         let cpu_seconds = needed.min(question.limit.as_secs_f64());
         if cpu_seconds < needed {
             answer = Answer::Timeout;
+        } else if answer == Answer::Timeout {
+            answer = Answer::Sat;
         }
 
         let output = format!("{}\n()\n", answer.name());
@@ -102,6 +106,7 @@ impl Releases {
             version: format!("{number}.0"),
             arguments: Vec::new(),
             rule,
+            slow_seconds: f64::INFINITY,
         };
         let switch = |number: u32| OptionChange {
             argument: number.to_string(),
@@ -115,6 +120,14 @@ impl Releases {
             options: (0..40).map(switch).chain([default]).collect(),
             simplified: |term| [term, term],
         }
+    }
+
+    /// Lets each slow run answer after so many CPU seconds.
+    pub(super) fn answer_after(mut self, seconds: f64) -> Self {
+        for release in &mut self.all {
+            release.slow_seconds = seconds;
+        }
+        self
     }
 
     /// Runs a step on a search's script, with a limit of 1 s.
