@@ -73,33 +73,12 @@ impl Function {
     }
 
     pub(super) fn of(stacks: &Stacks) -> Self {
-        Function::find_innermost(stacks, MOST)
-    }
+        let hot = list_hot(stacks);
+        let innermost = hot.iter().find(|it| it.share >= MOST);
 
-    /// The innermost function that has at least this share. A deep recursion cuts the outer end of
-    /// a stack off, so this measures from the inner end.
-    fn find_innermost(stacks: &Stacks, least_share: f64) -> Self {
-        if stacks.samples() < LEAST_SAMPLES {
-            return Function::default();
-        }
-
-        // The share of each function, and the sum of its distances from the innermost one.
-        let mut sums = BTreeMap::<&str, (f64, f64)>::new();
-        for (stack, share) in stacks.named() {
-            for (name, distance) in stack.into_iter().rev().zip(0_u32..) {
-                let (all, distances) = sums.entry(name).or_default();
-                *all += share;
-                *distances += share * f64::from(distance);
-            }
-        }
-        sums.retain(|name, (share, _)| *share >= MUCH && !is_container(name));
-
-        let with_enough = sums.iter().filter(|(_, (share, _))| *share >= least_share);
-        let distances = with_enough.map(|(name, (share, distances))| (distances / share, *name));
-        let innermost = distances.min_by(|one, other| one.0.total_cmp(&other.0));
         Function {
-            name: innermost.map(|(_, name)| name.to_owned()),
-            hot: sums.into_keys().map(str::to_owned).collect(),
+            name: innermost.map(|it| it.name.to_owned()),
+            hot: hot.iter().map(|it| it.name.to_owned()).collect(),
         }
     }
 
@@ -119,14 +98,54 @@ impl Function {
     }
 
     pub(crate) fn is_sat_search(&self) -> bool {
-        self.name.as_ref().is_some_and(|name| SEARCH.iter().any(|part| name.contains(part)))
+        self.name.as_deref().is_some_and(is_of_sat_search)
     }
 }
 
-/// Whether a second run would be in the SAT search too. That is open if a function below the search
-/// has much of the time, since it may then have most.
+/// Whether a second run would be in the SAT search too. That is open if another function below the
+/// search has much of the time, since it may then have most.
 pub(super) fn is_surely_sat_search(stacks: &Stacks) -> bool {
-    [MOST, MUCH].into_iter().all(|share| Function::find_innermost(stacks, share).is_sat_search())
+    let hot = list_hot(stacks);
+    let Some(innermost) = hot.iter().position(|it| it.share >= MOST) else { return false };
+
+    hot[..=innermost].iter().all(|it| is_of_sat_search(it.name))
+}
+
+/// A function with much of a run's time.
+struct Hot<'a> {
+    name: &'a str,
+    share: f64,
+    /// The mean number of frames to a stack's inner end, since a deep recursion cuts the outer one.
+    distance: f64,
+}
+
+/// The innermost function comes first.
+fn list_hot(stacks: &Stacks) -> Vec<Hot<'_>> {
+    if stacks.samples() < LEAST_SAMPLES {
+        return Vec::new();
+    }
+
+    // The share of each function, and the sum of its distances from the innermost one.
+    let mut sums = BTreeMap::<&str, (f64, f64)>::new();
+    for (stack, share) in stacks.named() {
+        for (name, distance) in stack.into_iter().rev().zip(0_u32..) {
+            let (all, distances) = sums.entry(name).or_default();
+            *all += share;
+            *distances += share * f64::from(distance);
+        }
+    }
+
+    let mut hot: Vec<_> = sums
+        .into_iter()
+        .map(|(name, (share, distances))| Hot { name, share, distance: distances / share })
+        .filter(|it| it.share >= MUCH && !is_container(it.name))
+        .collect();
+    hot.sort_by(|one, other| one.distance.total_cmp(&other.distance));
+    hot
+}
+
+fn is_of_sat_search(function: &str) -> bool {
+    SEARCH.iter().any(|part| function.contains(part))
 }
 
 fn is_container(function: &str) -> bool {

@@ -98,8 +98,11 @@ impl Growing {
         Ok(Ok(Growing { series: Some(series), function, ..self }))
     }
 
-    pub(super) fn is_only_steep(&self) -> bool {
-        self.series.as_ref().is_some_and(|it| it.law == Law::Steep)
+    /// Whether it has a law or a jump outside the SAT search. Otherwise the script may only be hard
+    /// or unlucky.
+    pub(super) fn is_conclusive(&self) -> bool {
+        self.series.as_ref().is_some_and(|it| it.law != Law::Steep)
+            && !self.function.is_sat_search()
     }
 
     /// What a list says of it, such as "time that grows as n^2.1 with the number of assertions".

@@ -13,9 +13,7 @@ use crate::smt::template::{EXAMPLE_SIZE, Template};
 /// CPU seconds in which the target must answer the smallest size. Otherwise size is not the cause.
 const SMALL_LIMIT: f64 = 0.2;
 
-/// `None` if nothing in the script repeats, or it is slow for another reason. A script that is slow
-/// in the SAT search, or by no law, gets an ordinary reduction, because it may only be hard or
-/// unlucky.
+/// `None` if nothing in the script repeats, or no template of it is conclusive.
 pub(crate) fn recognise(
     script: &Script,
     demand: Demand,
@@ -28,8 +26,8 @@ pub(crate) fn recognise(
 
         let growing = Growing { template, size, ..Growing::default() };
         match growing.measure(demand, timer)? {
-            Ok(measured) if measured.function.is_sat_search() || measured.is_only_steep() => {}
-            Ok(measured) => return Ok(Some(measured)),
+            Ok(measured) if measured.is_conclusive() => return Ok(Some(measured)),
+            Ok(_) => tracing::info!(size, "a template of the script may only be hard or unlucky"),
             Err(why) => tracing::info!(size, why, "a template of the script shows no growth"),
         }
     }

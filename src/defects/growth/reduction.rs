@@ -32,7 +32,7 @@ impl Growing {
         let is_changed = reduced != *self;
         match measure(reduced)? {
             Err(_) if is_changed => measure(self.clone()),
-            Ok(it) if it.is_only_steep() && self.series.is_some() => Ok(Ok(self.clone())),
+            Ok(it) if self.is_conclusive() && !it.is_conclusive() => Ok(Ok(self.clone())),
             measured => Ok(measured),
         }
     }

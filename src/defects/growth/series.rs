@@ -26,8 +26,8 @@ const JUMP: f64 = 16.0;
 /// Sizes are added between two whose times differ by more than this factor.
 const WIDEST_GAP: f64 = 5.0;
 const MOST_ADDED: usize = 14;
-/// If a user's script has no law, its sizes are timed again up to so many times. On a shared machine,
-/// one run can take twice the CPU time of the next.
+/// If a user's script has enough sizes but no law, the target repeats them up to so many times. On
+/// a shared machine, one run can take twice the CPU time of the next.
 const MOST_REPETITIONS: usize = 3;
 /// If it still has none, its first timeout gets so many times its limit. A time that triples with
 /// each size has only three or four measurable ones without that.
@@ -208,7 +208,8 @@ impl Measuring<'_> {
     /// Makes further runs while the times are only steep.
     fn seek_law(&mut self) -> Result<()> {
         for _ in 0..MOST_REPETITIONS {
-            if self.is_only_steep() {
+            let has_enough = find_measurable(&self.points, NOISE).len() >= FEWEST_SIZES;
+            if has_enough && self.is_only_steep() {
                 self.repeat_answered_sizes()?;
             }
         }

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::function::Function;
+use super::function::{Function, is_surely_sat_search};
 use super::timer::{Instance, Timer};
 use super::*;
 use crate::defects::explain::Measured;
@@ -51,6 +51,11 @@ fn sample(folded: &[(&str, u32)]) -> Stacks {
         (0..count).for_each(|_| stacks.add(&names));
     }
     stacks
+}
+
+/// A theory's function has so many of 100 stacks, and the SAT search has the others.
+fn sample_below_search(in_theory: u32) -> Stacks {
+    sample(&[("main;sat::check;find_cycle", in_theory), ("main;sat::check", 100 - in_theory)])
 }
 
 fn script(size: u32) -> Script {
@@ -243,7 +248,7 @@ fn a_users_script_is_recognised_and_reduced_to_what_is_slow() {
 fn the_measured_size_decides_a_script_that_is_not_surely_in_the_sat_search() {
     const SIZE: u32 = 1000;
 
-    /// The percentage of the stacks in a theory's function. The SAT search has the others.
+    /// The percentage of the stacks in a theory's function.
     struct Shares {
         at_users_size: u32,
         at_others: u32,
@@ -256,9 +261,7 @@ fn the_measured_size_decides_a_script_that_is_not_surely_in_the_sat_search() {
 
         fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
             let share = if instance.size == SIZE { self.at_users_size } else { self.at_others };
-            let stacks =
-                sample(&[("main;sat::check;find_cycle", share), ("main;sat::check", 100 - share)]);
-            Ok((self.time(Role::Target, instance, limit)?, stacks))
+            Ok((self.time(Role::Target, instance, limit)?, sample_below_search(share)))
         }
     }
 
@@ -271,6 +274,42 @@ fn the_measured_size_decides_a_script_that_is_not_surely_in_the_sat_search() {
     assert_eq!(find_function(47, 63).as_deref(), Some("find_cycle"));
     assert_eq!(find_function(47, 47), None);
     assert_eq!(find_function(10, 63), None, "a hard problem is not worth a series");
+}
+
+#[test]
+fn a_run_is_not_surely_in_the_sat_search_if_any_other_function_below_that_has_much_of_it() {
+    let is_sure = |in_theory| {
+        is_surely_sat_search(&sample(&[
+            ("main;sat::check;find_cycle;std::sort;std::swap", in_theory),
+            ("main;sat::check;sat::propagate", 40),
+            ("main;sat::check", 60 - in_theory),
+        ]))
+    };
+
+    assert_eq!([30, 47, 53].map(is_sure), [true, false, false]);
+}
+
+#[test]
+fn a_reduction_that_ends_in_the_sat_search_keeps_the_recognised_template() {
+    /// Without `or`, the function has much of the time, but not most.
+    struct Spread;
+
+    impl Timer for Spread {
+        fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
+            Formulas([quadratic, linear]).time(role, instance, limit)
+        }
+
+        fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+            let has_or = instance.template.text(1).is_some_and(|it| it.contains("(or"));
+            let stacks = sample_below_search(if has_or { 60 } else { 45 });
+            Ok((self.time(Role::Target, instance, limit)?, stacks))
+        }
+    }
+
+    let recognised = recognise(&script(1000), DEMAND, &Spread).expect("no error").expect("growth");
+    let reduced = recognised.reduce_and_measure(DEMAND, &Spread, &|| false).expect("no error");
+
+    assert_eq!(reduced, Ok(recognised));
 }
 
 #[test]

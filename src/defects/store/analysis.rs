@@ -119,8 +119,10 @@ pub(super) struct Fit {
     reference_limit: Option<Duration>,
     /// A shorter check would stop the target before it shows how it fails.
     least_check: Duration,
-    /// A release, option, form or sampled run of a growth defect gets at least this time.
-    least_trial: Option<Duration>,
+    /// A release, option or form fails only if it needs longer than this.
+    least_trial: Duration,
+    /// CPU time of a diagnosis' sampled run, if the usual one could let the target answer.
+    sample_limit: Option<Duration>,
     /// Whether the target is known to answer in the end. Its time then falls step by step in a
     /// reduction, which the shortest checks would miss.
     is_gradual: bool,

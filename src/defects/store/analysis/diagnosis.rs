@@ -19,7 +19,7 @@ use crate::defects::store::{Dismissal, Entry, Fact};
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::Timed;
 
-/// The target is sampled for this long, unless the limit is shorter or a trial is longer.
+/// The target is usually sampled for this long, unless the limit is shorter or a trial is longer.
 const LONGEST_SAMPLE: Duration = Duration::from_secs(1);
 
 /// A script with the reference's quick run on it, which all other runs are compared with.
@@ -210,9 +210,7 @@ impl Analysis<'_> {
         if !run.answer.is_solved() {
             return Ok(None);
         }
-
-        let least = self.fit.least_trial.unwrap_or_default();
-        let trial_limit = self.thresholds.trial_limit(run.cpu_seconds).max(least);
+        let trial_limit = self.thresholds.trial_limit(run.cpu_seconds).max(self.fit.least_trial);
         Ok(Some(Baseline { script, reference, run, trial_limit }))
     }
 
@@ -229,8 +227,7 @@ impl Analysis<'_> {
     }
 
     fn observe_target(&self, baseline: &Baseline<'_>) -> Result<Outcome> {
-        // A growth defect may only just pass its limit, so noise could let the target answer in it.
-        let wanted = self.fit.least_trial.unwrap_or(LONGEST_SAMPLE);
+        let wanted = self.fit.sample_limit.unwrap_or(LONGEST_SAMPLE);
         let limit = wanted.max(baseline.trial_limit).min(self.thresholds.limit);
 
         let sampled = self.solvers.sample_target(baseline.script, limit, self.work)?;

@@ -36,7 +36,9 @@ impl Analysis<'_> {
         let limit = growing.test_limit(Demand(self.thresholds));
 
         self.fit.reference_limit = Some(self.thresholds.repeated_growth_reference_limit());
-        self.fit.least_trial = Some(clearly_within(limit));
+        self.fit.least_trial = clearly_within(limit);
+        // The size may only just pass its limit, so noise could let the target answer within that.
+        self.fit.sample_limit = Some(self.fit.least_trial);
         self.thresholds.limit = limit;
         self
     }
