@@ -71,6 +71,35 @@ fn a_large_script_gets_its_law_a_program_and_a_regression_test() {
 }
 
 #[test]
+#[ignore = "a long check"]
+fn a_larger_size_is_confirmed_if_the_target_answers_the_last_one() {
+    let folder = Folder::new(&conjunctions(24), &SOLVERS);
+    let triage = format!("triage a.smt2 {PAIR} --out out");
+    folder.run(&triage);
+
+    // The store now ends with a reduction whose last size is quick, as load can make it.
+    let mut store = String::new();
+    for line in folder.read("out/defects.jsonl").lines() {
+        let mut event: Value = serde_json::from_str(line).expect("JSON");
+        let Some(growing) = event.pointer_mut("/fact/1/reduced/form/signature/growing") else {
+            let _ = writeln!(store, "{line}");
+            continue;
+        };
+
+        growing["size"] = 11.into();
+        let _ = writeln!(store, "{event}\n\"saved\"");
+        break;
+    }
+    folder.write("out/defects.jsonl", store);
+
+    let list = folder.json(&triage);
+    let defect = &list["defects"][0];
+    assert_eq!(defect["cause"]["growth"]["size"], 22, "{list:#}");
+    assert_eq!(defect["confirmed"]["failing"], "slow");
+    has(&folder.read("out/clusters/001/issue.md"), &["python3 grow.py 22"]);
+}
+
+#[test]
 fn growth_between_releases_gets_its_first_bad_release_and_its_cure() {
     // With CaDiCaL, cvc5 searches all terms for a cycle after each split on a constructor.
     let mut selectors = String::new();

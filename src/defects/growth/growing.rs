@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::Result;
 use super::function::Function;
 use super::law::Law;
-use super::series::{Demand, Series};
+use super::series::{Demand, Point, Series};
 use super::timer::{Instance, Timer};
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::script::Script;
@@ -96,6 +96,23 @@ impl Growing {
 
         let function = Function::of(&timer.sample(self.instance(), self.long_sample_limit())?.1);
         Ok(Ok(Growing { series: Some(series), function, ..self }))
+    }
+
+    /// The same defect at twice the size; `None` unless the reference is quick and the target slow
+    /// there.
+    pub(crate) fn enlarge(&self, demand: Demand, timer: &dyn Timer) -> Result<Option<Growing>> {
+        let instance = Instance { size: 2 * self.size, ..self.instance() };
+        let Some(point) = Point::measure(instance, demand, timer)? else { return Ok(None) };
+        if !point.target.ran_out {
+            return Ok(None);
+        }
+
+        let reference_seconds = point.reference.seconds;
+        let mut larger = Growing { size: point.size, reference_seconds, ..self.clone() };
+        if let Some(series) = &mut larger.series {
+            series.points.push(point);
+        }
+        Ok(Some(larger))
     }
 
     /// Whether it has a law or a jump outside the SAT search. Otherwise the script may only be hard

@@ -64,6 +64,25 @@ pub(crate) struct Point {
 }
 
 impl Point {
+    /// `None` if the reference does not answer in time, or the target gives up or crashes.
+    pub(super) fn measure(
+        instance: Instance<'_>,
+        demand: Demand,
+        timer: &dyn Timer,
+    ) -> Result<Option<Point>> {
+        let reference = timer.time(Role::Reference, instance, demand.reference_limit())?;
+        if !reference.solved {
+            return Ok(None);
+        }
+
+        let limit = MARGIN * demand.limit(reference.seconds);
+        let target = timer.time(Role::Target, instance, limit)?;
+
+        let Instance { template, size } = instance;
+        let bytes = template.text(size).map_or(0, |it| it.len());
+        Ok((target.solved || target.ran_out).then_some(Point { size, bytes, target, reference }))
+    }
+
     /// The released form of a point, as a scaled copy of the script of this size.
     pub(crate) fn relative_to(&self, size: u32) -> explain::Point {
         explain::Point {
@@ -140,19 +159,8 @@ struct Measuring<'a> {
 }
 
 impl Measuring<'_> {
-    /// `None` if the reference does not answer in time, or the target gives up or crashes.
     fn measure(&self, size: u32) -> Result<Option<Point>> {
-        let instance = Instance { template: self.template, size };
-        let reference =
-            self.timer.time(Role::Reference, instance, self.demand.reference_limit())?;
-        if !reference.solved {
-            return Ok(None);
-        }
-
-        let limit = MARGIN * self.demand.limit(reference.seconds);
-        let target = self.timer.time(Role::Target, instance, limit)?;
-        let bytes = self.template.text(size).map_or(0, |it| it.len());
-        Ok((target.solved || target.ran_out).then_some(Point { size, bytes, target, reference }))
+        Point::measure(Instance { template: self.template, size }, self.demand, self.timer)
     }
 
     /// Raises the size until the target is slow, and says whether it became so.

@@ -156,6 +156,19 @@ fn a_users_script_gets_its_law_despite_disturbed_runs_but_none_if_it_is_irregula
 }
 
 #[test]
+fn a_template_is_enlarged_only_if_the_target_alone_is_slow_at_twice_the_size() {
+    let growing = Growing { template: template(), size: 900, ..Growing::default() };
+    let enlarge = |target, reference| {
+        let larger = growing.enlarge(DEMAND, &Formulas([target, reference])).expect("no error");
+        larger.map(|it| it.size)
+    };
+
+    assert_eq!(enlarge(quadratic, linear), Some(1800));
+    assert_eq!(enlarge(linear, linear), None);
+    assert_eq!(enlarge(quadratic, quadratic), None);
+}
+
+#[test]
 fn a_constant_factor_a_shared_law_and_a_small_difference_are_no_defects() {
     assert!(judge(|n| 500.0 * linear(n), linear).contains("hardly faster"));
     assert!(judge(|n| 18.0 * quadratic(n), quadratic).contains("hardly faster"));
@@ -280,7 +293,7 @@ fn the_measured_size_decides_a_script_that_is_not_surely_in_the_sat_search() {
 fn a_run_is_not_surely_in_the_sat_search_if_any_other_function_below_that_has_much_of_it() {
     let is_sure = |in_theory| {
         is_surely_sat_search(&sample(&[
-            ("main;sat::check;find_cycle;std::sort;std::swap", in_theory),
+            ("main;sat::check;find_cycle;std::sort", in_theory),
             ("main;sat::check;sat::propagate", 40),
             ("main;sat::check", 60 - in_theory),
         ]))

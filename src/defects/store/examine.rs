@@ -153,14 +153,14 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         Ok(false)
     }
 
-    /// Does a step on a candidate that is slow by its size.
+    /// Does a step on a candidate that is slow by its size, and notes its facts.
     fn examine_growth(
         &self,
         _step: Step,
         _entry: &Entry,
-        _work: &Work<'_>,
-    ) -> Result<Option<Fact>, Error> {
-        Ok(None)
+        _work: &mut Work<'_>,
+    ) -> Result<(), Error> {
+        Ok(())
     }
 
     /// The stacks in a stack sampler's text.
@@ -241,7 +241,7 @@ impl<'a> Work<'a> {
         let has_no_time = is_first_reduction && self.most_seconds <= 0.0;
 
         let fact = match step {
-            _ if entry.growing().is_some() => examiner.examine_growth(step, entry, self)?,
+            _ if entry.growing().is_some() => return examiner.examine_growth(step, entry, self),
             _ if has_no_time && examiner.may_report_whole(entry.script()) => {
                 Some(entry.postpone_reduction())
             }

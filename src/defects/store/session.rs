@@ -333,12 +333,7 @@ impl Examine for Session {
         self.analysis(work).target_answers(script, self.short_limit())
     }
 
-    fn examine_growth(
-        &self,
-        step: Step,
-        entry: &Entry,
-        work: &Work<'_>,
-    ) -> Result<Option<Fact>, Error> {
+    fn examine_growth(&self, step: Step, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {
         Ok(self.do_step_on_template(step, entry, work)?)
     }
 

@@ -70,13 +70,13 @@ impl Session {
         &self,
         step: Step,
         entry: &Entry,
-        work: &Work<'_>,
-    ) -> Result<Option<Fact>> {
-        let Some(growing) = entry.growing() else { return Ok(None) };
+        work: &mut Work<'_>,
+    ) -> Result<()> {
+        let Some(growing) = entry.growing() else { return Ok(()) };
 
-        Ok(match step {
+        let fact = match step {
             Step::Reduce(_) => Some(self.reduce_template(growing, work)?),
-            Step::Confirm => Some(Fact::Judged(self.confirm_growth(growing, 1, work)?)),
+            Step::Confirm => Some(Fact::Judged(self.confirm_or_enlarge(growing, entry, work)?)),
             // A doubtful repetition leaves the first confirmation standing.
             Step::Repeat => Some(self.confirm_growth(growing, self.limits.runs, work)?)
                 .filter(|it| it.evidence().is_some())
@@ -85,7 +85,9 @@ impl Session {
             Step::Generalise => Some(Fact::Generalised(None)),
             Step::Explain => self.explain_growth(growing, entry, work)?,
             Step::Attribute | Step::Check(_) | Step::Narrow => None,
-        })
+        };
+        work.facts.extend(fact);
+        Ok(())
     }
 
     fn explain_growth(
@@ -121,6 +123,31 @@ impl Session {
             }
             Err(why) => Fact::Dismissed(Dismissal::Unfit(why)),
         })
+    }
+
+    /// Load on the machine may have carried the last size past its limit. So if the target now
+    /// answers that size, twice the size takes its place.
+    fn confirm_or_enlarge(
+        &self,
+        growing: &Growing,
+        entry: &Entry,
+        work: &mut Work<'_>,
+    ) -> Result<Box<Judgement>> {
+        let first = self.confirm_growth(growing, 1, work)?;
+        let Some(reduced) = &entry.reduced else { return Ok(first) };
+        if !first.refusal().is_some_and(is_answered_alike) {
+            return Ok(first);
+        }
+
+        let timer = self.timer(&work.meter, work.interrupt);
+        let Some(larger) = growing.enlarge(Demand(self.thresholds(work)), &timer)? else {
+            return Ok(first);
+        };
+
+        let second = self.confirm_growth(&larger, 1, work)?;
+        let form = Form::of_template(larger);
+        work.facts.push(Fact::Reduced(Box::new(Reduced { form, ..Reduced::clone(reduced) })));
+        Ok(second)
     }
 
     /// Repeats the runs of the series' last size.
@@ -217,4 +244,10 @@ impl Session {
         location.growing.clone_from(&growing.function.name);
         Ok(location)
     }
+}
+
+/// Whether the target has given the reference's answer in time.
+fn is_answered_alike(refusal: &NotConfirmed) -> bool {
+    let Reason::TargetEnds(answer) = &refusal.reason else { return false };
+    refusal.runs.first().is_some_and(|reference| reference.timed.answer == *answer)
 }
