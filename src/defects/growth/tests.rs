@@ -53,9 +53,20 @@ fn sample(folded: &[(&str, u32)]) -> Stacks {
     stacks
 }
 
-/// A theory's function has so many of 100 stacks, and the SAT search has the others.
-fn sample_below_search(in_theory: u32) -> Stacks {
-    sample(&[("main;sat::check;find_cycle", in_theory), ("main;sat::check", 100 - in_theory)])
+/// A quadratic target. A theory's function has so many of 100 stacks on an instance, and the SAT
+/// search has the others.
+struct BelowSearch<'a>(&'a dyn Fn(Instance<'_>) -> u32);
+
+impl Timer for BelowSearch<'_> {
+    fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
+        Formulas([quadratic, linear]).time(role, instance, limit)
+    }
+
+    fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+        let share = self.0(instance);
+        let folded = [("main;sat::check;find_cycle", share), ("main;sat::check", 100 - share)];
+        Ok((self.time(Role::Target, instance, limit)?, sample(&folded)))
+    }
 }
 
 fn script(size: u32) -> Script {
@@ -261,25 +272,8 @@ fn a_users_script_is_recognised_and_reduced_to_what_is_slow() {
 fn the_measured_size_decides_a_script_that_is_not_surely_in_the_sat_search() {
     const SIZE: u32 = 1000;
 
-    /// The percentage of the stacks in a theory's function.
-    struct Shares {
-        at_users_size: u32,
-        at_others: u32,
-    }
-
-    impl Timer for Shares {
-        fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
-            Formulas([quadratic, linear]).time(role, instance, limit)
-        }
-
-        fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
-            let share = if instance.size == SIZE { self.at_users_size } else { self.at_others };
-            Ok((self.time(Role::Target, instance, limit)?, sample_below_search(share)))
-        }
-    }
-
     let find_function = |at_users_size, at_others| {
-        let timer = Shares { at_users_size, at_others };
+        let timer = BelowSearch(&|it| if it.size == SIZE { at_users_size } else { at_others });
         recognise(&script(SIZE), DEMAND, &timer).expect("no error")?.function.name
     };
 
@@ -304,23 +298,14 @@ fn a_run_is_not_surely_in_the_sat_search_if_any_other_function_below_that_has_mu
 
 #[test]
 fn a_reduction_that_ends_in_the_sat_search_keeps_the_recognised_template() {
-    /// Without `or`, the function has much of the time, but not most.
-    struct Spread;
+    // Without `or`, the function has much of the time, but not most.
+    let timer = BelowSearch(&|instance| {
+        let has_or = instance.template.text(1).is_some_and(|it| it.contains("(or"));
+        if has_or { 60 } else { 45 }
+    });
 
-    impl Timer for Spread {
-        fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
-            Formulas([quadratic, linear]).time(role, instance, limit)
-        }
-
-        fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
-            let has_or = instance.template.text(1).is_some_and(|it| it.contains("(or"));
-            let stacks = sample_below_search(if has_or { 60 } else { 45 });
-            Ok((self.time(Role::Target, instance, limit)?, stacks))
-        }
-    }
-
-    let recognised = recognise(&script(1000), DEMAND, &Spread).expect("no error").expect("growth");
-    let reduced = recognised.reduce_and_measure(DEMAND, &Spread, &|| false).expect("no error");
+    let recognised = recognise(&script(1000), DEMAND, &timer).expect("no error").expect("growth");
+    let reduced = recognised.reduce_and_measure(DEMAND, &timer, &|| false).expect("no error");
 
     assert_eq!(reduced, Ok(recognised));
 }
