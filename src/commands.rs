@@ -6,4 +6,5 @@ pub(crate) mod exit; // exit codes
 pub(crate) mod job; // the work of each subcommand
 pub(crate) mod cmd; // the subcommands: each reads its arguments, calls one job, and prints
 pub(crate) mod args; // the command line
+pub mod program; // the program's `main`
 pub(crate) mod api; // the builders at the root

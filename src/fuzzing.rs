@@ -8,4 +8,3 @@ pub(crate) mod campaign; // the loop: ask → evaluate → tell → record
 pub(crate) mod vocabulary; // asks the solvers what scripts may have
 pub(crate) mod blocks; // finds the blocks of the target, and its changed functions
 pub(crate) mod bench; // the solvers of a run, as its source of evaluations
-pub mod status; // where runs and hunts stand, also while they go on

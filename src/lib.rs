@@ -11,15 +11,9 @@
 //! ```no_run
 #![doc = include_str!("../examples/campaign.rs")]
 //! ```
-//!
-//! The modules below the root keep their paths. The feature `internals` shows them in this
-//! documentation.
 
 // It panics when standard error is gone; `say!` does not.
 #![warn(clippy::print_stderr)]
-// `compat` adds released methods to the engine's types, and a call of one needs no import. Test
-// builds deprecate these methods, so that the compiler refuses the engine's calls.
-#![cfg_attr(test, deny(deprecated))]
 
 // A folder uses only those above it. ARCHITECTURE.md has the map.
 mod support; // small tools that know nothing of SMT
@@ -28,11 +22,9 @@ mod solvers; // getting, running and measuring solvers
 mod defects; // from a suspicious script to a bug report
 mod fuzzing; // the evolutionary search
 mod experiments; // many runs and their tables
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod report; // runs → one HTML page with plots
+mod migrations; // opens what earlier releases stored
+mod report; // runs → one HTML page with plots
 mod commands; // the command line, and the builders at the root
-#[cfg_attr(test, expect(deprecated, reason = "it may call its own methods"))]
-mod compat; // what earlier releases offered and stored
 
 #[doc(inline)]
 pub use {
@@ -54,8 +46,8 @@ pub use {
     support::random::{FuzzRng, below, pick},
 };
 
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub use compat::paths::*;
+#[doc(hidden)]
+pub use commands::program;
 #[doc(hidden)]
 pub use {
     defects::oracle::optima::list_optima, defects::oracle::refusal::name_command,

@@ -14,7 +14,6 @@ use crate::commands::exit::Status;
 use crate::commands::job::guard::bisect::Bisect;
 use crate::commands::job::guard::export::Export;
 use crate::commands::job::guard::regress::Regress;
-use crate::commands::job::reduce::GoodVersion;
 use crate::solvers::solver::executor::Choice;
 use crate::solvers::solver::process::Interrupt;
 
@@ -36,7 +35,6 @@ const SCREENING: [&str; 6] = ["fuzz", "hunt", "compare", "reduce", "triage", "ex
 /// Find the inputs that make an SMT solver slow, or wrong.
 #[derive(Debug, Parser)]
 #[command(name = "mulstringfuzz", version, after_help = EXIT_CODES, propagate_version = true)]
-#[non_exhaustive]
 pub struct CommandLine {
     /// Log more to standard error (-v: each step; -vv: every solver run)
     #[arg(
@@ -134,21 +132,11 @@ enum Verb {
     /// Print the trace similarity of two scripts
     Similarity(cmd::similarity::Arguments),
     /// Reduce a script while a property holds
-    Reduce {
-        #[command(flatten)]
-        args: cmd::reduce::Arguments,
-        #[command(flatten)]
-        good: GoodVersion,
-    },
+    Reduce(cmd::reduce::Arguments),
     /// Group slow scripts by cause, and report each cause once
     Triage(cmd::triage::TriageArgs),
     /// Run the same scripts on many versions of a solver
-    Matrix {
-        #[command(flatten)]
-        args: cmd::matrix::MatrixArgs,
-        #[command(flatten)]
-        perturbing: cmd::matrix::Perturbing,
-    },
+    Matrix(cmd::matrix::MatrixArgs),
     /// Show the progress of runs and hunts, finished or not
     Status(cmd::status::StatusArgs),
     /// Write an HTML report with plots on runs or an experiment
@@ -193,8 +181,8 @@ impl Verb {
             Verb::Compare(args) => return args.run(interrupt, output),
             Verb::Experiment(args) => return cmd::experiment::run(args, interrupt, output),
             Verb::Evaluate(args) => cmd::evaluate::run(args, interrupt, output)?,
-            Verb::Reduce { args, good } => return cmd::reduce::run(args, good, interrupt, output),
-            Verb::Matrix { args, perturbing } => return perturbing.run(args, interrupt, output),
+            Verb::Reduce(args) => return cmd::reduce::run(args, interrupt, output),
+            Verb::Matrix(args) => return cmd::matrix::run(args, interrupt, output),
             Verb::Explain(args) => cmd::explain::run(args, interrupt, output)?,
             Verb::Triage(args) => return cmd::triage::run(args, interrupt, output),
             Verb::Similarity(args) => return args.run(interrupt, output),

@@ -53,7 +53,7 @@ pub(crate) use place::Place;
 pub(crate) use plan::{Goal, Plan, Searched};
 pub(crate) use probes::{MOST_PROBES, PROBE, Prober, Probing, Settled};
 pub(crate) use session::{Session, Solvers};
-pub(crate) use signature::Signature;
+pub(crate) use signature::{Pairing, Signature};
 pub(crate) use state::Store;
 pub(crate) use steps::Step;
 pub(crate) use task::{Outcome, Task};

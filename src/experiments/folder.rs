@@ -1,11 +1,8 @@
 //! The folder of an experiment: its plan, and one run directory for each arm and repeat, of hunts
 //! for each defect.
 
-use std::any::Any;
 use std::fs::File;
-use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, OnceLock};
 
 use super::ExperimentError;
 use super::plan::{Plan, Task};
@@ -29,14 +26,12 @@ pub mod names {
 pub struct ExperimentFolder {
     root: PathBuf,
     pub(crate) plan: Plan,
-    /// Holds the plan in its released type, once `plan()` has been asked for a reference to that.
-    pub(crate) released: Arc<AssertUnwindSafe<OnceLock<Box<dyn Any + Send + Sync>>>>,
 }
 
 impl ExperimentFolder {
     /// A folder with this plan. Nothing is read or written.
     pub(crate) fn with_plan(root: &Path, plan: Plan) -> Self {
-        ExperimentFolder { root: root.to_owned(), plan, released: Arc::default() }
+        ExperimentFolder { root: root.to_owned(), plan }
     }
 
     /// Makes the folder of a plan, or goes on in one that holds runs of it.

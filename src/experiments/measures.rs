@@ -73,11 +73,6 @@ impl RunMeasures {
         self.triaged.map_or(0.0, |triaged| triaged.distinct as f64)
     }
 
-    /// Those of them that are not probably the same as another one.
-    pub fn distinct_unlike(&self) -> f64 {
-        self.triaged.map_or(0.0, |triaged| triaged.distinct_unlike as f64)
-    }
-
     /// CPU seconds of solvers that search and triage were charged with.
     pub fn all_seconds(&self) -> f64 {
         self.charged_seconds + self.triaged.map_or(0.0, |triaged| triaged.solver_seconds)

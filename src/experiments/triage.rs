@@ -90,8 +90,6 @@ pub struct Triaged {
     pub defects: usize,
     /// Those that are confirmed.
     pub distinct: usize,
-    /// Those of them that are not probably the same as another one.
-    pub distinct_unlike: usize,
     /// CPU seconds of solvers that the triage might take.
     pub allowed_seconds: f64,
     /// And that it took.
@@ -113,7 +111,6 @@ impl Triaged {
             instances: list.instances,
             defects: list.defects.len(),
             distinct: list.confirmed(),
-            distinct_unlike: list.confirmed(),
             solver_seconds: list.solver_seconds,
             complete: list.stopped.is_none(),
             ..none

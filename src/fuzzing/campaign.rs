@@ -69,6 +69,7 @@ pub use stopping::StopReason;
 pub(crate) use templates::Templates;
 pub use usage::Usage;
 
+use crate::defects::store::Store;
 use crate::fuzzing::record::ScriptLog;
 use jobs::Jobs;
 
@@ -77,8 +78,10 @@ impl<'a> Campaign<'a> {
     ///
     /// # Errors
     /// [`CampaignError`], which is never a solver's failure; what was recorded before stays.
-    pub(crate) fn run(mut self) -> Result<Report, CampaignError> {
-        self.open_store()?;
+    pub(crate) fn run(mut self, store: Store) -> Result<Report, CampaignError> {
+        // A kill may have left the folders behind the store.
+        self.store = store;
+        self.folders.update_candidates(&mut self.store)?;
         self.read_templates()?;
 
         let setup = self.setup;

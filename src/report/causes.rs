@@ -36,11 +36,7 @@ pub(super) fn of(study: &Study) -> Vec<Vec<Reported<'_>>> {
 
     let compared: Vec<_> = defects
         .iter()
-        .map(|it| OfRun {
-            run: &it.run.root,
-            target: &it.run.description.target,
-            key: it.key.clone(),
-        })
+        .map(|it| OfRun { run: &it.run.root, target: &it.run.config.target, key: it.key.clone() })
         .collect();
     across_runs(&compared)
         .iter()

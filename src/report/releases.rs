@@ -35,10 +35,10 @@ impl Releases {
             let recorded = run.environment.as_ref().and_then(|it| it.label(named, role).ok());
             recorded.unwrap_or_else(|| named.to_owned())
         };
-        releases.note(&label("target", &run.description.target), true);
+        releases.note(&label("target", &run.config.target), true);
         // With further references, it is open which of them has answered.
-        if run.description.has_versions() && run.description.further_references.is_empty() {
-            releases.note(&label("reference", &run.description.reference), false);
+        if run.config.has_versions() && run.config.further_references.is_empty() {
+            releases.note(&label("reference", &run.config.reference), false);
         }
         defect.cause.into_iter().for_each(|cause| releases.note_beginning(cause));
         if let Some(matrix) = &versions {

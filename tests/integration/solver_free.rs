@@ -8,7 +8,6 @@ mod campaign;
 mod command_line;
 mod docs;
 mod operator_properties;
-mod releases;
 mod smtlib_corpus;
 mod smtlib_properties;
 mod statistics;

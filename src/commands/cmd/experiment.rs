@@ -14,9 +14,8 @@ use std::time::SystemTime;
 use anyhow::Context;
 
 use crate::commands::exit::Status;
-use crate::compat::experiments::built_in::released_plan;
-use crate::compat::experiments::planted_folder;
 use crate::experiments::{ExperimentFolder, Plan, built_in, names};
+use crate::migrations::{is_planted_without_plan, read_experiment, released_plan};
 use crate::solvers::solver::process::Interrupt;
 use crate::support::stderr::say;
 
@@ -136,18 +135,13 @@ impl Which {
 
     /// The folder of an experiment that was begun.
     fn folder(&self) -> anyhow::Result<ExperimentFolder> {
-        let root = self.root()?;
-        Ok(if planted_folder::is_old(&root) {
-            planted_folder::read(&root)?
-        } else {
-            ExperimentFolder::read(&root)?
-        })
+        Ok(read_experiment(&self.root()?)?)
     }
 
     fn root(&self) -> anyhow::Result<PathBuf> {
         Ok(match (&self.out, &self.spec) {
             (Some(out), _) => out.clone(),
-            (None, Some(spec)) if is_folder(spec) || planted_folder::is_old(spec) => spec.clone(),
+            (None, Some(spec)) if is_folder(spec) || is_planted_without_plan(spec) => spec.clone(),
             (None, Some(spec)) => {
                 let usual = default_folder(spec, &self.scale);
                 let at_another_scale =

@@ -19,8 +19,8 @@ use crate::fuzzing::config::{
     ConfigError, ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings,
     Rescore, RunOptions, SMALL, TraceSettings,
 };
-use crate::fuzzing::record::read_options;
 use crate::fuzzing::search::Variant;
+use crate::migrations::read_options;
 use crate::smt::generator;
 use crate::solvers::evaluate::Fusion;
 use crate::solvers::solver::likeness;

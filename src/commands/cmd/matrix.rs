@@ -78,12 +78,6 @@ pub struct MatrixArgs {
     /// Print the result as JSON
     #[arg(long, help_heading = "Output")]
     pub json: bool,
-}
-
-// The released `MatrixArgs` can get no further field. No doc comment: it would replace the
-// subcommand's description.
-#[derive(Clone, Debug, clap::Args)]
-pub(crate) struct Perturbing {
     /// Say whether each script is stable: run it with N random seeds, N renamings and N orders of
     /// its assertions. --out then gets the table and the quickest and slowest form
     #[arg(
@@ -95,25 +89,25 @@ pub(crate) struct Perturbing {
     perturb: Option<u32>,
 }
 
-impl Perturbing {
-    pub(crate) fn run(
+impl MatrixArgs {
+    /// Runs each script in `count` forms of each kind, and prints whether it is stable.
+    fn perturb(
         &self,
-        args: &MatrixArgs,
+        count: u32,
         interrupt: &Interrupt,
         output: &mut dyn Write,
     ) -> anyhow::Result<Status> {
-        let Some(count) = self.perturb else { return run(args, interrupt, output) };
-        let all = stability::run(&args.request(), count, interrupt)?;
+        let all = stability::run(&self.request(), count, interrupt)?;
         let text =
-            if args.json { serde_json::to_string_pretty(&all)? + "\n" } else { all.markdown() };
+            if self.json { serde_json::to_string_pretty(&all)? + "\n" } else { all.markdown() };
         output.write_all(text.as_bytes()).context("cannot write the table")?;
-        see(args.out.as_ref().map(|out| out.join(stability::TABLE)));
-        match (all.rows.iter().position(|row| row.verdict == Verdict::Unstable), &args.out) {
+        see(self.out.as_ref().map(|out| out.join(stability::TABLE)));
+        match (all.rows.iter().position(|row| row.verdict == Verdict::Unstable), &self.out) {
             (Some(row), Some(out)) => {
                 let ([quickest, slowest], solver) =
                     (stability::files_of(&all, row, out), &all.rows[row].solver);
                 let explain =
-                    args.offer("explain").on([slowest]).with_paths("--against", [quickest]);
+                    self.offer("explain").on([slowest]).with_paths("--against", [quickest]);
                 offer(&explain.with("--target", [solver]).with("--reference", [solver]));
             }
             (Some(_), None) => {
@@ -123,9 +117,7 @@ impl Perturbing {
         }
         Ok(if all.interrupted { Status::Interrupted } else { Status::Done })
     }
-}
 
-impl MatrixArgs {
     fn offer(&self, verb: &str) -> Offer {
         Offer::of_runs(verb, self.limit, self.profiles.as_deref())
     }
@@ -153,6 +145,10 @@ pub fn run(
     interrupt: &Interrupt,
     output: &mut dyn Write,
 ) -> anyhow::Result<Status> {
+    if let Some(count) = args.perturb {
+        return args.perturb(count, interrupt, output);
+    }
+
     let matrix = job::run(&args.request(), interrupt)?;
     let text =
         if args.json { serde_json::to_string_pretty(&matrix)? + "\n" } else { matrix.markdown() };

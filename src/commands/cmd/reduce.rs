@@ -5,7 +5,7 @@ use std::path::Path;
 
 use super::closing::{from_old_to_new, offer, see};
 use crate::commands::exit::Status;
-use crate::commands::job::reduce::{self as job, Goal, GoodVersion, OUTPUT, Reduced, Request};
+use crate::commands::job::reduce::{self as job, Goal, OUTPUT, Reduced, Request};
 use crate::commands::job::reference::default_reference;
 use crate::defects::reduce::property::Keeps;
 use crate::solvers::solver::process::Interrupt;
@@ -35,12 +35,11 @@ pub(crate) struct Arguments {
 /// Reduces the file, and prints the result, unless it goes to a file.
 pub(crate) fn run(
     args: &Arguments,
-    good: &GoodVersion,
     interrupt: &Interrupt,
     output: &mut dyn Write,
 ) -> anyhow::Result<Status> {
     let request = &args.request;
-    let reduced = job::run(request, good, interrupt)?;
+    let reduced = job::run(request, interrupt)?;
 
     output.write_all(reduced.text.as_bytes())?;
     if args.json {

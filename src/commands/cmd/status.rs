@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use anyhow::Context;
 
-use crate::fuzzing::status::page_of;
+use crate::commands::job::status::page_of;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

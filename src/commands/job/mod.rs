@@ -26,6 +26,7 @@ pub(crate) mod reference;
 pub mod similarity;
 pub(crate) mod solvers;
 pub(crate) mod stability;
+pub mod status;
 pub(crate) mod users_script;
 pub(crate) mod triage;
 

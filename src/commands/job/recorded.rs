@@ -6,10 +6,11 @@ use std::path::Path;
 
 use anyhow::Context;
 
-use crate::defects::store::{Store, import};
+use crate::defects::store::Store;
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{Environment, SolverRecord};
-use crate::fuzzing::record::{config_of_run, read_environment};
+use crate::fuzzing::record::read_environment;
+use crate::migrations::{self, config_of_run};
 use crate::solvers::solver::installed::Solver;
 use crate::support::stderr::say;
 use crate::support::storage::{RecordError, names, version};
@@ -34,7 +35,7 @@ pub(crate) fn recorded(root: &Path) -> anyhow::Result<(RunConfig, Environment)> 
 
 /// The store of an earlier run, of any format.
 pub(crate) fn read_store(root: &Path) -> anyhow::Result<Store> {
-    Ok(import::of_run(root, &recorded(root)?.0.store_setting())?)
+    Ok(migrations::read_store(root, &recorded(root)?.0.store_setting())?)
 }
 
 /// The labels of an earlier run's target and reference, with their recorded versions.

@@ -18,7 +18,6 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, bail, ensure};
 
 pub(crate) use goal::Goal;
-pub(crate) use good::GoodVersion;
 pub(crate) use request::{OUTPUT, Request};
 pub use result::Reduced;
 use result::{check_place, write_best};
@@ -60,7 +59,6 @@ const LIMITS_TO_VERIFY: u32 = 3;
 /// The solvers, the pool and the limits of a reduction.
 #[derive(Clone, Copy)]
 struct Workshop<'a> {
-    good: &'a GoodVersion,
     args: &'a Request,
     input: &'a Script,
     /// The part of the input that is reduced.
@@ -83,19 +81,15 @@ struct Workshop<'a> {
 }
 
 /// Reduces the file.
-pub(crate) fn run(
-    args: &Request,
-    good: &GoodVersion,
-    interrupt: &Interrupt,
-) -> anyhow::Result<Reduced> {
+pub(crate) fn run(args: &Request, interrupt: &Interrupt) -> anyhow::Result<Reduced> {
     check_limits(args)?;
     check_trusted(args)?;
-    let Some(budget) = args.budget else { return reduce_file(args, good, None, interrupt) };
+    let Some(budget) = args.budget else { return reduce_file(args, None, interrupt) };
 
     let to_verify = args.limit().saturating_mul(LIMITS_TO_VERIFY).min(budget / 2);
     let deadline = Instant::now().checked_add(budget);
     let last_attempt = deadline.and_then(|deadline| deadline.checked_sub(to_verify));
-    let reduced = interrupt.until(deadline, |halt| reduce_file(args, good, last_attempt, halt));
+    let reduced = interrupt.until(deadline, |halt| reduce_file(args, last_attempt, halt));
 
     let has_come = |time: Option<Instant>| time.is_some_and(|time| Instant::now() >= time);
     match reduced {
@@ -113,7 +107,6 @@ pub(crate) fn run(
 
 fn reduce_file(
     args: &Request,
-    good: &GoodVersion,
     last_attempt: Option<Instant>,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Reduced> {
@@ -134,7 +127,6 @@ fn reduce_file(
         meter: &Meter::default(),
         log: &RunLog::default(),
         pool: &pool,
-        good,
         interrupt,
         last_attempt,
         console: &if is_terminal() { Console::new(0) } else { Console::silent() },
@@ -324,7 +316,7 @@ impl Workshop<'_> {
         dialect: Dialect,
     ) -> anyhow::Result<Option<Reduction>> {
         let args = self.args;
-        let good = self.good.good.as_ref().map(|spec| self.find(spec)).transpose()?;
+        let good = self.args.good.as_ref().map(|spec| self.find(spec)).transpose()?;
         let good = good.as_ref().map(|good| self.still_good(property, good)).transpose()?;
         let property = good.as_ref().map_or(property, |good| good as &dyn Property);
         let bytes = AtomicUsize::new(self.text.len());

@@ -28,6 +28,7 @@ use crate::defects::store::{
 use crate::experiments::ExperimentFolder;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::read_summary;
+use crate::migrations;
 use crate::report;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
@@ -275,7 +276,7 @@ pub(super) fn causes_of_run(
     let folder = root.join(names::CENSUS_STORE);
     fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
     let mut store = Store::read(&folder)?.unwrap_or_else(|| Store::new(&folder, session.setting()));
-    let run = import::of_run(root, &session.setting())?;
+    let run = migrations::read_store(root, &session.setting())?;
     let causes = census(&run, &mut store, &session, interrupt)?;
     views::write_triage(&store, &List::of(&store, None), &folder)?;
     Ok(causes)
@@ -288,7 +289,7 @@ fn store_of_run(
     session: &Session,
     halt: &Interrupt,
 ) -> anyhow::Result<Option<Store>> {
-    let mut store = import::of_run(root, &session.setting())?;
+    let mut store = migrations::read_store(root, &session.setting())?;
     if !session.has_made(&store, halt) {
         say!(
             "warning: a solver has changed since the run, so the run's own defects stay as they \

@@ -103,7 +103,7 @@ impl Confirmed {
         Some(unknown.answer.detail()).filter(|it| !it.is_empty())
     }
 
-    /// This type is released, so the symptom follows from its runs.
+    /// The symptom is derived from the runs, so that no report can name one that they do not show.
     pub(crate) fn symptom(&self) -> Symptom {
         let limit = self.settings.confirm_limit;
         let of_run = |run| Symptom::confirm(run, self.reference_runs().next()?, limit, None);
@@ -268,7 +268,7 @@ impl Confirmation<'_> {
                 if may_stay_unverified
                     && !verifiers.is_refuted(script, &claim, ledger.judge.interrupt)? =>
             {
-                Verification::nobody()
+                Verification::Unverified
             }
             Verified::Undecided => return Ok(Err((Reason::Unverified, vec![]))),
         };

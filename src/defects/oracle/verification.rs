@@ -18,9 +18,9 @@ use crate::solvers::solver::installed::is_same_file as is_same;
 use crate::solvers::solver::process::Interrupt;
 use std::time::Duration;
 
-/// Why a reference's answer is trusted.
+/// Why a reference's answer is trusted, if it is.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[serde(remote = "Self", rename_all = "kebab-case")]
 pub enum Verification {
     /// The reference's model satisfies every assertion by our own evaluator: no solver's word is
     /// needed.
@@ -44,26 +44,21 @@ pub enum Verification {
     },
     /// Another solver gives the same answer.
     Agreed {
-        /// The solver that agrees, or `nobody` ([`Verification::is_verified`]).
+        /// The solver that agrees.
         by: String,
     },
+    /// Only the reference gives the answer.
+    Unverified,
 }
-
-/// [`Verification`] was released without a variant for an answer that only the reference gives.
-const NOBODY: &str = "nobody";
 
 impl Verification {
     pub(crate) fn trust(&self) -> Trust {
         if self.is_verified() { Trust::Verified } else { Trust::Unverified }
     }
 
-    pub(crate) fn nobody() -> Self {
-        Verification::Agreed { by: NOBODY.to_owned() }
-    }
-
     /// Whether the answer is more than the reference's word.
     pub fn is_verified(&self) -> bool {
-        *self != Verification::nobody()
+        *self != Verification::Unverified
     }
 }
 

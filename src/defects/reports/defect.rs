@@ -28,8 +28,6 @@ pub(crate) struct DefectReport {
     pub(crate) examples: Vec<Example>,
     pub(crate) cause: CauseReport,
     pub(crate) pattern: Option<PatternReport>,
-    /// Always null, because the scripts of one cause are one defect.
-    pub(crate) like: (),
     pub(crate) confirmed: Option<Confirmed>,
     /// The same forms of the script on the target and on another version.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -87,7 +85,7 @@ pub(crate) struct Example {
 #[serde(untagged)]
 pub(crate) enum Evidence {
     Inputs(Box<Inputs>),
-    /// The text of an older release or of a library user, which is shown as it is.
+    /// A text that is shown as it is.
     Markdown(String),
 }
 

@@ -144,7 +144,7 @@ impl Sections<'_> {
                     "Its model passes the solver's own check ({by}); no other solver decided it.\n"
                 )
             }
-            unverified if !unverified.is_verified() => writeln!(
+            Verification::Unverified => writeln!(
                 out,
                 "The answer is **unverified**: only the reference gave it. The runs above show \
                  which other solvers were tried, and `mulstringfuzz setup z3 cvc5` installs more \

@@ -79,7 +79,7 @@ impl Issue<'_> {
             Verification::ModelCheckedItself { by } => {
                 format!(", and checks its model itself ({by})")
             }
-            unverified if !unverified.is_verified() => {
+            Verification::Unverified => {
                 "; this answer is unverified, because no other solver decided the script".to_owned()
             }
             Verification::Agreed { by } => format!(", and so does {by}"),

@@ -32,7 +32,7 @@ use crate::solvers::solver::answer::Answer;
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Event {
     Setting(Box<Setting>),
-    Found(#[serde(deserialize_with = "with_origin")] Box<Found>),
+    Found(Box<Found>),
     /// A search's candidate, with the number of its first folder.
     Candidate(u32, Box<Candidate>),
     /// A fact about the candidate with this id. A later fact replaces an earlier one of its kind.
@@ -121,6 +121,7 @@ impl<'de> Deserialize<'de> for Stored {
 
 /// A candidate as it was found.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(remote = "Self")]
 pub(crate) struct Found {
     pub(crate) name: String,
     pub(crate) path: String,
@@ -164,27 +165,6 @@ pub(crate) enum Origin {
     KnownDefect,
     /// A candidate that such a run has not reported.
     KnownCandidate,
-}
-
-/// Before format 6 a candidate had only the flag `is_known`, and its name told the rest.
-fn with_origin<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Box<Found>, D::Error> {
-    #[derive(Deserialize)]
-    struct Flagged {
-        #[serde(flatten)]
-        found: Found,
-        #[serde(default)]
-        is_known: bool,
-    }
-
-    let Flagged { mut found, is_known } = Flagged::deserialize(deserializer)?;
-    if is_known {
-        found.origin = match found.name.split_once(' ') {
-            Some(("defect", _)) => Origin::KnownDefect,
-            Some(("candidate", _)) => Origin::KnownCandidate,
-            _ => Origin::KnownScript,
-        };
-    }
-    Ok(Box::new(found))
 }
 
 impl Found {

@@ -1,4 +1,4 @@
-//! What a store takes in: the facts of another store, and what older releases kept only in folders.
+//! What a store takes in: the facts of another store.
 
 use std::borrow::Borrow;
 use std::collections::{BTreeMap, HashMap, HashSet};
@@ -8,34 +8,14 @@ use serde::{Deserialize, Serialize};
 
 use super::candidates::Candidate;
 use super::entry::Entry;
-use super::event::{Dismissal, Fact, Form, Found, Origin, Reduced, Setting, Stored};
+use super::event::{Dismissal, Fact, Form, Found, Origin, Reduced, Stored};
 use super::placing::{MOST_PROBABLE, choose_varied};
 use super::state::Store;
-use crate::compat::defects::import::from_folders;
-pub(crate) use crate::compat::defects::import::from_list;
 use crate::defects::growth::Growing;
 use crate::defects::known::Pattern;
 use crate::defects::oracle::judge::digest_script;
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
-use crate::support::storage::RecordError;
-
-/// The store of a run; a new one with this setting if the run has none. Nothing is written.
-pub(crate) fn of_run(root: &Path, setting: &Setting) -> Result<Store, RecordError> {
-    completed(root, Store::read(root)?, setting)
-}
-
-/// Completes what a run has `stored`. Before format 5, only the folders had all candidates.
-pub(crate) fn completed(
-    root: &Path,
-    stored: Option<Store>,
-    setting: &Setting,
-) -> Result<Store, RecordError> {
-    match stored {
-        Some(store) if store.has_candidates() => Ok(store),
-        stored => from_folders(root, stored, setting),
-    }
-}
 
 /// Copies what the `others` found out about the same scripts, as far as it holds under our limits.
 /// The caller has checked that the solvers have the same names. `known` are our known patterns.

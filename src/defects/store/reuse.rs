@@ -177,10 +177,12 @@ impl Inputs {
     }
 
     /// The earlier store in the folder of `store` if it is of the same request. Otherwise `store`
-    /// gets the inputs, and takes over what still holds.
+    /// gets the inputs, and takes over what still holds. `read_list` is asked about a folder
+    /// without a store.
     pub(crate) fn begin(
         mut self,
         mut store: Store,
+        read_list: impl FnOnce(&Path, &Store) -> Option<Store>,
         session: &Session,
         interrupt: &Interrupt,
     ) -> Result<Begun, RecordError> {
@@ -208,16 +210,9 @@ impl Inputs {
                 store = earlier;
             }
             Some(earlier) => import::adopt(&mut store, vec![earlier], &session.known),
-            // The list in a run is a view of the run's store, which has more.
-            None if store.root.with_file_name(names::STORE).is_file() => {}
-            None if !store.root.join(JSON).is_file() => {}
             None => {
-                let mut earlier = store.clone();
-                import::from_list(&mut earlier, &store.root);
-                earlier.group();
-                if session.has_made(&earlier, interrupt) {
-                    store = earlier;
-                }
+                let listed = read_list(&store.root, &store);
+                store = listed.filter(|it| session.has_made(it, interrupt)).unwrap_or(store);
             }
         }
         // A triage has gone further than its run, so it comes first.

@@ -1,6 +1,5 @@
 //! What a script needs to fail, whatever its literals and names are, and how it fails.
 
-mod stored;
 pub(super) mod words;
 
 use std::collections::BTreeSet;
@@ -27,7 +26,7 @@ const WIDE: u32 = 8;
 
 /// The evidence by which scripts are grouped into causes.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[serde(default)]
+#[serde(remote = "Self", default)]
 pub(crate) struct Signature {
     pub(crate) operators: Operators,
     /// The commands without which the target is quick.
@@ -35,9 +34,7 @@ pub(crate) struct Signature {
     pub(crate) needs: BTreeSet<Need>,
     pub(crate) theory: Theory,
     pub(crate) support: Support,
-    #[serde(flatten, with = "stored::symptom")]
     pub(crate) symptom: Symptom,
-    #[serde(flatten, with = "stored::pairing")]
     pub(crate) pairing: Pairing,
     #[serde(flatten)]
     pub(crate) rewrites: MissingRewrites,
@@ -68,7 +65,8 @@ pub(crate) struct Signature {
 }
 
 /// What the target and the reference are to each other.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub(crate) enum Pairing {
     /// Different solvers.
     #[default]

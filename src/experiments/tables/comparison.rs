@@ -20,22 +20,18 @@ const COMPARED: [Measure; 8] = [
     Measure::EVALUATIONS,
 ];
 
-/// And if runs are triaged, first of all.
-const TRIAGED: [Measure; 2] = [Measure::DISTINCT, Measure::DISTINCT_UNLIKE];
-
 /// The tables.
 pub(super) fn tables(collected: &Collected<'_>) -> Vec<Table> {
     let measures = COMPARED.iter().map(Column::of_measure);
     let columns = measures.chain(census::columns(collected.campaigns));
-    let mut tables = distinct_tables(collected);
+    let mut tables = Vec::from_iter(distinct_table(collected));
     tables.extend(columns.map(|column| table(collected, &column)));
     tables
 }
 
-/// The tables of distinct defects; none if runs are not triaged.
-pub(super) fn distinct_tables(collected: &Collected<'_>) -> Vec<Table> {
-    let triage: &[Measure] = if collected.campaigns.triages() { &TRIAGED } else { &[] };
-    triage.iter().map(|measure| table(collected, &Column::of_measure(measure))).collect()
+/// The table of distinct defects; none if runs are not triaged.
+pub(super) fn distinct_table(collected: &Collected<'_>) -> Option<Table> {
+    collected.campaigns.triages().then(|| table(collected, &Column::of_measure(&Measure::DISTINCT)))
 }
 
 /// The word for an A12. With a single run on one side, even noise mostly gives a large one.

@@ -36,8 +36,7 @@ pub const MEASURES: [Measure; 11] = [
 ];
 
 /// Those of runs that were triaged.
-pub const TRIAGE_MEASURES: [Measure; 3] =
-    [Measure::DISTINCT, Measure::DISTINCT_UNLIKE, Measure::ALL_SECONDS];
+pub const TRIAGE_MEASURES: [Measure; 2] = [Measure::DISTINCT, Measure::ALL_SECONDS];
 
 #[expect(missing_docs, reason = "each is described where it is read from, in `RunMeasures`")]
 impl Measure {
@@ -77,10 +76,6 @@ impl Measure {
         });
     pub const SOLVED: Self = Self::new("solved", "Solved", "%", 1, |run| Some(run.solved));
     pub const DISTINCT: Self = Self::new("distinct", "Distinct", "", 1, |run| Some(run.distinct()));
-    pub const DISTINCT_UNLIKE: Self =
-        Self::new("distinct_unlike", "Distinct, none like another", "", 1, |run| {
-            Some(run.distinct_unlike())
-        });
     pub const ALL_SECONDS: Self =
         Self::new("all_seconds", "Solver time with triage", "CPU s", 1, |run| {
             Some(run.all_seconds())

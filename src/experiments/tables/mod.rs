@@ -84,7 +84,7 @@ impl<'a> Tables<'a> {
                 Compute::Fronts => all.push(fronts::table(&collected)?),
                 // The whole comparison begins with these tables.
                 Compute::Distinct if wanted.contains(&Compute::Comparison) => {}
-                Compute::Distinct => all.extend(comparison::distinct_tables(&collected)),
+                Compute::Distinct => all.extend(comparison::distinct_table(&collected)),
                 Compute::Discovery => all.extend(discovery::tables(&collected)?),
                 _ => {}
             }

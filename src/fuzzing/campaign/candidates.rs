@@ -5,7 +5,7 @@ use super::population::Known;
 use super::run::Campaign;
 use super::setup::Source;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
-use crate::defects::store::{Candidate, Origin, PROBE, Place, Setting, Store, Stored, import};
+use crate::defects::store::{Candidate, Origin, PROBE, Place, Setting, Store, Stored};
 use crate::fuzzing::record::copy_candidates;
 use crate::smt::smtlib::script::Script;
 use crate::support::storage::{RecordError, names};
@@ -20,30 +20,36 @@ pub(super) fn class_of(script: &Script) -> String {
 }
 
 impl Campaign<'_> {
-    /// Opens the run's store, and completes the folders that a kill has left behind it. A replay
-    /// takes both from its run.
-    pub(super) fn open_store(&mut self) -> Result<(), CampaignError> {
+    /// The store in the run's folder, if it has one. A replay first copies it from its run, with the
+    /// folders of its candidates.
+    pub(crate) fn read_store(&self) -> Result<Option<Store>, RecordError> {
         let directory = self.recorder.directory();
         let root = directory.root();
-        let own = || Setting { dialect: self.setup.dialect, ..self.setup.config.store_setting() };
-        self.store = match self.setup.source {
-            Source::Solvers { examiner, .. } => import::of_run(root, &examiner.solvers.setting())?,
-            Source::Replay(log) if log.root() == root => import::of_run(root, &own())?,
-            Source::Replay(log) => {
-                copy_candidates(&log.root(), directory)?;
-                let stored = Store::read(root).or_else(|_| {
-                    let (damaged, copy) = (log.root().join(names::STORE), root.join(names::STORE));
-                    let note = format!(
-                        "warning: {} is damaged; the replay reads the folders",
-                        damaged.display()
-                    );
-                    self.setup.monitor.note(&note);
-                    std::fs::remove_file(&copy).map(|()| None).map_err(RecordError::write(&copy))
-                })?;
-                import::completed(root, stored, &own())?
-            }
+        let replayed = match self.setup.source {
+            Source::Replay(log) if log.root() != root => log.root(),
+            _ => return Store::read(root),
         };
-        Ok(self.folders.update_candidates(&mut self.store)?)
+
+        copy_candidates(&replayed, directory)?;
+        Store::read(root).or_else(|_| {
+            let damaged = replayed.join(names::STORE);
+            let note =
+                format!("warning: {} is damaged; the replay reads the folders", damaged.display());
+            self.setup.monitor.note(&note);
+
+            let copy = root.join(names::STORE);
+            std::fs::remove_file(&copy).map(|()| None).map_err(RecordError::write(&copy))
+        })
+    }
+
+    /// The solvers and limits of a new store for this run.
+    pub(crate) fn store_setting(&self) -> Setting {
+        match self.setup.source {
+            Source::Solvers { examiner, .. } => examiner.solvers.setting(),
+            Source::Replay(_) => {
+                Setting { dialect: self.setup.dialect, ..self.setup.config.store_setting() }
+            }
+        }
     }
 
     /// Saves a candidate, on which the run's reference of this number, from 0, was quick. `text` is

@@ -9,8 +9,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::format::{Environment, LineTable};
-use crate::compat::run::screening_file;
-use crate::fuzzing::config::{RunConfig, RunOptions};
+use crate::fuzzing::config::RunConfig;
 use crate::support::storage::file::write_atomically;
 use crate::support::storage::{RecordError, RunDirectory, names};
 
@@ -38,7 +37,6 @@ pub(super) fn write(
     let json = serde_json::to_vec(seeds).map_err(|error| RecordError::damaged(&path, error))?;
     write_atomically(&path, &json)?;
     directory.write_json(names::ENVIRONMENT, environment)?;
-    screening_file::write(directory, config)?;
     // A directory that has a configuration is a run that can be resumed: what comes after it is
     // made then too, and what comes before it may be there when a new run begins
     // (`RunDirectory::check_free`).
@@ -79,39 +77,13 @@ pub(super) fn write_config(
     directory.write(names::CONFIG, toml.as_bytes())
 }
 
-/// The options in a TOML file. Those of a run's `config.toml` include what format 4 kept beside it.
-pub(crate) fn read_options(file: &Path) -> anyhow::Result<RunOptions> {
-    let options = RunOptions::read(file)?.with_small_as_variant()?;
-    match file.parent().filter(|_| file.ends_with(names::CONFIG)) {
-        Some(run) => Ok(screening_file::completed(options, run)?),
-        None => Ok(options),
-    }
-}
-
-/// The configuration of the run in `root`.
-pub(crate) fn read_config(root: &Path) -> Result<RunConfig, RecordError> {
-    let path = root.join(names::CONFIG);
-    let options = RunOptions::read(&path).map_err(|error| RecordError::damaged(&path, error))?;
-    let config = config_of_run(options, root)?;
-    check_ladder(&config, root).map(|()| config)
-}
-
-/// The same from the options in its `config.toml`, for readers that do not need the ladder.
-pub(crate) fn config_of_run(options: RunOptions, root: &Path) -> Result<RunConfig, RecordError> {
-    let path = root.join(names::CONFIG);
-    let options = screening_file::completed(options, root)?;
-    // Earlier formats have no key `ladder`, and their `diverse` may have run without one.
-    let options = RunOptions { ladder: Some(options.screening.is_some()), ..options };
-    RunConfig::resolve(options).map_err(|error| RecordError::damaged(&path, error))
-}
-
 /// Refuses a configuration that has lost the ladder which the run's table shows.
 pub(crate) fn check_ladder(config: &RunConfig, root: &Path) -> Result<(), RecordError> {
     let table = fs::File::open(root.join(names::EVALUATIONS)).map(BufReader::new);
     let header = table.ok().and_then(|table| table.lines().next()?.ok()).unwrap_or_default();
     if !config.ladder && header.contains(WORK_COLUMN) {
-        let why = "the run screens its scripts, but neither [screening] here nor \
-                   screening.toml describes it; copy that from a run with the same solvers";
+        let why = "the run screens its scripts, but [screening] is missing; copy that from a run \
+                   with the same solvers";
         return Err(RecordError::damaged(&root.join(names::CONFIG), why));
     }
     Ok(())

@@ -23,7 +23,7 @@ mod scripts;
 mod suspects;
 mod traces;
 
-pub(crate) use beginning::{check_ladder, config_of_run, read_config, read_options};
+pub(crate) use beginning::check_ladder;
 pub use beginning::{read_environment, read_lines, read_seeds};
 pub use checkpoint::Checkpoint;
 pub(crate) use copy::{copy, copy_candidates, copy_search};

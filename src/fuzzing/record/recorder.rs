@@ -5,7 +5,6 @@ mod evaluations;
 mod generations;
 
 use std::collections::BTreeMap;
-use std::sync::OnceLock;
 use std::time::Instant;
 
 use super::Climbed;
@@ -22,7 +21,6 @@ use super::result;
 use super::scripts::ScriptLog;
 use super::suspects::SuspectStore;
 use super::traces::TraceStore;
-use crate::compat::defects::folders::DefectStore;
 use crate::defects::oracle::suspicion::Suspicion;
 use crate::fuzzing::config::RunConfig;
 use crate::support::storage::table::Table;
@@ -43,9 +41,6 @@ pub struct Recorder {
     /// A run with a ladder has none, because it ends many generations a second.
     populations: Option<Table<PopulationRow>>,
     traces: TraceStore,
-    /// Only for the released methods that return or change the folders of candidates. A campaign
-    /// never opens it.
-    pub(crate) folders: OnceLock<DefectStore>,
     suspects: SuspectStore,
     lessons: LessonStore,
     scripts: ScriptLog,
@@ -133,7 +128,6 @@ impl Recorder {
                 .then(|| Table::open(&directory.path(names::POPULATIONS)))
                 .transpose()?,
             traces: TraceStore::open(&observations.join(TRACES))?,
-            folders: OnceLock::new(),
             suspects: SuspectStore::open(directory.root())?,
             lessons: LessonStore::open(directory.root())?,
             scripts: ScriptLog::open(directory.root())?,

@@ -168,7 +168,7 @@ pub(super) fn copyable(out: &mut String, class: &str, html: &str) {
 fn commands(one: &Suspicion<'_>) -> String {
     let file = if one.defect.reduced.is_some() { names::REDUCED } else { "instance.smt2" };
     let instance = quote(&one.defect.folder.join(file).display().to_string());
-    let config = &one.run.description;
+    let config = &one.run.config;
     let mut out = String::new();
     let solvers = one.run.environment.as_ref().map(|environment| &environment.solvers);
     let dialects = config
@@ -178,7 +178,7 @@ fn commands(one: &Suspicion<'_>) -> String {
     let mut read = instance.clone();
     // The record has the dialect of the first reference only, so `evaluate` is the command for any
     // of several.
-    let has_several = !one.run.description.further_references.is_empty();
+    let has_several = !one.run.config.further_references.is_empty();
     let only_reference = (!has_several).then_some(("reference", &one.reference));
     for (role, timing) in std::iter::once(("target", &one.target)).chain(only_reference) {
         let Some(solver) = solvers.and_then(|solvers| solvers.get(role)) else { continue };

@@ -144,8 +144,8 @@ fn write_script(out: &mut String, defect: &Reported<'_>) {
 
 fn write_growth(out: &mut String, defect: &Reported<'_>) {
     let Some(growth) = defect.cause.and_then(|it| it.growth.as_ref()) else { return };
-    let description = &defect.run.description;
-    let figure = figure_of_template(growth, [&description.target, &description.reference]);
+    let config = &defect.run.config;
+    let figure = figure_of_template(growth, [&config.target, &config.reference]);
 
     if let Ok(drawing) = &figure.drawing {
         // The ids within a page must differ.

@@ -64,7 +64,7 @@ const SECTIONS_OF_TEMPLATES: [&str; 3] = ["defects", "candidates", "rerun"];
 /// [`ReportError`] if an experiment's finished runs or a run's changed functions cannot be read.
 pub(super) fn html(study: &Study, plots: &Plots, folder: &Path) -> Result<String, ReportError> {
     let mut sections = SECTIONS.to_vec();
-    let has_scripts = study.runs().any(|run| !run.description.searches_only_templates());
+    let has_scripts = study.runs().any(|run| !run.config.searches_only_templates());
     if !has_scripts && study.runs().next().is_some() {
         sections.retain(|(name, _)| SECTIONS_OF_TEMPLATES.contains(name));
     }
@@ -286,7 +286,7 @@ fn write_runs(out: &mut String, study: &Study) {
         .column("arm", |(arm, _)| Cell::text(study.label(arm)))
         .column("variant", |(_, run)| Cell::text(run.variant()))
         .column("seed", |(_, run)| {
-            Cell::number(&run.description.seed.to_string(), run.description.seed as f64)
+            Cell::number(&run.config.seed.to_string(), run.config.seed as f64)
         })
         .column("state", |(_, run)| {
             Cell::text(run.summary.as_ref().map_or("not finished", |it| it.stop_reason.as_str()))

@@ -42,7 +42,7 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
             "<details class=\"fold\"><summary><b>{}</b>: {}, seed {}, stopped by: {}</summary>",
             escape(&run.label),
             run.variant(),
-            run.description.seed,
+            run.config.seed,
             escape(state)
         );
         let files: Vec<String> =
@@ -65,7 +65,7 @@ pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
              config.toml --out NEW</code> runs it again:</p>",
         );
         // The file of an earlier format may lack the variant and the further references.
-        let whole = run.description.screening.and_then(|_| run.description.to_toml().ok());
+        let whole = run.config.screening.and_then(|_| run.config.to_toml().ok());
         copyable(out, "toml", &escape(whole.as_ref().unwrap_or(&run.config_text)));
         out.push_str("</details>\n");
     }

@@ -149,7 +149,7 @@ fn sentence(study: &Study, confirmed: usize) -> String {
         1 => format!("1 wrong answer, model or crash was found, in {whose}"),
         count => format!("{count} wrong answers, models or crashes were found, in {whose}"),
     };
-    let targets = study.distinct(|run| study.short(&run.description.target).to_owned());
+    let targets = study.distinct(|run| study.short(&run.config.target).to_owned());
     format!(
         "{} {} {slow}; {wrong}.",
         targets.join(" and "),
@@ -187,16 +187,14 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
     let machine = |run: &Run| {
         run.environment.as_ref().map_or("unknown".into(), |known| known.machine.to_string())
     };
-    let mut references = solver("reference", |run| run.description.reference.clone());
-    references.extend(study.distinct(|run| run.description.further_references.clone()).concat());
+    let mut references = solver("reference", |run| run.config.reference.clone());
+    references.extend(study.distinct(|run| run.config.further_references.clone()).concat());
     let mut facts = vec![
-        ("target", solver("target", |run| run.description.target.clone())),
+        ("target", solver("target", |run| run.config.target.clone())),
         ("reference", references),
         (
             "instrumented",
-            solver("instrumented", |run| {
-                run.description.instrumented.clone().unwrap_or("none".into())
-            }),
+            solver("instrumented", |run| run.config.instrumented.clone().unwrap_or("none".into())),
         ),
         ("variants", study.distinct(|run| run.variant().to_owned())),
         ("search limit", study.distinct(limits)),
@@ -215,7 +213,7 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
 }
 
 fn limits(run: &Run) -> String {
-    let config = &run.description;
+    let config = &run.config;
     describe_limits(config.limit, config.rungs().map(|rungs| rungs.last), config.population)
 }
 
@@ -304,12 +302,12 @@ fn warnings(study: &Study) -> Vec<String> {
             ));
         }
     };
-    differ("the target", study.distinct(|run| run.description.target.clone()));
-    differ("the reference", study.distinct(|run| run.description.reference.clone()));
+    differ("the target", study.distinct(|run| run.config.target.clone()));
+    differ("the reference", study.distinct(|run| run.config.reference.clone()));
     differ("the limit", study.distinct(|run| format!("{} s", short(run.limit_seconds()))));
     // An experiment may be about populations.
     if study.experiments.is_empty() {
-        differ("the population", study.distinct(|run| run.description.population.to_string()));
+        differ("the population", study.distinct(|run| run.config.population.to_string()));
     }
     if !are_charged_alike(study) {
         differ("the budget", study.distinct(budget));
@@ -321,8 +319,7 @@ fn warnings(study: &Study) -> Vec<String> {
         }),
     );
     let twice = study.arms.iter().filter(|arm| {
-        arm.runs.iter().map(|run| run.description.seed).collect::<BTreeSet<_>>().len()
-            < arm.runs.len()
+        arm.runs.iter().map(|run| run.config.seed).collect::<BTreeSet<_>>().len() < arm.runs.len()
     });
     for arm in twice {
         let label = study.label(arm);
@@ -344,7 +341,7 @@ fn are_charged_alike(study: &Study) -> bool {
 }
 
 fn budget(run: &Run) -> String {
-    let stop = &run.description.stop;
+    let stop = &run.config.stop;
     let mut parts = Vec::new();
     parts.extend(
         stop.solver_budget

@@ -16,7 +16,7 @@ const ROW: f64 = 34.0;
 /// CPU seconds of an arm's solver runs: target, reference, observed.
 fn parts(arm: &Arm) -> [f64; 3] {
     let of_run = |run: &crate::report::study::Run| {
-        let (sums, has_ladder) = (run.sums, run.description.ladder);
+        let (sums, has_ladder) = (run.sums, run.config.ladder);
         let rest = (sums.solver_seconds - sums.target_seconds - sums.reference_seconds).max(0.0);
         // A row has the run of one reference. Without an instrumented target, the rest is that of
         // the others.

@@ -53,7 +53,7 @@ struct Column {
 
 /// The figures; none where all runs have the same population.
 pub(super) fn figures(study: &Study) -> Vec<Figure> {
-    if study.distinct(|run| run.description.population).len() < 2 {
+    if study.distinct(|run| run.config.population).len() < 2 {
         return Vec::new();
     }
     QUANTITIES.iter().map(|quantity| figure(study, quantity)).collect()
@@ -87,9 +87,8 @@ fn baseline(study: &Study) -> Option<&Arm> {
     let planned =
         study.experiments.first().and_then(|experiment| experiment.folder.plan.kind.baseline());
     let named = study.arms.iter().find(|arm| Some(arm.name.as_str()) == planned);
-    let papers = || {
-        study.arms.iter().find(|arm| arm.runs.iter().all(|run| run.description.population == PAPER))
-    };
+    let papers =
+        || study.arms.iter().find(|arm| arm.runs.iter().all(|run| run.config.population == PAPER));
     named.or_else(papers).or(study.arms.first())
 }
 
@@ -100,7 +99,7 @@ fn values(arm: &Arm, quantity: &Quantity) -> Vec<f64> {
 fn columns(study: &Study, quantity: &Quantity, unit: f64) -> Vec<Column> {
     let column = |arm: &Arm| {
         let populations: Vec<f64> =
-            arm.runs.iter().map(|run| f64::from(run.description.population)).collect();
+            arm.runs.iter().map(|run| f64::from(run.config.population)).collect();
         let values: Vec<f64> =
             values(arm, quantity).into_iter().map(|value| value / unit).collect();
         Some(Column { population: mean(&populations)?, values })

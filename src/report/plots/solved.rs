@@ -51,10 +51,10 @@ fn lack(pools: &[Pool]) -> Option<String> {
 
 /// What a reader must know of the times of a search that gives scripts up early.
 pub(in crate::report) fn given_up(study: &Study) -> &'static str {
-    if study.runs().any(|run| run.description.ladder) {
+    if study.runs().any(|run| run.config.ladder) {
         "The search stops most solver runs early, and these count as unsolved. Its times may lack \
          a solver's start, and plots of both solvers have only the scripts that both ran."
-    } else if study.runs().any(|run| run.description.variant.screens()) {
+    } else if study.runs().any(|run| run.config.variant.screens()) {
         "The search stopped the reference after an eighth of the limit, and then the target too: \
          such runs count as unsolved, although more time might have been enough."
     } else {
@@ -77,8 +77,7 @@ pub(in crate::report) fn source(study: &Study) -> String {
             counted(measured, "run")
         )
     };
-    let is_cut =
-        study.runs().any(|run| run.result_set.is_empty() && run.description.variant.screens());
+    let is_cut = study.runs().any(|run| run.result_set.is_empty() && run.config.variant.screens());
     let cut = if is_cut { given_up(study) } else { "" };
     format!(
         "The result sets are the final populations of {}. The limit is {limits} of CPU time, and \

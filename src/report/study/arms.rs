@@ -60,7 +60,7 @@ impl Study {
                     |name| name.to_string_lossy().into_owned(),
                 );
                 let run = Run::read(folder, name)?;
-                let arm = run.description.variant.name().to_owned();
+                let arm = run.config.variant.name().to_owned();
                 study.add(arm, run);
             } else if PathKind::of(folder) == PathKind::Experiment
                 || folder.join(layout::RUNS).is_dir()
@@ -83,9 +83,9 @@ impl Study {
                 continue;
             }
 
-            let shown = shown_name(&arm.name, arm.runs.first().map(|run| run.description.variant));
+            let shown = shown_name(&arm.name, arm.runs.first().map(|run| run.config.variant));
             let generators: Vec<&str> =
-                arm.runs.iter().map(|run| run.description.generator.as_str()).collect();
+                arm.runs.iter().map(|run| run.config.generator.as_str()).collect();
             let Some(names) = names_by_generator(shown, &generators) else {
                 self.arms.push(arm);
                 continue;
@@ -153,7 +153,7 @@ impl Study {
                 .next()
                 .filter(|first| labels.all(|label| label == *first))
                 .unwrap_or(&arm.name);
-            shown_name(label, arm.runs.first().map(|run| run.description.variant))
+            shown_name(label, arm.runs.first().map(|run| run.config.variant))
         };
         let label = wanted(arm);
         let is_shared = self
@@ -177,13 +177,10 @@ impl Study {
             let first = names.next().unwrap_or(role);
             if names.all(|name| name == first) { first } else { role }
         };
-        let has_several = self.runs().any(|run| !run.description.further_references.is_empty());
-        let reference = if has_several {
-            "references"
-        } else {
-            one(|run| &run.description.reference, "reference")
-        };
-        (one(|run| &run.description.target, "target"), reference)
+        let has_several = self.runs().any(|run| !run.config.further_references.is_empty());
+        let reference =
+            if has_several { "references" } else { one(|run| &run.config.reference, "reference") };
+        (one(|run| &run.config.target, "target"), reference)
     }
 
     /// The same as readers see them.
@@ -195,8 +192,8 @@ impl Study {
     /// A solver's name. A build has only as much of its path as tells it from the others.
     pub(crate) fn short<'a>(&self, solver: &'a str) -> &'a str {
         // `short_name` parses each name, and most runs have the same two.
-        let mut all = self.distinct(|run| run.description.target.clone());
-        all.extend(self.distinct(|run| run.description.reference.clone()));
+        let mut all = self.distinct(|run| run.config.target.clone());
+        all.extend(self.distinct(|run| run.config.reference.clone()));
         short_name(solver, &all.iter().map(String::as_str).collect::<Vec<_>>())
     }
 

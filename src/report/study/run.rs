@@ -6,20 +6,19 @@ use std::path::{Path, PathBuf};
 use super::evaluations::{Evaluations, Sums, is_sampled};
 use super::instance_in;
 use super::triaged::Triaged;
-use crate::compat::run::config::Config;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::reports::CauseReport;
 use crate::defects::results::has_store;
 use crate::defects::store::views::{CLUSTERS, causes_in};
 use crate::experiments::{Census, Discovery, shown_name};
-use crate::fuzzing::config::{RunConfig, RunOptions};
+use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::{
     BlocksRow, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary,
 };
 use crate::fuzzing::record::{
-    RecordedDefect, check_ladder, config_of_run, read_defects, read_environment, read_members,
-    read_summary,
+    RecordedDefect, read_defects, read_environment, read_members, read_summary,
 };
+use crate::migrations::read_config;
 use crate::report::error::ReportError;
 use crate::report::series::shares::{Shares, shares};
 use crate::solvers::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
@@ -33,8 +32,8 @@ pub struct Run {
     pub root: PathBuf,
     /// What it is called in the report: `ARM/NNN`, or its directory's name.
     pub label: String,
-    /// What decided it, as far as the released type can say it.
-    pub config: Config,
+    /// All that decided it.
+    pub config: RunConfig,
     /// The text of its `config.toml`.
     pub config_text: String,
     /// Versions, machine, command; a run that was killed early may have none.
@@ -75,8 +74,6 @@ pub struct Run {
     pub(in crate::report) blocks: Vec<BlocksRow>,
     /// Empty without a census.
     pub(in crate::report) shares: Shares,
-    /// All that decided it.
-    pub(in crate::report) description: RunConfig,
     /// Whether its defects are those of its triage and not of `defects/`: in experiments, and in
     /// formats 1 and 2.
     pub(in crate::report) counts_by_triage: bool,
@@ -109,7 +106,7 @@ pub struct Member {
 
 impl Run {
     pub(in crate::report) fn variant(&self) -> &str {
-        self.description.variant.label()
+        self.config.variant.label()
     }
 
     /// Reads a run directory. Another process may still work in it.
@@ -119,8 +116,7 @@ impl Run {
     pub fn read(root: &Path, label: String) -> Result<Self, ReportError> {
         version::check(root)?;
         let config_path = root.join(names::CONFIG);
-        let description = config_of_run(RunOptions::read(&config_path)?, root)?;
-        check_ladder(&description, root)?;
+        let config = read_config(root)?;
         let config_text = std::fs::read_to_string(&config_path)
             .map_err(|source| ReportError::Read { path: config_path, source })?;
         let environment =
@@ -145,14 +141,14 @@ impl Run {
         let triaged = Triaged::read(&triage)?;
         let has_defects = defects.iter().any(|it| it.record.state == DefectState::Confirmed);
         let counts_by_triage = triaged.is_some() && !(has_defects && has_store(root));
-        let work = if description.compares_work() {
+        let work = if config.compares_work() {
             work_in(root, |id| wanted.contains(&id))?
         } else {
             BTreeMap::new()
         };
         let name = match label.split_once('/') {
             Some((arm, repeat)) => {
-                format!("{}/{repeat}", shown_name(arm, Some(description.variant)))
+                format!("{}/{repeat}", shown_name(arm, Some(config.variant)))
             }
             None => label.clone(),
         };
@@ -173,14 +169,13 @@ impl Run {
             clusters: triage.join(CLUSTERS),
             root: root.to_owned(),
             label,
-            config: description.clone().into(),
             config_text,
             environment,
             summary,
             by_id,
             sums,
             stride,
-            description,
+            config,
             evaluations,
             generations: read_rows(&root.join(names::GENERATIONS))?,
             front: if is_over { read_rows(&root.join(names::FRONT))? } else { Vec::new() },
@@ -209,7 +204,7 @@ impl Run {
 
     /// CPU seconds of a timing run; with a ladder, of its last step.
     pub fn limit_seconds(&self) -> f64 {
-        self.description.rungs().map_or(self.description.limit, |rungs| rungs.last).as_secs_f64()
+        self.config.rungs().map_or(self.config.limit, |rungs| rungs.last).as_secs_f64()
     }
 
     /// CPU seconds that the search paid for so far.
@@ -253,8 +248,7 @@ impl Run {
             let rows = self.members.iter().filter_map(|id| self.evaluation(*id));
             let member = |row: &EvaluationRow| {
                 // The ladder stops a run early by its limit of work, or where no reference answers.
-                let is_stopped =
-                    self.description.ladder && row.target_result == Answer::Timeout.name();
+                let is_stopped = self.config.ladder && row.target_result == Answer::Timeout.name();
                 Member::of_search(
                     row,
                     self.limit_seconds().min(if is_stopped {

@@ -19,8 +19,6 @@ pub mod names {
     pub const CONFIG: &str = "config.toml";
     /// Versions, machine, command.
     pub const ENVIRONMENT: &str = "environment.json";
-    /// The ladder of limits and the further references, if the run has any.
-    pub(crate) const SCREENING: &str = "screening.toml";
     /// One row per evaluation.
     pub const EVALUATIONS: &str = "evaluations.csv";
     /// One row per generation.
@@ -128,8 +126,7 @@ impl RunDirectory {
             let name = entry.map_err(RecordError::read(root))?.file_name();
             let name = name.to_string_lossy();
             let name = name.strip_suffix(UNFINISHED).unwrap_or(&name);
-            let before =
-                [names::LOCK, names::LOG, names::ENVIRONMENT, names::SCREENING, version::FILE];
+            let before = [names::LOCK, names::LOG, names::ENVIRONMENT, version::FILE];
             // Of the configuration only the file that would have become it.
             let left_behind = FOLDERS.iter().chain(&before).any(|own| name == *own)
                 || (name == names::STORE && root.join(names::LOG).exists())

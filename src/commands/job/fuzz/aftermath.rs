@@ -40,8 +40,6 @@ pub(in crate::commands::job) fn recount(
         (summary.defects, summary.candidates, summary.refuted) = (defects, candidates, refuted);
     }
     if root.join(names::TRIAGE).join(LIST).is_file() {
-        (aftermath.distinct_defects, aftermath.untriaged_defects) =
-            (Some(summary.defects), Some(0));
         aftermath.triage = Some(format!("{}/{LIST}", names::TRIAGE));
     }
     let earlier = Earlier::read(root)?;

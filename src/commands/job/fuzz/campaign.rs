@@ -10,7 +10,6 @@ use crate::commands::console::Console;
 use crate::commands::job::known::add_known;
 use crate::commands::job::recorded::{load_theories, recorded};
 use crate::commands::job::solvers::open_explainer;
-use crate::compat::run::{migration, old_replay};
 use crate::defects::store::import::Scope;
 use crate::defects::store::{Examine, Store};
 use crate::fuzzing::bench::Bench;
@@ -25,9 +24,9 @@ use crate::fuzzing::record::{
     Journal, OBSERVATION_LOG, ObservationLog, Recorder, TOLD, check_ladder, read_lines, read_seeds,
     read_summary,
 };
-use crate::fuzzing::search::Variant;
 use crate::fuzzing::search::reach::CodeMap;
 use crate::fuzzing::vocabulary::Answers;
+use crate::migrations::{self, run_campaign};
 use crate::smt::generator::general::General;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::{Breakpoints, Interrupt, Limits, inherited_limits_below};
@@ -187,7 +186,8 @@ pub(crate) fn begin(
     ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, checks), |setup| {
         let recorder =
             Recorder::begin(directory, config, &environment, lines, &seeds::texts(seeds))?;
-        Campaign::new(setup, recorder).after(&set_up).run().map_err(CampaignError::into_cause)
+        run_campaign(Campaign::new(setup, recorder).after(&set_up))
+            .map_err(CampaignError::into_cause)
     })
 }
 
@@ -234,23 +234,9 @@ pub(crate) fn resume(
     interrupt: &Interrupt,
     console: &Console,
 ) -> anyhow::Result<Report> {
-    let Asked { mut options, extensions, profiles, jobs, triages, hunts, .. } = asked;
+    let Asked { options, extensions, profiles, jobs, triages, hunts, .. } = asked;
     let (before, environment) = recorded(root)?;
     check_ladder(&before, root)?;
-    // This is no error, because a release's default had that name.
-    let variant = before.variant;
-    let is_old_name = |it: &mut Variant| match it {
-        Variant::Diverse => variant.needs_ladder(),
-        Variant::Work => variant == Variant::Corpus,
-        Variant::Corpus => variant == Variant::Work,
-        _ => false,
-    };
-    if let Some(asked) = options.variant.take_if(is_old_name) {
-        console.say(&format!(
-            "warning: the run began with the variant {variant} and keeps it; {asked} needs a new \
-             run"
-        ));
-    }
     let config = options.resuming(&before)?;
     load_theories(&config)?;
     let directory = RunDirectory::open(root)?;
@@ -280,7 +266,8 @@ pub(crate) fn resume(
 
     let ground = Ground { config, extensions, lines, code, seeds, jobs, interrupt, console };
     ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, checks), |setup| {
-        let directory = migration::migrate(setup, directory).map_err(CampaignError::into_cause)?;
+        let directory =
+            migrations::upgrade_checkpoint(setup, directory).map_err(CampaignError::into_cause)?;
         let (mut recorder, checkpoint) = Recorder::reopen(directory, config)?;
         recorder.notes().iter().for_each(|note| console.warn(note));
         let checkpoint = checkpoint.unwrap_or_else(|error| {
@@ -290,7 +277,9 @@ pub(crate) fn resume(
         });
         let state = restore::resumed(checkpoint.as_ref(), &setup, &mut recorder);
         state
-            .and_then(|state| Campaign::in_state(setup, recorder, state).after(&set_up).run())
+            .and_then(|state| {
+                run_campaign(Campaign::in_state(setup, recorder, state).after(&set_up))
+            })
             .map_err(CampaignError::into_cause)
     })
 }
@@ -335,7 +324,7 @@ pub(crate) fn replay(
 
     let ground = Ground { config, extensions, lines, code, seeds, jobs, interrupt, console };
     ground.setup(general, None, Source::Replay(&log), |setup| {
-        old_replay::replay(
+        migrations::replay(
             setup,
             &log,
             Recorder::begin(directory, config, &environment, lines, &texts)?,

@@ -98,6 +98,19 @@ pub(crate) struct Request {
     /// Accept the reference's sat even if it does not check its model itself
     #[arg(long, help_heading = KEPT)]
     pub(crate) no_model_check: bool,
+    /// Another solver that must still answer, such as the last good version, so that the reduced
+    /// script still shows the regression
+    #[arg(long, value_name = "SOLVER", help_heading = KEPT)]
+    pub(crate) good: Option<SolverSpec>,
+    /// CPU time within which --good must answer [default: ten times the limit]
+    #[arg(
+        long,
+        value_name = "TIME",
+        value_parser = parse_duration,
+        requires = "good",
+        help_heading = KEPT
+    )]
+    pub(crate) good_limit: Option<Duration>,
     /// Which simplifications are tried, in which order
     #[arg(long, value_enum, default_value_t, help_heading = HOW)]
     pub(crate) strategy: Strategy,

@@ -113,7 +113,7 @@ impl Workshop<'_> {
     pub(super) fn summary(&self, kept: String, reduction: &Reduction) -> Summary {
         Summary {
             file: self.args.file.clone(),
-            kept: self.good.good.iter().fold(kept, |kept, good| format!("{kept}, {good} answers")),
+            kept: self.args.good.iter().fold(kept, |kept, good| format!("{kept}, {good} answers")),
             ended: reduction.ended,
             is_out_of_time: false,
             before: reduction.before,

@@ -20,6 +20,7 @@ use crate::defects::store::reuse::{Begun, Inputs, Placed};
 use crate::defects::store::views::{CLUSTERS, JSON, LIST, OF_ALL_DEFECTS};
 use crate::defects::store::{Examine, Found, Session, Store, Stored, import};
 use crate::fuzzing::config::RunConfig;
+use crate::migrations;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::format_duration;
@@ -152,7 +153,7 @@ pub(super) fn inputs(
     let instances = instances_with_candidates(&args.inputs)?;
     let mut inputs = Inputs::new(placed);
     for (root, config) in &runs.configs {
-        inputs.add_run(import::of_run(root, &config.store_setting())?)?;
+        inputs.add_run(migrations::read_store(root, &config.store_setting())?)?;
     }
 
     // The scripts of a run are no logs, and a merge leaves most of them unread.
@@ -207,7 +208,8 @@ pub(super) fn store(
     if args.inputs.len() == 1 {
         inputs.inherit_known(&mut store);
     }
-    let Begun { store, loses_defects } = inputs.begin(store, session, interrupt)?;
+    let Begun { store, loses_defects } =
+        inputs.begin(store, migrations::read_list, session, interrupt)?;
     if loses_defects {
         set_aside(&args.out)?;
     }

@@ -7,7 +7,7 @@ use crate::defects::known::Pattern;
 use crate::defects::oracle::performance::ConfirmSettings;
 use crate::defects::results::holds_defects;
 use crate::defects::store::{Session, Solvers};
-use crate::fuzzing::record::read_config;
+use crate::migrations::read_config;
 use crate::solvers::solver::fragments::{LOGIC, shared_fragment};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;

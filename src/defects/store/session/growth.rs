@@ -214,7 +214,7 @@ impl Session {
             Some(series) if series.has_target_said(answer.name()) => {
                 Verification::Agreed { by: format!("{target} at smaller sizes") }
             }
-            _ => Verification::nobody(),
+            _ => Verification::Unverified,
         };
         Ok(Verdict::Confirmed(Box::new(Confirmed {
             target: target.to_owned(),

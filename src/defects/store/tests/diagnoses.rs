@@ -50,7 +50,10 @@ fn add_unreduced(store: &mut Store, atom: &str, diagnosis: Diagnosis) -> usize {
 /// Confirms a witness whose answer this solver verifies. The target fails on so many of ten seeds.
 fn judge(store: &mut Store, id: usize, verifier: &str, target_fails: u32) {
     let mut confirmed = confirmed("z3@5.4.1");
-    confirmed.verification = Verification::Agreed { by: verifier.into() };
+    confirmed.verification = match verifier {
+        "nobody" => Verification::Unverified,
+        by => Verification::Agreed { by: by.into() },
+    };
     let comparison = Comparison {
         forms: 10,
         target_fails,

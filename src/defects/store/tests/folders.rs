@@ -98,7 +98,7 @@ fn contents(root: &Path) -> BTreeMap<PathBuf, String> {
 }
 
 fn reopened(root: &Path) -> Store {
-    import::of_run(root, empty(root).setting()).expect("readable")
+    crate::migrations::read_store(root, empty(root).setting()).expect("readable")
 }
 
 const TWO_DEFECTS: [(u32, u32, bool); 4] =

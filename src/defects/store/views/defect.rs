@@ -57,7 +57,6 @@ pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> Defe
         examples: examples.into_iter().map(|id| example(store, &store.entries[id])).collect(),
         pattern: pattern_report(store, cause, &ids),
         cause: cause_report(store, cause, &links, &probable),
-        like: (),
         confirmed: confirmed.cloned(),
         comparison: judged.and_then(|judged| judged.comparison.clone()).or(explained.comparison),
         is_fuzzed: store.entries[store.whole(cause.best)].found.individual.is_some(),

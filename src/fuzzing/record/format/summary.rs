@@ -1,6 +1,6 @@
 //! `summary.json`: what `report` and scripts read.
 
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 
 /// Reasons to stop after which a run can go on.
 const OPEN: [&str; 2] = ["interrupted", "failed"];
@@ -15,7 +15,6 @@ impl Summary {
 /// The run in numbers. Means are over the result set, that is the final population. Times are
 /// seconds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(remote = "Self")]
 #[expect(
     missing_docs,
     reason = "the keys are described in docs/reference/run-directory.md, with units"
@@ -75,34 +74,10 @@ pub struct Summary {
     pub aftermath: Aftermath,
 }
 
-impl Serialize for Summary {
-    /// Programs written against the first release read `confirmed`, which is `defects` once more.
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        #[derive(Serialize)]
-        struct Written<'a> {
-            #[serde(flatten, with = "Summary")]
-            summary: &'a Summary,
-            confirmed: u64,
-        }
-        Written { summary: self, confirmed: self.defects }.serialize(serializer)
-    }
-}
-
-impl<'de> Deserialize<'de> for Summary {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Summary::deserialize(deserializer)
-    }
-}
-
 /// What came of a run after its search; nothing of what was left out.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Aftermath {
-    /// Distinct defects that the triage or the run confirmed.
-    pub distinct_defects: Option<u64>,
-    /// Confirmed defects that the triage did not get to: which of the distinct ones they are is not
-    /// known.
-    pub untriaged_defects: Option<u64>,
     /// The list of the triage, below the run directory.
     pub triage: Option<String>,
     /// Wrong answers, wrong models and crashes that the hunt found, of whatever solver, each once.

@@ -52,8 +52,6 @@ fn a_run_says_how_it_has_used_its_cores() {
 #[test]
 fn a_run_says_what_came_out_where_it_is_and_what_to_do_next() {
     let aftermath = Aftermath {
-        distinct_defects: Some(1),
-        untriaged_defects: Some(3),
         triage: Some("triage/triage.md".into()),
         wrong_answers: Some(2),
         other_findings: Some(1),

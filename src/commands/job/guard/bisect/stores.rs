@@ -14,6 +14,7 @@ use crate::defects::results::has_store;
 use crate::defects::store::views::{self, JSON, List, RunFolders};
 use crate::defects::store::{Store, import};
 use crate::fuzzing::record::read_summary;
+use crate::migrations;
 use crate::support::number::counted;
 use crate::support::stderr::progress;
 use crate::support::storage::{RunDirectory, names, read_json, version};
@@ -41,7 +42,7 @@ fn update(home: &Path, culprits: &Culprits) -> anyhow::Result<()> {
     if run.is_some() {
         version::stamp(home)?;
         let setting = store.setting().clone();
-        store = import::completed(home, Some(store), &setting)?;
+        store = migrations::complete_store(home, Some(store), &setting)?;
     }
     culprits::note(&mut store, culprits);
     store.save()?;

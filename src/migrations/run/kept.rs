@@ -1,0 +1,76 @@
+//! The scripts that a run of format 1 or 2 has kept, wherever it kept them.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use rustc_hash::FxHashMap;
+
+use crate::fuzzing::campaign::Campaign;
+use crate::fuzzing::record::format::FrontRow;
+use crate::fuzzing::record::{
+    read_defects, read_population, read_summary, read_suspects, suspect_path,
+};
+use crate::smt::smtlib::canonical::canonical_hash;
+use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::smt::smtlib::script::{Command, Script};
+use crate::support::storage::{RecordError, names, read_rows};
+
+/// What is left of a run's individuals.
+pub(super) struct Kept {
+    /// By fingerprint, so that a damaged file is nobody's script.
+    pub(super) scripts: FxHashMap<u128, Script>,
+    /// The population that the run left, if it stopped in good order and all of it is there.
+    pub(super) survivors: Option<BTreeSet<u32>>,
+    /// The front of that population.
+    pub(super) front: Vec<FrontRow>,
+}
+
+impl Kept {
+    /// Reads the run in `root`, which has made so many `evaluations`.
+    pub(super) fn read(
+        root: &Path,
+        campaign: &Campaign<'_>,
+        evaluations: usize,
+    ) -> Result<Self, RecordError> {
+        let parsed = |text: &str| {
+            let mut script =
+                parse(text, "stored", &ParseOptions { dialect: Some(campaign.setup.dialect) })
+                    .ok()?;
+            // A suspect's file says its dialect.
+            script.commands.retain(|command| !matches!(command, Command::Other(_)));
+            Some(script.compacted())
+        };
+        let in_file = |path: &Path| parsed(&fs::read_to_string(path).ok()?);
+        let population = read_population(root).unwrap_or_default();
+        let members: Vec<(u32, Script)> =
+            population.iter().filter_map(|(id, path)| Some((*id, in_file(path)?))).collect();
+        let log = campaign.recorder.log();
+        let is_sound = |(id, script): &(u32, Script)| {
+            log.contains(canonical_hash(script)) && log.agrees([(*id, canonical_hash(script))])
+        };
+        let is_whole = read_summary(root).ok().flatten().is_some_and(|summary| {
+            (summary.evaluations, summary.population) == (evaluations as u64, members.len() as u64)
+        }) && members.iter().all(is_sound);
+
+        let mut scripts: Vec<Script> =
+            campaign.setup.seeds.iter().map(|(_, script)| script.compacted()).collect();
+        scripts.extend(
+            read_suspects(root)?.iter().filter_map(|row| in_file(&suspect_path(root, row.id))),
+        );
+        scripts.extend(read_defects(root)?.iter().filter_map(|defect| parsed(&defect.instance)));
+        scripts.extend(members.into_iter().map(|(_, script)| script));
+        scripts.extend(
+            campaign.state.population.iter().map(|member| member.individual().script.clone()),
+        );
+        Ok(Kept {
+            scripts: scripts.into_iter().map(|script| (canonical_hash(&script), script)).collect(),
+            survivors: is_whole.then(|| population.into_keys().collect()),
+            front: if is_whole {
+                read_rows(&root.join(names::FRONT)).unwrap_or_default()
+            } else {
+                Vec::new()
+            },
+        })
+    }
+}

@@ -1,0 +1,232 @@
+//! Brings a run of format 1 or 2 to where this program can go on with it.
+//!
+//! Those formats keep only some of their scripts, and their programs bred the others again. Where
+//! today's generators make other scripts, the generations behind the checkpoint cannot be repeated
+//! or completed. They end as they are recorded: their evaluations, coverage and solver time count,
+//! and the population is the one that the run left.
+
+use std::sync::Arc;
+
+use super::kept::Kept;
+use super::mark;
+use crate::fuzzing::campaign::population::{Contender, Known};
+use crate::fuzzing::campaign::scheduler::ranked;
+use crate::fuzzing::campaign::{
+    Campaign, CampaignError, Setup, Source, breeding, restore, statistics,
+};
+use crate::fuzzing::record::format::{EvaluationRow, GenerationRow};
+use crate::fuzzing::record::{Checkpoint, Recorder};
+use crate::fuzzing::search::nsga2::Ranked;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::evaluate::behaviour::Behaviour;
+use crate::solvers::evaluate::individual::{Evaluated, Individual, IndividualId, Origin};
+use crate::support::storage::{RecordError, RunDirectory, names, read_sound_rows};
+
+/// Moves the checkpoint of the run in `directory` behind its last evaluation, unless the ordinary
+/// loop can get there. It can be stopped and called again at any point.
+///
+/// # Errors
+/// [`CampaignError`] if the record cannot be read or written, or is so damaged that going on would
+/// lose evaluations.
+pub(crate) fn upgrade_checkpoint(
+    setup: Setup<'_>,
+    directory: RunDirectory,
+) -> Result<RunDirectory, CampaignError> {
+    let root = directory.root().to_owned();
+    if !mark::lacks_scripts(&root)? {
+        return Ok(directory);
+    }
+    let mut campaign = Campaign::new(setup, Recorder::open(directory, setup.config)?);
+    let mut rows: Vec<EvaluationRow> = read_sound_rows(&root.join(names::EVALUATIONS))?;
+    let recorded: Vec<GenerationRow> = read_sound_rows(&root.join(names::GENERATIONS))?;
+    // The ordinary loop repairs damaged tables by beginning anew, which needs the scripts.
+    let can_begin_anew = campaign.can_repeat_next()?;
+    let unrepairable = |name: &str| {
+        let why = "it lacks what the rest of the run has, and the run's format keeps too few \
+                   scripts to make that again; restore the file, or begin a new run with --known";
+        CampaignError::from(RecordError::damaged(&root.join(name), why))
+    };
+    if let Ok(Some(checkpoint)) = Checkpoint::read(&root.join(names::CHECKPOINT)) {
+        match restore::state(&checkpoint, &campaign.setup, &mut campaign.recorder) {
+            Ok(state) => campaign.state = state,
+            Err(CampaignError::Checkpoint(_)) => {}
+            Err(error) => return Err(error),
+        }
+    }
+    let (first, all) = (campaign.state.next_generation(), rows.len());
+    rows.retain(|row| row.generation >= first);
+    let ended = campaign.recorder.log().last_generation().map_or(0, |last| last + 1).max(first);
+    let last = rows.last().map(|row| row.generation).max(recorded.last().map(|row| row.generation));
+    let is_cut = ((all - rows.len()) as u64) < campaign.state.totals.evaluations
+        || last.map_or(0, |last| last + 1) < ended;
+    if is_cut || (recorded.len() as u32) < first {
+        let table = if is_cut { names::EVALUATIONS } else { names::GENERATIONS };
+        return if can_begin_anew {
+            Ok(campaign.recorder.into_directory())
+        } else {
+            Err(unrepairable(table))
+        };
+    }
+    let Some(last) = last.filter(|last| *last >= first) else {
+        return Ok(campaign.recorder.into_directory());
+    };
+    campaign.take_in_lessons()?;
+    let may_repeat = matches!(setup.source, Source::Solvers { .. })
+        && (last == first || campaign.recorder.scripts().has(first));
+    if may_repeat && campaign.can_repeat_next()? {
+        return Ok(campaign.recorder.into_directory());
+    }
+    let kept = Kept::read(&root, &campaign, all)?;
+    let Some(evaluations) = campaign.evaluations(&rows, &kept)? else {
+        // With a checkpoint, no more than the unfinished generation is at stake.
+        let is_safe = last == first || can_begin_anew;
+        return if is_safe {
+            Ok(campaign.recorder.into_directory())
+        } else {
+            Err(unrepairable("observations/log"))
+        };
+    };
+    if kept.survivors.is_none() {
+        setup.monitor.note(&format!(
+            "the run's format keeps only some of its scripts: generation {last} ends as it is \
+             recorded, and the best of the scripts that were kept go on"
+        ));
+    }
+    mark::mark_migrated(&root)?;
+    for generation in first..=last {
+        let has_row = recorded.iter().any(|row| row.generation == generation);
+        let of_it = evaluations.iter().filter(|(_, row)| row.generation == generation).cloned();
+        if generation > first {
+            campaign.take_in_lessons()?;
+        }
+        let (offspring, rows): (_, Vec<_>) = of_it.unzip();
+        campaign.close(offspring, &rows, &kept, has_row)?;
+    }
+    campaign.recorder.checkpoint(&restore::checkpoint(&campaign.state))?;
+    Ok(campaign.recorder.into_directory())
+}
+
+impl Campaign<'_> {
+    /// Takes in what the run learned before its next generation.
+    fn take_in_lessons(&mut self) -> Result<(), CampaignError> {
+        let next = self.state.next_generation();
+        let lessons = self.recorder.lessons().iter().filter(|lesson| lesson.generation == next);
+        lessons.cloned().collect::<Vec<_>>().iter().try_for_each(|lesson| self.take_in(lesson))
+    }
+
+    /// Whether the scripts of the next generation are recorded, or are those that are bred today.
+    fn can_repeat_next(&self) -> Result<bool, CampaignError> {
+        let recorded = self.recorder.scripts().generation(self.state.next_generation())?;
+        let individuals = recorded
+            .unwrap_or_else(|| breeding::generation(&self.setup, &self.preset, &self.state));
+        let pairs = individuals.iter().map(|each| (each.id.0, each.fingerprint));
+        Ok(self.recorder.log().agrees(pairs))
+    }
+
+    /// The evaluations of these rows; whose script is not stored has an empty one. None if the log
+    /// has lost one.
+    fn evaluations(
+        &self,
+        rows: &[EvaluationRow],
+        kept: &Kept,
+    ) -> Result<Option<Vec<(Known, EvaluationRow)>>, CampaignError> {
+        let mut found = Vec::new();
+        for row in rows {
+            let Some(mut individual) = individual(row) else { return Ok(None) };
+            let Some(recorded) = self.recorder.log().find(individual.fingerprint)? else {
+                return Ok(None);
+            };
+            individual.script =
+                kept.scripts.get(&individual.fingerprint).cloned().unwrap_or_default();
+            let evaluated =
+                Evaluated::new(Arc::new(individual), recorded.observation, self.setup.config.limit);
+            let evaluated = Evaluated { complexity: row.complexity, ..evaluated };
+            found.push((
+                Known::new(evaluated, recorded.trace_lines, Behaviour::default()),
+                row.clone(),
+            ));
+        }
+        Ok(Some(found))
+    }
+
+    /// Ends the next generation with these offspring.
+    fn close(
+        &mut self,
+        offspring: Vec<Known>,
+        rows: &[EvaluationRow],
+        kept: &Kept,
+        has_row: bool,
+    ) -> Result<(), CampaignError> {
+        let (config, generation) = (self.setup.config, self.state.next_generation());
+        for known in &offspring {
+            self.state.totals.count(&known.evaluated);
+            self.state.totals.candidates +=
+                u64::from(known.evaluated.valid && known.is_slow(config));
+            self.state.next_id = self.state.next_id.max(known.id() + 1);
+        }
+        self.pay_for(&offspring);
+        let size = self.state.population.len().max(config.population as usize);
+        let contenders = self.score(offspring);
+        let mut ranked = self.survival(&contenders, kept, size);
+        let fronts = ranked.iter().map(|each| each.rank + 1).max().unwrap_or(0);
+        for (contender, ranked) in contenders.iter().zip(&mut ranked) {
+            let id = contender.known.id();
+            let in_row = || rows.iter().find(|row| row.id == id)?.crowding;
+            ranked.crowding =
+                kept.front.iter().find(|row| row.id == id).map_or_else(in_row, |row| row.crowding);
+        }
+        let alive = contenders.into_iter().zip(&ranked).filter(|(_, ranked)| ranked.survives);
+        self.state.population = alive.map(|(contender, ranked)| contender.member(ranked)).collect();
+        self.state.generation = Some(generation);
+        let row = statistics::generation_row(&self.state, config, rows, fronts);
+        self.state.note_mean_t_score(row.mean_t_score, generation);
+        Ok(self.recorder.close_generation(generation, rows.len(), (!has_row).then_some(&row))?)
+    }
+
+    /// Who survives: those that the run left as its population, else the `size` best whose scripts
+    /// are stored.
+    fn survival(&self, contenders: &[Contender], kept: &Kept, size: usize) -> Vec<Ranked> {
+        let point = |each: &Contender| {
+            self.state.objectives(&each.known, each.coverage_score, self.setup.config)
+        };
+        let objectives: Vec<_> = contenders.iter().map(point).collect();
+        let mut ranked = ranked(&objectives, &[]);
+        let may_survive = |index: &usize| {
+            let individual = &contenders[*index].known.evaluated.individual;
+            kept.scripts.contains_key(&individual.fingerprint)
+                && kept.survivors.as_ref().is_none_or(|ids| ids.contains(&individual.id.0))
+        };
+        let mut best: Vec<usize> = (0..contenders.len()).filter(may_survive).collect();
+        best.sort_by_key(|&index| ranked[index].rank);
+        for index in best.into_iter().take(if kept.survivors.is_some() { usize::MAX } else { size })
+        {
+            ranked[index].survives = true;
+        }
+        ranked
+    }
+}
+
+/// The individual of a row, without its script; none if the row is damaged.
+fn individual(row: &EvaluationRow) -> Option<Individual> {
+    let origins = [
+        Origin::Seed(row.seed_file.clone()),
+        Origin::Generated,
+        Origin::Crossover,
+        Origin::Mutation,
+        Origin::CrossoverMutation,
+    ];
+    Some(Individual {
+        id: IndividualId(row.id),
+        generation: row.generation,
+        slot: row.slot,
+        script: Script::new(),
+        origin: origins.into_iter().find(|origin| origin.label() == row.origin)?,
+        operator: row.operator.clone(),
+        parents: row
+            .parents
+            .split_whitespace()
+            .map(|id| id.parse().ok().map(IndividualId))
+            .collect::<Option<_>>()?,
+        fingerprint: u128::from_str_radix(&row.fingerprint, 16).ok()?,
+    })
+}
