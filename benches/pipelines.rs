@@ -1,8 +1,10 @@
 //! Evaluations by our pipeline and by the naive one, on the same instances, cores and limits.
 //!
-//!   cargo bench --bench pipelines per second, on fast formulas cargo bench --bench pipelines --
-//!   campaign 10m in two campaigns of equal time, one after the other cargo bench --bench
-//!   pipelines -- campaign 10m naive in one of them: ours or naive
+//! ```text
+//! cargo bench --bench pipelines                          per second, on fast formulas
+//! cargo bench --bench pipelines -- campaign 10m          in two searches of equal time
+//! cargo bench --bench pipelines -- campaign 10m naive    in one of them: ours or naive
+//! ```
 //!
 //! The solvers are those of `mulstringfuzz setup`, and `mulstringfuzz setup z3str3-libgcov`.
 
@@ -14,26 +16,22 @@ mod gcov;
 mod gnu_diff;
 mod median;
 mod naive;
+mod paper_search;
 
-use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use installed::{built, fragment, map_folder, random_scripts, solver};
 use median::median;
-use mulstringfuzz::campaign::{Campaign, CompareTraces, Quiet, Report, Reserve, Setup, Source};
-use mulstringfuzz::config::{Config, Settings, parse_duration};
+use mulstringfuzz::config::parse_duration;
 use mulstringfuzz::evaluate::individual::{Individual, IndividualId, Origin};
 use mulstringfuzz::evaluate::{Evaluate, Evaluator, Fusion, Instrumented, Observe, evaluate_batch};
-use mulstringfuzz::generator::{Parameters, StringGenerator};
-use mulstringfuzz::oracle::machine::Machine;
-use mulstringfuzz::record::format::{Environment, LineTable};
-use mulstringfuzz::record::{Recorder, RunDirectory};
 use mulstringfuzz::smtlib::canonical::canonical_hash;
 use mulstringfuzz::solver::process::Interrupt;
 use mulstringfuzz::trace::{TraceLines, similarity};
 use naive::Naive;
+use paper_search::{CompareTraces, Search};
 
 /// How many fast formulas are evaluated, and how many of them by the naive pipeline.
 const FAST: (usize, usize) = (40, 8);
@@ -153,57 +151,12 @@ fn fast_formulas() {
     );
 }
 
-/// A campaign of the default settings without confirmation: its report, and the minutes it took.
-fn campaign(
-    evaluate: &dyn Evaluate,
-    similarity: CompareTraces<'_>,
-    lines: &LineTable,
-    budget: Duration,
-    root: &Path,
-) -> (Report, f64) {
-    let config =
-        Config::resolve(Settings { budget: Some(budget), seed: Some(1), ..Settings::default() });
-    let config = config.expect("sound settings");
-    let fragment = fragment(&solver(&config.target), &solver(&config.reference));
-    let generator = StringGenerator::new(Parameters::default(), &fragment);
-    let environment = Environment {
-        version: String::new(),
-        command: Vec::new(),
-        jobs: JOBS,
-        machine: Machine::this(),
-        following: None,
-        started_at: 0,
-        solvers: BTreeMap::new(),
-    };
-    let directory = RunDirectory::create(root).expect("a run directory");
-    let recorder =
-        Recorder::create(directory, &config, &environment, lines, &[]).expect("a record");
-    let pool = pool();
-    let setup = Setup {
-        config: &config,
-        fragment: &fragment,
-        fresh: &generator,
-        grammar: &generator,
-        dialect: solver(&config.target).profile.dialect,
-        seeds: &[],
-        lines,
-        source: Source::Solvers { evaluate, confirm: None, learn: None },
-        reserve: Reserve::default(),
-        similarity,
-        pool: &pool,
-        interrupt: &Interrupt::new(),
-        monitor: &Quiet,
-    };
-    let start = Instant::now();
-    let report = Campaign::new(setup, recorder).run().expect("the campaign runs");
-    (report, start.elapsed().as_secs_f64() / 60.0)
-}
-
 fn campaigns(budget: Duration, which: Option<&str>) {
     let (ours, instrumented) = ours(Duration::from_secs(5));
     let folder = tempfile::tempdir().expect("a scratch folder");
     let naive = naive(Duration::from_secs(5), &instrumented, folder.path());
-    let lines = LineTable::from(&*instrumented.map);
+    let fragment = fragment(&ours.target, &ours.reference);
+    let pool = pool();
     let by_diff = |one: &_, other: &_| naive.similarity(one, other);
     for (name, evaluate, compare) in [
         ("ours", &ours as &dyn Evaluate, &similarity as CompareTraces<'_>),
@@ -212,17 +165,17 @@ fn campaigns(budget: Duration, which: Option<&str>) {
         if which.is_some_and(|which| which != name) {
             continue;
         }
-        let (report, minutes) =
-            campaign(evaluate, compare, &lines, budget, &folder.path().join(name));
-        let summary = report.summary;
+
+        let start = Instant::now();
+        let totals = Search { evaluate, compare, fragment: &fragment, pool: &pool }.run(budget);
+        let minutes = start.elapsed().as_secs_f64() / 60.0;
+
         println!(
-            "{name:6} {:5} evaluations, {:2} generations, {minutes:.1} min, solver_share {:.3}, \
-             {} lines, {} candidates",
-            summary.evaluations,
-            summary.generations,
-            summary.solver_share,
-            summary.total_lines.unwrap_or(0),
-            summary.candidates
+            "{name:6} {:5} evaluations, {:2} generations, {minutes:.1} min, {} lines, {} timeouts",
+            totals.evaluations,
+            totals.generations,
+            totals.lines.len(),
+            totals.timeouts
         );
     }
 }
