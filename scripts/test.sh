@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what the tests need and runs them. Solvers and tools stay in the user's cache folder.
 #
-#   scripts/test.sh --quick   the tests that need no solver: unit tests and tests/integration/solver_free/
+#   scripts/test.sh --quick   the tests that need no solver: unit tests, tests/engine/campaign/ and tests/integration/solver_free/
 #   scripts/test.sh           those, then the tests on real solvers, the examples, and seeded runs of the fuzz targets
 #   scripts/test.sh --whole   all tests, with the long ones and with every case of each sweep (scripts/checks/long-checks.sh)
 #
@@ -46,7 +46,7 @@ deny_solvers() {
 run_quick_tests() {
     local output
     cargo test --locked --lib --test integration --no-run
-    output=$(cargo test --locked --lib --quiet 2>&1) || { echo "$output" >&2 && exit 101; }
+    output=$(cargo test --locked --lib --quiet -- --skip engine_tests::report_page:: 2>&1) || { echo "$output" >&2 && exit 101; }
     echo "unit tests: ${output##*test result: }"
     run_tests quick --filterset 'kind(test)'
 }

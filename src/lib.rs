@@ -34,6 +34,10 @@ mod commands; // the command line, and the builders at the root
 #[cfg_attr(test, expect(deprecated, reason = "it may call its own methods"))]
 mod compat; // what earlier releases offered and stored
 
+#[cfg(test)]
+#[path = "../tests/engine/mod.rs"]
+mod engine_tests;
+
 #[doc(inline)]
 pub use {
     commands::api::{Defect, Fuzzer, Outcome, Reducer, Triager, find_solver, solve},

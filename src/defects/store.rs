@@ -57,6 +57,8 @@ pub(crate) use signature::Signature;
 pub(crate) use state::Store;
 pub(crate) use steps::Step;
 pub(crate) use task::{Outcome, Task};
+#[cfg(test)]
+pub(crate) use tests::examiner::{Confirm, ScriptedExaminer};
 
 /// The list of the store in a folder, or why it cannot be read. For the fuzz target of stored
 /// files.

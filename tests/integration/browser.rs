@@ -4,8 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
+use crate::releases::Left;
 use crate::support::folder::Folder;
-use crate::support::recorded::{experiment, measure_result_set, report};
 
 /// The names under which Chromium is installed.
 const BROWSERS: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "chrome"];
@@ -69,17 +69,22 @@ fn brightness(picture: &Path) -> (u64, u8) {
 #[test]
 fn a_browser_shows_every_plot_without_an_error_in_both_themes() {
     // The page shows the folder's path, which may be wider than the window.
-    let folder = tempfile::Builder::new().prefix(&"W".repeat(60)).tempdir().expect("a folder");
-    fs::rename(experiment().path(), folder.path()).expect("a move");
-    measure_result_set(&folder.path().join("runs/default/001"));
-    let (written, _) = report(&[folder.path()], &folder.path().join("report"));
-    let page = written.page.canonicalize().expect("an absolute path");
+    let left = Left::by("39214868");
+    let experiment = "W".repeat(60);
+    fs::rename(left.path("searches"), left.path(&experiment)).expect("a move");
+
+    // The experiment has no coverage, so `paper` brings the plots of lines.
+    let written = left.printed_json(&format!("report {experiment} paper --out shown"));
+    let drawn = written["drawn"].as_array().expect("a list");
+    assert!(drawn.len() >= 15, "every plot of a search is drawn: {written}");
+
+    let page = left.path("shown/report.html").canonicalize().expect("an absolute path");
     for width in [1280, 500] {
         let output = load(&page, "", width, &["--dump-dom"]);
         let document = String::from_utf8_lossy(&output.stdout);
         let says = |name: &str| attribute(&document, name);
         assert_eq!(says("errors"), Some(0), "no script failed at a width of {width}");
-        let plots = u32::try_from(written.drawn.len()).expect("a few");
+        let plots = u32::try_from(drawn.len()).expect("a few");
         assert_eq!(
             (says("plots"), says("plots-seen")),
             (Some(plots), Some(plots)),
@@ -104,7 +109,7 @@ fn a_browser_shows_every_plot_without_an_error_in_both_themes() {
     let output = load(&phone, "", 500, &["--allow-file-access-from-files", "--dump-dom"]);
     let says = |name| attribute(&String::from_utf8_lossy(&output.stdout), name);
     assert_eq!(["width", "errors", "overflow"].map(says), [400, 0, 0].map(Some));
-    let sorted = folder.path().join("report/sorted.html");
+    let sorted = page.with_file_name("sorted.html");
     let click = "<script>addEventListener('load', () => { const sort = text => \
                  [...document.querySelectorAll('th button')].find(button => button.textContent \
                  === text).click(); sort('arm'); sort('arm'); });</script></body>";
@@ -114,9 +119,9 @@ fn a_browser_shows_every_plot_without_an_error_in_both_themes() {
         String::from_utf8_lossy(&load(&sorted, "", 1280, &["--dump-dom"]).stdout).into_owned();
     let rows = document.split("aria-sort=\"descending\"").nth(1).expect("a sorted table");
     let place = |arm: &str| rows.find(&format!("<td>{arm}</td>")).expect("the arm's row");
-    assert!(place("StringFuzz") < place("paper"), "a second click sorts downwards");
+    assert!(place("stringfuzz") < place("no-coverage"), "a second click sorts downwards");
     let shot = |theme: &str| {
-        let picture = folder.path().join(format!("{theme}.png"));
+        let picture = left.path(&format!("{theme}.png"));
         load(
             &page,
             &format!("?theme={theme}"),

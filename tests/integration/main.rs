@@ -52,7 +52,7 @@ mod places;
 mod planted_experiment;
 mod reduce_real;
 mod releases;
-mod report_page;
+mod report_command;
 mod reproduction;
 mod run_again;
 mod setup;

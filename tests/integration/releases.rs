@@ -36,13 +36,13 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 }
 
 /// What a release left, unpacked as if it had run here.
-struct Left {
+pub(crate) struct Left {
     release: &'static str,
     folder: tempfile::TempDir,
 }
 
 impl Left {
-    fn by(release: &'static str) -> Self {
+    pub(crate) fn by(release: &'static str) -> Self {
         let folder = tempfile::tempdir().expect("a folder");
         let archive =
             fs::File::open(fixtures().join(format!("{release}.tar.zst"))).expect("the archive");
@@ -74,7 +74,7 @@ impl Left {
         drawn.map(Left::by).inspect(|left| eprintln!("release {}", left.release))
     }
 
-    fn path(&self, name: &str) -> PathBuf {
+    pub(crate) fn path(&self, name: &str) -> PathBuf {
         self.folder.path().join(name)
     }
 
@@ -87,7 +87,7 @@ impl Left {
     }
 
     /// Today's program in this folder, with these words.
-    fn run(&self, words: &str) -> Output {
+    pub(crate) fn run(&self, words: &str) -> Output {
         let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
         command
             .args(words.split_whitespace())
@@ -103,7 +103,7 @@ impl Left {
         String::from_utf8(output.stdout).expect("text")
     }
 
-    fn printed_json(&self, words: &str) -> serde_json::Value {
+    pub(crate) fn printed_json(&self, words: &str) -> serde_json::Value {
         serde_json::from_str(&self.printed(&format!("{words} --json"))).expect("JSON")
     }
 }

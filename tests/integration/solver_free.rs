@@ -4,7 +4,6 @@
 //! a test that needs one fails here.
 
 mod architecture;
-mod campaign;
 mod command_line;
 mod docs;
 mod operator_properties;

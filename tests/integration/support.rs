@@ -13,10 +13,12 @@ pub(crate) mod installed;
 pub(crate) mod markdown;
 pub(crate) mod own_process;
 pub(crate) mod program;
-pub(crate) mod recorded;
 pub(crate) mod regressions;
-pub(crate) mod scripted;
 pub(crate) mod shell_solver;
 pub(crate) mod sweep;
 pub(crate) mod timing;
 pub(crate) mod tutorial;
+mod waiting;
+
+// `sweep` is also compiled into the library's unit tests, where this module has another path.
+use mulstringfuzz::random;

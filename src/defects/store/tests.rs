@@ -18,6 +18,7 @@ use crate::smt::smtlib::script::Script;
 
 mod changes;
 mod diagnoses;
+pub(super) mod examiner;
 mod folders;
 mod places;
 mod rewrites;

@@ -6,10 +6,16 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+/// Cargo's `target/tmp`. It tells that path only to integration tests, and unit tests use this too.
+fn scratch_folder() -> PathBuf {
+    let program = std::env::current_exe().expect("our own path");
+    program.ancestors().nth(3).expect("a program in target/PROFILE/deps").join("tmp")
+}
+
 /// The folder that `build` has filled from these `inputs`, now or earlier.
 pub(crate) fn built_once(name: &str, inputs: impl Hash, build: impl FnOnce(&Path)) -> PathBuf {
     let hash = BuildHasherDefault::<DefaultHasher>::new().hash_one(inputs);
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("{name}-{hash:x}"));
+    let folder = scratch_folder().join(format!("{name}-{hash:x}"));
     fs::create_dir_all(&folder).expect("a folder");
     let folder = folder.canonicalize().expect("a folder");
     let lock = fs::File::create(folder.join("lock")).expect("a file");

@@ -2,7 +2,7 @@
 //!
 //! `scripts/test.sh` tries a seeded sample of the cases, and `scripts/test.sh --whole` tries all.
 
-use mulstringfuzz::random::{below, rng_for};
+use super::random::{below, rng_for};
 
 /// Whether sweeps try all their cases.
 pub(crate) fn is_whole() -> bool {

@@ -1,12 +1,12 @@
 //! Grouping and ranking between two releases.
 
 use super::super::event::Explained;
-use super::super::examine::{Depth, Error, Runs, start_threads};
+use super::super::examine::start_threads;
 use super::super::steps::{Occasion, Step};
+use super::examiner::out_of_time;
 use super::*;
 use crate::defects::explain::Component;
-use crate::defects::oracle::OracleError;
-use crate::defects::oracle::performance::{Confirmed, Verdict};
+use crate::defects::oracle::performance::Verdict;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::verification::{Trust, Verification};
 use crate::defects::reports::issue::tests::confirmed;
@@ -288,46 +288,6 @@ fn a_good_script_behind_a_lucky_witness_is_left_to_the_next_night() {
     assert_eq!(import::unconfirmed(&store), [script(NUMBER)]);
 }
 
-/// Confirms a user's script, and then has no time for the test for luck.
-#[derive(Debug)]
-pub(super) struct OutOfTime;
-
-type Asked<T> = Result<T, OracleError>;
-
-impl Examine for OutOfTime {
-    fn setting(&self) -> Setting {
-        of(&[]).setting().clone()
-    }
-
-    fn may_report_whole(&self, _: &Script) -> bool {
-        true
-    }
-
-    fn narrow(&self, _: &Entry, _: &mut Work<'_>) -> Result<(), Error> {
-        Ok(())
-    }
-
-    fn reduce(&self, _: &Entry, _: &mut Work<'_>) -> Result<(), Error> {
-        Ok(())
-    }
-
-    fn verdict(&self, _: &Script, _: Depth, _: Runs<'_>, _: &Work<'_>) -> Asked<Verdict> {
-        Ok(Verdict::Confirmed(Box::new(confirmed("z3@5.4.1"))))
-    }
-
-    fn usual_runs(&self) -> Option<u32> {
-        None
-    }
-
-    fn evidence(&self, _: &Script, _: &Confirmed) -> Evidence {
-        Evidence::default()
-    }
-
-    fn compare(&self, _: &Script, _: &Confirmed, _: &Work<'_>) -> Asked<Option<Comparison>> {
-        Err(OracleError::Interrupted)
-    }
-}
-
 #[test]
 fn a_confirmation_stands_without_its_test_for_luck_if_the_quick_one_was_clear() {
     for (robustness, stands) in [(Robustness::Stable, true), (Robustness::Sensitive, false)] {
@@ -336,7 +296,8 @@ fn a_confirmation_stands_without_its_test_for_luck_if_the_quick_one_was_clear() 
         let threads = start_threads(1).expect("a thread");
 
         let interrupt = Interrupt::new();
-        let ran = Work::new(&threads, &interrupt).run(Step::Confirm, &store.entries[0], &OutOfTime);
+        let ran =
+            Work::new(&threads, &interrupt).run(Step::Confirm, &store.entries[0], &out_of_time());
         assert_eq!(ran.is_ok(), stands);
     }
 }

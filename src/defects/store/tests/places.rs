@@ -4,7 +4,8 @@ use super::super::pending::Pending;
 use super::super::placing::choose_varied;
 use super::super::reuse::{Inputs, Placed};
 use super::super::steps::{Doubt, Occasion};
-use super::diagnoses::{OutOfTime, signature, strings_since};
+use super::diagnoses::{signature, strings_since};
+use super::examiner::out_of_time;
 use super::*;
 use crate::defects::explain::Frames;
 use crate::defects::explain::stacks::Stacks;
@@ -76,8 +77,8 @@ fn dismiss(store: &mut Store, atom: &str, function: &str, why: Dismissal) -> usi
 }
 
 pub(super) fn next(store: &Store, step: Step) -> Option<usize> {
-    let plan = &Plan::of_triage(store, &OutOfTime, None, Goal::Evidence);
-    let pending = Pending { store, examiner: &OutOfTime, plan };
+    let plan = &Plan::of_triage(store, &out_of_time(), None, Goal::Evidence);
+    let pending = Pending { store, examiner: &out_of_time(), plan };
     pending.next_for(step).map(|(_, id)| id)
 }
 

@@ -2,7 +2,8 @@
 
 use super::super::reuse::Placed;
 use super::super::steps::{Doubt, Occasion};
-use super::diagnoses::{OutOfTime, signature, strings_since};
+use super::diagnoses::{signature, strings_since};
+use super::examiner::out_of_time;
 use super::places::{PIVOT, SPLIT, add_change, find, next};
 use super::*;
 use crate::defects::reduce::property::Spent;
@@ -66,7 +67,7 @@ fn the_list_has_a_row_for_each_and_the_folded_ones_come_last() {
 fn a_script_that_would_be_folded_takes_no_job_of_the_search() {
     let mut store = of(&[]);
     let is_urgent =
-        |store: &Store| store.is_pending(&OutOfTime, &plan_search(store, 100.0).only_urgent());
+        |store: &Store| store.is_pending(&out_of_time(), &plan_search(store, 100.0).only_urgent());
 
     let folded = diagnose(&mut store, AT, "2", Some(Fold::Unverified));
     assert_eq!(next_reductions(&store), [None, Some(folded)]);
@@ -93,7 +94,7 @@ fn beside_a_sure_defect_the_folded_ones_get_a_share_of_a_search_and_nothing_of_a
     let spent = Spent { solver_seconds: 30.0, ..Spent::default() };
     store.append(Event::Spent(Expense { purpose: Purpose::Reductions, spent }));
     let allowed = |store: &Store| {
-        let triage = Plan::of_triage(store, &OutOfTime, None, Goal::Reports);
+        let triage = Plan::of_triage(store, &out_of_time(), None, Goal::Reports);
         let merge = triage.clone().for_inputs(Placed::Counted, store);
         [plan_search(store, 190.0), plan_search(store, 210.0), merge, triage]
             .map(|plan| plan.reduces_folded())
@@ -126,10 +127,10 @@ fn a_frequent_one_is_avoided_and_its_members_are_checked_last() {
 fn a_merge_continues_the_paused_reduction_of_a_users_script_but_not_of_a_runs() {
     let mut store = of(&[]);
     let continues = |store: &Store, placed| {
-        let plan = Plan::of_triage(store, &OutOfTime, None, Goal::Reports);
+        let plan = Plan::of_triage(store, &out_of_time(), None, Goal::Reports);
         let mut plan = plan.for_inputs(placed, store);
         plan.steps.retain(|&it| it == Step::Reduce(Occasion::Unfinished));
-        store.is_pending(&OutOfTime, &plan)
+        store.is_pending(&out_of_time(), &plan)
     };
 
     let id = find(&mut store, AT, SPLIT);

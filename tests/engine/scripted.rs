@@ -6,28 +6,34 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
-use mulstringfuzz::campaign::{
-    Campaign, CampaignError, Confirm, Learn, Quiet, Report, Reserve, Setup, Source,
+use super::teacher::Teacher;
+use crate::defects::oracle::machine::Machine;
+use crate::defects::oracle::performance::{NotConfirmed, Reason, RunRow, Step, Verdict};
+use crate::defects::store::{
+    Confirm, Dismissal, Entry, Fact, Form, Reduced, ScriptedExaminer, Setting, Work,
 };
-use mulstringfuzz::config::{Config, Settings};
-use mulstringfuzz::coverage::{LineCounts, LineSlot};
-use mulstringfuzz::evaluate::individual::{Individual, Observation, Timed};
-use mulstringfuzz::evaluate::{Evaluate, EvaluateError};
-use mulstringfuzz::generator::stringfuzz::Stringbreak;
-use mulstringfuzz::generator::{Generator, Grammar, Parameters, StringGenerator, Swarm};
-use mulstringfuzz::oracle::machine::Machine;
-use mulstringfuzz::oracle::performance::{RunRow, Step};
-use mulstringfuzz::record::format::{Environment, LineTable};
-use mulstringfuzz::record::{
-    OBSERVATION_LOG, ObservationLog, Recorder, RunDirectory, names, read_lines,
+use crate::fuzzing::campaign::{
+    Campaign, CampaignError, Examiner, Extensions, Pace, Quiet, Report, Setup, Source, restore,
 };
-use mulstringfuzz::search::Strategy;
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::fragment::Fragment;
-use mulstringfuzz::smtlib::script::Script;
-use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::process::Interrupt;
-use mulstringfuzz::trace::{TraceLines, read_trace, similarity};
+use crate::fuzzing::config::{RunConfig, RunOptions};
+use crate::fuzzing::record::format::{Environment, LineTable};
+use crate::fuzzing::record::{OBSERVATION_LOG, ObservationLog, Recorder, read_config, read_lines};
+use crate::smt::generator::general::General;
+use crate::smt::generator::stringfuzz::Stringbreak;
+use crate::smt::generator::{Generator, Grammar, Parameters, StringGenerator, Swarm};
+use crate::smt::smtlib::dialect::Dialect;
+use crate::smt::smtlib::fragment::Fragment;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::coverage::{LineCounts, LineSlot};
+use crate::solvers::evaluate::individual::{Individual, Observation, Timed};
+use crate::solvers::evaluate::{Evaluate, EvaluateError};
+use crate::solvers::solver::answer::Answer;
+use crate::solvers::solver::process::Interrupt;
+use crate::solvers::trace::{TraceLines, read_trace, similarity};
+use crate::support::storage::{RunDirectory, names};
+
+/// The dialect of the scripted solver.
+const DIALECT: Dialect = Dialect::SmtLib25;
 
 /// The scripted solver has so many lines, in files of 100.
 const LINES: u32 = 2000;
@@ -149,10 +155,10 @@ pub(crate) fn lines() -> LineTable {
     }
 }
 
-/// A configuration, from TOML.
-pub(crate) fn config(toml: &str) -> Config {
-    let settings: Settings = toml::from_str(toml).expect("settings");
-    Config::resolve(settings).expect("configuration")
+/// A configuration, from TOML. It has no ladder, whose limits only real solvers can calibrate.
+pub(crate) fn config(toml: &str) -> RunConfig {
+    let asked: RunOptions = toml::from_str(toml).expect("options");
+    RunConfig::resolve(RunOptions { ladder: Some(false), ..asked }).expect("configuration")
 }
 
 /// A confirmation's run that takes no time. Confirmations get a share of the elapsed time, and a
@@ -174,13 +180,19 @@ pub(crate) fn instant_run() -> RunRow {
     }
 }
 
+/// The verdict after one such run.
+pub(crate) fn not_confirmed(reason: Reason) -> Verdict {
+    let runs = vec![instant_run()];
+    Verdict::NotConfirmed(Box::new(NotConfirmed { reason, runs, contradictions: vec![] }))
+}
+
 /// What a test may choose besides the configuration.
 pub(crate) struct Options<'a> {
     pub(crate) jobs: usize,
     pub(crate) seeds: Vec<(String, Script)>,
     pub(crate) interrupt: Interrupt,
-    pub(crate) confirm: Option<&'a dyn Confirm>,
-    pub(crate) learn: Option<&'a dyn Learn>,
+    pub(crate) confirm: Option<Confirm<'a>>,
+    pub(crate) learn: Option<&'a Teacher>,
     pub(crate) pause: Duration,
     pub(crate) lossy: bool,
     pub(crate) unsteady: bool,
@@ -216,31 +228,35 @@ fn environment(jobs: usize) -> Environment {
 }
 
 fn with_setup<T>(
-    config: &Config,
+    config: &RunConfig,
     options: &Options<'_>,
     source: Source<'_>,
     lines: &LineTable,
     work: impl FnOnce(Setup<'_>) -> T,
 ) -> T {
     let fragment = Fragment::paper();
-    let generator: Box<dyn Grammar> = if config.variant.strategy() == Strategy::SingleObjective {
+    let generator: Box<dyn Grammar> = if config.variant.is_stringfuzz() {
         Box::new(Stringbreak::new(&fragment))
     } else {
         Box::new(StringGenerator::new(Parameters::random_ast(), &fragment))
     };
-    let swarm = config.variant.uses_swarm().then(|| Swarm::new(&fragment, config.seed));
+    let swarm = config.variant.is_ours().then(|| Swarm::new(&fragment, config.seed));
     let fresh: &dyn Generator = swarm.as_ref().map_or(generator.as_ref(), |swarm| swarm);
     let pool = rayon::ThreadPoolBuilder::new().num_threads(options.jobs).build().expect("threads");
+
     work(Setup {
         config,
+        extensions: &Extensions::default(),
         fragment: &fragment,
         fresh,
+        general: &General::unasked(&config.generator, &fragment),
         grammar: generator.as_ref(),
-        dialect: Dialect::SmtLib25,
+        dialect: DIALECT,
         seeds: &options.seeds,
         lines,
+        code: None,
+        breakpoints: None,
         source,
-        reserve: Reserve::default(),
         similarity: &similarity,
         pool: &pool,
         interrupt: &options.interrupt,
@@ -253,21 +269,74 @@ fn scripted(options: &Options<'_>) -> Scripted {
     Scripted { pause, lossy, unsteady, fault, count: AtomicU32::new(0) }
 }
 
+/// Lends `work` the scripted solvers. The search waits for their examinations, so what it learns
+/// depends on the evaluations alone.
+fn with_solvers<T>(
+    config: &RunConfig,
+    options: &Options<'_>,
+    evaluate: &Scripted,
+    work: impl FnOnce(Source<'_>) -> T,
+) -> T {
+    let known = config.known_patterns();
+    let teacher = options.learn.filter(|_| config.learn);
+
+    let narrow = |entry: &Entry, work: &mut Work<'_>| {
+        work.facts.push(match known.iter().find(|pattern| pattern.occurs(entry.script())) {
+            Some(pattern) => Fact::Dismissed(Dismissal::Known(pattern.name.to_string())),
+            None => Fact::Narrowed(Box::new(unchanged(entry))),
+        });
+    };
+    let reduce = |entry: &Entry, work: &mut Work<'_>| {
+        let unfinished = teacher.is_none();
+        let reduced = Reduced { form: unchanged(entry), unfinished, ..Reduced::default() };
+        work.facts.push(Fact::Reduced(Box::new(reduced)));
+
+        if let Some(teacher) = teacher {
+            teacher.teach(entry, &known, work);
+        }
+    };
+
+    let solvers = ScriptedExaminer {
+        setting: Setting { dialect: DIALECT, ..config.store_setting() },
+        may_report_whole: false,
+        narrow: &narrow,
+        reduce: &reduce,
+        confirm: options.confirm,
+    };
+    let examiner = Examiner {
+        solvers: &solvers,
+        learns: teacher.is_some(),
+        confirms: options.confirm.is_some(),
+        reports: false,
+        suspects: None,
+        templates: None,
+        pace: Pace::BetweenGenerations,
+    };
+    work(Source::Solvers { evaluate, separately: None, examiner })
+}
+
+/// A candidate as it came. Without a signature, only patterns and equal shapes join it to others.
+fn unchanged(entry: &Entry) -> Form {
+    Form { script: entry.found.script.clone(), signature: None }
+}
+
+/// Runs from generation 0 in a new folder.
+fn begin(root: &Path, setup: Setup<'_>) -> Result<Report, CampaignError> {
+    let directory = RunDirectory::create(root)?;
+    let environment = environment(setup.pool.current_num_threads());
+    let recorder = Recorder::begin(directory, setup.config, &environment, setup.lines, &[])?;
+
+    Campaign::new(setup, recorder).run()
+}
+
 /// A new run.
 pub(crate) fn run(
     root: &Path,
-    config: &Config,
+    config: &RunConfig,
     options: &Options<'_>,
 ) -> Result<Report, CampaignError> {
-    let lines = lines();
-    let evaluate = scripted(options);
-    let source =
-        Source::Solvers { evaluate: &evaluate, confirm: options.confirm, learn: options.learn };
-    with_setup(config, options, source, &lines, |setup| {
-        let directory = RunDirectory::create(root)?;
-        let recorder =
-            Recorder::create(directory, config, &environment(options.jobs), &lines, &[])?;
-        Campaign::new(setup, recorder).run()
+    with_solvers(config, options, &scripted(options), |source| {
+        with_setup(config, options, source, &lines(), |setup| begin(root, setup))
     })
 }
 
@@ -287,20 +356,21 @@ pub(crate) fn resume_counting(
     options: &Options<'_>,
 ) -> Result<(Report, u32), CampaignError> {
     let directory = RunDirectory::open(root)?;
-    let before = Config::resolve(Settings::read(&root.join(names::CONFIG)).expect("settings"))
-        .expect("configuration");
-    let settings: Settings = toml::from_str(settings).expect("settings");
-    let config = settings.resuming(&before).expect("a change that is allowed");
+    let asked: RunOptions = toml::from_str(settings).expect("options");
+    let config = asked.resuming(&read_config(root)?).expect("a change that is allowed");
     let lines = read_lines(root)?;
     let evaluate = scripted(options);
-    let source =
-        Source::Solvers { evaluate: &evaluate, confirm: options.confirm, learn: options.learn };
-    with_setup(&config, options, source, &lines, |setup| {
-        let (recorder, checkpoint) = Recorder::resume(directory, setup.config)?;
-        let report =
-            Campaign::resumed(setup, recorder, checkpoint.unwrap_or_default().as_ref())?.run()?;
-        Ok((report, evaluate.count.load(Ordering::Relaxed)))
-    })
+
+    let report = with_solvers(&config, options, &evaluate, |source| {
+        with_setup(&config, options, source, &lines, |setup| {
+            let (mut recorder, checkpoint) = Recorder::reopen(directory, &config)?;
+            let checkpoint = checkpoint.unwrap_or_default();
+            let state = restore::resumed(checkpoint.as_ref(), &setup, &mut recorder)?;
+
+            Campaign::in_state(setup, recorder, state).run()
+        })
+    })?;
+    Ok((report, evaluate.count.into_inner()))
 }
 
 /// Replays a run.
@@ -309,16 +379,11 @@ pub(crate) fn replay(
     out: &Path,
     options: &Options<'_>,
 ) -> Result<Report, CampaignError> {
-    let config = Config::resolve(Settings::read(&root.join(names::CONFIG)).expect("settings"))
-        .expect("configuration");
+    let config = read_config(root)?;
     let lines = read_lines(root)?;
     let log = ObservationLog::read(&root.join(names::OBSERVATIONS).join(OBSERVATION_LOG))?;
-    with_setup(&config, options, Source::Replay(&log), &lines, |setup| {
-        let directory = RunDirectory::create(out)?;
-        let recorder =
-            Recorder::create(directory, &config, &environment(options.jobs), &lines, &[])?;
-        Campaign::new(setup, recorder).run()
-    })
+
+    with_setup(&config, options, Source::Replay(&log), &lines, |setup| begin(out, setup))
 }
 
 /// A file of a run directory.

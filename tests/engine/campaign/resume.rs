@@ -1,9 +1,11 @@
 //! A run that was killed at any moment, however often, ends as if it never had been.
 
-use super::learning::Teacher;
-use crate::support::scripted::{Options, assert_same_results, config, read, resume, run};
-use crate::support::timing::runs_after;
-use mulstringfuzz::record::{ObservationLog, read_lessons};
+use crate::engine_tests::scripted::{Options, assert_same_results, config, read, resume, run};
+use crate::engine_tests::support::own_process;
+use crate::engine_tests::support::waiting::runs_after;
+use crate::engine_tests::teacher::Teacher;
+use crate::fuzzing::campaign::{CampaignError, Report};
+use crate::fuzzing::record::{ObservationLog, read_lessons};
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::Duration;
@@ -25,10 +27,7 @@ fn child() {
 }
 
 /// Begins a run; what a kill during the very first writes left is not a run yet and is taken away.
-fn begin(
-    root: &Path,
-    options: &Options<'_>,
-) -> Result<mulstringfuzz::campaign::Report, mulstringfuzz::campaign::CampaignError> {
+fn begin(root: &Path, options: &Options<'_>) -> Result<Report, CampaignError> {
     if root.exists() {
         std::fs::remove_dir_all(root).unwrap();
     }
@@ -36,7 +35,7 @@ fn begin(
 }
 
 fn spawn(root: &Path) -> std::process::Child {
-    crate::support::own_process::running(module_path!(), "child")
+    own_process::running(module_path!(), "child")
         .env(VARIABLE, root)
         .stdout(Stdio::null())
         .stderr(Stdio::null())

@@ -1,11 +1,11 @@
 //! A replay writes the same bytes from the record alone.
 
-use crate::support::scripted::{
+use crate::engine_tests::scripted::{
     Options, assert_same_results, config, read, replay, resume, resume_counting, run,
 };
-use crate::support::timing::{option, with_enough_time};
-use mulstringfuzz::campaign::{CampaignError, StopReason};
-use mulstringfuzz::record::RecordError;
+use crate::engine_tests::support::waiting::{option, with_enough_time};
+use crate::fuzzing::campaign::{CampaignError, StopReason};
+use crate::support::storage::RecordError;
 use std::time::Duration;
 
 #[test]
@@ -76,10 +76,8 @@ fn a_run_that_stopped_within_a_generation_replays_and_resumes() {
     // Resumed to a fixed number of generations, it is the run that never stopped.
     let more = format!("budget = '1h'\ngenerations = {}", generations + 2);
     resume(&path("run"), &more, &Options::default()).unwrap();
-    let whole = crate::support::scripted::config(&format!(
-        "population = 12\nbudget = '1h'\ngenerations = {}",
-        generations + 2
-    ));
+    let whole =
+        config(&format!("population = 12\nbudget = '1h'\ngenerations = {}", generations + 2));
     run(&path("whole"), &whole, &Options::default()).unwrap();
     assert_same_results(&path("run"), &path("whole"));
 }

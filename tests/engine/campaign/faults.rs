@@ -1,19 +1,19 @@
 //! Whatever change of its folder fails, or is the last one: what was recorded before stays, and the
 //! run goes on from there.
 
-use super::learning::Teacher;
-use crate::support::faults::{Kind, at_change};
-use crate::support::scripted::{
-    Options, assert_same_results, config, instant_run, read, resume, run,
+use crate::defects::oracle::performance::{Reason, Verdict};
+use crate::defects::store::Runs;
+use crate::engine_tests::scripted::{
+    Options, assert_same_results, config, instant_run, not_confirmed, read, resume, run,
 };
-use crate::support::sweep::Sweep;
-use mulstringfuzz::campaign::{CampaignError, Confirm, Report};
-use mulstringfuzz::oracle::OracleError;
-use mulstringfuzz::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRow, Verdict};
-use mulstringfuzz::record::read_lessons;
-use mulstringfuzz::smtlib::script::Script;
-use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::process::Interrupt;
+use crate::engine_tests::support::faults::{Kind, at_change};
+use crate::engine_tests::support::own_process;
+use crate::engine_tests::support::sweep::Sweep;
+use crate::engine_tests::teacher::Teacher;
+use crate::fuzzing::campaign::{CampaignError, Report};
+use crate::fuzzing::record::read_lessons;
+use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::answer::Answer;
 use std::os::unix::process::ExitStatusExt;
 use std::path::{Path, PathBuf};
 use std::process::{ExitStatus, Stdio};
@@ -25,33 +25,14 @@ const CONFIG: &str = "population = 5\ngenerations = 2\nseed = 9\nlearn = true";
 const NOT_WRITTEN: i32 = 4;
 
 /// Refutes what has an even number of assertions, and cannot verify the rest.
-struct Doubter;
-
-impl Confirm for Doubter {
-    fn confirm(
-        &self,
-        script: &Script,
-        known: &[RunRow],
-        on_run: &(dyn Fn(&RunRow) + Sync),
-        _: &Interrupt,
-    ) -> Result<Verdict, OracleError> {
-        let run = instant_run();
-        assert!(known.len() <= 1, "a run that was made is not made again");
-        if known.is_empty() {
-            on_run(&run);
-        }
-        let is_even = script.assertions().count().is_multiple_of(2);
-        let reason = if is_even { Reason::TargetEnds(Answer::Sat) } else { Reason::Unverified };
-        Ok(Verdict::NotConfirmed(Box::new(NotConfirmed {
-            reason,
-            runs: vec![run],
-            contradictions: vec![],
-        })))
+fn doubt(script: &Script, runs: Runs<'_>) -> Verdict {
+    assert!(runs.known.len() <= 1, "a run that was made is not made again");
+    if runs.known.is_empty() {
+        (runs.on_run)(&instant_run());
     }
 
-    fn report(&self, _: &Script, _: &Confirmed) -> String {
-        String::new()
-    }
+    let is_even = script.assertions().count().is_multiple_of(2);
+    not_confirmed(if is_even { Reason::TargetEnds(Answer::Sat) } else { Reason::Unverified })
 }
 
 /// Begins the run, or goes on with it. One thread: the changes of its folder have the same order
@@ -59,7 +40,7 @@ impl Confirm for Doubter {
 fn go_on(root: &Path) -> Result<Report, CampaignError> {
     let teacher = Teacher::default();
     let options =
-        Options { jobs: 1, learn: Some(&teacher), confirm: Some(&Doubter), ..Options::default() };
+        Options { jobs: 1, learn: Some(&teacher), confirm: Some(&doubt), ..Options::default() };
     if root.join("config.toml").exists() {
         resume(root, "", &options)
     } else {
@@ -79,7 +60,7 @@ fn child() {
 }
 
 fn with_fault(root: &Path, at: u32, kind: Kind) -> ExitStatus {
-    let mut command = crate::support::own_process::running(module_path!(), "child");
+    let mut command = own_process::running(module_path!(), "child");
     command.args(["--nocapture"]).env(VARIABLE, root).stdout(Stdio::null());
     at_change(&mut command, root.parent().unwrap(), at, kind);
     command.status().unwrap()

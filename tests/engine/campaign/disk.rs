@@ -1,8 +1,8 @@
 //! Disks that are full, folders that are taken, files that cannot be written.
 
-use crate::support::scripted::{Options, assert_same_results, config, resume, run};
-use mulstringfuzz::campaign::CampaignError;
-use mulstringfuzz::record::RecordError;
+use crate::engine_tests::scripted::{Options, assert_same_results, config, results, resume, run};
+use crate::fuzzing::campaign::CampaignError;
+use crate::support::storage::RecordError;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -27,7 +27,9 @@ fn mount(at: &Path, options: &str) -> bool {
 
 impl Drop for SmallDisk {
     fn drop(&mut self) {
-        assert!(Command::new("umount").arg(&self.0).status().is_ok_and(|status| status.success()));
+        // A process that another test is just starting may still hold one of our files.
+        let unmounted = Command::new("umount").arg("--lazy").arg(&self.0).status();
+        assert!(unmounted.is_ok_and(|status| status.success()));
     }
 }
 
@@ -55,11 +57,11 @@ fn a_folder_that_is_taken_is_left_alone() {
     let root = folder.path().join("run");
     let config = config("population = 4\ngenerations = 1");
     run(&root, &config, &Options::default()).unwrap();
-    let before = crate::support::scripted::results(&root);
+    let before = results(&root);
     let error = run(&root, &config, &Options::default()).unwrap_err();
     assert!(matches!(error, CampaignError::Record(RecordError::Exists { .. })), "{error}");
     assert!(error.to_string().contains("--resume"));
-    assert_eq!(before, crate::support::scripted::results(&root));
+    assert_eq!(before, results(&root));
 }
 
 #[test]

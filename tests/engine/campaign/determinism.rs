@@ -1,7 +1,7 @@
 //! The same seed and the same evaluations are the same run, whatever the number of jobs.
 
-use crate::support::scripted::{Options, assert_same_results, config, read, run};
-use mulstringfuzz::search::{Strategy, Variant};
+use crate::engine_tests::scripted::{Options, assert_same_results, config, read, run};
+use crate::fuzzing::search::Variant;
 use std::time::Duration;
 
 #[test]
@@ -24,9 +24,19 @@ fn one_job_and_four_write_the_same_results() {
 #[test]
 fn every_variant_runs_and_keeps_the_population_full() {
     let folder = tempfile::tempdir().unwrap();
-    // An archive of elites is as large as it has cells.
-    for variant in Variant::ALL.into_iter().filter(|variant| variant.strategy() != Strategy::Elites)
-    {
+    // The others need a ladder, or size their population by niches or cells.
+    let variants = [
+        Variant::Paper,
+        Variant::OnlyTime,
+        Variant::NoCoverage,
+        Variant::NoComplexity,
+        Variant::DefaultCrowding,
+        Variant::StringFuzz,
+        Variant::StringFuzzRuntimeDifference,
+        Variant::Random,
+        Variant::Swarm,
+    ];
+    for variant in variants {
         let root = folder.path().join(variant.name());
         let config = config(&format!("population = 8\ngenerations = 3\nvariant = '{variant}'"));
         let report = run(&root, &config, &Options::default()).unwrap();

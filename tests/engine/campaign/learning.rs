@@ -1,67 +1,20 @@
 //! What is learned of defects is kept out of what is bred, and is replayed and resumed like
 //! everything else.
 
-use crate::support::scripted::{Options, assert_same_results, config, read, replay, resume, run};
-use mulstringfuzz::campaign::{Learn, Learned};
-use mulstringfuzz::known::{self, Pattern, Trial};
-use mulstringfuzz::oracle::OracleError;
-use mulstringfuzz::record::names;
-use mulstringfuzz::smtlib::script::Script;
-use mulstringfuzz::solver::process::Interrupt;
+use crate::defects::known::{self, Pattern};
+use crate::engine_tests::scripted::{
+    Options, assert_same_results, config, read, replay, resume, run,
+};
+use crate::engine_tests::teacher::{CULPRITS, Teacher};
+use crate::fuzzing::record::read_lessons;
+use crate::support::storage::names;
 use std::path::Path;
-use std::sync::atomic::{AtomicU32, Ordering};
-use std::time::Duration;
-
-/// What scripts are slow for, the first that occurs.
-const CULPRITS: [&str; 4] = [
-    "(define-fun NAME ((s String) (t String)) Bool (str.prefixof s t))",
-    "(define-fun NAME ((s String) (t String)) Bool (str.contains s t))",
-    "(define-fun NAME ((s String)) Int (str.len s))",
-    "(define-fun NAME ((s String) (n Int)) String (str.at s n))",
-];
-
-/// Learns one of the culprits; each lesson costs a second.
-#[derive(Default)]
-pub(crate) struct Teacher {
-    lessons: AtomicU32,
-    /// How long a lesson takes.
-    pause: Duration,
-}
-
-impl Teacher {
-    /// One whose lessons take time, in which a process can be killed.
-    pub(crate) fn pausing(pause: Duration) -> Self {
-        Teacher { pause, ..Teacher::default() }
-    }
-}
-
-impl Learn for Teacher {
-    fn learn(
-        &self,
-        script: &Script,
-        name: &str,
-        known: &[Pattern],
-        _: &Interrupt,
-    ) -> Result<Learned, OracleError> {
-        self.lessons.fetch_add(1, Ordering::Relaxed);
-        std::thread::sleep(self.pause);
-        assert!(
-            known.iter().all(|pattern| !pattern.occurs(script)),
-            "what is known is out of the way"
-        );
-        let named = |text: &&str| {
-            known::read(&text.replace("NAME", name), "culprit").expect("a pattern").remove(0)
-        };
-        let culprit = CULPRITS.iter().map(named).find(|pattern| pattern.occurs(script));
-        let trial = culprit.map(|pattern| Trial { pattern, slow: 10, tried: 12 });
-        Ok(Learned { core: Some(script.clone()), trial, solver_seconds: 1.0, ..Learned::default() })
-    }
-}
+use std::sync::atomic::Ordering;
 
 const LEARNING: &str = "population = 12\nlearn = true\nseed = 3\n";
 
 fn patterns(root: &Path) -> Vec<Pattern> {
-    let lessons = mulstringfuzz::record::read_lessons(root).expect("lessons");
+    let lessons = read_lessons(root).expect("lessons");
     lessons
         .iter()
         .filter_map(|lesson| lesson.pattern.as_ref())

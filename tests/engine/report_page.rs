@@ -5,15 +5,12 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use assert_cmd::Command;
-use mulstringfuzz::record::names;
-use mulstringfuzz::report::ReportError;
-
-use crate::support::folder::has;
-use crate::support::recorded::{
+use super::recorded::{
     experiment, make_run, make_run_with, make_sized_run, measure_result_set, report, unfinish,
 };
-use crate::support::sweep::Sweep;
+use super::support::sweep::Sweep;
+use crate::report::ReportError;
+use crate::support::storage::names;
 
 /// Every plot, with the titles of its axes.
 const FIGURES: [(&str, &[&str]); 15] = [
@@ -48,6 +45,13 @@ const FIGURES: [(&str, &[&str]); 15] = [
     ("solver-time", &["share of solver CPU time [%]"]),
     ("evaluations", &["evaluations [count]", "solver CPU time charged to the search [s]"]),
 ];
+
+#[track_caller]
+fn has(text: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(text.contains(part), "{part:?} is not in:\n{text}");
+    }
+}
 
 fn contents(folder: &Path) -> BTreeMap<String, Vec<u8>> {
     let mut files = BTreeMap::new();
@@ -526,17 +530,13 @@ fn a_run_with_coverage_has_its_front_in_three_objectives_beside_a_run_without() 
 }
 
 #[test]
-fn a_cluster_whose_folder_was_cleared_away_is_named_and_the_others_are_reported_on() {
+fn a_cluster_whose_folder_was_cleared_away_is_reported_on_with_the_others() {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().join("run");
     make_run(&root, "default", 1);
     add_triage(&root);
     fs::remove_dir_all(root.join("triage/clusters/001")).unwrap();
-    let mut program = assert_cmd::Command::cargo_bin("mulstringfuzz").unwrap();
-    let said = program.arg("report").arg(&root).assert().success().get_output().stderr.clone();
-    let said = String::from_utf8(said).unwrap();
-    assert!(said.contains("triage/clusters/001 is reported without its instance.smt2"), "{said}");
-    let page = fs::read_to_string(root.join("report/report.html")).unwrap();
+    let (_, page) = report(&[&root], &root.join("report"));
     assert!(
         page.contains("small1")
             && page.contains("large002")
@@ -599,7 +599,7 @@ fn damage_is_named_and_other_folders_are_refused() {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().join("run");
     let refused = |path: &Path| {
-        mulstringfuzz::report::write(&[path.to_owned()], &folder.path().join("out")).unwrap_err()
+        crate::report::write(&[path.to_owned()], &folder.path().join("out")).unwrap_err()
     };
     assert!(matches!(refused(folder.path()), ReportError::NotResults { .. }));
     make_run(&root, "default", 1);
@@ -609,29 +609,4 @@ fn damage_is_named_and_other_folders_are_refused() {
     assert!(message.contains("generations.csv is damaged"), "{message}");
     fs::write(root.join(names::CONFIG), "population = \"many\"\n").unwrap();
     assert!(refused(&root).to_string().contains("config.toml"));
-}
-
-#[test]
-fn the_verb_says_where_the_report_is() {
-    let folder = tempfile::tempdir().unwrap();
-    let (one, other) = (folder.path().join("one"), folder.path().join("other"));
-    make_run(&one, "default", 1);
-    make_run(&other, "default", 2);
-    let program =
-        || Command::cargo_bin("mulstringfuzz").expect("the program is built with its tests");
-    let output = program().args(["report", "--json"]).arg(&one).output().unwrap();
-    let row: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
-    assert_eq!(row["report"], one.join("report/report.html").display().to_string());
-    assert_eq!((output.status.code(), row["runs"].as_u64()), (Some(0), Some(1)));
-    let output = program().arg("report").args([&one, &other]).output().unwrap();
-    assert_eq!(output.status.code(), Some(2));
-    assert!(String::from_utf8_lossy(&output.stderr).contains("--out"), "{output:?}");
-    let output = program()
-        .arg("report")
-        .args([&one, &other])
-        .arg("--out")
-        .arg("/dev/null/no")
-        .output()
-        .unwrap();
-    assert_eq!(output.status.code(), Some(4), "{output:?}");
 }

@@ -4,10 +4,9 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-use mulstringfuzz::record::names;
-use mulstringfuzz::report::{self, Written};
-
-use crate::support::scripted::{Options, config, read, run};
+use super::scripted::{Options, config, read, run};
+use crate::report::{self, Written};
+use crate::support::storage::names;
 
 /// The limit at which result sets were measured again, CPU seconds.
 const RESULT_LIMIT: f64 = 10.0;

@@ -1,6 +1,6 @@
 //! What damage to the record costs: what was damaged is made again, and everything else is used.
 
-use crate::support::scripted::{
+use crate::engine_tests::scripted::{
     Options, assert_same_results, config, read, replay, resume, resume_counting, run,
 };
 use std::fs;

@@ -1,15 +1,16 @@
 //! Why a run stops, and what it leaves.
 
-use crate::support::scripted::{
-    Fault, Options, assert_same_results, config, instant_run, read, replay, resume, run,
+use crate::defects::oracle::performance::{Reason, Verdict};
+use crate::defects::store::Runs;
+use crate::engine_tests::scripted::{
+    Fault, Options, assert_same_results, config, instant_run, not_confirmed, read, replay, resume,
+    run,
 };
-use crate::support::timing::{option, wait_until, with_enough_time};
-use mulstringfuzz::campaign::{Confirm, StopReason};
-use mulstringfuzz::oracle::OracleError;
-use mulstringfuzz::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRow, Verdict};
-use mulstringfuzz::smtlib::script::Script;
-use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::process::Interrupt;
+use crate::engine_tests::support::waiting::{option, wait_until, with_enough_time};
+use crate::fuzzing::campaign::StopReason;
+use crate::smt::smtlib::parser::{ParseOptions, parse};
+use crate::smt::smtlib::script::Script;
+use crate::solvers::solver::answer::Answer;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
@@ -103,14 +104,14 @@ fn a_solver_budget_counts_what_the_variant_needs_and_ends_within_the_generation(
                 "{variant}: {charged} of {solver}"
             );
         }
-        let more = crate::support::scripted::resume(&root, "", &options).unwrap();
+        let more = resume(&root, "", &options).unwrap();
         assert_eq!(more.reason, StopReason::Budget);
         assert_eq!(
             more.summary.evaluations, report.summary.evaluations,
             "a spent budget pays for nothing more"
         );
         let again = folder.path().join(format!("{variant}-again"));
-        crate::support::scripted::replay(&root, &again, &options).unwrap();
+        replay(&root, &again, &options).unwrap();
         assert_eq!(read(&root, "generations.csv"), read(&again, "generations.csv"));
     }
 }
@@ -132,7 +133,7 @@ fn an_interrupt_leaves_results_and_a_run_to_resume() {
     });
     assert_eq!(report.reason, StopReason::Interrupted);
     assert!(root.join("summary.json").is_file() && root.join("checkpoint").is_file());
-    crate::support::scripted::resume(&root, "generations = 2", &Options::default()).unwrap();
+    resume(&root, "generations = 2", &Options::default()).unwrap();
 }
 
 #[test]
@@ -148,32 +149,14 @@ fn stagnation_ends_a_run() {
     assert_eq!(report.reason, StopReason::Stagnation);
 }
 
-/// Refutes the first candidate, cannot verify the rest.
-#[derive(Default)]
-struct Sceptic(AtomicU32);
+/// Refutes the first candidate, and cannot verify the rest. It counts its confirmations in `asked`.
+fn sceptic(asked: &AtomicU32) -> impl Fn(&Script, Runs<'_>) -> Verdict + Sync {
+    move |script, runs| {
+        assert!(script.assertions().next().is_some() && runs.known.is_empty());
+        (runs.on_run)(&instant_run());
 
-impl Confirm for Sceptic {
-    fn confirm(
-        &self,
-        script: &Script,
-        known: &[RunRow],
-        on_run: &(dyn Fn(&RunRow) + Sync),
-        _: &Interrupt,
-    ) -> Result<Verdict, OracleError> {
-        assert!(script.assertions().next().is_some() && known.is_empty());
-        let run = instant_run();
-        on_run(&run);
-        let first = self.0.fetch_add(1, Ordering::Relaxed) == 0;
-        let reason = if first { Reason::TargetEnds(Answer::Sat) } else { Reason::Unverified };
-        Ok(Verdict::NotConfirmed(Box::new(NotConfirmed {
-            reason,
-            runs: vec![run],
-            contradictions: vec![],
-        })))
-    }
-
-    fn report(&self, _: &Script, _: &Confirmed) -> String {
-        String::new()
+        let is_first = asked.fetch_add(1, Ordering::Relaxed) == 0;
+        not_confirmed(if is_first { Reason::TargetEnds(Answer::Sat) } else { Reason::Unverified })
     }
 }
 
@@ -181,7 +164,8 @@ impl Confirm for Sceptic {
 fn candidates_are_saved_at_once_and_confirmed_within_the_share() {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().join("run");
-    let sceptic = Sceptic::default();
+    let confirmations = AtomicU32::new(0);
+    let sceptic = sceptic(&confirmations);
     let options = Options { confirm: Some(&sceptic), ..Options::default() };
     let report = run(&root, &config("population = 20\ngenerations = 3"), &options).unwrap();
     let folders: Vec<_> = std::fs::read_dir(root.join("candidates"))
@@ -210,17 +194,18 @@ fn candidates_are_saved_at_once_and_confirmed_within_the_share() {
 fn a_replay_takes_over_how_confirmations_ended() {
     let folder = tempfile::tempdir().unwrap();
     let (root, again) = (folder.path().join("run"), folder.path().join("again"));
-    let sceptic = Sceptic::default();
+    let confirmations = AtomicU32::new(0);
+    let sceptic = sceptic(&confirmations);
     let options = Options { confirm: Some(&sceptic), ..Options::default() };
     let before = run(&root, &config("population = 20\ngenerations = 3"), &options).unwrap().summary;
-    let asked = sceptic.0.load(Ordering::Relaxed);
+    let asked = confirmations.load(Ordering::Relaxed);
     let after = replay(&root, &again, &Options { jobs: 1, ..Options::default() }).unwrap().summary;
     assert_eq!(
         (after.defects, after.candidates, after.refuted),
         (before.defects, before.candidates, before.refuted)
     );
     assert_eq!(after.evaluations_per_minute, 0.0, "nothing ran whose speed could be told");
-    assert_eq!(sceptic.0.load(Ordering::Relaxed), asked, "nobody is asked again");
+    assert_eq!(confirmations.load(Ordering::Relaxed), asked, "nobody is asked again");
     let refuted = |root: &std::path::Path| {
         let folders =
             std::fs::read_dir(root.join("candidates")).unwrap().map(|entry| entry.unwrap().path());
@@ -277,7 +262,8 @@ fn a_run_whose_reference_refuses_everything_ends_with_its_words() {
 #[test]
 fn no_share_still_owes_one_confirmation() {
     let folder = tempfile::tempdir().unwrap();
-    let sceptic = Sceptic::default();
+    let confirmations = AtomicU32::new(0);
+    let sceptic = sceptic(&confirmations);
     let options = Options { confirm: Some(&sceptic), ..Options::default() };
     run(
         &folder.path().join("run"),
@@ -285,12 +271,11 @@ fn no_share_still_owes_one_confirmation() {
         &options,
     )
     .unwrap();
-    assert_eq!(sceptic.0.load(Ordering::Relaxed), 1);
+    assert_eq!(confirmations.load(Ordering::Relaxed), 1);
 }
 
 #[test]
 fn seeds_come_first_and_the_rest_is_generated() {
-    use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().join("run");
     let text = "(set-logic QF_S)(declare-fun x () String)(assert (= (str.len x) 3))(check-sat)";

@@ -1,0 +1,23 @@
+//! Whole runs on a scripted evaluator, and the reports on them.
+//!
+//! They need the library's private types, so `src/lib.rs` compiles them into its unit tests. They
+//! start no solver, and may run as threads of one process.
+
+mod campaign;
+mod recorded;
+mod report_page;
+mod scripted;
+mod teacher;
+
+/// What these tests share with the integration tests.
+#[path = "../integration/support"]
+#[allow(dead_code, reason = "the integration tests use the rest")]
+mod support {
+    use crate::support::random;
+
+    pub(super) mod faults;
+    mod fixture;
+    pub(super) mod own_process;
+    pub(super) mod sweep;
+    pub(super) mod waiting;
+}
