@@ -26,6 +26,10 @@ mod migrations; // opens what earlier releases stored
 mod report; // runs → one HTML page with plots
 mod commands; // the command line, and the builders at the root
 
+#[cfg(test)]
+#[path = "../tests/engine/mod.rs"]
+mod engine_tests;
+
 #[doc(inline)]
 pub use {
     commands::api::{Defect, Fuzzer, Outcome, Reducer, Triager, find_solver, solve},
