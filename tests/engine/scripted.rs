@@ -18,6 +18,7 @@ use crate::fuzzing::campaign::{
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{Environment, LineTable};
 use crate::fuzzing::record::{OBSERVATION_LOG, ObservationLog, Recorder, read_config, read_lines};
+use crate::migrations::run_campaign;
 use crate::smt::generator::general::General;
 use crate::smt::generator::stringfuzz::Stringbreak;
 use crate::smt::generator::{Generator, Grammar, Parameters, StringGenerator, Swarm};
@@ -326,7 +327,7 @@ fn begin(root: &Path, setup: Setup<'_>) -> Result<Report, CampaignError> {
     let environment = environment(setup.pool.current_num_threads());
     let recorder = Recorder::begin(directory, setup.config, &environment, setup.lines, &[])?;
 
-    Campaign::new(setup, recorder).run()
+    run_campaign(Campaign::new(setup, recorder))
 }
 
 /// A new run.
@@ -367,7 +368,7 @@ pub(crate) fn resume_counting(
             let checkpoint = checkpoint.unwrap_or_default();
             let state = restore::resumed(checkpoint.as_ref(), &setup, &mut recorder)?;
 
-            Campaign::in_state(setup, recorder, state).run()
+            run_campaign(Campaign::in_state(setup, recorder, state))
         })
     })?;
     Ok((report, evaluate.count.into_inner()))
