@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Prints the path of a development tool, after installing it into the user's cache folder if it is not there. Needs no root.
 #
-#   scripts/tool.sh cargo-nextest | cargo-deny | cargo-semver-checks | cargo-mutants | ruff | mypy | maturin
+#   scripts/tool.sh cargo-nextest | cargo-deny | cargo-mutants | ruff | mypy | maturin
 #   scripts/tool.sh g++-13 | g++-14 | g++-15 | actionlint      exit code 3 where neither the machine nor micromamba has it
 #   scripts/tool.sh mulstringfuzz-COMMIT                       our program as `cargo install` builds that commit, for comparisons
 set -euo pipefail
@@ -33,7 +33,6 @@ program=$name
 case $name in
 cargo-nextest) version=0.9.132 ;;
 cargo-deny) version=0.19.0 ;;
-cargo-semver-checks) version=0.51.0 ;;
 cargo-mutants) version=27.1.0 ;;
 ruff) version=0.17.8 ;;
 actionlint) version=1.7.12 ;;
@@ -57,7 +56,7 @@ if [ ! -e "$home/installed" ]; then
     case $name in
     # A package of conda-forge saves minutes of compiling.
     cargo-nextest | cargo-deny) conda "$name=$version" || crate "$name@$version" ;;
-    cargo-semver-checks | cargo-mutants) crate "$name@$version" ;;
+    cargo-mutants) crate "$name@$version" ;;
     ruff | mypy) wheel "$name==$version" ;;
     # Its wheel holds a program, which pip puts into bin/.
     maturin) python3 -m pip install --quiet --disable-pip-version-check --target "$home" "$name==$version" ;;

@@ -6,7 +6,7 @@ cd "$(dirname "$0")/../.."
 scripts/checks/lint.sh
 cargo fmt --all --check
 cargo clippy --locked --workspace --all-targets -- -D warnings
-RUSTDOCFLAGS="-D warnings" cargo doc --locked --no-deps --features internals --document-private-items
+RUSTDOCFLAGS="-D warnings" cargo doc --locked --no-deps --workspace --exclude mulstringfuzz-fuzz --lib --document-private-items
 
 deny=$(scripts/tool.sh cargo-deny)
 PATH=$(dirname "$deny"):$PATH

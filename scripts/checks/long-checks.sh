@@ -3,7 +3,6 @@
 #
 #   scripts/checks/long-checks.sh [CHECK…]    default: all
 #
-#   api        programs written against the last release still compile
 #   fuzzing    a minute for each fuzz target
 #   packages   the wheel and the crate install, and confirm a defect
 #   tests      scripts/test.sh --whole, with GCC 12 to 15
@@ -13,7 +12,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 logs=${CARGO_TARGET_DIR:-target}/long-checks
 
-all=(api fuzzing packages tests)
+all=(fuzzing packages tests)
 [ $# != 0 ] || set -- "${all[@]}"
 for name in "$@"; do
     if [[ " ${all[*]} " != *" $name "* ]]; then
@@ -34,7 +33,6 @@ run_whole_tests() {
 
 run_check() {
     case $1 in
-    api) scripts/releases/api.sh ;;
     fuzzing) scripts/checks/fuzz.sh 60 ;;
     packages) scripts/releases/packages.sh ;;
     tests) run_whole_tests ;;

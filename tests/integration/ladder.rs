@@ -165,8 +165,6 @@ fn a_search_with_a_ladder_screens_records_work_and_is_replayed_and_resumed() {
     let said =
         told(folder, &format!("fuzz --resume run {alone} --generations 5 --executor process"));
     assert!(!said.contains("fork server"), "{said}");
-    fs::remove_file(folder.join("run/screening.toml")).expect("it is there");
-    told(folder, &format!("fuzz --resume run {alone} --generations 5"));
     let config = fs::read_to_string(folder.join("run/config.toml")).expect("it is there");
     let (without_ladder, _) = config.split_once("[screening]").expect("the table");
     fs::write(folder.join("run/config.toml"), without_ladder).expect("writable");

@@ -1,10 +1,11 @@
-//! The two promises to users (`docs/reference/releases.md`): programs written against a release
-//! keep working, and what a release stored opens whole. `tests/releases/COMMIT.tar.zst` holds what
+//! The two promises to users (`docs/reference/releases.md`): programs that follow the last
+//! manual keep working, and what a release stored opens whole. `tests/releases/COMMIT.tar.zst` holds what
 //! `tests/releases/scenario.sh` left when it ran that release.
 
 mod format_4;
 mod format_5;
 mod format_6;
+mod format_7;
 mod interface;
 mod stored;
 
@@ -16,7 +17,8 @@ use crate::support::installed::cache;
 use crate::support::sweep::Sweep;
 
 /// The commits that are releases.
-const RELEASES: [&str; 5] = ["7ab8eb1", "6aea6c8", "cec9afd", "df47eb4a", "39214868"];
+const RELEASES: [&str; 6] = ["7ab8eb1", "6aea6c8", "cec9afd", "df47eb4a", "39214868", LAST_RELEASE];
+const LAST_RELEASE: &str = "1ca5684e";
 
 fn fixtures() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/releases")

@@ -5,7 +5,7 @@
 # `scripts/releases/record-release.sh` packs what a release leaves. The tests run the same commands on today's program, and compare.
 # Options here must stay those of the first release, but in the last parts, which earlier releases skip.
 #   --help-only   only help/
-#   --stored      also default/, work/, general/, niches/ and caused/: results whose contents chance decides
+#   --stored      also default/, work/, general/, niches/, caused/, templates/ and grown/: results whose contents chance decides
 set -euo pipefail
 
 mkdir help printed seeds wrong
@@ -159,3 +159,16 @@ mulstringfuzz fuzz --target z3@5.5.0 --reference z3@5.4.2 --generator all --seed
     --jobs 1 --pop 10 --solver-budget 15s --no-hunt --out general >/dev/null
 mulstringfuzz fuzz --variant niches --generator paper --instrumented none --seeds substr.smt2 "${limits[@]}" --pop 4 --generations 2 \
     --no-triage --no-hunt --out niches >/dev/null
+
+# What came with the sixth release.
+grep -q growth help/mulstringfuzz_fuzz.txt || exit 0
+mulstringfuzz fuzz --target z3@5.5.0 --reference cvc5@1.4.2 --generator growth --jobs 1 --solver-budget 10s --no-confirm \
+    --no-triage --no-hunt --out templates >/dev/null
+# cvc5 visits each level three times for each visit of the level above.
+term=t24
+for level in {24..1}; do
+    below=t$((level - 1))
+    term="(let ((t$level (and (and $below $below) $below))) $term)"
+done
+echo "(set-logic ALL)(declare-const t0 Bool)(assert $term)(check-sat)" >levels.smt2
+mulstringfuzz triage levels.smt2 --target cvc5@1.4.2 --reference cvc4 --jobs 1 --out grown >/dev/null

@@ -1,8 +1,5 @@
-//! Promise 1 for the program: every subcommand, flag, exit code, file name, JSON key and CSV column
-//! of a release is still there.
-//!
-//! An interface is a list of lines. The snapshots beside this file are those of the releases; they
-//! never change.
+//! Promise 1: every subcommand, flag, exit code, file name, JSON key, CSV column and library item of
+//! the last release is still there, or has an upgrade step.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -11,17 +8,24 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use super::{Left, RELEASES, files, fixtures};
+use super::{LAST_RELEASE, Left, files, fixtures};
 
+/// One line for each thing that a program can depend on.
 type Interface = BTreeSet<String>;
 
-/// What the first release offered and the second replaced, so that no program can offer both: the
-/// beginnings of such lines, each with the words by which `docs/reference/releases.md` gives its
-/// upgrade step.
-const REPLACED: [(&str, &str); 3] = [
-    ("key TRIAGE/triage.json []", "`triage.json`"),
-    ("key printed/triage.json []", "`triage --json`"),
-    ("place searches/tables/results.csv", "`tables/results.csv`"),
+/// What the last release had and this version has not: the ends of such lines, each with the words
+/// by which the changelog gives its upgrade step.
+const REMOVED: [(&str, &str); 10] = [
+    ("/screening.toml", "`screening.toml`"),
+    ("summary.json .confirmed", "`confirmed`"),
+    ("fuzz-paper.json .confirmed", "`confirmed`"),
+    ("fuzz-confirmed.json .confirmed", "`confirmed`"),
+    ("fuzz-replay.json .confirmed", "`confirmed`"),
+    ("fuzz-screened.json .confirmed", "`confirmed`"),
+    (".distinct_defects", "`distinct_defects`"),
+    (".untriaged_defects", "`untriaged_defects`"),
+    ("report.json .like", "`like`"),
+    ("triage.json .defects[].like", "`like`"),
 ];
 
 /// Objects whose keys chance decides: names of solvers, seeds and answers, and which law of growth
@@ -42,7 +46,7 @@ const MAPS: [&str; 9] = [
 const CORPUS_KEY: &str = "key RUN/corpus.json ";
 
 /// The folders whose contents chance decides.
-const BY_CHANCE: [&str; 5] = ["default", "work", "general", "niches", "caused"];
+const BY_CHANCE: [&str; 7] = ["default", "work", "general", "niches", "caused", "templates", "grown"];
 
 /// The interface that shows in a folder which the scenario left.
 fn interface(folder: &Path) -> Interface {
@@ -177,31 +181,16 @@ fn keys(path: &str, value: &Value, lines: &mut Interface) {
     }
 }
 
-#[test]
-fn the_recorded_lists_are_those_of_the_releases() {
-    for left in Left::by_every_release() {
-        insta::assert_snapshot!(
-            left.release,
-            Vec::from_iter(interface(left.folder.path())).join("\n")
-        );
-    }
-}
-
-/// What the releases have that `today` lacks, of the lines that begin with one of `kinds`.
+/// What the last release has that `today` lacks, of the lines that begin with one of `kinds`.
 fn lost(today: &Interface, kinds: &[&str]) -> Vec<String> {
-    let lost_of = |release| {
-        let is_replaced = |line: &str| {
-            release == RELEASES[0] && REPLACED.iter().any(|(old, _)| line.starts_with(old))
-        };
-        let recorded = interface(Left::by(release).folder.path());
-        let lost = recorded
-            .difference(today)
-            .filter(|line| kinds.iter().any(|kind| line.starts_with(kind)));
-        lost.filter(|line| !is_replaced(line) && !line.starts_with(CORPUS_KEY))
-            .map(|line| format!("{release}: {line}"))
-            .collect::<Vec<_>>()
-    };
-    RELEASES.into_iter().flat_map(lost_of).collect()
+    let recorded = interface(Left::by(LAST_RELEASE).folder.path());
+    recorded
+        .difference(today)
+        .filter(|line| kinds.iter().any(|kind| line.starts_with(kind)))
+        .filter(|line| !line.starts_with(CORPUS_KEY))
+        .filter(|line| !REMOVED.iter().any(|(end, _)| line.ends_with(end)))
+        .cloned()
+        .collect()
 }
 
 /// The interface that the scenario shows of today's program.
@@ -221,24 +210,57 @@ fn today(arguments: &[&str]) -> Interface {
 }
 
 #[test]
-fn every_subcommand_and_flag_of_a_release_is_still_there() {
+fn every_subcommand_and_flag_of_the_last_release_is_still_there() {
     let lost = lost(&today(&["--help-only"]), &["command ", "flag ", "value "]);
-    assert!(lost.is_empty(), "programs written against a release need these: {lost:#?}");
+    assert!(lost.is_empty(), "programs written against it need these: {lost:#?}");
 }
 
 #[test]
-fn every_exit_code_file_key_and_column_of_a_release_is_still_there() {
+fn every_exit_code_file_key_and_column_of_the_last_release_is_still_there() {
     let lost = lost(&today(&[]), &["exit ", "file ", "key ", "column ", "place "]);
-    assert!(lost.is_empty(), "programs written against a release need these: {lost:#?}");
+    assert!(lost.is_empty(), "programs written against it need these: {lost:#?}");
 }
 
 #[test]
-fn what_cannot_be_kept_has_an_upgrade_step() {
-    let manual = include_str!("../../../docs/reference/releases.md");
-    for (line, words) in REPLACED {
-        assert!(
-            manual.contains(words),
-            "docs/reference/releases.md does not say what to do about {line}"
-        );
+fn what_is_removed_has_an_upgrade_step() {
+    let changelog = include_str!("../../../CHANGELOG.md");
+    let newest = changelog.split("\n## ").nth(1).expect("a version");
+    for (line, words) in REMOVED {
+        assert!(newest.contains(words), "CHANGELOG.md does not say what to do about {line}");
+    }
+}
+
+/// The compiler checks the names at the library's root, and the methods and fields of its guide.
+mod library {
+    use std::path::Path;
+
+    #[expect(unused_imports, reason = "they only have to exist")]
+    use mulstringfuzz::{
+        Answer, Command, Defect, Dialect, Feedback, FuzzRng, Generator, MutationContext,
+        MutationResult, Mutator, Outcome, ParseError, ParseOptions, PrintError, PrintOptions,
+        Reducer, Solver, Summary, TermId, Triager, below, find_solver, parse, pick, print, solve,
+    };
+    use mulstringfuzz::{Fuzzer, Interrupt, Measured, Sample, Script, Terms};
+
+    #[expect(dead_code, reason = "it only has to compile")]
+    fn use_what_no_example_uses(fuzzer: Fuzzer, sample: &Sample<'_>, run: &Path) {
+        let Sample { script, answer, work_ratio, features, measured, .. } = sample;
+        let Measured { target_seconds, t_score, coverage_score, complexity, .. } = measured;
+        let _fields = (answer, work_ratio, features);
+        let _measures = (target_seconds, t_score, coverage_score, complexity);
+
+        let term = script.assertions().next().expect("an assertion");
+        let _arguments = Terms::arguments(&script.terms, term);
+        Script::substitute_in_assertions(&mut (*script).clone(), term, term).expect("one sort");
+
+        let fuzzer = fuzzer
+            .limit(std::time::Duration::ZERO)
+            .variant("paper")
+            .jobs(std::num::NonZeroUsize::MIN)
+            .profiles(run)
+            .objective("size", |sample| sample.measured.t_score)
+            .interrupt(&Interrupt::new());
+        drop(fuzzer.resume(run));
+        drop(fuzzer.replay(run, run));
     }
 }

@@ -85,7 +85,7 @@ impl Left {
             found(self) >= before && self.contents(&format!("{run}/defects")) == defects,
             "{run}"
         );
-        assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 7\n");
+        assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 8\n");
         self.assert_replays(run, &format!("{}-resumed", run.replace('/', "-")));
     }
 
@@ -514,7 +514,7 @@ fn an_experiment_has_the_tables_that_it_had() {
 fn a_newer_format_is_refused_and_left_as_it_is() {
     let left = Left::by(super::RELEASES[1]);
     for folder in ["default", "hunt", "triage", "searches"] {
-        fs::write(left.path(folder).join("format"), "mulstringfuzz 8\n").expect("writable");
+        fs::write(left.path(folder).join("format"), "mulstringfuzz 9\n").expect("writable");
     }
     let before = left.contents("");
     for words in [
@@ -538,20 +538,9 @@ fn a_newer_format_is_refused_and_left_as_it_is() {
         let refused = left.run(words);
         let said = String::from_utf8_lossy(&refused.stderr);
         assert!(
-            refused.status.code() == Some(2) && said.contains("it has format 8"),
+            refused.status.code() == Some(2) && said.contains("it has format 9"),
             "{words}: {said}"
         );
     }
     assert!(left.contents("") == before);
-}
-
-#[test]
-fn methods_of_the_first_release_read_its_results() {
-    let left = Left::by(super::RELEASES[0]);
-    assert!(mulstringfuzz::report::study::Run::is_at(&left.path("paper")));
-    let hunt: mulstringfuzz::hunt::outcome::Outcome =
-        serde_json::from_value(left.json("hunt/hunt.json")).expect("a hunt");
-    assert_eq!(hunt.distinct(), 1);
-    let defects = mulstringfuzz::record::open_defects(&left.path("paper")).expect("candidates");
-    assert!(defects.known_runs(1).expect("readable").is_empty(), "nobody began to confirm it");
 }

@@ -214,10 +214,8 @@ fn the_glossary_is_short_and_no_page_or_help_has_a_second_word_for_its_terms() {
     let rows = glossary.lines().filter(|it| it.starts_with("| ") && !it.starts_with("| term |"));
     assert!(rows.filter(|it| !it.starts_with("| ---")).count() <= MOST_TERMS);
 
-    // The upgrade steps name the older words.
     let manual = DOCS.into_iter().flat_map(entries).chain([root().join("README.md")]);
     let manual = manual.filter(|it| it.extension().is_some_and(|it| it == "md"));
-    let manual = manual.filter(|it| !it.ends_with("releases.md"));
     let texts = manual.map(|it| fs::read_to_string(it).expect("a page"));
 
     for text in texts.chain(list_help(&CommandLine::command())) {
