@@ -1,49 +1,37 @@
-//! Text from files and solvers, made safe for HTML, SVG and links.
+//! What `maud` leaves to us when text from files and solvers goes into HTML, XML and links.
 
-use std::borrow::Cow;
+use maud::{Markup, Render, html};
 
-/// The text with everything replaced that HTML and XML give a meaning to, and what XML forbids, so
-/// that it can stand between tags and in quoted attributes.
-pub(super) fn escape(text: &str) -> Cow<'_, str> {
-    let special = |c: char| matches!(c, '<' | '>' | '&' | '"' | '\'') || is_forbidden(c);
-    if !text.contains(special) {
-        return Cow::Borrowed(text);
-    }
-    let mut escaped = String::with_capacity(text.len() + 16);
-    for c in text.chars() {
-        match c {
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '&' => escaped.push_str("&amp;"),
-            '"' => escaped.push_str("&quot;"),
-            '\'' => escaped.push_str("&#39;"),
-            forbidden if is_forbidden(forbidden) => escaped.push('\u{fffd}'),
-            other => escaped.push(other),
-        }
-    }
-    Cow::Owned(escaped)
+/// The text of a whole document. `maud` lets control characters through, and XML forbids them even
+/// when they are escaped, so they are replaced.
+pub(super) fn finish(document: Markup) -> String {
+    document.into_string().replace(is_forbidden, "\u{fffd}")
 }
 
 fn is_forbidden(c: char) -> bool {
     (c.is_control() && !matches!(c, '\n' | '\t')) || matches!(c, '\u{fffe}' | '\u{ffff}')
 }
 
-/// A sentence for people, escaped, with what stands between two backticks as code; a backtick
-/// without a second one stays.
-pub(super) fn prose(text: &str) -> String {
-    let escaped = escape(text);
-    let mut parts: Vec<&str> = escaped.split('`').collect();
-    let rest = if parts.len().is_multiple_of(2) { parts.pop() } else { None };
-    let mut prose = String::with_capacity(escaped.len() + 16);
-    for (position, part) in parts.into_iter().enumerate() {
-        if position % 2 == 1 {
-            prose.extend(["<code>", part, "</code>"]);
-        } else {
-            prose.push_str(part);
+/// A sentence for people, with what stands between two backticks as code; a backtick without a
+/// second one stays.
+pub(super) fn prose(text: &str) -> Markup {
+    let parts: Vec<&str> = text.split('`').collect();
+    html! {
+        @for (position, part) in parts.iter().enumerate() {
+            @if position.is_multiple_of(2) { (part) }
+            @else if position + 1 < parts.len() { code { (part) } }
+            @else { "`" (part) }
         }
     }
-    prose.extend(rest.into_iter().flat_map(|rest| ["`", rest]));
-    prose
+}
+
+pub(super) fn join(parts: impl IntoIterator<Item: Render>, separator: impl Render) -> Markup {
+    html! {
+        @for (position, part) in parts.into_iter().enumerate() {
+            @if position > 0 { (separator) }
+            (part)
+        }
+    }
 }
 
 /// A relative path as a link: everything but unreserved characters and slashes is percent-encoded.
@@ -62,20 +50,18 @@ mod tests {
 
     #[test]
     fn nothing_of_a_text_is_taken_for_markup() {
-        assert_eq!(escape("<script>'\"&\u{0}\n"), "&lt;script&gt;&#39;&quot;&amp;\u{fffd}\n");
-        assert!(matches!(escape("plain"), Cow::Borrowed("plain")));
+        let document = finish(html! { ("<script>\"&\u{0}\u{ffff}\n") });
+        assert_eq!(document, "&lt;script&gt;&quot;&amp;\u{fffd}\u{fffd}\n");
     }
 
     #[test]
     fn what_stands_between_backticks_is_code() {
         assert_eq!(
-            prose("the same `str.<`, `<b>`"),
+            prose("the same `str.<`, `<b>`").into_string(),
             "the same <code>str.&lt;</code>, <code>&lt;b&gt;</code>"
         );
-        assert_eq!(
-            (prose("a `b` c ` d").as_str(), prose("plain").as_str()),
-            ("a <code>b</code> c ` d", "plain")
-        );
+        assert_eq!(prose("a `b` c ` d").into_string(), "a <code>b</code> c ` d");
+        assert_eq!(prose("plain").into_string(), "plain");
     }
 
     #[test]

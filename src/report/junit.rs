@@ -1,8 +1,8 @@
 //! Results in the XML of `JUnit`, which CI services display.
 
-use std::fmt::Write;
+use maud::html;
 
-use super::escape::escape;
+use super::escape::finish;
 
 pub(crate) struct Case {
     pub(crate) name: String,
@@ -17,31 +17,26 @@ pub(crate) enum Outcome {
 
 /// One suite, named after the subcommand.
 pub(crate) fn junit(suite: &str, cases: &[Case]) -> String {
-    let (mut body, mut failures, mut skipped) = (String::new(), 0, 0);
-    for Case { name, outcome } in cases {
-        let inside = match outcome {
-            Outcome::Passed => String::new(),
-            Outcome::Failed { why, text } => {
-                failures += 1;
-                format!("<failure message=\"{}\">{}</failure>", escape(why), escape(text))
+    let failures = cases.iter().filter(|it| matches!(it.outcome, Outcome::Failed { .. })).count();
+    let skipped = cases.iter().filter(|it| matches!(it.outcome, Outcome::Skipped(_))).count();
+
+    let suites = html! {
+        testsuites {
+            testsuite name={ "mulstringfuzz " (suite) } tests=(cases.len()) failures=(failures)
+                errors="0" skipped=(skipped)
+            {
+                @for Case { name, outcome } in cases {
+                    "\n"
+                    testcase classname={ "mulstringfuzz." (suite) } name=(name) {
+                        @match outcome {
+                            Outcome::Passed => {}
+                            Outcome::Failed { why, text } => { failure message=(why) { (text) } }
+                            Outcome::Skipped(why) => { skipped message=(why) {} }
+                        }
+                    }
+                }
             }
-            Outcome::Skipped(why) => {
-                skipped += 1;
-                format!("<skipped message=\"{}\"/>", escape(why))
-            }
-        };
-        let _ = writeln!(
-            body,
-            "<testcase classname=\"mulstringfuzz.{suite}\" name=\"{}\">{inside}</testcase>",
-            escape(name)
-        );
-    }
-    let counts = format!(
-        "tests=\"{}\" failures=\"{failures}\" errors=\"0\" skipped=\"{skipped}\"",
-        cases.len()
-    );
-    format!(
-        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n\
-         <testsuite name=\"mulstringfuzz {suite}\" {counts}>\n{body}</testsuite>\n</testsuites>\n"
-    )
+        }
+    };
+    format!("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n{}\n", finish(suites))
 }

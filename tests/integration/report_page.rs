@@ -91,10 +91,7 @@ fn an_experiment_is_reported_with_every_plot_and_nothing_is_loaded() {
     for load in ["http://", "https://", "src=", "@import", "url(", "<link", "<iframe"] {
         assert!(!page.contains(load), "the page loads nothing: {load}");
     }
-    assert!(
-        page.contains("title = &#39;&lt;b&gt;two arms&lt;/b&gt;&#39;"),
-        "text from files is escaped"
-    );
+    assert!(page.contains("title = '&lt;b&gt;two arms&lt;/b&gt;'"), "text from files is escaped");
     assert!(page.contains("<h1>&lt;b&gt;two arms"), "the plan's title is the page's");
     for table in [
         "<h3>&lt;b&gt;two arms&lt;/b&gt;</h3>",
@@ -285,7 +282,7 @@ fn plots_without_data_say_why() {
     let (written, page) = report(&[&root], &root.join("report"));
     assert_eq!((written.drawn.len(), written.missing.len()), (0, FIGURES.len()));
     for (_, reason) in &written.missing {
-        assert!(page.contains(&reason.replace('\'', "&#39;")), "{reason}");
+        assert!(page.contains(reason), "{reason}");
     }
     assert!(!page.contains("plots/cdf.svg"), "what is not there is not linked");
 }

@@ -3,11 +3,15 @@
 
 use std::fmt::Write;
 
+use maud::{Markup, html};
 use plotters_backend::BackendCoord;
 
 use super::canvas::{Align, Drawing, Mark, STEPS, What};
 use super::palette::Ink;
-use crate::report::escape::escape;
+use crate::report::escape::finish;
+
+const NAMESPACE: &str = "http://www.w3.org/2000/svg";
+const FONTS: &str = "Ubuntu, 'DejaVu Sans', Helvetica, Arial, sans-serif";
 
 /// Whether a drawing brings its own styles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,7 +30,7 @@ pub fn style_sheet(styles: Styles) -> String {
             Styles::Own => ink.hex().0,
             Styles::OfThePage => format!("var(--{name})"),
         };
-        // A string cannot fail to be written to; so below.
+        // A string cannot fail to be written to.
         let _ = writeln!(sheet, ".f-{name}{{fill:{colour}}}.k-{name}{{stroke:{colour};fill:none}}");
         sheet
     })
@@ -40,36 +44,33 @@ pub fn write(
     description: &str,
     styles: Styles,
 ) -> String {
-    let mut out = String::new();
-    let (width, height) = (drawing.width, drawing.height);
-    let _ = write!(
-        out,
-        "<svg viewBox=\"0 0 {width} {height}\" class=\"plot\" role=\"img\" \
-         aria-labelledby=\"{name}-t {name}-d\""
-    );
-    match styles {
-        Styles::Own => {
-            let _ = write!(
-                out,
-                " xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
-                 font-family=\"Ubuntu, 'DejaVu Sans', Helvetica, Arial, sans-serif\">\n\
-                 <style>{}</style>\n",
-                style_sheet(styles)
-            );
+    finish(render(drawing, name, title, description, styles))
+}
+
+/// The same as a part of a larger document.
+pub(in crate::report) fn render(
+    Drawing { width, height, marks }: &Drawing,
+    name: &str,
+    title: &str,
+    description: &str,
+    styles: Styles,
+) -> Markup {
+    let is_file = styles == Styles::Own;
+    html! {
+        svg viewBox={ "0 0 " (width) " " (height) } class="plot" role="img"
+            aria-labelledby={ (name) "-t " (name) "-d" } xmlns=[is_file.then_some(NAMESPACE)]
+            width=[is_file.then_some(width)] height=[is_file.then_some(height)]
+            font-family=[is_file.then_some(FONTS)]
+        {
+            @if is_file { style { (style_sheet(styles)) } }
+            title id={ (name) "-t" } { (title) }
+            desc id={ (name) "-d" } { (description) }
+            @if is_file { rect width=(width) height=(height) class="f-paper" {} }
+            // Lines of one look, one after the other, are one path; so are dots.
+            @for group in marks.chunk_by(is_one_path) { "\n" (render_group(group)) }
         }
-        Styles::OfThePage => out.push_str(">\n"),
+        "\n"
     }
-    let _ = writeln!(out, "<title id=\"{name}-t\">{}</title>", escape(title));
-    let _ = writeln!(out, "<desc id=\"{name}-d\">{}</desc>", escape(description));
-    if styles == Styles::Own {
-        let _ = writeln!(out, "<rect width=\"{width}\" height=\"{height}\" class=\"f-paper\"/>");
-    }
-    // Lines of one look, one after the other, are one path; so are dots.
-    for group in drawing.marks.chunk_by(is_one_path) {
-        let _ = write_group(&mut out, &group[0], group);
-    }
-    out.push_str("</svg>\n");
-    out
 }
 
 fn is_one_path(one: &Mark, other: &Mark) -> bool {
@@ -83,65 +84,42 @@ fn is_one_path(one: &Mark, other: &Mark) -> bool {
         && other.title.is_empty()
 }
 
-fn write_group(
-    out: &mut String,
-    Mark { what, ink, opacity, title }: &Mark,
-    group: &[Mark],
-) -> std::fmt::Result {
-    let name = ink.name();
-    let opacity = if *opacity < 1.0 { format!(" opacity=\"{opacity}\"") } else { String::new() };
-    let end = |element: &str| match title.as_str() {
-        "" => "/>".to_owned(),
-        title => format!("><title>{}</title></{element}>", escape(title)),
-    };
+fn render_group(group: &[Mark]) -> Markup {
+    let Mark { what, ink, opacity, title } = &group[0];
+    let fill = format!("f-{}", ink.name());
+    let stroke = format!("k-{}", ink.name());
+    let opacity = (*opacity < 1.0).then_some(opacity);
+    let tooltip = html! { @if !title.is_empty() { title { (title) } } };
+
     match what {
-        What::Line { width, .. } => {
-            let width = number(f64::from(*width));
-            writeln!(
-                out,
-                "<path class=\"k-{name}\" stroke-width=\"{width}\"{opacity} \
-                 stroke-linejoin=\"round\" d=\"{}\"/>",
-                data(group)
-            )
-        }
-        What::Area { .. } => {
-            writeln!(out, "<path class=\"f-{name}\"{opacity} d=\"{}z\"{}", data(group), end("path"))
-        }
-        What::Disc { radius, .. } if group.len() > 1 => {
-            let width = number(2.0 * f64::from(*radius));
-            writeln!(
-                out,
-                "<path class=\"k-{name}\" stroke-linecap=\"round\" \
-                 stroke-width=\"{width}\"{opacity} d=\"{}\"/>",
-                data(group)
-            )
-        }
-        What::Disc { centre: (x, y), radius } => {
-            let [x, y, radius] = [f64::from(*x), f64::from(*y), f64::from(*radius)].map(number);
-            writeln!(
-                out,
-                "<circle class=\"f-{name}\"{opacity} cx=\"{x}\" cy=\"{y}\" r=\"{radius}\"{}",
-                end("circle")
-            )
-        }
-        What::Text { at: (x, y), text, size, align, upwards } => {
+        What::Line { width, .. } => html! {
+            path class=(stroke) stroke-width=(number(*width)) opacity=[opacity]
+                stroke-linejoin="round" d=(data(group)) {}
+        },
+        What::Area { .. } => html! {
+            path class=(fill) opacity=[opacity] d={ (data(group)) "z" } { (tooltip) }
+        },
+        What::Disc { radius, .. } if group.len() > 1 => html! {
+            path class=(stroke) stroke-linecap="round" stroke-width=(2.0 * number(*radius))
+                opacity=[opacity] d=(data(group)) {}
+        },
+        What::Disc { centre: (x, y), radius } => html! {
+            circle class=(fill) opacity=[opacity] cx=(number(*x)) cy=(number(*y))
+                r=(number(*radius)) { (tooltip) }
+        },
+        What::Text { at, text, size, align, upwards } => {
             let anchor = match align {
                 Align::Start => "start",
                 Align::Middle => "middle",
                 Align::End => "end",
             };
-            let (x, y) = (number(f64::from(*x)), number(f64::from(*y)));
-            let turn = if *upwards {
-                format!(" transform=\"rotate(-90 {x} {y})\"")
-            } else {
-                String::new()
-            };
-            let text = escape(text);
-            writeln!(
-                out,
-                "<text class=\"f-{name}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\" \
-                 text-anchor=\"{anchor}\"{turn}>{text}</text>"
-            )
+            let x = number(at.0);
+            let y = number(at.1);
+            let turn = upwards.then(|| format!("rotate(-90 {x} {y})"));
+            html! {
+                text class=(fill) x=(x) y=(y) font-size=(size) text-anchor=(anchor)
+                    transform=[turn] { (text) }
+            }
         }
     }
 }
@@ -157,7 +135,7 @@ fn data(group: &[Mark]) -> String {
         };
         let mut before: Option<BackendCoord> = None;
         for &(x, y) in points {
-            let (right, down) = (number(f64::from(x)), number(f64::from(y)));
+            let (right, down) = (number(x), number(y));
             let next = match before {
                 None => format!("M{right} {down}"),
                 // A dot: a line without length.
@@ -175,8 +153,8 @@ fn data(group: &[Mark]) -> String {
 }
 
 /// Steps as figure units.
-fn number(steps: f64) -> String {
-    (steps / STEPS).to_string()
+fn number(steps: impl Into<f64>) -> f64 {
+    steps.into() / STEPS
 }
 
 #[cfg(test)]

@@ -1,70 +1,56 @@
 //! The page of `compare`.
 
-use std::fmt::Write;
+use maud::{Markup, html};
 
 use super::smt::highlight;
 use super::table::{Cell, Table};
-use super::{close_page, open_page, write_figures};
+use super::{render_figures, render_page};
 use crate::defects::compare::{Change, Compared, Row, Run, Verdict};
-use crate::report::escape::{escape, link, prose};
+use crate::report::escape::{link, prose};
 use crate::report::figure::Figure;
 use crate::support::text::shortened;
 
-const SECTIONS: [(&str, &str); 4] =
-    [("verdicts", "Verdicts"), ("changes", "Causes"), ("times", "Times"), ("queries", "Queries")];
 /// Characters of an example that the page shows. An unreduced query may have millions.
 const MOST_OF_EXAMPLE: usize = 4000;
 
 pub(in crate::report) fn html(compared: &Compared, figures: &[Figure]) -> String {
-    let mut out = open_page(&compared.title(), &SECTIONS);
-    for (name, title) in SECTIONS {
-        // A string cannot fail to be written to; so below.
-        let _ = writeln!(out, "<section id=\"{name}\"><h2>{title}</h2>");
-        match name {
-            "verdicts" => write_verdicts(&mut out, compared),
-            "changes" => write_causes(&mut out, compared),
-            "times" => write_figures(&mut out, figures),
-            _ => write_queries(&mut out, compared),
-        }
-        out.push_str("</section>\n");
-    }
-    close_page(&out)
+    let sections = [
+        ("verdicts", "Verdicts", render_verdicts(compared)),
+        ("changes", "Causes", render_causes(compared)),
+        ("times", "Times", render_figures(figures)),
+        ("queries", "Queries", render_queries(compared)),
+    ];
+    render_page(&compared.title(), &sections)
 }
 
-fn write_verdicts(out: &mut String, compared: &Compared) {
-    out.push_str("<div class=\"cards\">");
-    for verdict in compared.shown_verdicts() {
-        let count = compared.count(verdict);
-        let is_bad = count > 0 && (verdict.is_suspect() || verdict.is_loss());
-        let class = if is_bad { " class=\"alarm\"" } else { "" };
-        let meaning = explain(verdict);
-        let _ = write!(
-            out,
-            "<div class=\"card\"><b{class}>{count}</b><span>{verdict}</span><small>{meaning}</small></div>"
-        );
-    }
-    out.push_str("</div>\n");
-
-    Table::of(["target", "reference"].into_iter().zip(compared.scores.both()))
+fn render_verdicts(compared: &Compared) -> Markup {
+    let scores = Table::of(["target", "reference"].into_iter().zip(compared.scores.both()))
         .column("solver", |(role, it)| Cell::text(&format!("{} ({role})", it.solver)))
         .column("solved", |(_, it)| Cell::count(it.solved as u64))
         .column("PAR-2 [s]", |(_, it)| {
             Cell::number(&format!("{:.1}", it.par2_seconds), it.par2_seconds)
-        })
-        .write(out);
-
-    for remark in compared.remarks() {
-        let _ = writeln!(out, "<p class=\"quiet\">{}</p>", prose(&remark));
-    }
+        });
     let notes = compared.group_notes();
-    if !notes.is_empty() {
-        Table::of(&notes)
-            .column("left out or changed", |(note, _)| Cell::text(note))
-            .column("queries", |(_, rows)| Cell::count(rows.len() as u64))
-            .write(out);
-    }
-    if compared.stopped.is_some() {
-        out.push_str("<p class=\"alarm\">The comparison is not finished.</p>\n");
+    let table_of_notes = Table::of(&notes)
+        .column("left out or changed", |(note, _)| Cell::text(note))
+        .column("queries", |(_, rows)| Cell::count(rows.len() as u64));
+
+    html! {
+        div.cards {
+            @for verdict in compared.shown_verdicts() {
+                @let count = compared.count(verdict);
+                @let is_bad = count > 0 && (verdict.is_suspect() || verdict.is_loss());
+                div.card {
+                    b class=[is_bad.then_some("alarm")] { (count) }
+                    span { (verdict) }
+                    small { (explain(verdict)) }
+                }
+            }
+        }
+        (scores)
+        @for remark in compared.remarks() { p.quiet { (prose(&remark)) } }
+        @if !notes.is_empty() { (table_of_notes) }
+        @if compared.stopped.is_some() { p.alarm { "The comparison is not finished." } }
     }
 }
 
@@ -84,53 +70,45 @@ fn explain(verdict: Verdict) -> &'static str {
     }
 }
 
-fn write_causes(out: &mut String, compared: &Compared) {
-    for finding in &compared.findings {
-        let _ = writeln!(
-            out,
-            "<p><span class=\"alarm\">{}</span>: <a href=\"{}\">report</a></p>",
-            prose(&finding.because),
-            link(&finding.report)
-        );
-    }
-
-    out.push_str("<div class=\"defects\">");
-    compared.changes.iter().for_each(|change| write_change(out, change));
-    out.push_str("</div>\n");
-    for effect in &compared.options {
-        let _ = writeln!(out, "<p>{}</p>", prose(&compared.describe_option(effect)));
-    }
-
+fn render_causes(compared: &Compared) -> Markup {
     let open = compared.new_regressions().filter(|row| row.change.is_none());
-    match open.filter(|row| row.outcome.verdict.is_loss()).count() {
-        0 if compared.changes.is_empty() => out.push_str("<p>No new loss needs a cause.</p>\n"),
-        0 => {}
-        count => {
-            let _ = writeln!(out, "<p>Lost or slower queries without a cause: {count}.</p>");
+    let open = open.filter(|row| row.outcome.verdict.is_loss()).count();
+
+    html! {
+        @for finding in &compared.findings {
+            p {
+                span.alarm { (prose(&finding.because)) } ": "
+                a href=(link(&finding.report)) { "report" }
+            }
+        }
+        div.defects { @for change in &compared.changes { (render_change(change)) } }
+        @for effect in &compared.options { p { (prose(&compared.describe_option(effect))) } }
+        @if open > 0 { p { "Lost or slower queries without a cause: " (open) "." } }
+        @else if compared.changes.is_empty() { p { "No new loss needs a cause." } }
+    }
+}
+
+fn render_change(change: &Change) -> Markup {
+    html! {
+        article {
+            h3 { (format!("Defect {:03}", change.number)) }
+            p { (prose(&change.describe())) }
+            @if let Some(function) = &change.function { p { "Stuck in " code { (function) } } }
+            div.copyable {
+                button type="button" class="copy" { "copy" }
+                pre { (highlight(&shortened(&change.example, MOST_OF_EXAMPLE))) }
+            }
+            details {
+                summary { "Queries: " (change.queries.len()) }
+                p { (change.queries.join(", ")) }
+            }
+            p { a href=(link(&change.report)) { "report" } }
         }
     }
 }
 
-fn write_change(out: &mut String, change: &Change) {
-    let stuck = change.function.as_ref();
-    let stuck = stuck.map(|it| format!("<p>Stuck in <code>{}</code></p>", escape(it)));
-    let _ = writeln!(
-        out,
-        "<article><h3>Defect {:03}</h3><p>{}</p>{}<div class=\"copyable\"><button type=\"button\" \
-         class=\"copy\">copy</button><pre>{}</pre></div><details><summary>Queries: {}</summary>\
-         <p>{}</p></details><p><a href=\"{}\">report</a></p></article>",
-        change.number,
-        prose(&change.describe()),
-        stuck.unwrap_or_default(),
-        highlight(&shortened(&change.example, MOST_OF_EXAMPLE)),
-        change.queries.len(),
-        escape(&change.queries.join(", ")),
-        link(&change.report)
-    );
-}
-
-fn write_queries(out: &mut String, compared: &Compared) {
-    Table::of(&compared.queries)
+fn render_queries(compared: &Compared) -> Markup {
+    let table = Table::of(&compared.queries)
         .column("verdict", |it| {
             Cell::tight(&format!(
                 "{}{}",
@@ -138,24 +116,21 @@ fn write_queries(out: &mut String, compared: &Compared) {
                 if it.known { " (known)" } else { "" }
             ))
         })
-        .column("query", |it| {
-            Cell::html(format!("<span class=\"name\">{}</span>", escape(&it.name)))
-        })
+        .column("query", |it| Cell::html(html! { span.name { (it.name) } }))
         .column("target", |it| time(it.outcome.runs.as_ref().map(|runs| &runs.target)))
         .column("reference", |it| time(it.outcome.runs.as_ref().map(|runs| &runs.reference)))
         .column("ratio", ratio)
         .column("defect", |it| {
             it.change.map_or(Cell::missing(), |it| Cell::number(&format!("{it:03}"), it as f64))
         })
-        .column("detail", |it| Cell::text(&describe_fully(it)))
-        .write(out);
+        .column("detail", |it| Cell::text(&describe_fully(it)));
 
-    if !compared.left_out.is_empty() {
-        out.push_str("<h3>Skipped scripts</h3><ul>");
-        for file in &compared.left_out {
-            let _ = write!(out, "<li>{}</li>", escape(&file.reason));
+    html! {
+        (table)
+        @if !compared.left_out.is_empty() {
+            h3 { "Skipped scripts" }
+            ul { @for file in &compared.left_out { li { (file.reason) } } }
         }
-        out.push_str("</ul>\n");
     }
 }
 

@@ -2,12 +2,13 @@
 
 use std::fmt::Write;
 
+use maud::{Markup, Render, html};
+
 use super::smt;
 use super::table::{Cell, Table};
 use crate::defects::oracle::model_search;
 use crate::fuzzing::record::format::{EvaluationRow, SolverRecord};
 use crate::report::defects::{Suspicion, Timing, of_runs};
-use crate::report::escape::escape;
 use crate::report::figure::scale::{grouped, short};
 use crate::report::study::{Arm, Run, Study};
 use crate::support::number::counted;
@@ -22,67 +23,59 @@ const CONFIRMED_SHOWN: usize = 100;
 /// Ancestors that a lineage names.
 const ANCESTORS: usize = 8;
 
-/// Writes all candidates of the runs, folded by arm.
-pub(super) fn write(out: &mut String, study: &Study) {
-    out.push_str(
-        "<p>A <em>candidate</em> is a script that the target did not answer within the limit, \
-         while the reference needed less than a tenth of it. These are the scripts as the search \
-         found them, the most severe first; <a href=\"plots/defects.csv\">defects.csv</a> has \
-         all.</p>\n",
-    );
-    let triaged = study.runs().any(|run| run.triaged.is_some());
-    for arm in &study.arms {
-        let (found, refuted) = of_runs(&arm.runs);
-        let confirmed = found.iter().filter(|one| one.is_confirmed()).count();
-        let others =
-            format!("{}, {refuted} refuted", counted(found.len() - confirmed, "candidate"));
-        // An experiment's triage confirms in its own folder, so "0 confirmed" would contradict the
-        // list above.
-        let summary = if triaged && confirmed == 0 {
-            others
-        } else {
-            format!("{confirmed} confirmed, {others}")
-        };
-        let _ = writeln!(
-            out,
-            "<details class=\"fold\"><summary><b>{}</b>: {summary}</summary>",
-            escape(study.label(arm))
-        );
-        write_arm(out, arm, &found, if study.compares() { SHOWN.1 } else { SHOWN.0 });
-        out.push_str("</details>\n");
+/// All candidates of the runs, folded by arm.
+pub(super) fn render(study: &Study) -> Markup {
+    html! {
+        p {
+            "A " em { "candidate" } " is a script that the target did not answer within the limit, \
+             while the reference needed less than a tenth of it. These are the scripts as the \
+             search found them, the most severe first; "
+            a href="plots/defects.csv" { "defects.csv" } " has all."
+        }
+        @for arm in &study.arms { (render_arm(arm, study)) }
     }
 }
 
-fn write_arm(out: &mut String, arm: &Arm, found: &[Suspicion<'_>], most: usize) {
-    if found.is_empty() {
-        let evaluations: usize = arm.runs.iter().map(|run| run.sums.count).sum();
-        let _ = writeln!(
-            out,
-            "<p class=\"missing\">None of {evaluations} scripts became a candidate.</p>"
-        );
-        return;
-    }
+fn render_arm(arm: &Arm, study: &Study) -> Markup {
+    let (found, refuted) = of_runs(&arm.runs);
     let (confirmed, candidates): (Vec<_>, Vec<_>) =
         found.iter().partition(|one| one.is_confirmed());
-    let shown: Vec<&Suspicion<'_>> = confirmed
-        .into_iter()
-        .take(CONFIRMED_SHOWN)
-        .chain(candidates.into_iter().take(most))
-        .collect();
-    if shown.len() < found.len() {
-        let _ = writeln!(out, "<p>The first {} of {} are shown.</p>", shown.len(), found.len());
+    let most = if study.compares() { SHOWN.1 } else { SHOWN.0 };
+    let shown = confirmed.iter().take(CONFIRMED_SHOWN).chain(candidates.iter().take(most));
+    let shown: Vec<&Suspicion<'_>> = shown.copied().collect();
+    let is_triaged = study.runs().any(|run| run.triaged.is_some());
+
+    html! {
+        details.fold {
+            summary {
+                b { (study.label(arm)) } ": "
+                // An experiment's triage confirms in its own folder, so "0 confirmed" would
+                // contradict the list above.
+                @if !is_triaged || !confirmed.is_empty() { (confirmed.len()) " confirmed, " }
+                (counted(candidates.len(), "candidate")) ", " (refuted) " refuted"
+            }
+            @if found.is_empty() {
+                @let evaluations: usize = arm.runs.iter().map(|run| run.sums.count).sum();
+                p.missing { "None of " (evaluations) " scripts became a candidate." }
+            } @else {
+                @if shown.len() < found.len() {
+                    p { "The first " (shown.len()) " of " (found.len()) " are shown." }
+                }
+                (render_table(shown))
+            }
+        }
     }
-    write_table(out, shown);
 }
 
-fn write_table(out: &mut String, shown: Vec<&Suspicion<'_>>) {
+fn render_table(shown: Vec<&Suspicion<'_>>) -> Markup {
     let measure = |one: &Suspicion<'_>, of: fn(&EvaluationRow) -> u64| {
         one.evaluation.map_or(Cell::text(""), |row| Cell::count(of(row)))
     };
     Table::of(shown)
         .column("state", |it| {
-            let badge = "<span class=\"badge\">confirmed</span>";
-            Cell::html(if it.is_confirmed() { badge } else { "candidate" }.into())
+            Cell::html(html! {
+                @if it.is_confirmed() { span.badge { "confirmed" } } @else { "candidate" }
+            })
         })
         .column("run", |it| Cell::tight(&format!("{} #{}", it.run.name, it.defect.record.id)))
         .column("target [s]", |it| Cell::number(&time(&it.target), it.target.seconds))
@@ -98,7 +91,7 @@ fn write_table(out: &mut String, shown: Vec<&Suspicion<'_>>) {
         .column("generation", |it| Cell::count(it.defect.record.generation.into()))
         .column("lineage", |it| Cell::text(&lineage(it.run, it.defect.record.id)))
         .below(below)
-        .write(out);
+        .render()
 }
 
 fn is_timeout(timing: &Timing<'_>) -> bool {
@@ -137,32 +130,38 @@ fn lineage(run: &Run, id: u32) -> String {
 }
 
 /// What unfolds below a row: the instance and the commands.
-fn below(one: &Suspicion<'_>) -> String {
-    let mut out = String::from("<details><summary>script and commands</summary>");
+fn below(one: &Suspicion<'_>) -> Markup {
     let record = &one.defect.record;
-    if !record.reason.is_empty() && !one.is_confirmed() {
-        let _ = write!(out, "<p>Not confirmed: {}.</p>", escape(&record.reason));
+    html! {
+        details {
+            summary { "script and commands" }
+            @if !record.reason.is_empty() && !one.is_confirmed() {
+                p { "Not confirmed: " (record.reason) "." }
+            }
+            p.quiet { "Operators: " (record.class) }
+            @if let Some(reduced) = &one.defect.reduced {
+                p.quiet { "Reduced, which is what was confirmed:" }
+                (copyable("smt", smt::highlight(reduced)))
+                p.quiet { "As it was found:" }
+            }
+            (copyable("smt", smt::highlight(&one.defect.instance)))
+            (copyable("shell", commands(one)))
+        }
     }
-    let _ = write!(out, "<p class=\"quiet\">Operators: {}</p>", escape(&record.class));
-    if let Some(reduced) = &one.defect.reduced {
-        out.push_str("<p class=\"quiet\">Reduced, which is what was confirmed:</p>");
-        copyable(&mut out, "smt", &smt::highlight(reduced));
-        out.push_str("<p class=\"quiet\">As it was found:</p>");
-    }
-    copyable(&mut out, "smt", &smt::highlight(&one.defect.instance));
-    copyable(&mut out, "shell", &escape(&commands(one)));
-    out.push_str("</details>");
-    out
 }
 
 /// A preformatted text with a button that copies it.
-pub(super) fn copyable(out: &mut String, class: &str, html: &str) {
-    let _ = write!(
-        out,
-        "<div class=\"copyable\"><button type=\"button\" class=\"copy\">copy</button><pre \
-         class=\"{class}\" tabindex=\"0\">{}</pre></div>",
-        html.trim_end()
-    );
+pub(super) fn copyable(class: &str, text: impl Render) -> Markup {
+    // The button adds the last line end itself.
+    let mut text = text.render();
+    text.0.truncate(text.0.trim_end().len());
+
+    html! {
+        div.copyable {
+            button type="button" class="copy" { "copy" }
+            pre class=(class) tabindex="0" { (text) }
+        }
+    }
 }
 
 fn commands(one: &Suspicion<'_>) -> String {

@@ -1,11 +1,10 @@
 //! Wrong answers, wrong models and crashes that runs met on the way, as their hunts judged them.
 
-use std::fmt::Write;
+use maud::{Markup, html};
 
 use super::defects::copyable;
 use super::smt;
 use super::table::{Cell, Table};
-use crate::report::escape::escape;
 use crate::report::study::{Finding, Run, Study};
 use crate::support::number::counted;
 
@@ -25,35 +24,18 @@ pub(super) fn distinct_wrong(study: &Study) -> Vec<&crate::defects::hunt::outcom
         .collect()
 }
 
-/// Writes what the hunts of all runs found; nothing if they found nothing.
-pub(super) fn write(out: &mut String, study: &Study) {
+/// What the hunts of all runs found; nothing if they found nothing.
+pub(super) fn render(study: &Study) -> Markup {
     let found: Vec<(&Run, &Finding)> = study
         .runs()
         .flat_map(|run| run.findings.iter().flatten().map(move |finding| (run, finding)))
         .collect();
     if found.is_empty() {
-        return;
+        return html! {};
     }
-    let _ = writeln!(
-        out,
-        "<details class=\"fold\"><summary><b>Wrong answers, invalid models and crashes</b>: \
-         {}</summary>\n\
-         <p>They were checked and reduced after the search. <code>hunt/findings</code> in a run's \
-         directory has the evidence.</p>",
-        counted(found.len(), "finding")
-    );
+
     let distinct = distinct_wrong(study).len();
-    if distinct < found.len() {
-        let _ = writeln!(
-            out,
-            "<p>The top of the page counts {distinct}: the others are duplicates, or prove no \
-             particular solver wrong.</p>"
-        );
-    }
-    if found.len() > SHOWN {
-        let _ = writeln!(out, "<p>The first {SHOWN} are shown.</p>");
-    }
-    Table::of(found.into_iter().take(SHOWN))
+    let table = Table::of(found.iter().take(SHOWN))
         .column("kind", |(_, it)| Cell::tight(it.defect.kind.name()))
         .column("run", |(run, it)| Cell::tight(&format!("{} {}", run.name, it.defect.number)))
         .column("like", |(_, it)| Cell::tight(it.defect.like.as_deref().unwrap_or_default()))
@@ -61,20 +43,45 @@ pub(super) fn write(out: &mut String, study: &Study) {
         .column("why", |(_, it)| Cell::text(&it.defect.because))
         .column("times", |(_, it)| Cell::count(it.defect.times))
         .column("size [B]", |(_, it)| Cell::count(it.defect.bytes as u64))
-        .below(|(_, it)| below(it))
-        .write(out);
-    out.push_str("</details>\n");
+        .below(|(_, it)| below(it));
+
+    html! {
+        details.fold {
+            summary {
+                b { "Wrong answers, invalid models and crashes" }
+                ": " (counted(found.len(), "finding"))
+            }
+            p {
+                "They were checked and reduced after the search. " code { "hunt/findings" }
+                " in a run's directory has the evidence."
+            }
+            @if distinct < found.len() {
+                p {
+                    "The top of the page counts " (distinct)
+                    ": the others are duplicates, or prove no particular solver wrong."
+                }
+            }
+            @if found.len() > SHOWN { p { "The first " (SHOWN) " are shown." } }
+            (table)
+        }
+    }
 }
 
-fn below(finding: &Finding) -> String {
-    let mut out = String::from("<details><summary>script and evidence</summary>");
-    match &finding.instance {
-        Some(instance) => copyable(&mut out, "smt", &smt::highlight(instance)),
-        None => out.push_str("<p class=\"missing\">Its file no longer exists.</p>"),
+fn below(finding: &Finding) -> Markup {
+    let evidence = &finding.defect.evidence;
+    html! {
+        details {
+            summary { "script and evidence" }
+            (render_file(finding.instance.as_deref()))
+            @if !evidence.is_empty() { (copyable("shell", evidence.join("\n"))) }
+        }
     }
-    if !finding.defect.evidence.is_empty() {
-        copyable(&mut out, "shell", &escape(&finding.defect.evidence.join("\n")));
+}
+
+/// The script in a file that may have been deleted.
+pub(super) fn render_file(script: Option<&str>) -> Markup {
+    html! {
+        @if let Some(script) = script { (copyable("smt", smt::highlight(script))) }
+        @else { p.missing { "Its file no longer exists." } }
     }
-    out.push_str("</details>");
-    out
 }

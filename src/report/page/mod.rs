@@ -11,12 +11,14 @@ mod smt;
 mod table;
 mod verdict;
 
-use std::fmt::Write;
+use std::collections::BTreeSet;
 use std::path::Path;
+
+use maud::{DOCTYPE, Markup, PreEscaped, Render, html};
 
 use super::causes::{self, Reported};
 use super::error::ReportError;
-use super::escape::escape;
+use super::escape::finish;
 use super::figure::Figure;
 use super::figure::palette::Ink;
 use super::figure::scale::grouped;
@@ -69,42 +71,49 @@ pub(super) fn html(study: &Study, plots: &Plots, folder: &Path) -> Result<String
         sections.retain(|(name, _)| SECTIONS_OF_TEMPLATES.contains(name));
     }
 
-    let mut out = open_page(&title(study), &sections);
     let causes = causes::of(study);
+    let mut rendered = Vec::new();
     for (name, title) in sections {
-        let _ = writeln!(out, "<section id=\"{name}\"><h2>{title}</h2>");
-        write_section(&mut out, name, study, &causes, plots, folder)?;
-        out.push_str("</section>\n");
+        rendered.push((name, title, render_section(name, study, &causes, plots, folder)?));
     }
-    Ok(close_page(&out))
+    Ok(render_page(&title(study), &rendered))
 }
 
-/// A page up to its first section. `sections` has their names in links, and their titles.
-fn open_page(title: &str, sections: &[(&str, &str)]) -> String {
-    let mut out = String::new();
-    // A string cannot fail to be written to; so below.
-    let _ = write!(
-        out,
-        "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n\
-         <meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">\n\
-         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <title>{}</title>\n<style>\n{}{}{STYLE}</style>\n<script>{WATCH}</script></head>\n<body>\n\
-         <header><h1>{}</h1><button type=\"button\" id=\"theme\">theme: system</button></header>\n",
-        escape(title),
-        themes(),
-        svg::style_sheet(Styles::OfThePage),
-        escape(title),
-    );
-    out.push_str("<nav aria-label=\"Contents\"><ol>");
-    for (name, title) in sections {
-        let _ = write!(out, "<li><a href=\"#{name}\">{title}</a></li>");
-    }
-    out.push_str("</ol></nav>\n<main>\n");
-    out
-}
-
-fn close_page(page: &str) -> String {
-    format!("{page}</main>\n<script>\n{SCRIPT}</script>\n</body></html>\n")
+/// A whole page. Each section has its name in links, its title and its content.
+fn render_page(title: &str, sections: &[(&str, &str, Markup)]) -> String {
+    let style_sheet = themes() + &svg::style_sheet(Styles::OfThePage) + STYLE;
+    finish(html! {
+        (DOCTYPE)
+        html lang="en" {
+            head {
+                meta charset="utf-8";
+                meta http-equiv="Content-Security-Policy" content=(POLICY);
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                title { (title) }
+                style { (PreEscaped(style_sheet)) }
+                script { (PreEscaped(WATCH)) }
+            }
+            body {
+                header {
+                    h1 { (title) }
+                    button type="button" id="theme" { "theme: system" }
+                }
+                nav aria-label="Contents" {
+                    ol {
+                        @for (name, title, _) in sections {
+                            li { a href={ "#" (name) } { (title) } }
+                        }
+                    }
+                }
+                main {
+                    @for (name, title, content) in sections {
+                        section id=(name) { h2 { (title) } (content) }
+                    }
+                }
+                script { (PreEscaped(SCRIPT)) }
+            }
+        }
+    })
 }
 
 fn title(study: &Study) -> String {
@@ -137,117 +146,108 @@ fn themes() -> String {
     )
 }
 
-fn write_section(
-    out: &mut String,
+fn render_section(
     name: &str,
     study: &Study,
     causes: &[Vec<Reported<'_>>],
     plots: &Plots,
     folder: &Path,
-) -> Result<(), ReportError> {
-    match name {
-        "defects" => {
-            verdict::write(out, study, causes.len());
-            distinct::write(out, study, causes, folder);
-            findings::write(out, study);
-        }
-        "pareto" => {
-            write_figures(out, &plots.leading);
-            write_note(out, &plots::solved::source(study));
-            write_figures(out, &plots.projections);
-            write_note(out, &plots::pareto::source(study));
-        }
-        "runs" => {
-            comparison::write(out, study)?;
-            verdict::write_totals(out, study, causes.len())?;
-            write_runs(out, study);
-            write_figures(out, &plots.cost);
-        }
-        "convergence" => {
-            write_figures(out, &plots.convergence);
-            for figures in
-                [&plots.causes, &plots.population].into_iter().filter(|it| !it.is_empty())
-            {
-                write_figures(out, figures);
-            }
-        }
-        "scatter" => {
-            write_figures(out, &plots.scatter);
-            write_note(out, plots::solved::given_up(study));
-            write_contradictions(out, study);
-        }
-        "operators" => {
-            write_figures(out, &plots.operators);
-            write_operators(out, study);
-        }
-        "candidates" => defects::write(out, study),
-        _ => rerun::write(out, study, folder),
-    }
-    Ok(())
+) -> Result<Markup, ReportError> {
+    Ok(match name {
+        "defects" => html! {
+            (verdict::render(study, causes.len()))
+            (distinct::render(study, causes, folder))
+            (findings::render(study))
+        },
+        "pareto" => html! {
+            (render_figures(&plots.leading))
+            (render_note(&plots::solved::source(study)))
+            (render_figures(&plots.projections))
+            (render_note(&plots::pareto::source(study)))
+        },
+        "runs" => html! {
+            (comparison::render(study)?)
+            (verdict::render_totals(study, causes.len())?)
+            (render_runs(study))
+            (render_figures(&plots.cost))
+        },
+        "convergence" => html! {
+            (render_figures(&plots.convergence))
+            @if !plots.causes.is_empty() { (render_figures(&plots.causes)) }
+            @if !plots.population.is_empty() { (render_figures(&plots.population)) }
+        },
+        "scatter" => html! {
+            (render_figures(&plots.scatter))
+            (render_note(plots::solved::given_up(study)))
+            (render_contradictions(study))
+        },
+        "operators" => html! {
+            (render_figures(&plots.operators))
+            (render_operators(study))
+        },
+        "candidates" => defects::render(study),
+        _ => rerun::render(study, folder),
+    })
 }
 
 /// What holds for several plots, and would make each caption long.
-fn write_note(out: &mut String, note: &str) {
-    if !note.is_empty() {
-        let _ = writeln!(out, "<p class=\"quiet\">{}</p>", escape(note));
+fn render_note(note: &str) -> Markup {
+    html! { @if !note.is_empty() { p.quiet { (note) } } }
+}
+
+fn render_figures(figures: &[Figure]) -> Markup {
+    let reasons: BTreeSet<_> = figures.iter().filter_map(|it| it.drawing.as_ref().err()).collect();
+    html! {
+        div.figures { @for figure in figures { (render_figure(figure)) } }
+        @for reason in reasons { (render_note(reason)) }
     }
 }
 
-fn write_figures(out: &mut String, figures: &[Figure]) {
-    out.push_str("<div class=\"figures\">\n");
-    for figure in figures {
-        let name = figure.name;
-        let Ok(canvas) = &figure.drawing else { continue };
-        let class = match canvas.width {
-            600.0.. => "wide-figure",
-            500.0..600.0 => "half-figure",
-            _ => "third-figure",
-        };
-        let _ = writeln!(out, "<figure id=\"{name}\" class=\"{class}\"><h3>{}</h3>", figure.title);
+fn render_figure(Figure { name, title, caption, drawing, .. }: &Figure) -> Markup {
+    let Ok(drawing) = drawing else { return html! {} };
+    let class = match drawing.width {
+        600.0.. => "wide-figure",
+        500.0..600.0 => "half-figure",
+        _ => "third-figure",
+    };
 
-        out.push_str(&svg::write(canvas, name, figure.title, &figure.caption, Styles::OfThePage));
-        let _ = writeln!(
-            out,
-            "<figcaption>{} <span class=\"files\"><a href=\"plots/{name}.svg\">SVG</a> <a \
-             href=\"plots/{name}.png\">PNG</a> <a \
-             href=\"plots/{name}.csv\">CSV</a></span></figcaption>",
-            escape(&figure.caption)
-        );
-        out.push_str("</figure>\n");
-    }
-    out.push_str("</div>\n");
-    for reason in figures
-        .iter()
-        .filter_map(|it| it.drawing.as_ref().err())
-        .collect::<std::collections::BTreeSet<_>>()
-    {
-        write_note(out, reason);
+    html! {
+        figure id=(name) class=(class) {
+            h3 { (title) }
+            (svg::render(drawing, name, title, caption, Styles::OfThePage))
+            figcaption {
+                (caption) " "
+                span.files {
+                    a href={ "plots/" (name) ".svg" } { "SVG" } " "
+                    a href={ "plots/" (name) ".png" } { "PNG" } " "
+                    a href={ "plots/" (name) ".csv" } { "CSV" }
+                }
+            }
+        }
     }
 }
 
-fn write_contradictions(out: &mut String, study: &Study) {
+fn render_contradictions(study: &Study) -> Markup {
     let found = contradictions(study);
     if found.is_empty() {
-        out.push_str("<p>No two answers contradict each other.</p>\n");
-        return;
+        return html! { p { "No two answers contradict each other." } };
     }
-    let open = if found.len() <= CONTRADICTIONS_OPEN { " open" } else { "" };
-    let _ = write!(
-        out,
-        "<details class=\"fold\"{open}><summary><b class=\"alarm\">{} have contradicting \
-         answers</b>: at least one solver is wrong about each</summary><ul>",
-        counted(found.len(), "script")
-    );
-    for one in found.iter().take(CONTRADICTIONS) {
-        let _ = write!(out, "<li>{}</li>", escape(&one.words()));
-    }
-    out.push_str("</ul></details>\n");
-    if found.len() > CONTRADICTIONS {
-        let _ = writeln!(out, "<p>The first {CONTRADICTIONS} are listed; scatter.csv has all.</p>");
+
+    html! {
+        details.fold open[found.len() <= CONTRADICTIONS_OPEN] {
+            summary {
+                b.alarm { (counted(found.len(), "script")) " have contradicting answers" }
+                ": at least one solver is wrong about each"
+            }
+            ul { @for one in found.iter().take(CONTRADICTIONS) { li { (one.words()) } } }
+        }
+        @if found.len() > CONTRADICTIONS {
+            p { "The first " (CONTRADICTIONS) " are listed; scatter.csv has all." }
+        }
     }
 }
 
-fn write_operators(out: &mut String, study: &Study) {
+fn render_operators(study: &Study) -> Markup {
     let mut yields = Vec::new();
     for arm in &study.arms {
         yields.extend(operator_yields(arm.runs.iter()).into_iter().map(|row| (arm, row)));
@@ -262,21 +262,17 @@ fn write_operators(out: &mut String, study: &Study) {
         });
     }
 
-    out.push_str(
-        "<p>Each cell gives the count, and in parentheses the share of the offspring and its 95 % \
-         interval (Wilson) in percent.</p>",
-    );
-    let folded = study.compares();
-    out.push_str(if folded {
-        "<details class=\"fold\"><summary>All operators of all arms</summary>"
-    } else {
-        ""
-    });
-    table.write(out);
-    out.push_str(if folded { "</details>\n" } else { "" });
+    html! {
+        p {
+            "Each cell gives the count, and in parentheses the share of the offspring and its 95 % \
+             interval (Wilson) in percent."
+        }
+        @if study.compares() { details.fold { summary { "All operators of all arms" } (table) } }
+        @else { (table) }
+    }
 }
 
-fn write_runs(out: &mut String, study: &Study) {
+fn render_runs(study: &Study) -> Markup {
     let number = |value: f64, places: usize| Cell::number(&grouped(value, places), value);
     let of_summary = |run: &Run, value: fn(&Summary) -> f64| {
         run.summary.as_ref().map_or(Cell::missing(), |summary| number(value(summary), 1))
@@ -300,5 +296,5 @@ fn write_runs(out: &mut String, study: &Study) {
         })
         .column("solver CPU [s]", |(_, run)| number(run.solver_seconds(), 0))
         .column("solver share [%]", |(_, run)| of_summary(run, |it| 100.0 * it.solver_share))
-        .write(out);
+        .render()
 }

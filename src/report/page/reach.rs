@@ -2,48 +2,51 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::fmt::Write;
+
+use maud::{Markup, html};
 
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::ChangedRow;
 use crate::report::error::ReportError;
-use crate::report::escape::escape;
+use crate::report::escape::join;
 use crate::report::study::Run;
 use crate::support::storage::{names, read_rows};
 
 const MOST_LISTED: usize = 200;
 const MOST_SCOPES: usize = 20;
 
-/// Writes nothing for a run without block coverage.
-pub(super) fn write(out: &mut String, run: &Run) -> Result<(), ReportError> {
-    let Some(Reached { code, missed, .. }) = Reached::read(&run.root) else { return Ok(()) };
-    let _ = writeln!(out, "<p>{}: {}</p>", escape(&run.name), escape(&code));
-    let Some(missed) = missed else { return Ok(()) };
-    let _ = write!(out, "<details class=\"fold\"><summary>{}</summary>", escape(&missed));
-
-    let changed: Vec<ChangedRow> = read_rows(&run.root.join(names::CHANGED))?;
-    let unreached = changed.iter().filter(|it| !it.reached);
-    let scopes = largest_scopes(unreached.clone().map(|it| it.function.as_str()));
-    if !scopes.is_empty() {
-        let _ =
-            write!(out, "<p>The namespaces and classes with the most: {}.</p>", scopes.join(", "));
-    }
-    out.push_str("<ul>");
-    for row in unreached.take(MOST_LISTED) {
-        let name = if row.function.is_empty() { &row.address } else { &row.function };
-        let _ = write!(out, "<li><code>{}</code></li>", escape(name));
-    }
-    let _ = writeln!(
-        out,
-        "</ul><p>At most {MOST_LISTED} are shown. <code>{}</code> has all.</p></details>",
-        names::CHANGED
-    );
-    Ok(())
+/// Nothing for a run without block coverage.
+pub(super) fn render(run: &Run) -> Result<Markup, ReportError> {
+    let Some(Reached { code, missed, .. }) = Reached::read(&run.root) else { return Ok(html! {}) };
+    Ok(html! {
+        p { (run.name) ": " (code) }
+        @if let Some(missed) = missed {
+            @let changed: Vec<ChangedRow> = read_rows(&run.root.join(names::CHANGED))?;
+            details.fold { summary { (missed) } (render_unreached(&changed)) }
+        }
+    })
 }
 
-/// The outermost namespaces and classes of these functions as HTML, each with its count, the
-/// largest first.
-fn largest_scopes<'a>(functions: impl Iterator<Item = &'a str>) -> Vec<String> {
+fn render_unreached(changed: &[ChangedRow]) -> Markup {
+    let unreached = changed.iter().filter(|it| !it.reached);
+    let scopes = largest_scopes(unreached.clone().map(|it| it.function.as_str()));
+
+    html! {
+        @if !scopes.is_empty() {
+            p { "The namespaces and classes with the most: " (join(scopes, ", ")) "." }
+        }
+        ul {
+            @for row in unreached.take(MOST_LISTED) {
+                @let name = if row.function.is_empty() { &row.address } else { &row.function };
+                li { code { (name) } }
+            }
+        }
+        p { "At most " (MOST_LISTED) " are shown. " code { (names::CHANGED) } " has all." }
+    }
+}
+
+/// The outermost namespaces and classes of these functions, each with its count, the largest first.
+fn largest_scopes<'a>(functions: impl Iterator<Item = &'a str>) -> Vec<Markup> {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for scope in functions.filter_map(scope) {
         *counts.entry(scope).or_default() += 1;
@@ -53,7 +56,7 @@ fn largest_scopes<'a>(functions: impl Iterator<Item = &'a str>) -> Vec<String> {
     counts
         .iter()
         .take(MOST_SCOPES)
-        .map(|(scope, count)| format!("<code>{}</code> {count}", escape(scope)))
+        .map(|(scope, count)| html! { code { (scope) } " " (count) })
         .collect()
 }
 
@@ -78,8 +81,8 @@ mod tests {
             "",
         ];
         assert_eq!(
-            largest_scopes(functions.into_iter()),
-            ["<code>smt</code> 2", "<code>hashtable</code> 1"]
+            join(largest_scopes(functions.into_iter()), ", ").into_string(),
+            "<code>smt</code> 2, <code>hashtable</code> 1"
         );
     }
 }

@@ -1,12 +1,13 @@
 //! Everything that is needed to run it again: commands, configurations, versions, seeds, and where
 //! the raw files are.
 
-use std::fmt::Write;
 use std::path::{Component, Path, PathBuf};
 
+use maud::{Markup, html};
+
 use super::defects::copyable;
-use crate::report::escape::{escape, link};
-use crate::report::study::{Experiment, Study};
+use crate::report::escape::{join, link};
+use crate::report::study::{Experiment, Run, Study};
 use crate::support::shell::quote;
 use crate::support::storage::names;
 
@@ -28,53 +29,53 @@ const FILES: [&str; 14] = [
     names::LOG,
 ];
 
-/// Writes the section's content. `page` is the folder of the page, to which links are relative.
-pub(super) fn write(out: &mut String, study: &Study, page: &Path) {
-    for Experiment { path, text, .. } in &study.experiments {
-        let _ = writeln!(out, "<h3>{}</h3>", escape(&path.display().to_string()));
-        copyable(out, "toml", &escape(text));
-    }
-    for run in study.runs() {
-        let state =
-            run.summary.as_ref().map_or("not finished", |summary| summary.stop_reason.as_str());
-        let _ = writeln!(
-            out,
-            "<details class=\"fold\"><summary><b>{}</b>: {}, seed {}, stopped by: {}</summary>",
-            escape(&run.label),
-            run.variant(),
-            run.description.seed,
-            escape(state)
-        );
-        let files: Vec<String> =
-            FILES.iter().filter_map(|name| link_to(page, &run.root, name, name)).collect();
-        let _ = write!(out, "<p>Files: {} </p><p>Command line:</p>", files.join(" "));
-        if let Some(environment) = &run.environment {
-            let words: Vec<String> = environment.command.iter().map(|word| quote(word)).collect();
-            copyable(out, "shell", &escape(&words.join(" ")));
-            let json = serde_json::to_string_pretty(environment).unwrap_or_default();
-            out.push_str("<p>Versions and machine (environment.json):</p>");
-            copyable(out, "json", &escape(&json));
-        } else {
-            out.push_str(
-                "<p class=\"missing\">It was not recorded: the run was killed before it wrote \
-                 environment.json.</p>",
-            );
+/// The section's content. `page` is the folder of the page, to which links are relative.
+pub(super) fn render(study: &Study, page: &Path) -> Markup {
+    html! {
+        @for Experiment { path, text, .. } in &study.experiments {
+            h3 { (path.display()) }
+            (copyable("toml", text))
         }
-        out.push_str(
-            "<p>Configuration; saved as config.toml, <code>mulstringfuzz fuzz --config \
-             config.toml --out NEW</code> runs it again:</p>",
-        );
-        // The file of an earlier format may lack the variant and the further references.
-        let whole = run.description.screening.and_then(|_| run.description.to_toml().ok());
-        copyable(out, "toml", &escape(whole.as_ref().unwrap_or(&run.config_text)));
-        out.push_str("</details>\n");
+        @for run in study.runs() { (render_run(run, page)) }
+    }
+}
+
+fn render_run(run: &Run, page: &Path) -> Markup {
+    let state = run.summary.as_ref().map_or("not finished", |summary| summary.stop_reason.as_str());
+    let files = FILES.iter().filter_map(|name| link_to(page, &run.root, name, name));
+    // The file of an earlier format may lack the variant and the further references.
+    let whole = run.description.screening.and_then(|_| run.description.to_toml().ok());
+
+    html! {
+        details.fold {
+            summary {
+                b { (run.label) } ": " (run.variant()) ", seed " (run.description.seed)
+                ", stopped by: " (state)
+            }
+            p { "Files: " (join(files, " ")) " " }
+            p { "Command line:" }
+            @if let Some(environment) = &run.environment {
+                (copyable("shell", join(environment.command.iter().map(|word| quote(word)), " ")))
+                p { "Versions and machine (environment.json):" }
+                (copyable("json", serde_json::to_string_pretty(environment).unwrap_or_default()))
+            } @else {
+                p.missing {
+                    "It was not recorded: the run was killed before it wrote environment.json."
+                }
+            }
+            p {
+                "Configuration; saved as config.toml, "
+                code { "mulstringfuzz fuzz --config config.toml --out NEW" } " runs it again:"
+            }
+            (copyable("toml", whole.as_ref().unwrap_or(&run.config_text)))
+        }
     }
 }
 
 /// A link from the page in the folder `page` to a file in `folder`, if that exists.
-pub(super) fn link_to(page: &Path, folder: &Path, file: &str, text: &str) -> Option<String> {
+pub(super) fn link_to(page: &Path, folder: &Path, file: &str, text: &str) -> Option<Markup> {
     let target = || link(&relative(page, folder).join(file).display().to_string());
-    folder.join(file).exists().then(|| format!("<a href=\"{}\">{text}</a>", target()))
+    folder.join(file).exists().then(|| html! { a href=(target()) { (text) } })
 }
 
 /// The path from one folder to another; both are made absolute first. If that fails, the other as

@@ -1,6 +1,7 @@
 //! Scripts for readers: laid out in lines that fit, with colours.
 
-use crate::report::escape::escape;
+use maud::{Markup, html};
+
 use crate::smt::smtlib::lexer::{Lexer, TokenKind};
 
 /// Letters that fit into a line.
@@ -18,19 +19,14 @@ enum Expression<'a> {
 
 /// The script as HTML for a `<pre>`: each command on a line of its own, long ones broken and
 /// indented, words marked up by what they are. Text that is no script is only escaped.
-pub(super) fn highlight(text: &str) -> String {
+pub(super) fn highlight(text: &str) -> Markup {
     if text.len() > MOST_BYTES {
-        let beginning = escape(&text[..text.floor_char_boundary(MOST_BYTES / 10)]);
-        return format!("{beginning}\n; … the file has {} bytes in all\n", text.len());
+        let beginning = &text[..text.floor_char_boundary(MOST_BYTES / 10)];
+        return html! { (beginning) "\n; … the file has " (text.len()) " bytes in all\n" };
     }
 
-    let Some(commands) = parse(text) else { return escape(text).into_owned() };
-    let mut out = String::with_capacity(3 * text.len());
-    for command in &commands {
-        write(&mut out, command, 0, true);
-        out.push('\n');
-    }
-    out
+    let Some(commands) = parse(text) else { return html! { (text) } };
+    html! { @for command in &commands { (render(command, 0, true)) "\n" } }
 }
 
 /// How many assertions a script has; those of text that is no script do not count.
@@ -70,32 +66,28 @@ fn width(expression: &Expression<'_>) -> usize {
     }
 }
 
-fn write(out: &mut String, expression: &Expression<'_>, indent: usize, is_command: bool) {
+fn render(expression: &Expression<'_>, indent: usize, is_command: bool) -> Markup {
     let parts = match expression {
-        Expression::Atom(kind, word) => return write_word(out, *kind, word, false, is_command),
+        Expression::Atom(kind, word) => return render_word(*kind, word, false, is_command),
         Expression::List(parts, _) => parts,
     };
     let fits = indent + width(expression) <= WIDTH;
-    out.push('(');
-    for (number, part) in parts.iter().enumerate() {
-        match (number, part) {
-            (0, Expression::Atom(kind, word)) => write_word(out, *kind, word, true, is_command),
-            (0, list) => write(out, list, indent + 1, false),
-            (_, part) if fits => {
-                out.push(' ');
-                write(out, part, 0, false);
-            }
-            (_, part) => {
-                out.push('\n');
-                out.extend(std::iter::repeat_n(' ', indent + 2));
-                write(out, part, indent + 2, false);
+
+    html! {
+        "("
+        @for (number, part) in parts.iter().enumerate() {
+            @match (number, part) {
+                (0, Expression::Atom(kind, word)) => (render_word(*kind, word, true, is_command)),
+                (0, _) => (render(part, indent + 1, false)),
+                _ if fits => { " " (render(part, 0, false)) }
+                _ => { "\n" (" ".repeat(indent + 2)) (render(part, indent + 2, false)) }
             }
         }
+        ")"
     }
-    out.push(')');
 }
 
-fn write_word(out: &mut String, kind: TokenKind, word: &str, is_head: bool, is_command: bool) {
+fn render_word(kind: TokenKind, word: &str, is_head: bool, is_command: bool) -> Markup {
     let class = match kind {
         TokenKind::String => "y-string",
         TokenKind::Numeral
@@ -106,9 +98,9 @@ fn write_word(out: &mut String, kind: TokenKind, word: &str, is_head: bool, is_c
         TokenKind::Symbol if is_command => "y-command",
         TokenKind::Symbol if is_head => "y-operator",
         TokenKind::Keyword => "y-command",
-        _ => return out.push_str(&escape(word)),
+        _ => return html! { (word) },
     };
-    out.extend(["<span class=\"", class, "\">", &escape(word), "</span>"]);
+    html! { span class=(class) { (word) } }
 }
 
 #[cfg(test)]
@@ -121,11 +113,7 @@ mod tests {
         for part in html.split('<') {
             text.push_str(part.split_once('>').map_or(part, |(_, after)| after));
         }
-        text.replace("&lt;", "<")
-            .replace("&gt;", ">")
-            .replace("&quot;", "\"")
-            .replace("&#39;", "'")
-            .replace("&amp;", "&")
+        text.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&amp;", "&")
     }
 
     #[test]
@@ -135,7 +123,7 @@ mod tests {
             "\"abcdefghijklmnopqrstuvwxyz0123456789abcdef\""
         );
         let script = format!("(declare-fun x () String)\n{long}\n(check-sat)\n");
-        let shown = text_of(&highlight(&script));
+        let shown = text_of(&highlight(&script).0);
         assert!(shown.lines().all(|line| line.chars().count() <= WIDTH), "{shown}");
         assert!(
             shown.starts_with("(declare-fun x () String)\n(assert\n  (=\n    (str.++"),
@@ -149,17 +137,18 @@ mod tests {
     #[test]
     fn hostile_text_stays_text() {
         assert_eq!(
-            highlight("</pre><b>x"),
+            highlight("</pre><b>x").0,
             "<span class=\"y-command\">&lt;/pre&gt;&lt;b&gt;x</span>\n"
         );
         let unfinished = "(assert \"<img>";
-        assert_eq!(highlight(unfinished), escape(unfinished));
-        let quoted = highlight("(assert |<img src=x onerror=y>|)");
+        assert_eq!(highlight(unfinished).0, "(assert &quot;&lt;img&gt;");
+        let quoted = highlight("(assert |<img src=x onerror=y>|)").0;
         assert!(!quoted.contains("<img"), "{quoted}");
         let deep = "(".repeat(MOST_BYTES);
-        assert_eq!(highlight(&deep), deep);
+        assert_eq!(highlight(&deep).0, deep);
         assert!(
             highlight(&"<".repeat(100_000))
+                .0
                 .ends_with("&lt;\n; … the file has 100000 bytes in all\n")
         );
         assert_eq!(assertions("no script ("), 0);

@@ -1,13 +1,13 @@
 //! Tables that a reader can sort.
 
-use std::fmt::Write;
+use maud::{Markup, Render, html};
 
-use crate::report::escape::escape;
+use crate::report::escape::join;
 
 /// A cell: what it says, and what it is sorted by.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub(super) struct Cell {
-    html: String,
+    html: Markup,
     key: Option<f64>,
     tight: bool,
 }
@@ -15,7 +15,7 @@ pub(super) struct Cell {
 impl Cell {
     /// Text, sorted as text.
     pub(super) fn text(text: &str) -> Self {
-        Cell::html(escape(text).into_owned())
+        Cell::html(text.render())
     }
 
     /// Text that stays on one line.
@@ -30,12 +30,8 @@ impl Cell {
 
     /// A number with what is said of it on the line below; nothing if that is empty.
     pub(super) fn noted(text: &str, note: &str, key: f64) -> Self {
-        let note = if note.is_empty() {
-            String::new()
-        } else {
-            format!("<small>{}</small>", escape(note))
-        };
-        Cell { key: Some(key), ..Cell::html(format!("{}{note}", escape(text))) }
+        let html = html! { (text) @if !note.is_empty() { small { (note) } } };
+        Cell { key: Some(key), ..Cell::html(html) }
     }
 
     /// A whole number.
@@ -49,8 +45,21 @@ impl Cell {
     }
 
     /// What is HTML already.
-    pub(super) fn html(html: String) -> Self {
+    pub(super) fn html(html: Markup) -> Self {
         Cell { html, key: None, tight: false }
+    }
+}
+
+impl PartialEq for Cell {
+    fn eq(&self, other: &Self) -> bool {
+        self.html.0 == other.html.0 && self.key == other.key && self.tight == other.tight
+    }
+}
+
+impl Render for Cell {
+    fn render(&self) -> Markup {
+        let class = if self.key.is_some() { Some("n") } else { self.tight.then_some("tight") };
+        html! { td class=[class] data-key=[self.key] { (self.html) } }
     }
 }
 
@@ -59,11 +68,10 @@ pub(super) struct Table<T> {
     items: Vec<T>,
     columns: Vec<Column>,
     /// HTML below each row, if the table has any.
-    below: Vec<String>,
+    below: Vec<Markup>,
 }
 
 struct Column {
-    /// As HTML.
     heading: String,
     cells: Vec<Cell>,
 }
@@ -75,68 +83,63 @@ impl<T: Copy> Table<T> {
 
     pub(super) fn column(mut self, heading: &str, cell: impl Fn(T) -> Cell) -> Self {
         let cells = self.items.iter().copied().map(cell).collect();
-        self.columns.push(Column { heading: escape(heading).into_owned(), cells });
+        self.columns.push(Column { heading: heading.to_owned(), cells });
         self
     }
 
     /// Adds HTML below each row.
-    pub(super) fn below(self, html: impl Fn(T) -> String) -> Self {
+    pub(super) fn below(self, html: impl Fn(T) -> Markup) -> Self {
         Table { below: self.items.iter().copied().map(html).collect(), ..self }
     }
+}
 
+impl<T> Render for Table<T> {
     /// Each row is a body of its own, so that what is below it moves with it. A column that is the
     /// same in all rows becomes a note below the table.
-    pub(super) fn write(&self, out: &mut String) {
+    fn render(&self) -> Markup {
         let (mut same, mut columns): (Vec<&Column>, Vec<&Column>) =
             self.columns.iter().partition(|it| it.is_constant());
         if columns.is_empty() {
             std::mem::swap(&mut same, &mut columns);
         }
+        let notes: Vec<Markup> = same.into_iter().filter_map(Column::note).collect();
 
-        out.push_str("<div class=\"wide\"><table class=\"sortable\"><thead><tr>");
-        for Column { heading, cells } in &columns {
-            let is_number = cells.first().is_some_and(|cell| cell.key.is_some());
-            let class = if is_number { " class=\"n\"" } else { "" };
-            // A string cannot fail to be written to; so below.
-            let _ = write!(out, "<th scope=\"col\"{class}>{heading}</th>");
-        }
-        out.push_str("</tr></thead>");
-
-        for row in 0..self.items.len() {
-            out.push_str("<tbody><tr>");
-            for Cell { html, key, tight } in columns.iter().map(|it| &it.cells[row]) {
-                let _ = match key {
-                    Some(key) => write!(out, "<td class=\"n\" data-key=\"{key}\">{html}</td>"),
-                    None if *tight => write!(out, "<td class=\"tight\">{html}</td>"),
-                    None => write!(out, "<td>{html}</td>"),
-                };
+        html! {
+            div.wide {
+                table.sortable {
+                    thead { tr { @for column in &columns { (column.render_heading()) } } }
+                    @for row in 0..self.items.len() {
+                        tbody {
+                            tr { @for column in &columns { (column.cells[row]) } }
+                            @if let Some(below) = self.below.get(row) {
+                                tr.below { td colspan=(columns.len()) { (below) } }
+                            }
+                        }
+                    }
+                }
             }
-            out.push_str("</tr>");
-            if let Some(below) = self.below.get(row) {
-                let span = columns.len();
-                let _ = write!(out, "<tr class=\"below\"><td colspan=\"{span}\">{below}</td></tr>");
+            @if !notes.is_empty() {
+                p.quiet { "The same in all rows \u{2014} " (join(notes, "; ")) "." }
             }
-            out.push_str("</tbody>\n");
-        }
-        out.push_str("</table></div>\n");
-
-        let notes = same.into_iter().filter_map(Column::note).collect::<Vec<_>>().join("; ");
-        if !notes.is_empty() {
-            let _ = writeln!(out, "<p class=\"quiet\">The same in all rows \u{2014} {notes}.</p>");
         }
     }
 }
 
 impl Column {
+    fn render_heading(&self) -> Markup {
+        let is_number = self.cells.first().is_some_and(|cell| cell.key.is_some());
+        html! { th scope="col" class=[is_number.then_some("n")] { (self.heading) } }
+    }
+
     fn is_constant(&self) -> bool {
         self.cells.len() > 1 && self.cells.iter().all(|cell| *cell == self.cells[0])
     }
 
     /// What stands for a constant column, unless it is empty.
-    fn note(&self) -> Option<String> {
+    fn note(&self) -> Option<Markup> {
         let cell =
-            self.cells.first().filter(|it| !it.html.is_empty() && **it != Cell::missing())?;
-        Some(format!("{}: {}", self.heading, cell.html))
+            self.cells.first().filter(|it| !it.html.0.is_empty() && **it != Cell::missing())?;
+        Some(html! { (self.heading) ": " (cell.html) })
     }
 }
 
@@ -145,13 +148,12 @@ mod tests {
     use super::*;
 
     fn html(rows: &[[&str; 3]]) -> String {
-        let mut out = String::new();
         Table::of(rows)
             .column("a", |row| Cell::text(row[0]))
             .column("b", |row| Cell::text(row[1]))
             .column("c", |row| Cell::text(row[2]))
-            .write(&mut out);
-        out
+            .render()
+            .into_string()
     }
 
     #[test]
@@ -162,7 +164,7 @@ mod tests {
             (1, 2),
             "{table}"
         );
-        assert!(table.ends_with("rows \u{2014} a: &lt;x&gt;.</p>\n"), "{table}");
+        assert!(table.ends_with("rows \u{2014} a: &lt;x&gt;.</p>"), "{table}");
     }
 
     #[test]

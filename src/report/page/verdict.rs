@@ -1,15 +1,16 @@
 //! The strip at the top: what the runs came to, what they were run with, and what to mind.
 
 use std::collections::BTreeSet;
-use std::fmt::Write;
 use std::time::Duration;
+
+use maud::{Markup, html};
 
 use super::table::{Cell, Table};
 use crate::experiments::statistics::{self, median};
 use crate::fuzzing::record::format::EvaluationRow;
 use crate::report::defects::of_runs;
 use crate::report::error::ReportError;
-use crate::report::escape::escape;
+use crate::report::escape::join;
 use crate::report::figure::scale::{grouped, short};
 use crate::report::study::{Arm, Run, Study};
 use crate::solvers::solver::answer::Answer;
@@ -25,53 +26,37 @@ const CHARGED_TOLERANCE: f64 = 0.05;
 /// More warnings than these are folded, so that the defects follow soon.
 const WARNINGS_OPEN: usize = 2;
 
-/// Writes what was found in one sentence, and the warnings. `confirmed` counts the causes.
-pub(super) fn write(out: &mut String, study: &Study, confirmed: usize) {
-    let _ = writeln!(out, "<p><b>{}</b></p>", escape(&sentence(study, confirmed)));
+/// What was found in one sentence, and the warnings. `confirmed` counts the causes.
+pub(super) fn render(study: &Study, confirmed: usize) -> Markup {
     let warnings = warnings(study);
-    if warnings.is_empty() {
-        return;
+    html! {
+        p { b { (sentence(study, confirmed)) } }
+        @if !warnings.is_empty() {
+            details open[warnings.len() <= WARNINGS_OPEN] {
+                summary.alarm { (warnings.len()) " " (plural(warnings.len(), "warning")) }
+                ul.warnings { @for warning in &warnings { li { (warning) } } }
+            }
+        }
     }
-    let open = if warnings.len() <= WARNINGS_OPEN { " open" } else { "" };
-    let summary = format!("{} {}", warnings.len(), plural(warnings.len(), "warning"));
-    let _ = write!(
-        out,
-        "<details{open}><summary class=\"alarm\">{summary}</summary><ul class=\"warnings\">"
-    );
-    for warning in warnings {
-        let _ = write!(out, "<li>{}</li>", escape(&warning));
-    }
-    out.push_str("</ul></details>\n");
 }
 
-/// Writes the totals, the solvers and the machine.
-pub(super) fn write_totals(
-    out: &mut String,
-    study: &Study,
-    confirmed: usize,
-) -> Result<(), ReportError> {
-    out.push_str("<div class=\"cards\">");
-    for (number, label, note) in numbers(study, confirmed) {
-        let _ = write!(
-            out,
-            "<div class=\"card\"><b>{}</b><span>{}</span><small>{}</small></div>",
-            escape(&number),
-            escape(&label),
-            escape(&note)
-        );
-    }
-    out.push_str("</div>\n<dl class=\"facts\">");
-    for (name, values) in facts(study) {
-        let values: Vec<String> = values.iter().map(|value| escape(value).into_owned()).collect();
-        let _ = write!(out, "<dt>{name}</dt><dd>{}</dd>", values.join("<br>"));
-    }
-    out.push_str("</dl>\n");
-    if study.compares() {
-        write_arms(out, study);
-    } else {
-        study.runs().try_for_each(|run| super::reach::write(out, run))?;
-    }
-    Ok(())
+/// The totals, the solvers and the machine.
+pub(super) fn render_totals(study: &Study, confirmed: usize) -> Result<Markup, ReportError> {
+    Ok(html! {
+        div.cards {
+            @for (number, label, note) in numbers(study, confirmed) {
+                div.card { b { (number) } span { (label) } small { (note) } }
+            }
+        }
+        dl.facts {
+            @for (name, values) in facts(study) {
+                dt { (name) }
+                dd { (join(values, html! { br; })) }
+            }
+        }
+        @if study.compares() { (render_arms(study)) }
+        @else { @for run in study.runs() { (super::reach::render(run)?) } }
+    })
 }
 
 fn numbers(study: &Study, confirmed: usize) -> Vec<(String, String, String)> {
@@ -359,13 +344,7 @@ fn budget(run: &Run) -> String {
 }
 
 /// What the paper's Table I compares, arm by arm.
-fn write_arms(out: &mut String, study: &Study) {
-    out.push_str(
-        "<h3>Arms compared</h3><p>As in the paper's Table I, over each arm's runs: the median, \
-         with the minimum and maximum below it. Means are over a run's population; timeouts are \
-         the target's in the result set.</p>",
-    );
-
+fn render_arms(study: &Study) -> Markup {
     let mut table = Table::of(&study.arms)
         .column("arm", |arm| Cell::text(study.label(arm)))
         .column("runs", |arm| Cell::count(arm.runs.len() as u64))
@@ -379,13 +358,22 @@ fn write_arms(out: &mut String, study: &Study) {
     }
     let hypervolume = |run: &Run| Some(run.total_lines().and(run.generations.last())?.hypervolume);
     let candidates = |run: &Run| Some(of_runs(std::slice::from_ref(run)).0.len() as f64);
-    table
+    let table = table
         .column("mean t-score [s]", spread(3, |run| mean(run, |row| Some(row.t_score))))
         .column("timeouts", spread(0, |run| Some(run.timeouts() as f64)))
         .column("mean complexity", spread(1, |run| mean(run, |row| Some(row.complexity as f64))))
         .column("hypervolume", spread(2, hypervolume))
-        .column("candidates", spread(0, candidates))
-        .write(out);
+        .column("candidates", spread(0, candidates));
+
+    html! {
+        h3 { "Arms compared" }
+        p {
+            "As in the paper's Table I, over each arm's runs: the median, with the minimum and \
+             maximum below it. Means are over a run's population; timeouts are the target's in the \
+             result set."
+        }
+        (table)
+    }
 }
 
 /// A column of medians over an arm's runs, each with its range.
