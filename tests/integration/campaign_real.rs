@@ -265,7 +265,7 @@ fn what_a_run_confirms_is_reduced_and_explained_after_it() {
         "--out",
         text(&run),
     ]));
-    assert!(summary(&run)["distinct_defects"].as_u64() == Some(1), "{}", summary(&run));
+    assert!(summary(&run)["defects"].as_u64() == Some(1), "{}", summary(&run));
     let list = fs::read_to_string(run.join("triage/triage.md")).expect("the list of defects");
     assert!(list.contains("| 001 |"), "{list}");
     let report = fs::read_to_string(run.join("triage/clusters/001/report.md")).expect("a report");

@@ -96,7 +96,6 @@ fn a_script_with_two_planted_causes_gives_both_and_every_count_agrees() {
     let replayed = folder.json("fuzz --replay run --out again");
     for count in [
         &summary["defects"],
-        &summary["distinct_defects"],
         &folder.json("status run")["runs"][0]["confirmed"],
         &replayed["defects"],
         &folder.json("status run again")["confirmed"],

@@ -46,7 +46,8 @@ const MAPS: [&str; 9] = [
 const CORPUS_KEY: &str = "key RUN/corpus.json ";
 
 /// The folders whose contents chance decides.
-const BY_CHANCE: [&str; 7] = ["default", "work", "general", "niches", "caused", "templates", "grown"];
+const BY_CHANCE: [&str; 7] =
+    ["default", "work", "general", "niches", "caused", "templates", "grown"];
 
 /// The interface that shows in a folder which the scenario left.
 fn interface(folder: &Path) -> Interface {
@@ -251,7 +252,7 @@ mod library {
 
         let term = script.assertions().next().expect("an assertion");
         let _arguments = Terms::arguments(&script.terms, term);
-        Script::substitute_in_assertions(&mut (*script).clone(), term, term).expect("one sort");
+        Script::substitute_in_assertions(&mut (*script).clone(), |_| Some(term));
 
         let fuzzer = fuzzer
             .limit(std::time::Duration::ZERO)
