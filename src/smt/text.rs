@@ -1,18 +1,21 @@
-//! A file as people save it → its text. Every reader of users' files starts here, and line numbers
-//! stay those of the file.
+//! A user's file → its text. Every reader of users' files starts here.
+//!
+//! Nothing is guessed or repaired, because the user's solver would read the file otherwise. The
+//! name says whether a file is compressed, and a byte order mark whether it is UTF-16. All else is
+//! UTF-8. So Latin-1's `é` is refused in `(assert (= s "café"))`, but harmless in `; café`.
 
+mod characters;
 mod compression;
-mod encoding;
 pub(crate) mod log;
-mod pasted;
 
+use std::fs::File;
 use std::io;
 use std::path::Path;
 
 use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseError, ParseOptions, decode, parse, parse_lenient};
+use crate::smt::smtlib::parser::{ParseError, ParseOptions, parse, parse_lenient};
 use crate::smt::smtlib::script::Script;
-pub(crate) use compression::{decompressing, uncompressed_name};
+pub(crate) use compression::{decompress, read_bytes, uncompressed_name};
 
 /// What comments and literals look like.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -24,19 +27,15 @@ pub(crate) enum Syntax {
 
 /// The text of a file of settings.
 pub(crate) fn read_settings(file: &Path) -> io::Result<String> {
-    let bytes = unpacked(std::fs::read(file)?)?;
-    cleaned(&bytes, &file.display().to_string(), Syntax::Settings).map_err(invalid)
+    let bytes = read_bytes(file, File::open(file)?)?;
+    decode(&bytes, &file.display().to_string(), Syntax::Settings).map_err(invalid)
 }
 
-/// The bytes without compression, and with UTF-8 in place of UTF-16 or UTF-32.
-pub(crate) fn unpacked(bytes: Vec<u8>) -> io::Result<Vec<u8>> {
-    encoding::narrowed(compression::decompressed(bytes)?)
-}
-
-/// The text of [`unpacked`] bytes, without what editors and web pages have added.
-pub(crate) fn cleaned(bytes: &[u8], file: &str, syntax: Syntax) -> Result<String, ParseError> {
-    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
-    decode(pasted::normalised(&pasted::unfenced(bytes, file, syntax)?, file, syntax)?, file)
+/// The text in the bytes of a file, without its byte order mark.
+pub(crate) fn decode(bytes: &[u8], file: &str, syntax: Syntax) -> Result<String, ParseError> {
+    let (text, encoding, is_damaged) = encoding_rs::UTF_8.decode(bytes);
+    characters::check(&text, file, syntax, is_damaged.then_some(encoding.name()))?;
+    Ok(text.into_owned())
 }
 
 /// The script in the text of a user's file. An error has the line of the file, also if `file` names

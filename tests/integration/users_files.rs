@@ -12,7 +12,7 @@ fn as_windows_saves(text: &str) -> Vec<u8> {
 }
 
 #[test]
-fn every_reader_takes_other_encodings_and_compression() {
+fn every_reader_takes_compression_and_utf_16_with_its_mark_only() {
     let folder = Folder::new(SCRIPT, &["z3str3", "cvc4"]);
     for (text, code, command) in [
         (SCRIPT, 0, "convert --dialect smtlib-2.6 file"),
@@ -25,13 +25,21 @@ fn every_reader_takes_other_encodings_and_compression() {
     ] {
         folder.write("file", text);
         let clean = folder.ends(code, command);
-        for saved in [
-            as_windows_saves(text),
-            zstd::encode_all(text.replace('\n', "\r").as_bytes(), 1).expect("bytes"),
-        ] {
-            folder.write("file", saved);
-            assert_eq!(folder.ends(code, command).replace('\r', ""), clean);
-        }
+
+        folder.write("file", as_windows_saves(text));
+        assert_eq!(folder.ends(code, command).replace('\r', ""), clean);
+
+        folder.write("file.zst", zstd::encode_all(text.as_bytes(), 1).expect("bytes"));
+        let of_compressed = folder.ends(code, &format!("{command} ").replace("file ", "file.zst "));
+        assert_eq!(of_compressed.replace("file.zst", "file"), clean);
+
+        folder.write("file", &as_windows_saves(text)[2..]);
+        let refused = folder.command(command).output().expect("the program starts");
+        assert!(matches!(refused.status.code(), Some(2 | 3)), "{command}");
+        has(
+            &String::from_utf8_lossy(&refused.stderr),
+            &["file:1:2: found a zero byte", "as UTF-8"],
+        );
     }
 }
 

@@ -64,11 +64,6 @@ fn read_pipe(pipe: &Path) -> io::Result<Arc<[u8]>> {
     Ok(Arc::clone(&pipes[pipe]))
 }
 
-/// The bytes of a file, a pipe or standard input.
-fn bytes(file: &Path) -> io::Result<Vec<u8>> {
-    all_of(open(file)?)
-}
-
 fn all_of(mut reader: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     reader.read_to_end(&mut bytes)?;
@@ -111,9 +106,10 @@ pub(crate) fn read_under_name(file: &Path, name: &str) -> anyhow::Result<String>
         return logs::read_entry(log, start);
     }
 
-    let bytes =
-        bytes(file).and_then(text::unpacked).with_context(|| format!("cannot read {name}"))?;
-    Ok(text::cleaned(&bytes, name, Syntax::SmtLib)?)
+    let bytes = open(file)
+        .and_then(|opened| text::read_bytes(file, opened))
+        .with_context(|| format!("cannot read {name}"))?;
+    Ok(text::decode(&bytes, name, Syntax::SmtLib)?)
 }
 
 /// Reads and sort-checks a script; also says how many bytes it has.

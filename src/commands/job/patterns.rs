@@ -36,10 +36,9 @@ impl KnownFile {
         }
 
         let text = read(file)?;
-        let json = text.trim_start_matches('\u{feff}');
-        if json.starts_with('{') || file.extension().is_some_and(|it| it == "jsonl") {
+        if text.starts_with('{') || file.extension().is_some_and(|it| it == "jsonl") {
             let lessons: Result<_, _> =
-                serde_json::Deserializer::from_str(json).into_iter().collect();
+                serde_json::Deserializer::from_str(&text).into_iter().collect();
             return lessons
                 .map(KnownFile::Lessons)
                 .with_context(|| format!("{} is not the known.jsonl of a run", file.display()));

@@ -187,7 +187,8 @@ impl<'a> Tracer<'a> {
     fn trace(&self, file: &Path, texts: Option<&mut LineTexts>) -> anyhow::Result<Trace> {
         let Some(target) = &self.target else {
             let unreadable = || format!("cannot read {}", file.display());
-            let opened = open(file).and_then(text::decompressing).with_context(unreadable)?;
+            let opened =
+                open(file).and_then(|it| text::decompress(file, it)).with_context(unreadable)?;
             return read_trace_and_texts(opened, self.lines, self.request.max_lines, texts)
                 .with_context(unreadable);
         };
@@ -256,18 +257,14 @@ fn kind(file: &Path) -> anyhow::Result<Kind> {
     let unreadable = || format!("cannot read {}", file.display());
     let mut first = Vec::new();
     open(file)
-        .and_then(text::decompressing)
+        .and_then(|it| text::decompress(file, it))
         .with_context(unreadable)?
         .take(LOOKED_AT)
         .read_to_end(&mut first)
         .with_context(unreadable)?;
-    let narrow = text::unpacked(first.clone()).unwrap_or_else(|_| first.clone());
-    let fence = memchr::memmem::find(&narrow, b"```").filter(|_| !narrow.starts_with(b"["));
-    match String::from_utf8_lossy(&narrow)
-        .chars()
-        .find(|&it| !it.is_whitespace() && it != '\u{feff}')
-    {
-        Some(_) if fence.is_some() => return Ok(Kind::Script),
+
+    let (beginning, ..) = encoding_rs::UTF_8.decode(&first);
+    match beginning.trim_start().chars().next() {
         Some('(' | ';') => return Ok(Kind::Script),
         None if (first.len() as u64) < LOOKED_AT => {
             bail!("{} is empty: expected a script, or a trace log", file.display())

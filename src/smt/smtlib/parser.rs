@@ -5,7 +5,6 @@ mod apply;
 mod command;
 mod datatype;
 mod declaration;
-mod decode;
 mod detect;
 mod error;
 mod extension;
@@ -34,7 +33,6 @@ use super::term::{TermId, Terms};
 
 pub(crate) use apply::is_array;
 pub(crate) use declaration::NamesInText;
-pub use decode::decode;
 pub use detect::detect;
 pub use error::ParseError;
 pub(crate) use number::is_of_reals;

@@ -4,9 +4,10 @@ use super::*;
 
 const CLEAN: &str = "; café\n(assert (= s \"a;\r\u{a0}b\"))\n(check-sat)\n";
 
-fn read(bytes: impl Into<Vec<u8>>, syntax: Syntax) -> Result<String, String> {
-    cleaned(&unpacked(bytes.into()).map_err(|it| it.to_string())?, "f", syntax)
-        .map_err(|it| it.to_string())
+fn read(file: &str, bytes: &[u8]) -> Result<String, String> {
+    let syntax = if file == "settings" { Syntax::Settings } else { Syntax::SmtLib };
+    let bytes = read_bytes(Path::new(file), bytes).map_err(|it| it.to_string())?;
+    decode(&bytes, file, syntax).map_err(|it| it.to_string())
 }
 
 fn gzip(bytes: &[u8]) -> Vec<u8> {
@@ -15,55 +16,96 @@ fn gzip(bytes: &[u8]) -> Vec<u8> {
     encoder.finish().unwrap()
 }
 
+fn assert_refused(file: &str, bytes: &[u8], cause: &str) {
+    let refusal = read(file, bytes).unwrap_err();
+    assert!(refusal.contains(cause), "{refusal}");
+}
+
 #[test]
 fn every_saved_form_gives_the_clean_text() {
-    let mut forms: Vec<Vec<u8>> = vec![
-        CLEAN.replace('\n', "\r").into(),
-        CLEAN.replace("= s", "=\u{a0}\u{200b}s").into(),
-        [b"; caf\xe9", &CLEAN.as_bytes()[7..]].concat(),
+    let marked = format!("\u{feff}{CLEAN}");
+    let forms: [Vec<u8>; 4] = [
+        CLEAN.into(),
+        marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        marked.into(),
     ];
-    for text in [CLEAN.to_owned(), format!("\u{feff}{CLEAN}")] {
-        forms.push(text.encode_utf16().flat_map(u16::to_le_bytes).collect());
-        forms.push(text.encode_utf16().flat_map(u16::to_be_bytes).collect());
-        forms.push(text.chars().map(u32::from).flat_map(u32::to_le_bytes).collect());
-        forms.push(text.into());
-    }
+
     for form in forms {
-        for saved in [gzip(&form), zstd::encode_all(&form[..], 1).unwrap(), form] {
-            assert_eq!(read(saved, Syntax::SmtLib).as_deref(), Ok(CLEAN));
+        assert_eq!(read("f", &form).as_deref(), Ok(CLEAN));
+        assert_eq!(read("f.GZ", &gzip(&form)).as_deref(), Ok(CLEAN));
+        assert_eq!(read("f.zst", &zstd::encode_all(&form[..], 1).unwrap()).as_deref(), Ok(CLEAN));
+    }
+}
+
+#[test]
+fn an_odd_byte_in_a_comment_is_harmless() {
+    for (file, bytes) in [
+        ("f", &b"(echo \"\\\") ; \"caf\xe9\r\n(check-sat)"[..]),
+        ("settings", b"a = \"\\\"\" # it's \xe9\r\nb = 1"),
+    ] {
+        assert_eq!(read(file, bytes).unwrap(), String::from_utf8_lossy(bytes));
+    }
+}
+
+#[test]
+fn an_odd_byte_elsewhere_is_refused() {
+    assert_refused(
+        "f",
+        b"; caf\xe9\n(assert \";\xe9\")",
+        "f:2:11: found a byte that is not UTF-8, expected text; save the file as UTF-8",
+    );
+    for (file, bytes) in [
+        ("f", &b"(assert |;\xe9|)"[..]),
+        ("f", b"(assert caf\xe9)"),
+        ("f", b"(assert (Contains x \"\\\";\xe9\"))"),
+        ("settings", b"a = \"\"\"a \" # \xe9\"\"\""),
+        ("settings", b"caf\xe9 = 1"),
+    ] {
+        assert_refused(file, bytes, "not UTF-8");
+    }
+    assert_refused("f", b"\xff\xfe(\0a", "not UTF-16LE");
+}
+
+#[test]
+fn a_replacement_character_that_was_saved_so_is_text() {
+    let text = "(assert |\u{fffd}|)";
+    assert_eq!(read("f", text.as_bytes()).as_deref(), Ok(text));
+}
+
+#[test]
+fn wide_encodings_are_never_guessed() {
+    for (file, text) in [("f", "; (check-sat)"), ("f", "(check-sat)"), ("settings", "# a = 1")] {
+        let marked = format!("\u{feff}{text}");
+        let forms: [Vec<u8>; 5] = [
+            text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+            text.chars().map(u32::from).flat_map(u32::to_le_bytes).collect(),
+            marked.chars().map(u32::from).flat_map(u32::to_le_bytes).collect(),
+            marked.chars().map(u32::from).flat_map(u32::to_be_bytes).collect(),
+        ];
+
+        for form in forms {
+            assert_refused(file, &form, "found a zero byte");
         }
     }
 }
 
 #[test]
-fn a_fence_goes_and_the_lines_keep_their_numbers() {
-    assert_eq!(
-        read(format!("It “hangs”:\n```smt2\n{CLEAN}```\nThanks"), Syntax::SmtLib),
-        Ok(format!("\n\n{CLEAN}"))
-    );
-    assert_eq!(
-        read(*b"```toml\ra = \"\\\"\" # \xe9\r```", Syntax::Settings).unwrap(),
-        "\na = \"\\\"\" # é\n"
-    );
-    let in_literal = "(echo \"\n```\n\")";
-    assert_eq!(read(in_literal, Syntax::SmtLib).unwrap(), in_literal);
-}
-
-#[test]
 fn a_refusal_names_its_cause() {
-    let too_large =
-        zstd::encode_all(io::repeat(b' ').take((compression::MOST_MEBIBYTES << 20) + 1), 1)
-            .unwrap();
-    for (bytes, cause) in [
-        ("\n(= s “a”)".as_bytes(), "f:2:6: found a smart quote"),
-        (b"(= s \"\xe9\")", "Latin-1"),
-        (b"```\na\n```\n```\nb\n```", "f:4:1: found a second Markdown code block"),
-        (b"\xff\xfe(\0a", "UTF-16"),
-        (b"\xfd7zXZ\0", "xz"),
-        (&gzip(CLEAN.as_bytes())[..20], "cut off"),
-        (&too_large, "256 MiB"),
+    let blanks = io::repeat(b' ').take((compression::MOST_MEBIBYTES << 20) + 1);
+    let too_large = zstd::encode_all(blanks, 1).unwrap();
+
+    for (file, bytes, cause) in [
+        ("f", "\n(= s “a”)".as_bytes(), "f:2:6: found a smart quote"),
+        ("f", "(=\u{a0}s t)".as_bytes(), "f:1:3: found the invisible character U+00A0"),
+        ("f", b"; a\r(check-sat)\r", "f:1:4: found a CR"),
+        ("settings", b"# a\rb = 1\r", "settings:1:4: found a CR"),
+        ("f", &gzip(CLEAN.as_bytes()), "must end in .gz"),
+        ("f.gz", CLEAN.as_bytes(), "not compressed as its name says"),
+        ("f.gz", &gzip(CLEAN.as_bytes())[..20], "cut off"),
+        ("f.zst", &too_large, "256 MiB"),
     ] {
-        let refusal = read(bytes, Syntax::SmtLib).unwrap_err();
-        assert!(refusal.contains(cause), "{refusal}");
+        assert_refused(file, bytes, cause);
     }
 }

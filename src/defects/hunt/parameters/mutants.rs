@@ -70,10 +70,10 @@ impl MutantParameters {
         let classes = match &self.exchange {
             Some(file) => {
                 let name = file.display().to_string();
-                let bytes = std::fs::read(file)
-                    .and_then(text::unpacked)
+                let bytes = std::fs::File::open(file)
+                    .and_then(|opened| text::read_bytes(file, opened))
                     .with_context(|| format!("cannot read {name}"))?;
-                let text = text::cleaned(&bytes, &name, Syntax::SmtLib)?;
+                let text = text::decode(&bytes, &name, Syntax::SmtLib)?;
                 Some(Classes::read(&text, &name)?)
             }
             None => None,
