@@ -6,7 +6,6 @@ pub mod duration; // `10m`, `500ms`
 pub(crate) mod failure; // errors that decide an exit code
 pub mod isolate; // a panic in the work on one script, as data
 pub mod markdown; // others' text in the Markdown that we write
-pub(crate) mod mutex; // a lock that a panic does not poison
 pub(crate) mod note; // what a user is told once
 pub mod number; // numbers as people read them
 pub(crate) mod offer; // commands that we print for the user to run

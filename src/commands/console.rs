@@ -12,10 +12,11 @@ mod terminal;
 use std::io::IsTerminal;
 use std::time::{Duration, Instant};
 
+use parking_lot::Mutex;
+
 use crate::fuzzing::campaign::{Doing, Monitor, Progress, Usage};
 use crate::fuzzing::record::format::GenerationRow;
 use crate::solvers::evaluate::individual::Evaluated;
-use crate::support::mutex::Mutex;
 use crate::support::stderr::{say, tells_progress};
 pub use hunting::HuntStatus;
 use panel::plain_line;

@@ -7,10 +7,11 @@ use std::path::PathBuf;
 use std::thread::ScopedJoinHandle;
 use std::time::{Duration, Instant};
 
+use parking_lot::Mutex;
+
 use super::{ExperimentError, ExperimentFolder, Overview, Phase, Standing};
 use crate::solvers::solver::executor::Choice;
 use crate::solvers::solver::process::{Command, Exit, Interrupt, Limits, Run, Stopped, run};
-use crate::support::mutex::Mutex;
 use crate::support::storage::RunDirectory;
 
 /// What runs a task.

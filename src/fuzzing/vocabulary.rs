@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::OnceLock;
 
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::model::has_option_of_meaning;
@@ -16,7 +17,6 @@ use crate::solvers::evaluate::written::{text_for, undecided_operator};
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Interrupt, Limits, ProcessError};
 use crate::solvers::solver::settings::Setting;
-use crate::support::mutex::Mutex;
 use crate::support::storage::{RecordError, RunDirectory, read_json};
 
 /// CPU seconds for a trial, beyond twice those of a trivial script.

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::support::mutex::Mutex;
+use parking_lot::Mutex;
 
 /// What is left of a budget. Without a budget, it is never used up.
 #[derive(Debug)]

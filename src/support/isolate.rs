@@ -5,7 +5,7 @@ use std::cell::{Cell, RefCell};
 use std::panic::{AssertUnwindSafe, PanicHookInfo, catch_unwind, set_hook, take_hook};
 use std::sync::Once;
 
-use crate::support::mutex::Mutex;
+use parking_lot::Mutex;
 
 /// The most panics of other threads that are remembered.
 const MOST_REMEMBERED: usize = 64;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicIsize, Ordering};
 
-use crate::support::mutex::Mutex;
+use parking_lot::Mutex;
 
 /// The log's target for lines that users see unless they ask for quiet.
 pub(crate) const NOTE: &str = "note";

@@ -1,16 +1,16 @@
 //! The status on a terminal: lines that are drawn in place.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, MutexGuard, OnceLock};
+use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressState, ProgressStyle};
+use parking_lot::{Mutex, MutexGuard};
 
 use super::hunting::HuntStatus;
 use super::panel::{Activity, Shown, panel};
 use super::terminal::Terminal;
 use crate::fuzzing::campaign::{Progress, Usage};
-use crate::support::mutex::Mutex;
 use crate::support::stderr::say;
 
 /// How often the status is drawn again when nothing happens.

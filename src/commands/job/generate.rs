@@ -4,6 +4,7 @@ use std::num::NonZeroUsize;
 use std::path::PathBuf;
 
 use anyhow::Context;
+use parking_lot::Mutex;
 
 use super::batch::Batch;
 use super::patterns::patterns_at;
@@ -16,7 +17,6 @@ use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::fragment::Fragment;
 use crate::smt::smtlib::printer::{PrintOptions, print_into};
 use crate::smt::smtlib::script::Script;
-use crate::support::mutex::Mutex;
 use crate::support::random::{pick, rng_for};
 
 /// What scripts in a dialect may use.

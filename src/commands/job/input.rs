@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::Context as _;
+use parking_lot::Mutex;
 
 use crate::defects::oracle::model::remove_printing;
 use crate::defects::oracle::omissions::describe_queries_after_exit;
@@ -21,7 +22,6 @@ use crate::smt::smtlib::parser::{ParseOptions, detect, parse_lenient};
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::load_theory;
 use crate::smt::text::{self, Syntax, log};
-use crate::support::mutex::Mutex;
 use crate::support::note;
 use crate::support::number::counted;
 use crate::support::storage::names;

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::{bail, ensure};
+use parking_lot::Mutex;
 use serde::Serialize;
 
 use crate::commands::job::input::{read, split_instance, warn_of_escapes, with_query};
@@ -23,7 +24,6 @@ use crate::smt::smtlib::dialect::Dialect;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, known_profiles};
-use crate::support::mutex::Mutex;
 use crate::support::storage::{Row, Table, internal_errors, names, write_atomically};
 
 /// What a matrix is asked for.

@@ -6,13 +6,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
 use super::check::Check;
 use super::run::Run;
 use crate::defects::oracle::judge::{self, Key, RunLog, name_build};
 use crate::defects::oracle::prover::Prover;
-use crate::support::mutex::Mutex;
 use crate::support::storage::{RecordError, json_lines};
 
 pub(crate) const RUNS: &str = "runs.jsonl";

@@ -11,6 +11,7 @@ use std::time::Duration;
 use nix::fcntl::{FcntlArg, OFlag, fcntl};
 use nix::sys::memfd::{MFdFlags, memfd_create};
 use object::{Object, ObjectSymbol, SymbolKind};
+use parking_lot::Mutex;
 
 use super::names::function_of;
 use super::stacks::Stacks;
@@ -20,7 +21,6 @@ use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::{RunOptions, Solver};
 use crate::solvers::solver::process::{Interrupt, Limits, is_sanitized};
-use crate::support::mutex::Mutex;
 
 const LIBRARY: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/stack_sampler.so"));
 /// The numbers under which the solver finds the file of samples and the library.

@@ -3,6 +3,8 @@
 
 use std::time::Duration;
 
+use parking_lot::Mutex;
+
 use super::Found;
 use super::shown::Shown;
 use super::witness::Witness;
@@ -19,7 +21,6 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::answer::crash::is_same_crash;
 use crate::solvers::solver::process::Interrupt;
-use crate::support::mutex::Mutex;
 
 /// A finding as a property of scripts.
 #[derive(Debug)]

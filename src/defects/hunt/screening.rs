@@ -3,9 +3,10 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
+use parking_lot::Mutex;
+
 use crate::solvers::evaluate::individual::Timed;
 use crate::solvers::solver::answer::Answer;
-use crate::support::mutex::Mutex;
 
 /// The ladder's first step, unless the solver is slow to start.
 const SHORTEST: Duration = Duration::from_millis(25);

@@ -5,9 +5,10 @@ use std::collections::HashMap;
 use std::fmt::Debug;
 use std::sync::Arc;
 
+use parking_lot::Mutex;
+
 use crate::defects::oracle::OracleError;
 use crate::smt::smtlib::script::Script;
-use crate::support::mutex::Mutex;
 
 /// The scripts that instances are made of.
 pub trait Seeds: Debug + Sync {

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use parking_lot::Mutex;
+
 use super::entry::Entry;
 use super::event::{Fact, Judgement, Stored};
 use super::examine::{Depth, Examine, Runs, Work};
@@ -11,7 +13,6 @@ use crate::defects::oracle::support::Support;
 use crate::defects::reports::{Evidence, Robustness};
 use crate::smt::smtlib::canonical::canonical_hash;
 use crate::smt::smtlib::script::Script;
-use crate::support::mutex::Mutex;
 
 pub(super) struct Judging<'a, 'w> {
     pub(super) entry: &'a Entry,

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context, ensure};
+use parking_lot::Mutex;
 use rayon::prelude::*;
 
 use super::Campaigns;
@@ -19,7 +20,6 @@ use crate::solvers::evaluate::runtime::ran_out;
 use crate::solvers::evaluate::time;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::profile::SolverSpec;
-use crate::support::mutex::Mutex;
 use crate::support::stderr::progress;
 use crate::support::storage::{RecordError, RunDirectory, names};
 use crate::support::threads::thread_pool;

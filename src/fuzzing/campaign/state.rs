@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::{Arc, OnceLock};
 
+use parking_lot::Mutex;
 use rustc_hash::FxHashSet;
 
 use super::balance::Balance;
@@ -18,7 +19,6 @@ use crate::fuzzing::record::format::EvaluationRow;
 use crate::smt::generator::small::Small;
 use crate::solvers::coverage::Archive;
 use crate::solvers::evaluate::individual::Individual;
-use crate::support::mutex::Mutex;
 
 /// Everything that the next generation depends on.
 pub(crate) struct State {

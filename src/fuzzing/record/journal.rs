@@ -6,7 +6,8 @@
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write};
 
-use crate::support::mutex::Mutex;
+use parking_lot::Mutex;
+
 use crate::support::storage::{RecordError, RunDirectory, names};
 
 static FILE: Mutex<Option<File>> = Mutex::new(None);

@@ -7,8 +7,9 @@ mod instance;
 mod pattern;
 mod reader;
 
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::OnceLock;
 
+use parking_lot::Mutex;
 use rustc_hash::FxHashMap;
 
 use super::dialect::Dialect;
@@ -170,7 +171,7 @@ static USER_FILES: Mutex<Vec<(String, String)>> = Mutex::new(Vec::new());
 /// If a built-in theory file is broken, which a test excludes.
 pub fn table() -> &'static Table {
     TABLE.get_or_init(|| {
-        let files = USER_FILES.lock().unwrap_or_else(PoisonError::into_inner);
+        let files = USER_FILES.lock();
         read_all(&files).unwrap_or_else(|error| panic!("a theory file that was checked: {error}"))
     })
 }
@@ -197,7 +198,7 @@ fn read_all(user_files: &[(String, String)]) -> Result<Table, TheoryError> {
 /// # Errors
 /// The first fault of the file, with line and column; or that the table is in use already.
 pub fn load_theory(text: &str, file_name: &str) -> Result<(), TheoryError> {
-    let mut files = USER_FILES.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut files = USER_FILES.lock();
     if TABLE.get().is_some() {
         let message = "theory files must be loaded before the first script is read".to_owned();
         return Err(TheoryError { file: file_name.to_owned(), line: 1, column: 1, message });

@@ -3,7 +3,9 @@
 
 use std::collections::HashMap;
 use std::fmt;
-use std::sync::{LazyLock, RwLock};
+use std::sync::LazyLock;
+
+use parking_lot::RwLock;
 
 use super::symbol::Symbol;
 
@@ -95,12 +97,10 @@ impl Sort {
             expression.arguments.extend_from_slice(&result.expression().arguments);
         }
         let found = {
-            let interned = INTERNED.read().unwrap_or_else(std::sync::PoisonError::into_inner);
+            let interned = INTERNED.read();
             interned.handles.get(&expression).copied()
         };
-        found.unwrap_or_else(|| {
-            INTERNED.write().unwrap_or_else(std::sync::PoisonError::into_inner).intern(expression)
-        })
+        found.unwrap_or_else(|| INTERNED.write().intern(expression))
     }
 
     /// `(_ BitVec width)`.
@@ -167,7 +167,7 @@ impl Sort {
     /// How many names the sort has when it is written out: definitions can make it grow
     /// exponentially.
     pub fn size(self) -> u32 {
-        INTERNED.read().unwrap_or_else(std::sync::PoisonError::into_inner).sizes[self.0 as usize]
+        INTERNED.read().sizes[self.0 as usize]
     }
 
     /// The name of a built-in sort.
@@ -177,8 +177,7 @@ impl Sort {
 
     /// What this sort stands for.
     pub fn expression(self) -> &'static SortExpression {
-        INTERNED.read().unwrap_or_else(std::sync::PoisonError::into_inner).expressions
-            [self.0 as usize]
+        INTERNED.read().expressions[self.0 as usize]
     }
 }
 

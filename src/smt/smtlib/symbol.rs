@@ -5,8 +5,9 @@ use std::cell::RefCell;
 use std::collections::HashSet;
 use std::fmt;
 use std::hash::{Hash, Hasher};
-use std::sync::{LazyLock, Mutex};
+use std::sync::LazyLock;
 
+use parking_lot::Mutex;
 use rustc_hash::FxHashSet;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
@@ -77,7 +78,7 @@ impl Symbol {
     }
 
     fn intern(text: &str) -> Self {
-        let mut interned = INTERNED.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+        let mut interned = INTERNED.lock();
         if let Some(found) = interned.get(text) {
             return Symbol(found);
         }

@@ -9,6 +9,8 @@ use std::sync::Arc;
 
 pub(crate) use build::files_with_extension;
 
+use parking_lot::Mutex;
+
 use super::cache_file;
 use super::compiled::Compiled;
 use super::counters::Counters;
@@ -16,7 +18,6 @@ use super::counts::{LineCounts, LineSlot};
 use super::error::CoverageError;
 use super::gcno::Identity;
 use super::layout::Layout;
-use crate::support::mutex::Mutex;
 
 /// Which source files a map covers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

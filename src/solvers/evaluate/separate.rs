@@ -3,12 +3,13 @@
 
 use std::sync::Arc;
 
+use parking_lot::Mutex;
+
 use super::evaluator::{EvaluateError, Evaluator, time};
 use super::individual::{Individual, Observation, Timed};
 use super::observed::Observed;
 use super::runtime::is_valid;
 use crate::solvers::solver::process::Interrupt;
-use crate::support::mutex::Mutex;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Role {

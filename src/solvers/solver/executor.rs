@@ -8,18 +8,18 @@ mod forking;
 mod preamble;
 
 use std::fmt::Debug;
-use std::panic::RefUnwindSafe;
 
 pub(super) use check::fastest;
+
+use parking_lot::Mutex;
 
 use super::process::{
     Command, Covering, Interrupt, Limits, Pause, ProcessError, Run, SCRIPT, Sampling, Scratch,
     run_pausing,
 };
-use crate::support::mutex::Mutex;
 
 /// Runs a solver's command on a script.
-pub(super) trait Executor: Debug + Send + Sync + RefUnwindSafe {
+pub(super) trait Executor: Debug + Send + Sync {
     /// Runs `command` in a scratch folder in which `script` is the file [`SCRIPT`]. Every limit
     /// holds, and no process that the solver has started is left.
     fn execute(

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, ensure};
+use parking_lot::Mutex;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -21,7 +22,6 @@ use crate::report;
 use crate::report::figure::{Columns, Data};
 use crate::smt::text::log::find_origin;
 use crate::support::digest::half_of;
-use crate::support::mutex::Mutex;
 use crate::support::note;
 use crate::support::number::counted;
 use crate::support::stderr::say;

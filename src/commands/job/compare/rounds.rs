@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
+use parking_lot::Mutex;
 use rayon::prelude::*;
 
 use super::folder::Folder;
@@ -20,7 +21,6 @@ use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::results::Instance;
 use crate::solvers::solver::process::Interrupt;
 use crate::support::isolate::isolated;
-use crate::support::mutex::Mutex;
 use crate::support::note;
 
 /// The verdicts so far are reported after this time, and then whenever it has grown by the factor.

@@ -4,6 +4,7 @@
 use std::path::Path;
 
 use anyhow::Context;
+use parking_lot::Mutex;
 use rayon::prelude::*;
 
 use super::{EvaluateRequest, Input};
@@ -12,7 +13,6 @@ use crate::solvers::coverage::{CoverageTotals, CumulativeCoverage, write_data_fo
 use crate::solvers::evaluate::{Evaluator, Instrumented};
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::provision::Cache;
-use crate::support::mutex::Mutex;
 use crate::support::stderr::say;
 
 /// Writes the data files of `--gcda`, and adds up what `--totals` tells, if they are asked for.

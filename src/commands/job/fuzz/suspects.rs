@@ -6,6 +6,7 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
+use parking_lot::Mutex;
 
 use super::afterwards::Share;
 use super::unchecked::{Unchecked, name_of, read_outcome};
@@ -33,7 +34,6 @@ use crate::smt::smtlib::script::Script;
 use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::{Cache, find, known_profiles};
-use crate::support::mutex::Mutex;
 use crate::support::number::counted;
 use crate::support::stderr::say;
 use crate::support::storage::names;

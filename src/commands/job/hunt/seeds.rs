@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
 
 use crate::commands::job::input::{
@@ -16,7 +17,6 @@ use crate::smt::smtlib::parser::detect;
 use crate::smt::smtlib::script::Script;
 use crate::smt::text::parse_file;
 use crate::support::digest::half_of;
-use crate::support::mutex::Mutex;
 use crate::support::number::counted;
 use crate::support::random::{choose_front, rng_for};
 

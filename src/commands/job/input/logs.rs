@@ -6,11 +6,11 @@ use std::sync::Arc;
 use std::time::SystemTime;
 
 use anyhow::bail;
+use parking_lot::Mutex;
 
 use super::read_unchanged;
 use crate::defects::results::Instance;
 use crate::smt::text::log::{self, Entry, Position};
-use crate::support::mutex::Mutex;
 
 /// Logs that stay in memory. Reading a log for each of its scripts would take quadratic time, and
 /// all logs together may be larger than the memory.

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
@@ -12,7 +13,6 @@ use crate::defects::oracle::prover::Prover;
 use crate::smt::smtlib::dialect::Dialect;
 use crate::smt::smtlib::script::Script;
 use crate::support::digest::half_of;
-use crate::support::mutex::Mutex;
 
 /// A log that is not saved begins anew at this size. A night's reductions make millions of runs.
 const MOST_KEYS: usize = 50_000;

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
@@ -11,7 +12,6 @@ use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::judge::{Judge, Run};
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::solvers::evaluate::individual::Timed;
-use crate::support::mutex::Mutex;
 
 /// What a run of a confirmation is for, in the order of the report.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]

@@ -1,7 +1,8 @@
 //! `result`, `crash` and `invalid-model`: the target answers as it answered the input.
 
-use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
+
+use parking_lot::{Mutex, MutexGuard};
 
 use super::{Judgement, Meter, Prescreen, Property, Rigour};
 use crate::defects::oracle::OracleError;
@@ -254,7 +255,7 @@ impl<'a> KeptAnswer<'a> {
     }
 
     fn quick_limit(&self) -> Option<MutexGuard<'_, Duration>> {
-        self.quick_limit.as_ref()?.lock().ok()
+        self.quick_limit.as_ref().map(Mutex::lock)
     }
 }
 

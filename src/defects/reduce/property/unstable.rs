@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use rustc_hash::FxHashSet;
 
 use super::{Judgement, Meter, Property, Rigour};
@@ -14,7 +15,6 @@ use crate::defects::oracle::prover::Prover;
 use crate::smt::operator::perturbation::{renamed, shuffled};
 use crate::smt::smtlib::script::{Command, Script};
 use crate::solvers::solver::process::Interrupt;
-use crate::support::mutex::Mutex;
 
 /// Forms of each change. They are the first ones of `matrix --perturb`.
 const FORMS: u32 = 4;

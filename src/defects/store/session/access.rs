@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::OnceLock;
 use std::time::Duration;
 
+use parking_lot::Mutex;
+
 use super::{Session, checksum, is_own_build};
 use crate::defects::explain::{Change, Changes, Sampled};
 use crate::defects::oracle::OracleError;
@@ -17,7 +19,6 @@ use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::term::TermId;
 use crate::solvers::evaluate::written::text_for;
 use crate::solvers::solver::settings::OptionChange;
-use crate::support::mutex::Mutex;
 
 /// A quick check gets the longest of: the limit divided by `QUICK_SHARE`, `TRIVIAL_FACTOR` times
 /// what a trivial script takes, and `SHORTEST_QUICK`.

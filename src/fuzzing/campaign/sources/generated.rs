@@ -1,7 +1,8 @@
 //! Sources of scripts without parents.
 
 use std::ops::Range;
-use std::sync::MutexGuard;
+
+use parking_lot::{Mutex, MutexGuard};
 
 use super::{Bred, Generation, ScriptSource};
 use crate::defects::store::PROBE;
@@ -13,7 +14,6 @@ use crate::smt::generator::small::Small;
 use crate::smt::operator::local::extend_leaves;
 use crate::smt::smtlib::script::Script;
 use crate::solvers::evaluate::individual::{Individual, Origin};
-use crate::support::mutex::Mutex;
 use crate::support::random::{below, between};
 
 /// An extended script begins as one of the first 2^k small ones, for a k between these, and gets so

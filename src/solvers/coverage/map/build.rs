@@ -6,6 +6,7 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use hashbrown::HashMap;
+use parking_lot::Mutex;
 use rayon::prelude::*;
 use sha2::{Digest, Sha256};
 
@@ -15,7 +16,6 @@ use crate::solvers::coverage::error::CoverageError;
 use crate::solvers::coverage::gcno::{IDENTITY_LENGTH, Identity, Notes, read, read_identity};
 use crate::solvers::coverage::lines::{FunctionLines, attribute};
 use crate::solvers::coverage::paths::{absolute, common_folder, is_system};
-use crate::support::mutex::Mutex;
 
 /// Changes whenever the meaning of a map changes, so that maps of older versions are not used.
 const MAP_VERSION: u32 = 1;

@@ -103,7 +103,7 @@ fn decode(plain: &[u8], fingerprint: u64) -> Result<CoverageMap, CoverageError> 
         return Err(DAMAGED);
     }
     let file_of_slot = file_of_slot.into();
-    let layouts = crate::support::mutex::Mutex::default();
+    let layouts = parking_lot::Mutex::default();
     Ok(CoverageMap {
         fingerprint,
         root,

@@ -6,6 +6,8 @@ use std::fs::File;
 use std::io::Read;
 use std::sync::Arc;
 
+use parking_lot::Mutex;
+
 use super::forking::Forking;
 use super::preamble::WarmUp;
 use super::{Choice, Executor, NewProcess};
@@ -13,7 +15,6 @@ use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::{RunOptions, Solver};
 use crate::solvers::solver::process::{Interrupt, Limits, Mode, Run};
 use crate::solvers::solver::profile::Source;
-use crate::support::mutex::Mutex;
 use crate::support::note::NOTE;
 
 /// CPU seconds for each question: much more than any solver needs.

@@ -6,12 +6,13 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::{Duration, Instant};
 
+use parking_lot::Mutex;
+
 use super::preamble::{WarmUp, header};
 use super::{Executor, NewProcess, Task, Watching};
 use crate::solvers::solver::process::{
     Command, Fork, Interrupt, Limits, Mode, NotServed, ProcessError, Run, Server,
 };
-use crate::support::mutex::Mutex;
 
 /// A server costs about two runs to start, so it is started for the third run of its kind.
 const RUNS_BEFORE_SERVER: u32 = 2;

@@ -5,12 +5,13 @@ use std::collections::HashMap;
 use std::path::Path;
 use std::sync::Arc;
 
+use parking_lot::Mutex;
+
 use super::{RunOptions, Solver};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::executor::NewProcess;
 use crate::solvers::solver::process::{Command, Exit, Interrupt, Limits, Run};
 use crate::solvers::solver::profile::Version;
-use crate::support::mutex::Mutex;
 
 /// The mode in which cvc5's maintainers promise robustness.
 pub(crate) const SAFE_MODE: &str = "--safe-mode=safe";

@@ -8,8 +8,7 @@ use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::Path;
 
 use nix::sys::memfd::{MFdFlags, memfd_create};
-
-use crate::support::mutex::Mutex;
+use parking_lot::Mutex;
 
 /// A block is rare, and has a breakpoint, until so many scripts have reached it. A simpler script
 /// can take it over until then, and afterwards it costs no more time.

@@ -3,10 +3,9 @@
 //! A run begins only if the budget can pay for all earlier runs, with the unfinished ones at their
 //! limits. So any number of jobs passes the budget by one run at most.
 
-use std::sync::{Condvar, PoisonError};
 use std::time::Duration;
 
-use crate::support::mutex::Mutex;
+use parking_lot::{Condvar, Mutex};
 
 /// A solver is stopped a little after its limit, which must not count as an overdraft.
 const TOLERANCE: Duration = Duration::from_millis(100);
@@ -53,8 +52,8 @@ impl Budget {
         let can_pay = |state: &State| state.spent.saturating_add(state.reserved) < most;
         let is_open = |state: &mut State| !can_pay(state) && !state.reserved.is_zero();
 
-        let waited = self.run_ended.wait_while(self.state.lock(), is_open);
-        let mut state = waited.unwrap_or_else(PoisonError::into_inner);
+        let mut state = self.state.lock();
+        self.run_ended.wait_while(&mut state, is_open);
         if !can_pay(&state) {
             state.has_refused = true;
             return None;

@@ -9,8 +9,7 @@ use std::time::SystemTime;
 
 use memchr::memmem;
 use object::{Object, ObjectSection, ReadCache};
-
-use crate::support::mutex::Mutex;
+use parking_lot::Mutex;
 
 /// The functions that start `AddressSanitizer`, `MemorySanitizer` and `ThreadSanitizer`, as a table
 /// of names has them.

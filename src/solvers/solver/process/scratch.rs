@@ -13,9 +13,9 @@ use std::sync::{Arc, Once, OnceLock, Weak};
 use std::time::Duration;
 
 use nix::sys::statfs::{TMPFS_MAGIC, statfs};
+use parking_lot::Mutex;
 
 use super::ProcessError;
-use crate::support::mutex::Mutex;
 
 /// How the folders of all our processes begin.
 const PREFIX: &str = "mulstringfuzz-run-";

@@ -17,6 +17,7 @@ use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
 use nix::sys::memfd::{MFdFlags, memfd_create};
 use nix::sys::socket::{AddressFamily, MsgFlags, SockFlag, SockType, recv, socketpair};
 use nix::unistd::Pid;
+use parking_lot::Mutex;
 
 use super::brand::Brand;
 use super::breakpoints::{Breakpoints, Covering};
@@ -29,7 +30,6 @@ use super::spawn::{self, Child};
 use super::status::{children, cpu_clock};
 use super::watch::{LONGEST_SLEEP, Pause, Started};
 use super::{Command, Exit, Interrupt, Limits, Run, Scratch, Stopped, patiently};
-use crate::support::mutex::Mutex;
 
 /// The script's name in a run's folder: short and fixed, because some solvers print it in their
 /// messages.

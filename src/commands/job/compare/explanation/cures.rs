@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use rayon::prelude::*;
 
 use super::Progress;
@@ -22,7 +23,6 @@ use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::alone;
 use crate::defects::oracle::theory::Theory;
 use crate::solvers::solver::process::Interrupt;
-use crate::support::mutex::Mutex;
 
 /// How quick a cure must be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
