@@ -261,9 +261,8 @@ mod tests {
                     .map(|end| call.find(end).unwrap_or(call.len()));
                 // An end within quotes is none.
                 let mut ends = BTreeSet::from(ends).into_iter();
-                let words = ends
-                    .find_map(|end| crate::support::shell::words(&call[..end]))
-                    .expect("a shell reads it");
+                let words =
+                    ends.find_map(|end| shlex::split(&call[..end])).expect("a shell reads it");
                 let read = CommandLine::command()
                     .try_get_matches_from(std::iter::once("mulstringfuzz".to_owned()).chain(words));
                 assert!(read.is_ok(), "{line}: {}", read.expect_err("an error"));

@@ -1,4 +1,8 @@
 //! Durations as users write them: `10m`, `5s`, `1h30m`, `500ms`.
+//!
+//! `humantime` would change what users type: it reads `10M` as ten months and `1 30m` as 130
+//! minutes, and refuses `.5s` and `1.333h`. It also writes `1h 30m`, which is two words in a
+//! command, and `500us`, where stored configurations have `1h30m` and `0.5ms`.
 
 use std::time::Duration;
 

@@ -116,7 +116,7 @@ pub(super) fn with_brief_help(mut command: Command) -> Command {
 
 /// A long command, broken before options into lines that a shell joins again.
 fn continued(line: &str) -> String {
-    let is_outside_quotes = |&at: &usize| crate::support::shell::words(&line[..at]).is_some();
+    let is_outside_quotes = |&at: &usize| shlex::split(&line[..at]).is_some();
     let options = line.match_indices(" --").map(|(at, _)| at).filter(is_outside_quotes);
     match options
         .take_while(|&at| at < COLUMNS - 2)

@@ -9,7 +9,6 @@ use super::lists::ListError;
 use super::source::Case;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::random::{below, chance, mix, rng_for};
-use crate::support::shell::words;
 
 /// Sets of options by the name of a solver, as a file has them: `z3 = ["", "smt.arith.solver=2"]`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -41,7 +40,8 @@ impl OptionSets {
                 ));
             }
             let one = |set: &Spanned<String>| {
-                words(set.get_ref()).ok_or_else(|| at(set.span().start, "a quote is not closed"))
+                shlex::split(set.get_ref())
+                    .ok_or_else(|| at(set.span().start, "a quote is not closed"))
             };
             sets.insert(
                 solver.get_ref().clone(),

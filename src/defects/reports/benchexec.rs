@@ -9,7 +9,6 @@ use std::time::Duration;
 use crate::defects::oracle::performance::{Confirmed, Step};
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::SAFE_MODE;
-use crate::support::shell::words;
 
 /// The benchmark definition, beside the list of defects.
 pub const BENCHMARK: &str = "benchexec.xml";
@@ -47,7 +46,7 @@ pub fn benchmark(family: &str, limit: Duration, memory_bytes: u64) -> String {
 pub(crate) fn arguments<'a>(confirmations: impl Iterator<Item = &'a Confirmed>) -> Vec<String> {
     let mut all = Vec::new();
     for run in confirmations.flat_map(|it| &it.runs).filter(|run| run.step == Step::Confirm(0)) {
-        if let Some([_program, arguments @ .., _script]) = words(&run.command).as_deref() {
+        if let Some([_program, arguments @ .., _script]) = shlex::split(&run.command).as_deref() {
             let new: Vec<String> = arguments
                 .iter()
                 .filter(|it| *it != SAFE_MODE && !all.contains(*it))

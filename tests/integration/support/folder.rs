@@ -41,7 +41,7 @@ impl Folder {
 
     pub(crate) fn command(&self, line: &str) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
-        command.current_dir(self.0.path()).args(mulstringfuzz::shell::words(line).expect("words"));
+        command.current_dir(self.0.path()).args(shlex::split(line).expect("words"));
         command
     }
 

@@ -22,7 +22,7 @@ use crate::solvers::solver::profile::SolverSpec;
 use crate::solvers::solver::provision::Cache;
 use crate::support::digest::half_of;
 use crate::support::failure::{NotWritten, SolverUnusable, message};
-use crate::support::shell::{quote, words};
+use crate::support::shell::quote;
 use crate::support::stderr::progress;
 use crate::support::storage::file::remove_folder;
 use crate::support::storage::{read_json, write_atomically};
@@ -73,7 +73,7 @@ impl<'a> Commits<'a> {
         provide: Provide<'a>,
         interrupt: &Interrupt,
     ) -> anyhow::Result<Self> {
-        let mut options = words(build.target)
+        let mut options = shlex::split(build.target)
             .filter(|it| !it.is_empty())
             .context("--target must be a path, optionally followed by options")?;
         let executable = PathBuf::from(options.remove(0));

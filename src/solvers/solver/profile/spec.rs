@@ -8,7 +8,7 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 
 use crate::solvers::solver::{likeness, seed, tactic};
-use crate::support::shell::{quote, words};
+use crate::support::shell::quote;
 
 /// A solver as the user names it: `z3str3`, `cvc4@1.8`, `"z3@4.8.10 rewriter.flat=false"`, or by
 /// its path: `./build/z3`, in quotes if it has blanks, and with what it is like if it does not say
@@ -53,7 +53,7 @@ impl SolverSpec {
     /// is said to be like one.
     pub fn parse(text: &str) -> Result<Self, SpecError> {
         let mut words =
-            words(text).ok_or_else(|| SpecError::OpenQuote(text.to_owned()))?.into_iter();
+            shlex::split(text).ok_or_else(|| SpecError::OpenQuote(text.to_owned()))?.into_iter();
         let first = &words.next().unwrap_or_default();
         let options: Vec<String> = words.collect();
         if first.split('@').next().is_some_and(|name| name.contains('/')) {
