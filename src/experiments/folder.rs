@@ -10,6 +10,7 @@ use std::sync::{Arc, OnceLock};
 use super::ExperimentError;
 use super::plan::{Plan, Task};
 use super::state::{Phase, TaskState};
+use crate::support::storage::file::is_unfinished;
 use crate::support::storage::{RecordError, RunDirectory, version, write_atomically};
 
 /// The names in an experiment's folder.
@@ -150,12 +151,15 @@ impl ExperimentFolder {
 /// Refuses a folder without a plan that holds more than a process leaves, or has done so far, that
 /// is making an experiment.
 pub(super) fn check_unoccupied(root: &Path) -> Result<(), ExperimentError> {
-    let unfinished = format!("{}.new", names::PLAN);
-    let own = [names::RUNS, names::LOCK, &unfinished];
+    let is_ours = |name: &std::ffi::OsStr| {
+        name == names::RUNS
+            || name == names::LOCK
+            || is_unfinished(name, names::PLAN)
+            || version::is_own(name)
+    };
     let mut present =
         std::fs::read_dir(root).into_iter().flatten().flatten().map(|entry| entry.file_name());
-    let has_more =
-        present.any(|name| own.iter().all(|own| name != **own) && !version::is_own(&name));
+    let has_more = present.any(|name| !is_ours(&name));
     if has_more && !root.join(names::PLAN).is_file() {
         return Err(ExperimentError::Occupied { path: root.to_owned() });
     }

@@ -185,6 +185,12 @@ int openat64(int folder, const char *path, int flags, ...)
     return REAL(openat64)(folder, path, flags, mode);
 }
 
+int openat(int folder, const char *path, int flags, ...)
+{
+    MODE;
+    return openat64(folder, path, flags, mode);
+}
+
 int mkdir(const char *path, mode_t mode)
 {
     CHANGE_AT(BOTH, AT_FDCWD, path);
@@ -195,6 +201,12 @@ int rename(const char *from, const char *to)
 {
     CHANGE_AT(RIGHTS, AT_FDCWD, to);
     return REAL(rename)(from, to);
+}
+
+int renameat(int from_folder, const char *from, int to_folder, const char *to)
+{
+    CHANGE_AT(RIGHTS, to_folder, to);
+    return REAL(renameat)(from_folder, from, to_folder, to);
 }
 
 int unlink(const char *path)

@@ -1,16 +1,13 @@
 //! The run directory itself: its layout, its lock, and that nothing in it is ever overwritten by
 //! accident.
 
-use std::fs::File;
-use std::io::{Read, Write};
+use std::fs::{File, TryLockError};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use nix::errno::Errno;
-use nix::fcntl::{Flock, FlockArg};
-
 use super::error::RecordError;
-use super::file::{UNFINISHED, write_atomically};
+use super::file::{is_unfinished, write_atomically};
 use super::version;
 
 /// The names in a run directory.
@@ -105,7 +102,14 @@ const LOCK_PAUSE: Duration = Duration::from_millis(50);
 pub struct RunDirectory {
     root: PathBuf,
     /// Locked as long as it is open; the kernel unlocks it however the process ends.
-    _lock: Flock<File>,
+    lock: File,
+}
+
+impl Drop for RunDirectory {
+    fn drop(&mut self) {
+        // Closing is not enough while a solver that is being started has a copy of the descriptor.
+        drop(self.lock.unlock());
+    }
 }
 
 impl RunDirectory {
@@ -126,14 +130,13 @@ impl RunDirectory {
         };
         for entry in entries {
             let name = entry.map_err(RecordError::read(root))?.file_name();
-            let name = name.to_string_lossy();
-            let name = name.strip_suffix(UNFINISHED).unwrap_or(&name);
+            let is_of = |own: &str| name == own || is_unfinished(&name, own);
             let before =
                 [names::LOCK, names::LOG, names::ENVIRONMENT, names::SCREENING, version::FILE];
             // Of the configuration only the file that would have become it.
-            let left_behind = FOLDERS.iter().chain(&before).any(|own| name == *own)
-                || (name == names::STORE && root.join(names::LOG).exists())
-                || (name == names::CONFIG && !root.join(names::CONFIG).exists());
+            let left_behind = FOLDERS.iter().chain(&before).any(|own| is_of(own))
+                || (is_of(names::STORE) && root.join(names::LOG).exists())
+                || (is_of(names::CONFIG) && !root.join(names::CONFIG).exists());
             if !left_behind {
                 return Err(RecordError::Exists { path: root.to_owned() });
             }
@@ -197,49 +200,33 @@ impl RunDirectory {
     /// Whether a process works in the run directory now.
     pub fn is_in_use(root: &Path) -> bool {
         let Ok(file) = File::open(root.join(names::LOCK)) else { return false };
-        matches!(Flock::lock(file, FlockArg::LockSharedNonblock), Err((_, Errno::EWOULDBLOCK)))
+        matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock))
     }
 
     fn locked(root: &Path) -> Result<Self, RecordError> {
         let path = root.join(names::LOCK);
         let opened =
             File::options().read(true).write(true).create(true).truncate(false).open(&path);
-        let mut file = opened.map_err(RecordError::write(&path))?;
-        for _ in 0..LOCK_TRIES {
-            match Flock::lock(file, FlockArg::LockExclusiveNonblock) {
-                Err((refused, Errno::EWOULDBLOCK)) => file = refused,
-                outcome => return Self::with_lock(root, &path, outcome),
-            }
-            std::thread::sleep(LOCK_PAUSE);
-        }
-        Self::with_lock(root, &path, Flock::lock(file, FlockArg::LockExclusiveNonblock))
-    }
+        let mut lock = opened.map_err(RecordError::write(&path))?;
 
-    fn with_lock(
-        root: &Path,
-        path: &Path,
-        outcome: Result<Flock<File>, (File, Errno)>,
-    ) -> Result<Self, RecordError> {
-        match outcome {
-            Ok(mut lock) => {
-                let written =
-                    lock.set_len(0).and_then(|()| writeln!(lock, "{}", std::process::id()));
-                written.map_err(RecordError::write(path))?;
-                Ok(RunDirectory { root: root.to_owned(), _lock: lock })
-            }
-            Err((mut file, Errno::EWOULDBLOCK)) => {
-                let mut process = String::new();
-                // The number is only for the message.
-                drop(file.read_to_string(&mut process));
-                Err(RecordError::Locked {
-                    path: root.to_owned(),
-                    process: process.trim().to_owned(),
-                })
-            }
-            Err((_, errno)) => {
-                Err(RecordError::Write { path: path.to_owned(), source: errno.into() })
+        for _ in 0..LOCK_TRIES {
+            match lock.try_lock() {
+                Ok(()) => {
+                    lock.set_len(0)
+                        .and_then(|()| writeln!(lock, "{}", std::process::id()))
+                        .map_err(RecordError::write(&path))?;
+                    return Ok(RunDirectory { root: root.to_owned(), lock });
+                }
+                Err(TryLockError::WouldBlock) => std::thread::sleep(LOCK_PAUSE),
+                Err(TryLockError::Error(source)) => {
+                    return Err(RecordError::Write { path, source });
+                }
             }
         }
+
+        // The number is only for the message.
+        let process = std::fs::read_to_string(&path).unwrap_or_default();
+        Err(RecordError::Locked { path: root.to_owned(), process: process.trim().to_owned() })
     }
 
     /// The directory's path.

@@ -1,15 +1,16 @@
 //! Writing files so that neither a crash nor a full disk leaves half a file behind.
 
+use std::ffi::OsStr;
 use std::fs::{File, OpenOptions};
 use std::io::Write;
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
+use atomic_write_file::AtomicWriteFile;
+use atomic_write_file::unix::OpenOptionsExt as _;
+
 use super::error::RecordError;
 use crate::support::failure::NotWritten;
-
-/// What the name of a file ends in that would have replaced another one.
-pub(crate) const UNFINISHED: &str = ".new";
 
 /// Replaces a file as a whole: a reader, and whoever comes after a crash, sees the old content or
 /// the new, never a part.
@@ -17,22 +18,14 @@ pub(crate) const UNFINISHED: &str = ".new";
 /// # Errors
 /// [`RecordError::Write`]; the old content stays.
 pub fn write_atomically(path: &Path, content: &[u8]) -> Result<(), RecordError> {
-    let new = unfinished(path);
-    let written = write_synced(&new, content).and_then(|()| std::fs::rename(&new, path));
-    if let Err(source) = written {
-        // The half-written file is of no use to anybody; that it cannot be removed either changes
-        // nothing.
-        drop(std::fs::remove_file(&new));
-        return Err(RecordError::Write { path: path.to_owned(), source });
-    }
-    if let Some(folder) = path.parent() {
-        // A bare name is in the working directory.
-        let folder = if folder.as_os_str().is_empty() { Path::new(".") } else { folder };
-        File::open(folder)
-            .and_then(|folder| folder.sync_all())
-            .map_err(RecordError::write(path))?;
-    }
-    Ok(())
+    replace(path, content).map_err(RecordError::write(path))
+}
+
+/// The same, for a caller with errors of its own.
+pub(crate) fn replace(path: &Path, content: &[u8]) -> std::io::Result<()> {
+    let mut file = begin_replacement(path)?;
+    file.write_all(content)?;
+    file.commit()
 }
 
 /// Whether [`write_atomically`] can replace this file: for a verb that writes it only after a long
@@ -41,18 +34,24 @@ pub fn write_atomically(path: &Path, content: &[u8]) -> Result<(), RecordError> 
 /// # Errors
 /// [`RecordError::Write`]
 pub fn can_write(path: &Path) -> Result<(), RecordError> {
-    let new = unfinished(path);
-    if path.is_dir() {
-        return Err(RecordError::write(path)(std::io::ErrorKind::IsADirectory.into()));
-    }
-    File::create(&new).and_then(|_| std::fs::remove_file(&new)).map_err(RecordError::write(path))
+    begin_replacement(path).and_then(AtomicWriteFile::discard).map_err(RecordError::write(path))
 }
 
-/// Where the new content of a file is written first.
-fn unfinished(path: &Path) -> PathBuf {
-    let mut name = path.file_name().unwrap_or_default().to_owned();
-    name.push(UNFINISHED);
-    path.with_file_name(name)
+fn begin_replacement(path: &Path) -> std::io::Result<AtomicWriteFile> {
+    if path.is_dir() {
+        return Err(std::io::ErrorKind::IsADirectory.into());
+    }
+
+    // In place of a link, the file would inherit the link's mode, which lets everybody write.
+    AtomicWriteFile::options().preserve_mode(false).preserve_owner(false).open(path)
+}
+
+/// Whether `name` is what a process left that was killed while it wrote the file `intended`:
+/// `.NAME.` and six random characters, or `NAME.new` of releases up to 0.6.0.
+pub(crate) fn is_unfinished(name: &OsStr, intended: &str) -> bool {
+    let name = name.to_string_lossy();
+    let random = name.strip_prefix(&format!(".{intended}."));
+    random.is_some_and(|it| it.len() == 6) || name.strip_suffix(".new") == Some(intended)
 }
 
 /// Writes a file and waits until its content is on the disk.
@@ -175,6 +174,18 @@ mod tests {
         assert_eq!(std::fs::read(&path).unwrap(), b"new");
         assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1);
         assert!(write_atomically(&folder.path().join("no/where"), b"x").unwrap_err().is_write());
+    }
+
+    #[test]
+    fn what_a_killed_writer_leaves_is_recognised() {
+        let folder = tempfile::tempdir().unwrap();
+        let _unfinished = begin_replacement(&folder.path().join("format")).unwrap();
+        let left = std::fs::read_dir(folder.path()).unwrap().next().unwrap().unwrap().file_name();
+
+        assert!(is_unfinished(&left, "format"));
+        assert!(is_unfinished("format.new".as_ref(), "format"));
+        assert!(!is_unfinished(&left, "lock"));
+        assert!(!is_unfinished(".format.swp".as_ref(), "format"));
     }
 
     #[test]

@@ -7,7 +7,7 @@ use std::io;
 use std::path::Path;
 
 use super::error::RecordError;
-use super::file::write_atomically;
+use super::file::{is_unfinished, write_atomically};
 
 /// The file that holds the number.
 pub(crate) const FILE: &str = "format";
@@ -45,8 +45,7 @@ pub(crate) fn stamp(folder: &Path) -> Result<(), RecordError> {
 
 /// Whether a file of this name is the version, or was to become it.
 pub(crate) fn is_own(name: &std::ffi::OsStr) -> bool {
-    name.to_str()
-        .is_some_and(|name| name.strip_suffix(super::file::UNFINISHED).unwrap_or(name) == FILE)
+    name == FILE || is_unfinished(name, FILE)
 }
 
 /// The number. A user's folder of scripts may have a file of this name, so one that does not name

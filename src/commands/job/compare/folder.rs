@@ -25,7 +25,7 @@ use crate::support::digest::half_of;
 use crate::support::note;
 use crate::support::number::counted;
 use crate::support::stderr::say;
-use crate::support::storage::file::UNFINISHED;
+use crate::support::storage::file::is_unfinished;
 use crate::support::storage::{RunDirectory, names, read_json, rendered, version};
 
 const JSON: &str = names::COMPARISON;
@@ -53,7 +53,7 @@ pub(super) fn check(request: &CompareRequest) -> anyhow::Result<()> {
 
     // A comparison that was killed at its start leaves only these.
     let is_ours = |name: &std::ffi::OsStr| {
-        version::is_own(name) || name == names::LOCK || *name == *format!("{RUNS}{UNFINISHED}")
+        version::is_own(name) || name == names::LOCK || is_unfinished(name, RUNS)
     };
     let is_empty =
         fs::read_dir(out).into_iter().flatten().flatten().all(|it| is_ours(&it.file_name()));

@@ -1,7 +1,6 @@
 //! A hunt that is begun, or goes on: what was asked for is in its folder, as `hunt.toml`.
 
 use std::collections::BTreeMap;
-use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -17,6 +16,7 @@ use crate::defects::hunt::seeds::Seeds;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::fuzzing::config::absolute;
 use crate::support::failure::NotWritten;
+use crate::support::storage::file::is_unfinished;
 use crate::support::storage::{
     RecordError, RunDirectory, names as record_names, read_json, version, write_atomically,
 };
@@ -216,9 +216,10 @@ impl Asked {
 /// was stopped before it began.
 fn is_free(out: &Path) -> bool {
     let Ok(entries) = fs::read_dir(out) else { return !out.exists() };
-    let left = [OsStr::new(record_names::LOCK), OsStr::new("hunt.toml.new")];
     let mut names = entries.flatten().map(|entry| entry.file_name());
-    names.all(|name| left.contains(&name.as_os_str()) || version::is_own(&name))
+    names.all(|name| {
+        name == record_names::LOCK || is_unfinished(&name, "hunt.toml") || version::is_own(&name)
+    })
 }
 
 /// The seeds of a hunt; none where formulas are made without.

@@ -24,6 +24,7 @@ use crate::solvers::solver::process::Interrupt;
 use crate::solvers::solver::profile::SolverSpec;
 use crate::support::duration::format_duration;
 use crate::support::stderr::say;
+use crate::support::storage::file::is_unfinished;
 use crate::support::storage::{names, rendered, version};
 
 /// Inputs that a message names. An experiment may have hundreds of runs.
@@ -56,6 +57,7 @@ pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
         version::is_own(name)
             || name == names::LOCK
             || name.to_string_lossy().starts_with(names::STORE)
+            || is_unfinished(name, names::STORE)
     };
     let is_empty = own_run(args).is_some()
         || fs::read_dir(out).into_iter().flatten().flatten().all(|it| is_ours(&it.file_name()));

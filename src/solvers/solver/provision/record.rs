@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::ProvisionError;
 use crate::solvers::solver::process::{Command, Interrupt, Limits, Scratch, run};
 use crate::solvers::solver::profile::{Profile, Version};
+use crate::support::storage::file::replace;
 
 /// A solver's executable on this machine, and the version that it told us.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,13 +112,9 @@ pub(super) fn store(
     write_whole(&path, &text)
 }
 
-/// Writes a file beside its place and renames it.
+/// Replaces a file as a whole.
 pub(super) fn write_whole(path: &Path, text: &str) -> Result<(), ProvisionError> {
-    let new = path.with_extension("new");
-    fs::write(&new, text)
-        .and_then(|()| fs::File::open(&new)?.sync_all())
-        .and_then(|()| fs::rename(&new, path))
-        .map_err(|source| ProvisionError::files(path, source))
+    replace(path, text.as_bytes()).map_err(|source| ProvisionError::files(path, source))
 }
 
 /// All files under `folder`, in a fixed order. Folders that cannot be read are passed over.
