@@ -2,19 +2,14 @@
 
 use std::str::FromStr;
 
-/// A decimal number with its whole part in groups of three digits: of `-1234.5` and a comma,
-/// `-1,234.5`.
-pub fn grouped(decimal: &str, separator: char) -> String {
-    let (sign, digits) = decimal.strip_prefix('-').map_or(("", decimal), |digits| ("-", digits));
-    let (whole, fraction) = digits.find('.').map_or((digits, ""), |point| digits.split_at(point));
-    let mut grouped = String::from(sign);
-    for (index, digit) in whole.chars().enumerate() {
-        if index > 0 && (whole.len() - index).is_multiple_of(3) {
-            grouped.push(separator);
-        }
-        grouped.push(digit);
-    }
-    grouped + fraction
+use num_format::{Locale, ToFormattedString};
+
+/// A decimal number with its whole part in groups of three digits: of `-1234.5`, `-1,234.5`.
+/// `num_format` itself takes only integers.
+pub fn grouped(decimal: &str) -> String {
+    let digits = decimal.trim_start_matches('-').split('.').next().unwrap_or_default();
+    let Ok(whole) = digits.parse::<u128>() else { return decimal.to_owned() };
+    decimal.replacen(digits, &whole.to_formatted_string(&Locale::en), 1)
 }
 
 /// How many there are of a thing with a regular plural: `1 assertion`, `2 assertions`.
@@ -26,7 +21,7 @@ pub fn counted(count: usize, thing: &str) -> String {
 /// The same with large numbers in groups of three digits: `1 line`, `15,332 lines`.
 pub fn tallied(count: u64, thing: &str) -> String {
     let plural = if count == 1 { "" } else { "s" };
-    format!("{} {thing}{plural}", grouped(&count.to_string(), ','))
+    format!("{} {thing}{plural}", count.to_formatted_string(&Locale::en))
 }
 
 /// Reads a number of the command line, in words that people know: of `NonZeroUsize`, or where 0 is
@@ -78,9 +73,11 @@ mod tests {
             ("1000.0", "1,000.0"),
             ("1234567", "1,234,567"),
             ("-123.5", "-123.5"),
+            ("-0.5", "-0.5"),
+            ("inf", "inf"),
         ];
         for (decimal, text) in cases {
-            assert_eq!(grouped(decimal, ','), text);
+            assert_eq!(grouped(decimal), text);
         }
     }
 }

@@ -125,7 +125,7 @@ fn defects(progress: &Progress) -> Vec<String> {
 }
 
 fn grouped(count: u64) -> String {
-    number::grouped(&count.to_string(), ',')
+    number::grouped(&count.to_string())
 }
 
 /// The newest distinct defect.

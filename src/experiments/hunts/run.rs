@@ -2,7 +2,6 @@
 //! has one.
 
 use std::fs;
-use std::io;
 use std::path::Path;
 
 use anyhow::Context;
@@ -14,6 +13,7 @@ use crate::defects::hunt::outcome::names;
 use crate::defects::reduce::strategy::Strategy;
 use crate::experiments::task::{HuntOrder, TaskRun};
 use crate::experiments::{ExperimentFolder, HuntRun, Task};
+use crate::fuzzing::record::copy;
 use crate::support::failure::NotWritten;
 use crate::support::storage::RunDirectory;
 use crate::support::storage::file::remove_folder;
@@ -129,20 +129,6 @@ fn take_over(from: &Path, to: &Path) -> anyhow::Result<()> {
     copy(from, &part)
         .with_context(|| format!("cannot copy {} to {}", from.display(), part.display()))?;
     fs::rename(&part, to).map_err(|source| NotWritten { path: to.to_owned(), source })?;
-    Ok(())
-}
-
-fn copy(from: &Path, to: &Path) -> io::Result<()> {
-    fs::create_dir_all(to)?;
-    for entry in fs::read_dir(from)? {
-        let entry = entry?;
-        let there = to.join(entry.file_name());
-        if entry.file_type()?.is_dir() {
-            copy(&entry.path(), &there)?;
-        } else {
-            fs::copy(entry.path(), there)?;
-        }
-    }
     Ok(())
 }
 

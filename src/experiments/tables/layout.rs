@@ -119,7 +119,7 @@ pub(in crate::experiments) fn rounded(value: Option<f64>, digits: usize) -> Stri
 
 /// A number with its thousands grouped: `12,345.6`.
 pub(super) fn grouped(value: f64, digits: usize) -> String {
-    number::grouped(&format!("{value:.digits$}"), ',')
+    number::grouped(&format!("{value:.digits$}"))
 }
 
 /// A median of counts: whole, or a half.

@@ -65,7 +65,7 @@ impl Reached {
         let last: BlocksRow = read_last_row(&root.join(names::BLOCKS)).ok()??;
         let CodeMap { file, blocks, functions, changed } = read_code(root).ok()??;
         let of = |part: u64, all: u64, thing| {
-            format!("{} of {}", grouped(&part.to_string(), ','), tallied(all, thing))
+            format!("{} of {}", grouped(&part.to_string()), tallied(all, thing))
         };
         let (blocks, functions) = (
             of(last.blocks, blocks, "block"),

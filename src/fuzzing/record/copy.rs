@@ -3,6 +3,8 @@
 use std::fs;
 use std::path::Path;
 
+use walkdir::WalkDir;
+
 use crate::support::storage::{RecordError, RunDirectory, names};
 
 /// What a replay writes besides its beginning, in the order in which a run writes it: the summary
@@ -58,14 +60,19 @@ fn replace(names: &[&str], from: &Path, to: &RunDirectory) -> Result<(), RecordE
     Ok(())
 }
 
+/// Copies a file, or a folder with all that is below it.
 pub(crate) fn copy(source: &Path, target: &Path) -> Result<(), RecordError> {
-    if !source.is_dir() {
-        return fs::copy(source, target).map(drop).map_err(RecordError::write(target));
-    }
-    fs::create_dir_all(target).map_err(RecordError::write(target))?;
-    for entry in fs::read_dir(source).map_err(RecordError::read(source))? {
-        let entry = entry.map_err(RecordError::read(source))?;
-        copy(&entry.path(), &target.join(entry.file_name()))?;
+    for entry in WalkDir::new(source).follow_links(true) {
+        let entry = entry.map_err(|error| RecordError::read(source)(error.into()))?;
+        let mut there = target.to_owned();
+        there.extend(entry.path().components().skip(source.components().count()));
+
+        let copied = if entry.file_type().is_dir() {
+            fs::create_dir_all(&there)
+        } else {
+            fs::copy(entry.path(), &there).map(drop)
+        };
+        copied.map_err(RecordError::write(&there))?;
     }
     Ok(())
 }

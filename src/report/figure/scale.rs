@@ -174,7 +174,7 @@ pub fn grouped(value: f64, places: usize) -> String {
     let is_zero = text.chars().all(|c| matches!(c, '0' | '.'));
     let sign = if value < 0.0 && !is_zero { "\u{2212}" } else { "" };
     let is_long = text.find('.').unwrap_or(text.len()) > 4;
-    sign.to_owned() + &if is_long { number::grouped(&text, '\u{a0}') } else { text }
+    sign.to_owned() + &if is_long { number::grouped(&text).replace(',', "\u{a0}") } else { text }
 }
 
 /// A number with as many digits as it needs, and at most three that count.

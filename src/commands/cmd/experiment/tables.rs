@@ -4,6 +4,7 @@ use std::io::Write;
 use std::path::Path;
 
 use anyhow::Context;
+use walkdir::WalkDir;
 
 use super::Which;
 use crate::experiments::tables::{Format, Table, Tables};
@@ -60,8 +61,12 @@ pub(super) fn run(args: &TablesArgs, output: &mut dyn Write) -> anyhow::Result<(
 
 /// Whether an arm has its runs packed, as those in the project's `results/` are.
 fn has_archives(root: &Path) -> bool {
-    let entries = |folder: &Path| std::fs::read_dir(folder).into_iter().flatten().flatten();
-    let mut runs = entries(&root.join(names::RUNS)).flat_map(|arm| entries(&arm.path()));
+    let mut runs = WalkDir::new(root.join(names::RUNS))
+        .follow_links(true)
+        .min_depth(2)
+        .max_depth(2)
+        .into_iter()
+        .flatten();
     runs.any(|run| run.path().extension().is_some_and(|extension| extension == "gz"))
 }
 

@@ -87,39 +87,17 @@ pub(super) fn nearest<'a>(
         return candidates.find(|candidate| candidate.eq_ignore_ascii_case(name));
     }
     let bound = (name.len() / 3).clamp(1, 3);
-    let mut best: Option<(usize, &str)> = None;
-    for candidate in candidates {
-        let distance = distance(name.as_bytes(), candidate.as_bytes(), bound);
-        if distance <= bound
-            && best.is_none_or(|(least, other)| (distance, candidate) < (least, other))
-        {
-            best = Some((distance, candidate));
-        }
-    }
-    best.map(|(_, candidate)| candidate)
-}
 
-/// Edit distance (Levenshtein) of two short names; more than `bound` if their lengths differ by
-/// more.
-fn distance(a: &[u8], b: &[u8], bound: usize) -> usize {
-    if a.len().abs_diff(b.len()) > bound {
-        return bound + 1;
-    }
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (i, x) in a.iter().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = i + 1;
-        for (j, y) in b.iter().enumerate() {
-            // Changing case, or one separator for another, is the commonest mistake: half price
-            // would need fractions, so it is free when it is the separator.
-            let same =
-                x == y || (matches!(x, b'.' | b'_' | b'-') && matches!(y, b'.' | b'_' | b'-'));
-            let substituted = diagonal + usize::from(!same);
-            diagonal = row[j + 1];
-            row[j + 1] = substituted.min(row[j] + 1).min(diagonal + 1);
-        }
-    }
-    row[b.len()]
+    // One separator for another is the commonest mistake, so it costs nothing.
+    let unify = |name: &str| name.replace(['_', '-'], ".");
+    let name = unify(name);
+
+    candidates
+        .filter(|candidate| candidate.len().abs_diff(name.len()) <= bound)
+        .map(|candidate| (strsim::levenshtein(&name, &unify(candidate)), candidate))
+        .filter(|(distance, _)| *distance <= bound)
+        .min()
+        .map(|(_, candidate)| candidate)
 }
 
 #[cfg(test)]

@@ -9,6 +9,7 @@ use hashbrown::HashMap;
 use parking_lot::Mutex;
 use rayon::prelude::*;
 use sha2::{Digest, Sha256};
+use walkdir::WalkDir;
 
 use super::{CoverageMap, FunctionIdentity, SourceFilter, Unit};
 use crate::solvers::coverage::compiled::{COUNTER_LIMIT, Compiled};
@@ -55,19 +56,14 @@ pub(crate) fn files_with_extension(
     extension: &str,
 ) -> Result<Vec<PathBuf>, CoverageError> {
     let mut found = Vec::new();
-    let mut pending = vec![folder.to_path_buf()];
-    while let Some(folder) = pending.pop() {
-        for entry in fs::read_dir(&folder).map_err(CoverageError::io("list", &folder))? {
-            let entry = entry.map_err(CoverageError::io("list", &folder))?;
-            let kind = entry.file_type().map_err(CoverageError::io("list", &folder))?;
-            let path = entry.path();
-            if kind.is_dir() {
-                pending.push(path);
-            } else if path.extension().is_some_and(|found| found == extension) {
-                found.push(path);
-            }
+    for entry in WalkDir::new(folder).min_depth(1) {
+        let entry = entry.map_err(|error| CoverageError::io("list", folder)(error.into()))?;
+        if !entry.file_type().is_dir() && entry.path().extension().is_some_and(|it| it == extension)
+        {
+            found.push(entry.into_path());
         }
     }
+
     found.sort();
     Ok(found)
 }

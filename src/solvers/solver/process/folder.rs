@@ -1,10 +1,11 @@
 //! What a run writes into its folder, looked at now and then: a limit of the kernel's is about each
 //! file alone.
 
-use std::fs;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
+
+use walkdir::WalkDir;
 
 /// Most files and folders that a run may make in its folder: an instrumented solver writes some
 /// thousands of data files.
@@ -41,22 +42,16 @@ impl Folder {
 /// Whether more bytes on disk, or more files and folders, are below `folder`. What vanishes
 /// meanwhile does not count.
 fn exceeds(folder: &Path, most_bytes: u64, most_files: usize) -> bool {
-    let (mut bytes, mut files) = (0, 0);
-    let mut pending = vec![folder.to_owned()];
-    while let Some(folder) = pending.pop() {
-        let Ok(entries) = fs::read_dir(&folder) else { continue };
-        for entry in entries.flatten() {
-            // Of a link itself, not of what it leads to.
-            let Ok(data) = entry.metadata() else { continue };
-            files += 1;
-            // Counted in blocks of 512 bytes: a file with a hole is smaller than its length.
-            bytes += data.blocks().saturating_mul(512);
-            if bytes > most_bytes || files > most_files {
-                return true;
-            }
-            if data.is_dir() {
-                pending.push(entry.path());
-            }
+    let mut bytes = 0;
+    let mut files = 0;
+    for entry in WalkDir::new(folder).min_depth(1).into_iter().flatten() {
+        // Of a link itself, not of what it leads to.
+        let Ok(data) = entry.path().symlink_metadata() else { continue };
+        files += 1;
+        // Counted in blocks of 512 bytes: a file with a hole is smaller than its length.
+        bytes += data.blocks().saturating_mul(512);
+        if bytes > most_bytes || files > most_files {
+            return true;
         }
     }
     false
@@ -64,6 +59,8 @@ fn exceeds(folder: &Path, most_bytes: u64, most_files: usize) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
+
     use super::*;
 
     #[test]

@@ -117,7 +117,8 @@ impl Drop for Scratch {
     }
 }
 
-/// Lets us into folders that a solver has closed to us.
+/// Lets us into folders that a solver has closed to us. `walkdir` would try to open a folder
+/// before we could change its mode.
 fn unlock(folder: &Path) {
     let mut pending = vec![folder.to_owned()];
     while let Some(folder) = pending.pop() {
