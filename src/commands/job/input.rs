@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::Context as _;
+use parking_lot::Mutex;
 
 use crate::defects::oracle::model::remove_printing;
 use crate::defects::oracle::omissions::describe_queries_after_exit;
@@ -21,7 +22,6 @@ use crate::smt::smtlib::parser::{ParseOptions, detect, parse_lenient};
 use crate::smt::smtlib::script::Script;
 use crate::smt::smtlib::signature::load_theory;
 use crate::smt::text::{self, Syntax, log};
-use crate::support::mutex::Mutex;
 use crate::support::note;
 use crate::support::number::counted;
 use crate::support::storage::names;
@@ -62,11 +62,6 @@ fn read_pipe(pipe: &Path) -> io::Result<Arc<[u8]>> {
         pipes.insert(pipe.to_owned(), bytes?.into());
     }
     Ok(Arc::clone(&pipes[pipe]))
-}
-
-/// The bytes of a file, a pipe or standard input.
-fn bytes(file: &Path) -> io::Result<Vec<u8>> {
-    all_of(open(file)?)
 }
 
 fn all_of(mut reader: impl Read) -> io::Result<Vec<u8>> {
@@ -111,9 +106,10 @@ pub(crate) fn read_under_name(file: &Path, name: &str) -> anyhow::Result<String>
         return logs::read_entry(log, start);
     }
 
-    let bytes =
-        bytes(file).and_then(text::unpacked).with_context(|| format!("cannot read {name}"))?;
-    Ok(text::cleaned(&bytes, name, Syntax::SmtLib)?)
+    let bytes = open(file)
+        .and_then(|opened| text::read_bytes(file, opened))
+        .with_context(|| format!("cannot read {name}"))?;
+    Ok(text::decode(&bytes, name, Syntax::SmtLib)?)
 }
 
 /// Reads and sort-checks a script; also says how many bytes it has.

@@ -13,9 +13,9 @@ use std::sync::{Arc, Once, OnceLock, Weak};
 use std::time::Duration;
 
 use nix::sys::statfs::{TMPFS_MAGIC, statfs};
+use parking_lot::Mutex;
 
 use super::ProcessError;
-use crate::support::mutex::Mutex;
 
 /// How the folders of all our processes begin.
 const PREFIX: &str = "mulstringfuzz-run-";
@@ -117,7 +117,8 @@ impl Drop for Scratch {
     }
 }
 
-/// Lets us into folders that a solver has closed to us.
+/// Lets us into folders that a solver has closed to us. `walkdir` would try to open a folder
+/// before we could change its mode.
 fn unlock(folder: &Path) {
     let mut pending = vec![folder.to_owned()];
     while let Some(folder) = pending.pop() {

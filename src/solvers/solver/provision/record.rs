@@ -5,10 +5,12 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
+use walkdir::{DirEntry, WalkDir};
 
 use super::ProvisionError;
 use crate::solvers::solver::process::{Command, Interrupt, Limits, Scratch, run};
 use crate::solvers::solver::profile::{Profile, Version};
+use crate::support::storage::file::replace;
 
 /// A solver's executable on this machine, and the version that it told us.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,28 +113,15 @@ pub(super) fn store(
     write_whole(&path, &text)
 }
 
-/// Writes a file beside its place and renames it.
+/// Replaces a file as a whole.
 pub(super) fn write_whole(path: &Path, text: &str) -> Result<(), ProvisionError> {
-    let new = path.with_extension("new");
-    fs::write(&new, text)
-        .and_then(|()| fs::File::open(&new)?.sync_all())
-        .and_then(|()| fs::rename(&new, path))
-        .map_err(|source| ProvisionError::files(path, source))
+    replace(path, text.as_bytes()).map_err(|source| ProvisionError::files(path, source))
 }
 
 /// All files under `folder`, in a fixed order. Folders that cannot be read are passed over.
 pub(super) fn files(folder: &Path) -> Vec<PathBuf> {
-    let mut entries: Vec<_> = fs::read_dir(folder).into_iter().flatten().flatten().collect();
-    entries.sort_by_key(fs::DirEntry::file_name);
-    let mut found = Vec::new();
-    for entry in entries {
-        match entry.file_type() {
-            Ok(kind) if kind.is_dir() => found.extend(files(&entry.path())),
-            Ok(_) => found.push(entry.path()),
-            Err(_) => {}
-        }
-    }
-    found
+    let entries = WalkDir::new(folder).min_depth(1).sort_by_file_name().into_iter().flatten();
+    entries.filter(|entry| !entry.file_type().is_dir()).map(DirEntry::into_path).collect()
 }
 
 fn find_executable(folder: &Path, end: &Path) -> Option<PathBuf> {
