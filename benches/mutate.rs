@@ -4,13 +4,14 @@ use divan::Bencher;
 use divan::counter::ItemsCount;
 
 use mulstringfuzz::generator::{Parameters, StringGenerator};
-use mulstringfuzz::hunt::source::{INSTANCES_A_ROUND, Source, Storm, StormSettings};
 use mulstringfuzz::operator::Context;
 use mulstringfuzz::operator::mutation::{FuzzLiterals, MUTATORS, Mutator, mutate_once};
-use mulstringfuzz::operator::storm::Bounds;
+use mulstringfuzz::operator::storm::assignment::Assignments;
+use mulstringfuzz::operator::storm::{Bounds, Pools, prepared};
 use mulstringfuzz::operator::stringfuzz::{NAMES, Options, transformers};
 use mulstringfuzz::operator::type_aware::{Seed, Settings, Way};
-use mulstringfuzz::random::rng_for;
+use mulstringfuzz::random::{chance, rng_for};
+use mulstringfuzz::semantics::evaluate::{Evaluator, Limits};
 use mulstringfuzz::smtlib::canonical::canonical_hash;
 use mulstringfuzz::smtlib::dialect::Dialect;
 use mulstringfuzz::smtlib::fragment::Fragment;
@@ -130,32 +131,35 @@ fn fingerprint(bencher: Bencher) {
 /// pools for each ten. STORM itself takes some 20 ms of CPU time an instance.
 #[divan::bench]
 fn storm_and_print(bencher: Bencher) {
-    let seeds: Vec<(String, Script)> = inputs(&Fragment::paper())
-        .into_iter()
-        .enumerate()
-        .map(|(number, it)| (number.to_string(), it))
-        .collect();
-    let settings = StormSettings {
-        bounds: Bounds { depth: 20, assertions: 20 },
-        incremental: 0.5,
-        instances: Some(u32::MAX),
-        seed: 1,
-    };
-    let storm = Storm::new(&seeds, settings);
-    let (mut out, options, mut round) = (String::new(), PrintOptions::default(), 0);
-    bencher.counter(ItemsCount::new(INSTANCES_A_ROUND as usize * storm.seeds())).bench_local(
-        || {
-            round += 1;
-            for seed in 0..storm.seeds() {
-                for case in storm.cases(seed, round).ok().flatten().into_iter().flatten() {
-                    out.clear();
-                    print_into(&mut out, &case.script, Dialect::SmtLib25, &options)
-                        .expect("the fragment is printable");
-                }
+    const INSTANCES: usize = 10;
+    let bounds = Bounds { depth: 20, assertions: 20 };
+    let seeds: Vec<Script> = inputs(&Fragment::paper()).iter().filter_map(prepared).collect();
+    let options = PrintOptions::default();
+
+    let mut out = String::new();
+    let mut rng = rng_for(1, 0, 0);
+    bencher.counter(ItemsCount::new(INSTANCES * seeds.len())).bench_local(|| {
+        for seed in &seeds {
+            let assignment = Assignments::of(seed).draw(&mut rng);
+            let Some(pools) = Pools::under(seed.clone(), &assignment, bounds, &mut rng) else {
+                continue;
+            };
+
+            for _ in 0..INSTANCES {
+                let is_incremental = chance(&mut rng, 0.5);
+                let script = pools.instance(bounds, is_incremental, &mut rng).compacted();
+
+                let mut evaluator = Evaluator::with_limits(&script, &assignment, Limits::SMALL);
+                let holds = |term| evaluator.value(term).is_ok_and(|value| value.is_bool(true));
+                divan::black_box(script.assertions().all(holds));
+
+                out.clear();
+                print_into(&mut out, &script, Dialect::SmtLib25, &options)
+                    .expect("the fragment is printable");
             }
-            out.len()
-        },
-    );
+        }
+        out.len()
+    });
 }
 
 /// Chains of 30 type-aware mutations of one script, each mutant printed. TypeFuzz's own tool takes

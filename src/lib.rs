@@ -33,6 +33,8 @@ pub mod report; // runs → one HTML page with plots
 mod commands; // the command line, and the builders at the root
 #[cfg_attr(test, expect(deprecated, reason = "it may call its own methods"))]
 mod compat; // what earlier releases offered and stored
+#[doc(hidden)]
+pub mod fuzz_entries; // the private parsers, for the fuzz targets
 
 #[doc(inline)]
 pub use {
@@ -57,8 +59,4 @@ pub use {
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub use compat::paths::*;
 #[doc(hidden)]
-pub use {
-    defects::oracle::optima::list_optima, defects::oracle::refusal::name_command,
-    defects::store::list_of_store, smt::text::log::as_one_script,
-    solvers::coverage::code::blocks_of_code,
-};
+pub use {smt::text::log::as_one_script, solvers::coverage::code::blocks_of_code};

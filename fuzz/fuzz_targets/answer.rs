@@ -3,8 +3,7 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::oracle::model::Model;
-use mulstringfuzz::smtlib::dialect::Dialect;
+use mulstringfuzz::fuzz_entries::{check_solver_output, check_values};
 use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
 use mulstringfuzz::solver::answer::{Answer, check_sat_answers};
 use mulstringfuzz::solver::process::{Exit, Run};
@@ -38,24 +37,12 @@ fuzz_target!(|bytes: &[u8]| {
         drop(check_sat_answers(&run));
     }
     let output = String::from_utf8_lossy(stdout);
-    assert!(mulstringfuzz::explain::statistics(&output).len() <= output.len());
-    assert!(mulstringfuzz::explain::quantifier_instances(&output).len() <= output.lines().count());
-    assert!(mulstringfuzz::explain::sampled_frames(&output).count() <= output.lines().count());
-    assert!(mulstringfuzz::list_optima(&output).iter().all(|value| !value.is_empty()));
-    let message = String::from_utf8_lossy(stderr);
-    let named = mulstringfuzz::name_command(&message, &output);
-    assert!(named == message || message.contains(": "));
+    check_solver_output(&output, &String::from_utf8_lossy(stderr));
     if let Some(version) = Version::find_in(&output) {
         assert_eq!(version.to_string().parse(), Ok(version));
     }
     if let Ok(spec) = SolverSpec::parse(&output) {
         assert_eq!(SolverSpec::parse(&spec.to_string()), Ok(spec));
     }
-    let Some(model) = Model::read(&output) else { return };
-    let script = parse(SCRIPT, "script", &ParseOptions::default()).expect("a script");
-    for dialect in Dialect::ALL {
-        if let Ok(asserted) = model.asserted(&script, dialect) {
-            assert_eq!(asserted.assertions().count(), 1 + model.values.len(), "{model:?}");
-        }
-    }
+    check_values(&output, || parse(SCRIPT, "script", &ParseOptions::default()).expect("a script"));
 });

@@ -5,13 +5,13 @@
 #![no_main]
 
 use std::fs;
-use std::path::Path;
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::coverage::{Archive, Covered, LineCounts, LineSlot};
-use mulstringfuzz::record::format::{CheckpointRecord, Summary};
-use mulstringfuzz::record::{ObservationLog, names, read_lines, read_members, read_summary};
-use mulstringfuzz::status::Standing;
+use mulstringfuzz::coverage::{Archive, Covered, LineCounts};
+use mulstringfuzz::fuzz_entries::{
+    check_checkpoint, check_checkpoint_head, check_log, check_results, check_status,
+};
+use mulstringfuzz::record::names;
 use mulstringfuzz_fuzz::{byte_parts, file, folder};
 use sha2::{Digest, Sha256};
 
@@ -27,11 +27,7 @@ fn compressed(bytes: &[u8]) -> Vec<u8> {
 }
 
 fn log(bytes: &[u8]) {
-    let Ok(log) = ObservationLog::read(&file("log", bytes)) else { return };
-    for fingerprint in log.fingerprints_before(u32::MAX) {
-        drop(log.find(fingerprint));
-    }
-    let _ = (log.similarity(1, 0), log.spent(), log.last_generation());
+    check_log(&file("log", bytes));
 }
 
 fn counts(bytes: &[u8]) {
@@ -47,17 +43,6 @@ fn counts(bytes: &[u8]) {
     }
 }
 
-fn lines(root: &Path, json: &[u8]) {
-    fs::create_dir_all(root.join(names::OBSERVATIONS)).expect("a folder");
-    fs::write(root.join(names::OBSERVATIONS).join("lines"), compressed(json)).expect("a file");
-    let Ok(table) = read_lines(root) else { return };
-    let mut archive = Archive::new(table.file_of_slot.clone());
-    archive.merge(&(0..8).map(|slot| (LineSlot::new(slot), 1)).collect());
-    for (slot, _) in archive.iter() {
-        assert!(table.location(slot).is_some(), "a line without a place");
-    }
-}
-
 fuzz_target!(|bytes: &[u8]| {
     let root = folder();
     let (head, body) = byte_parts(bytes);
@@ -69,20 +54,16 @@ fuzz_target!(|bytes: &[u8]| {
         // A second frame that a kill left unfinished.
         log(&[frame.as_slice(), &frame[..frame.len() / 2]].concat());
         file(names::CHECKPOINT, &frame);
-        drop(read_members(root, false));
+        check_checkpoint(root);
     }
-    if let Ok(record) = serde_json::from_slice::<CheckpointRecord>(head) {
-        let json = serde_json::to_vec(&record).expect("writable");
-        assert_eq!(serde_json::from_slice::<CheckpointRecord>(&json).expect("own JSON"), record);
-    }
+    check_checkpoint_head(head);
+
+    fs::create_dir_all(root.join(names::OBSERVATIONS)).expect("a folder");
+    fs::write(root.join(names::OBSERVATIONS).join("lines"), compressed(head)).expect("a file");
     file(names::SUMMARY, head);
-    if let Ok(Some(summary)) = read_summary(root) {
-        let json = serde_json::to_vec(&summary).expect("writable");
-        assert_eq!(serde_json::from_slice::<Summary>(&json).expect("own JSON"), summary);
-    }
-    lines(root, head);
     file("defects.jsonl", head);
-    drop(mulstringfuzz::list_of_store(root));
+    check_results(root);
+
     file("format", head);
-    drop(Standing::read(root));
+    check_status(root);
 });

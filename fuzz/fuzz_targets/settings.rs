@@ -3,9 +3,7 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::config::{Config, Settings};
-use mulstringfuzz::experiment::{Runs, Spec};
-use mulstringfuzz::report::study::Run;
+use mulstringfuzz::fuzz_entries::{check_config, check_experiment, check_run};
 use mulstringfuzz::solver::profile::{Profile, Profiles, SolverSpec};
 use mulstringfuzz_fuzz::{file, folder};
 
@@ -20,35 +18,12 @@ fuzz_target!(|bytes: &[u8]| {
             drop(profiles.get(&spec).expect("a profile of this name"));
         }
     }
-    if let Ok(settings) = Settings::read(&path)
-        && let Ok(config) = Config::resolve(settings)
-    {
-        let written = file("config.toml", config.to_toml().expect("writable").as_bytes());
-        let again =
-            Config::resolve(Settings::read(&written).expect("own TOML")).expect("own settings");
-        // Paths are relative to the file, and both files are in one folder.
-        assert_eq!(again, config, "{}", folder().display());
-    }
+
+    check_config(&path, |toml| file("config.toml", toml.as_bytes()));
+
     file("config.toml", b"");
     file("screening.toml", bytes);
-    drop(Run::read(folder(), String::new()));
-    if let Ok(spec) = Spec::read(&path) {
-        for scale in spec.scale.keys() {
-            let Ok(plan) = spec.plan(scale) else { continue };
-            for task in plan.tasks().take(20) {
-                match &plan.runs {
-                    Runs::Campaigns(campaigns) => {
-                        let seed = plan.seed_of(task.repeat);
-                        drop(campaigns.config(task.arm, seed).expect("a plan that was checked"));
-                    }
-                    Runs::Hunts(hunts) => {
-                        drop(hunts.config(task.arm).expect("a plan that was checked"))
-                    }
-                    Runs::Coverage(coverages) => {
-                        drop(coverages.config().expect("a plan that was checked"))
-                    }
-                }
-            }
-        }
-    }
+    check_run(folder());
+
+    check_experiment(&path);
 });

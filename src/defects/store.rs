@@ -58,14 +58,5 @@ pub(crate) use state::Store;
 pub(crate) use steps::Step;
 pub(crate) use task::{Outcome, Task};
 
-/// The list of the store in a folder, or why it cannot be read. For the fuzz target of stored
-/// files.
-#[doc(hidden)]
-pub fn list_of_store(
-    folder: &std::path::Path,
-) -> Result<Option<String>, crate::support::storage::RecordError> {
-    Ok(Store::read(folder)?.map(|store| views::List::of(&store, None).markdown()))
-}
-
 #[cfg(test)]
 mod tests;

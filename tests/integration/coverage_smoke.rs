@@ -6,12 +6,13 @@ use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
-use mulstringfuzz::experiment::{CoverageRun, Measured};
 use mulstringfuzz::record::RunDirectory;
 use nix::sys::signal::{Signal, killpg};
 use nix::unistd::Pid;
+use serde_json::Value;
 
 use crate::support::installed::built;
+use crate::support::stored::{number, read_json};
 use crate::support::timing::{has_ended, in_one_attempt, wait_until};
 
 /// Seeds that take milliseconds, of theories that share little code.
@@ -58,6 +59,13 @@ fn succeeded(output: &Output) -> String {
     String::from_utf8_lossy(&output.stdout).into_owned()
 }
 
+/// How far an unfinished run is. Its checkpoint begins with a line of JSON.
+fn read_progress(root: &Path) -> Value {
+    let checkpoint = fs::read(root.join("covered.bin")).expect("a checkpoint");
+    let line = checkpoint.split(|&byte| byte == b'\n').next().expect("a line");
+    serde_json::from_slice(line).expect("a sound checkpoint")
+}
+
 /// Starts the experiment, and kills it and all its children as soon as one seed of this run is
 /// done.
 fn kill_in_the_middle(folder: &Path, out: &str, root: &Path) {
@@ -78,14 +86,14 @@ fn kill_in_the_middle(folder: &Path, out: &str, root: &Path) {
         );
         child.wait().expect("our child");
         wait_until("the end of the run's process", || !RunDirectory::is_in_use(root));
-        CoverageRun::new(root).checkpoint().expect("a sound checkpoint").expect("it comes so far").0
+        read_progress(root)
     };
-    in_one_attempt(attempt, |progress| progress.done < progress.of);
+    in_one_attempt(attempt, |progress| number(&progress["done"]) < number(&progress["of"]));
 }
 
 /// How many branches two measurements may differ by: what a solver's clock and addresses decide
 /// takes one more now and then.
-const BRANCHES: usize = 10;
+const BRANCHES: f64 = 10.0;
 /// The same, in a table of shares: of some ten thousand branches.
 const BRANCHES_PERCENT: f64 = 0.1;
 
@@ -127,34 +135,31 @@ fn a_killed_measurement_goes_on_to_the_same_table() {
 
     let killed = root("killed", "typefuzz-mutants");
     kill_in_the_middle(folder, "killed", &killed);
-    let run = CoverageRun::new(&killed);
-    let (before, _) = run.checkpoint().expect("a sound checkpoint").expect("a checkpoint");
-    assert!(before.done > 0 && before.done < before.of, "{before:?}");
-    assert_eq!(run.measured().expect("nothing damaged"), None);
+    let before = read_progress(&killed);
+    assert!((1.0..number(&before["of"])).contains(&number(&before["done"])), "{before}");
+    assert!(!killed.join("coverage.json").exists());
     let printed = succeeded(&experiment(folder, "killed").output().expect("it starts"));
 
     // One that nobody kills comes to the same, but for the time.
     succeeded(&experiment(folder, "whole").output().expect("it starts"));
     let measured = |out: &str, arm: &str| {
-        let measured = CoverageRun::new(&root(out, arm))
-            .measured()
-            .expect("nothing damaged")
-            .expect("a finished run");
-        let mut progress = measured.progress;
-        progress.solver_seconds = 0.0;
-        Measured { progress, ..measured }
+        let mut measured = read_json(&root(out, arm).join("coverage.json"));
+        measured["solver_seconds"] = Value::Null;
+        measured
     };
     for arm in ["seeds", "opfuzz-mutants", "typefuzz-mutants"] {
-        let (mut killed, whole) = (measured("killed", arm), measured("whole", arm));
-        let branches = (&mut killed.totals.branches.covered, whole.totals.branches.covered);
-        assert!(branches.0.abs_diff(branches.1) <= BRANCHES, "{branches:?}");
-        *branches.0 = branches.1;
+        let mut killed = measured("killed", arm);
+        let mut whole = measured("whole", arm);
+
+        let branches = [&mut killed, &mut whole]
+            .map(|run| number(&run["totals"]["branches"]["covered"].take()));
+        assert!((branches[0] - branches[1]).abs() <= BRANCHES, "{branches:?}");
         assert_eq!(killed, whole);
     }
     let table = |out: &str, name: &str| {
         fs::read_to_string(folder.join(out).join("tables").join(name)).expect("a table")
     };
-    for (name, most) in [("only-here.csv", BRANCHES as f64), ("gains.csv", BRANCHES_PERCENT)] {
+    for (name, most) in [("only-here.csv", BRANCHES), ("gains.csv", BRANCHES_PERCENT)] {
         let (killed, whole) = (table("killed", name), table("whole", name));
         assert!(are_alike(&killed, &whole, most), "{killed}, {whole}");
     }
@@ -164,13 +169,14 @@ fn a_killed_measurement_goes_on_to_the_same_table() {
         "the paper's beside ours: {printed}"
     );
     let seeds = measured("whole", "seeds");
-    assert_eq!((seeds.progress.scripts, seeds.progress.without_counters), (SEEDS.len() as u64, 0));
-    assert!(
-        seeds.totals.lines.covered > 10_000 && seeds.totals.branches.percent() < 50.0,
-        "{seeds:?}"
-    );
-    let mutants = measured("whole", "typefuzz-mutants").progress.scripts;
-    assert!(mutants > 5 * SEEDS.len() as u64, "ten of each, or nearly: {mutants}");
+    assert_eq!(seeds["scripts"], SEEDS.len());
+    assert_eq!(seeds["without_counters"], 0);
+    assert!(number(&seeds["totals"]["lines"]["covered"]) > 10_000.0, "{seeds}");
+    let branches = &seeds["totals"]["branches"];
+    assert!(number(&branches["covered"]) < number(&branches["total"]) / 2.0, "{seeds}");
+
+    let mutants = number(&measured("whole", "typefuzz-mutants")["scripts"]);
+    assert!(mutants > 5.0 * SEEDS.len() as f64, "ten of each, or nearly: {mutants}");
     // A union covers what its parts cover, and no more.
     assert!(table("whole", "only-here.csv").contains("\nseeds,both,1,0,0,0,0\n"));
 

@@ -6,11 +6,11 @@ use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use mulstringfuzz::experiment::{Discovery, Triaged};
 use nix::sys::signal::{Signal, killpg};
 use nix::unistd::Pid;
 
 use crate::support::installed::solver;
+use crate::support::stored::{number, read_column, read_json};
 use crate::support::timing::{has_ended, wait_until};
 
 /// Runs, or continues, one arm beside the baseline `diverse-learn`.
@@ -34,6 +34,13 @@ fn keeps_a_cost(home: &Path) -> bool {
         fs::read_to_string(home.join(arm).join("001/triage/defects.jsonl")).unwrap_or_default()
     };
     ["random", "diverse-learn"].iter().any(|arm| store(arm).contains("{\"spent\":"))
+}
+
+/// How many defects an arm had found at each moment of the table.
+fn read_curve(table: &Path, arm: &str) -> Vec<f64> {
+    let arms: Vec<String> = read_column(table, "arm");
+    let points = arms.iter().zip(read_column(table, "distinct"));
+    points.filter(|(name, _)| *name == arm).map(|(_, distinct)| distinct).collect()
 }
 
 #[test]
@@ -62,20 +69,21 @@ fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
     let printed = String::from_utf8_lossy(&output.stdout);
     assert!(printed.starts_with("### Distinct against Archive of elites, learning"), "{printed}");
 
+    let tables = folder.join("runs/distinct-smoke/tables");
     for arm in ["random", "diverse-learn"] {
         let root: PathBuf = home.join(arm).join("001");
-        let triaged = Triaged::read(&root).expect("a record").expect("a triage that is over");
+        let triaged = read_json(&root.join("triaged.json"));
         // The run and the confirmation at the end may go on: three runs of both, ten seeds.
-        assert!(triaged.solver_seconds < triaged.allowed_seconds + 6.0, "{triaged:?}");
-        assert_eq!(status_of(&root)["confirmed"], triaged.distinct);
-        let discovery = Discovery::read(&root).expect("what was found when");
-        assert_eq!(discovery.found.len(), triaged.distinct, "{discovery:?}");
-        assert!(
-            discovery.found.iter().all(|moment| *moment > 0.0 && *moment <= discovery.end),
-            "{discovery:?}"
-        );
+        let allowed = number(&triaged["allowed_seconds"]) + 6.0;
+        assert!(number(&triaged["solver_seconds"]) < allowed, "{triaged}");
+        assert_eq!(status_of(&root)["confirmed"], triaged["distinct"]);
+
+        // Each defect was found after the start of the search, and by its end.
+        let found = read_curve(&tables.join("discovery.csv"), arm);
+        assert_eq!(found.first(), Some(&0.0), "{arm}: {found:?}");
+        assert_eq!(found.last(), Some(&number(&triaged["distinct"])), "{arm}: {found:?}");
     }
-    let tables = folder.join("runs/distinct-smoke/tables");
+
     let curve = fs::read_to_string(tables.join("discovery.csv")).expect("the curve");
     assert!(curve.starts_with("arm,runs,seconds,distinct\nrandom,1,0,0\n"), "{curve}");
     let before = fs::read_to_string(tables.join("runs.csv")).expect("the runs");

@@ -1,28 +1,22 @@
 //! Evaluates scripts with the real solvers: what counts as slow, what as invalid, and what a killed
 //! run still shows.
 
-use std::num::NonZeroUsize;
-use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use std::time::Duration;
 
-use mulstringfuzz::cmd::evaluate::{self, EvaluateArgs};
 use mulstringfuzz::coverage::read_data_folder;
 use mulstringfuzz::evaluate::complexity::complexity;
 use mulstringfuzz::evaluate::individual::{Observation, Timed};
 use mulstringfuzz::evaluate::{Evaluator, Fusion, Instrumented, Observe, runtime};
-use mulstringfuzz::oracle::candidate::{Failing, candidate};
-use mulstringfuzz::oracle::performance::{ConfirmSettings, Confirmation, Verdict};
-use mulstringfuzz::oracle::prover::{InstalledProver, Prover};
-use mulstringfuzz::oracle::verification::Verification;
 use mulstringfuzz::smtlib::dialect::Dialect;
 use mulstringfuzz::smtlib::printer::{self, PrintOptions};
 use mulstringfuzz::solver::answer::Answer;
 use mulstringfuzz::solver::process::Interrupt;
 use mulstringfuzz::trace::{TraceLines, similarity};
 
+use crate::support::folder::Folder;
 use crate::support::installed::{built, map_folder, script, solver, text};
-use crate::support::timing::limit_for;
+use crate::support::timing::{REFERENCE_SHARE, limit_for, option};
 
 static LIMIT: LazyLock<Duration> = LazyLock::new(|| {
     limit_for("cvc4", &text(&script(SLOW), &solver("cvc4")), Duration::from_millis(800))
@@ -70,6 +64,14 @@ fn score(target: &Timed, reference: &Timed) -> f64 {
     runtime::t_score(target, reference, *LIMIT)
 }
 
+/// Whether the target runs out of time and the reference is quick, which makes a candidate.
+fn is_slow(Observation { target, reference, .. }: &Observation) -> bool {
+    let quick = (*LIMIT / REFERENCE_SHARE).as_secs_f64();
+    runtime::ran_out(target, *LIMIT)
+        && reference.answer.is_solved()
+        && reference.cpu_seconds <= quick
+}
+
 #[test]
 fn a_slow_target_scores_and_its_killed_run_has_a_trace() {
     let evaluator = evaluator(None, Fusion::Fused);
@@ -77,7 +79,7 @@ fn a_slow_target_scores_and_its_killed_run_has_a_trace() {
     assert_eq!((&slow.target.answer, &slow.reference.answer), (&Answer::Timeout, &Answer::Sat));
     let score = score(&slow.target, &slow.reference);
     assert!(score > 1.5 * LIMIT.as_secs_f64() && score < 2.0 * LIMIT.as_secs_f64(), "{score}");
-    assert_eq!(candidate(&slow.target, &slow.reference, *LIMIT), Some(Failing::Slow));
+    assert!(is_slow(&slow));
     let trace = slow.trace.expect("a trace");
     assert!(trace.len() > 1000, "{} lines", trace.len());
     assert!(slow.coverage.is_none());
@@ -85,7 +87,7 @@ fn a_slow_target_scores_and_its_killed_run_has_a_trace() {
 
     let quick = observe(&evaluator, QUICK);
     assert!(quick.target.answer.is_solved() && quick.reference.answer.is_solved());
-    assert_eq!(candidate(&quick.target, &quick.reference, *LIMIT), None);
+    assert!(!is_slow(&quick));
     let other = quick.trace.expect("a trace");
     assert!((similarity(&other, &other) - 1.0).abs() < f64::EPSILON);
     assert!(similarity(&trace, &other) < 0.9);
@@ -95,7 +97,7 @@ fn a_slow_target_scores_and_its_killed_run_has_a_trace() {
 fn a_frugal_evaluator_gives_up_where_the_reference_is_slow_and_loses_no_candidate() {
     let frugal = Evaluator { frugal: true, ..evaluator(None, Fusion::Fused) };
     let slow = observe(&frugal, SLOW);
-    assert_eq!(candidate(&slow.target, &slow.reference, *LIMIT), Some(Failing::Slow));
+    assert!(is_slow(&slow));
 
     let both_slow = observe(&Evaluator { reference: solver("z3str3"), ..frugal }, SLOW);
     for run in [&both_slow.target, &both_slow.reference] {
@@ -129,7 +131,7 @@ fn an_unsupported_operator_never_counts_as_slow() {
         observation.target.answer
     );
     assert!(!runtime::is_valid(&observation.target));
-    assert_eq!(candidate(&observation.target, &observation.reference, *LIMIT), None);
+    assert!(!is_slow(&observation));
     assert!(observation.trace.is_none(), "nothing else runs");
 }
 
@@ -166,72 +168,26 @@ fn exchanging_two_variables_keeps_the_complexity() {
     assert_eq!(complexity(&script(SLOW_TWIN)), 11);
 }
 
-#[test]
-fn a_defect_is_confirmed_with_a_model_that_holds() {
-    let [target, reference, verifier] =
-        ["z3str3", "cvc4", "z3seq"].map(|name| InstalledProver::new(solver(name)));
-    let verifiers: [&dyn Prover; 1] = [&verifier];
-    let mut settings = ConfirmSettings::new(*LIMIT, *LIMIT);
-    settings.seeds = 3;
-    settings.verify_limit = Duration::from_mins(1);
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("a thread");
-    let confirmation = Confirmation {
-        target: &target,
-        reference: &reference,
-        verifiers: &verifiers,
-        settings,
-        pool: &pool,
-    };
-    let verdict = confirmation
-        .confirm(&script(SLOW), &[], &|_| {}, &Interrupt::new())
-        .expect("the solvers run");
-    let Verdict::Confirmed(confirmed) = verdict else { panic!("{verdict:?}") };
-    assert!(
-        matches!(&confirmed.verification, Verification::ModelEvaluated { .. }),
-        "no other solver is asked"
-    );
-    assert_eq!((confirmed.answer, confirmed.profile.seeds), (Answer::Sat, 3));
-    assert!(confirmed.runs.iter().all(|row| !row.command.contains('/')));
-}
-
-/// Arguments of the verb for `files`, with the paper's pair, JSON and all else as by default.
-fn arguments(files: Vec<PathBuf>) -> EvaluateArgs {
-    EvaluateArgs {
-        seed: None,
-        files,
-        target: "z3str3".parse().expect("a name"),
-        reference: "cvc4".parse().expect("a name"),
-        instrumented: None,
-        limit: *LIMIT,
-        observe_limit: None,
-        observe_soft_limit: None,
-        gcda: None,
-        totals: false,
-        no_coverage: false,
-        jobs: NonZeroUsize::MIN,
-        profiles: None,
-        json: true,
+/// A folder with `slow.smt2` and `quick.smt2`.
+fn write_scripts() -> Folder {
+    let folder = Folder::new("", &["z3str3", "cvc4"]);
+    for (name, assertions) in [("slow.smt2", SLOW), ("quick.smt2", QUICK)] {
+        let text = printer::print(&script(assertions), Dialect::SmtLib25, &PrintOptions::default());
+        folder.write(name, text.expect("printable"));
     }
+    folder
 }
 
-/// Writes a script into the file `name` of `folder`.
-fn written(folder: &Path, name: &str, assertions: &str) -> PathBuf {
-    let file = folder.join(name);
-    let text = printer::print(&script(assertions), Dialect::SmtLib25, &PrintOptions::default())
-        .expect("printable");
-    std::fs::write(&file, text).expect("writable");
-    file
+/// What `evaluate` prints with these arguments, for the paper's pair of solvers.
+fn evaluate(folder: &Folder, arguments: &str) -> serde_json::Value {
+    folder.json(&format!("evaluate {arguments} --limit {}", option(*LIMIT)))
 }
 
 #[test]
 fn the_verb_prints_one_object_per_file_under_the_names_of_the_csv() {
-    let (_, _) = (solver("z3str3"), solver("cvc4"));
-    let folder = tempfile::tempdir().expect("a folder");
-    let files = [SLOW, QUICK].map(|it| written(folder.path(), &format!("{}.smt2", it.len()), it));
-    let args = EvaluateArgs { no_coverage: true, ..arguments(files.to_vec()) };
-    let mut output = Vec::new();
-    evaluate::run(&args, &Interrupt::new(), &mut output).expect("both files are sound");
-    let rows: serde_json::Value = serde_json::from_slice(&output).expect("JSON");
+    let folder = write_scripts();
+    let rows = evaluate(&folder, "slow.smt2 quick.smt2 --no-coverage");
+
     assert_eq!(
         (rows[0]["target_result"].as_str(), rows[1]["target_result"].as_str()),
         (Some("timeout"), Some("sat"))
@@ -239,24 +195,16 @@ fn the_verb_prints_one_object_per_file_under_the_names_of_the_csv() {
     assert_eq!(rows[0]["complexity"], 11);
     assert!(rows[0]["t_score"].as_f64() > Some(1.5 * LIMIT.as_secs_f64()));
     assert!(rows[0]["lines_covered"].is_null() && rows[0]["trace_lines"].as_u64() > Some(1000));
-    assert_eq!(rows[1]["bytes"].as_u64(), std::fs::metadata(&files[1]).map(|data| data.len()).ok());
+    assert_eq!(rows[1]["bytes"], folder.read("quick.smt2").len());
 }
 
 #[test]
 fn the_verb_writes_coverage_for_the_compilers_tools() {
-    let (_, _) = (solver("z3str3"), solver("cvc4"));
-    let folder = tempfile::tempdir().expect("a folder");
-    let file = written(folder.path(), "quick.smt2", QUICK);
-    let args = EvaluateArgs {
-        gcda: Some(folder.path().join("data")),
-        totals: true,
-        ..arguments(vec![file])
-    };
-    let mut output = Vec::new();
-    evaluate::run(&args, &Interrupt::new(), &mut output).expect("the file is sound");
-    let rows: serde_json::Value = serde_json::from_slice(&output).expect("JSON");
+    let folder = write_scripts();
+    let rows = evaluate(&folder, "quick.smt2 --gcda data --totals");
+
     let instrumented = instrumented();
-    let data = folder.path().join("data/quick");
+    let data = folder.path("data/quick");
     let counters = read_data_folder(&data, &instrumented.map).expect("data files");
     // The run is repeatable, but for the trace that this one did not write.
     let (lines, seen) =

@@ -6,12 +6,12 @@ use std::os::unix::process::CommandExt;
 use std::path::PathBuf;
 use std::process::{Child, ExitStatus};
 
-use mulstringfuzz::record::format::ResultRow;
-use mulstringfuzz::record::{RunDirectory, names, read_rows};
+use mulstringfuzz::record::{RunDirectory, names};
 use nix::sys::signal::{Signal, kill, killpg};
 use nix::unistd::Pid;
 
 use crate::support::experiment::{Experiment, RUNS, Recorded, logs, text, until};
+use crate::support::stored::read_column;
 use crate::support::timing::PATIENCE;
 
 /// `experiment run`, under way.
@@ -73,7 +73,7 @@ fn assert_nothing_lost(before: &[(&str, Recorded)], experiment: &Experiment) {
 
 fn evaluations(experiment: &Experiment) -> u64 {
     let last =
-        |run: &&str| experiment.generations(run).last().map_or(0, |row| row.total_evaluations);
+        |run: &&str| experiment.read_generations(run, "total_evaluations").pop().unwrap_or(0);
     RUNS.iter().map(last).sum()
 }
 
@@ -105,8 +105,8 @@ fn an_experiment_that_is_killed_again_and_again_ends_as_planned() {
     // One worker, while it measures if that can be seen.
     let mut third = Running::start(&experiment, "third.out");
     let measuring = |run: &&&str| {
-        let rows = read_rows::<ResultRow>(&experiment.run_folder(run).join(names::RESULT_SET));
-        (1..5).contains(&rows.map_or(0, |rows| rows.len()))
+        let ids: Vec<u32> = read_column(&experiment.run_folder(run).join(names::RESULT_SET), "id");
+        (1..5).contains(&ids.len())
     };
     let worker = third.until("a worker that measures", || {
         let run = RUNS.iter().find(measuring)?;

@@ -4,13 +4,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
-use mulstringfuzz::record::format::ResultRow;
-use mulstringfuzz::record::{read_population, read_rows};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
 use crate::support::experiment::{SLOW, text, until};
 use crate::support::folder::{Folder, has};
+use crate::support::stored::{list_population, read_column};
 use crate::support::timing::PATIENCE;
 
 const TINY: &str = r#"
@@ -33,11 +32,7 @@ fn finished(specification: &str) -> Folder {
 }
 
 fn measured(folder: &Folder) -> Vec<u32> {
-    read_rows::<ResultRow>(&folder.path(RESULTS))
-        .expect("a result set")
-        .iter()
-        .map(|row| row.id)
-        .collect()
+    read_column(&folder.path(RESULTS), "id")
 }
 
 /// The folders in `/proc` of the solvers that this process has started.
@@ -63,8 +58,7 @@ fn several_jobs_search_and_then_measure_each_missing_member_once() {
         has(&folder.run(&format!("{TASK} --jobs 3")), &["default/001 is finished"]);
         let mut ids = measured(&folder);
         ids.sort_unstable();
-        let members: Vec<u32> =
-            read_population(&folder.path(RUN)).expect("a population").into_keys().collect();
+        let members: Vec<u32> = list_population(&folder.path(RUN)).into_keys().collect();
         assert_eq!((ids.len(), ids), (6, members));
     };
     finish();
@@ -101,6 +95,10 @@ arm = [{ name = "search", settings = { variant = "diverse", ladder = true, popul
     assert_eq!(list["solver_seconds"].as_f64().map(f64::round), Some(0.0), "{list}");
     has(&folder.read("defects/triage.md"), &["1 distinct defect", "1 confirmed"]);
 
+    // Our evaluator has checked CVC4's model, and the commands work on any machine.
+    let evidence = ["with these values every assertion is true", "| `cvc4 --lang", "| `z3 smt."];
+    has(&folder.read("defects/clusters/001/report.md"), &evidence);
+
     fs::remove_dir_all(folder.path("out/runs")).expect("a folder");
     has(&folder.ends(2, "triage out --out none"), &["has begun no search"]);
 }
@@ -123,7 +121,7 @@ fn members_are_measured_at_once_and_an_interrupt_records_none_of_them() {
     let folder = finished(TINY);
     folder.write("out/experiment.toml", folder.read("out/experiment.toml").replace("200ms", "10h"));
     fs::remove_file(folder.path(RESULTS)).expect("a file");
-    for path in read_population(&folder.path(RUN)).expect("a population").into_values() {
+    for path in list_population(&folder.path(RUN)).into_values() {
         fs::write(path, SLOW).expect("a script");
     }
     let task = folder

@@ -1,19 +1,18 @@
 //! Explains slow scripts with the real solvers: which functions are named, what is scaled, and what
 //! the verb writes.
 
-use std::num::NonZeroUsize;
-use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use mulstringfuzz::cmd::explain::{self, ExplainArgs};
 use mulstringfuzz::coverage::FunctionTable;
 use mulstringfuzz::evaluate::{Fusion, Instrumented, Observe};
-use mulstringfuzz::explain::{Hot, hot};
 use mulstringfuzz::smtlib::dialect::Dialect;
 use mulstringfuzz::smtlib::printer::{self, PrintOptions};
 use mulstringfuzz::solver::process::Interrupt;
+use serde_json::Value;
 
-use crate::support::installed::{built, map_folder, script, solver};
+use crate::support::folder::{Folder, has};
+use crate::support::installed::{built, map_folder, script};
+use crate::support::stored::{items, number};
 
 /// Z3str3 4.8.10 does not solve this; CVC4 1.6 says `sat` at once. The shape of the paper's Fig.
 /// 1(c).
@@ -47,39 +46,67 @@ fn observe() -> (Observe, FunctionTable) {
     )
 }
 
-fn hottest(observe: &Observe, table: &FunctionTable, fast: Option<&str>) -> Hot {
-    let fast = fast.map(script);
-    let found = hot(observe, table, &script(SLOW), fast.as_ref(), &Interrupt::new())
-        .expect("the solver runs");
-    found.expect("the run was counted")
+/// A folder with `slow.smt2` and `quick.smt2`.
+fn write_scripts(solvers: &[&str]) -> Folder {
+    let folder = Folder::new("", solvers);
+    for (name, assertions) in [("slow.smt2", SLOW), ("quick.smt2", QUICK)] {
+        let text = printer::print(&script(assertions), Dialect::SmtLib25, &PrintOptions::default());
+        folder.write(name, text.expect("printable"));
+    }
+    folder
+}
+
+/// Where the time of the slow script goes, by counts that the solver's own limit ends.
+fn count_lines(folder: &Folder, options: &str) -> Value {
+    // The budget must allow for the observed runs. The tiny limit keeps all other runs short.
+    let limits =
+        format!("--observe-soft-limit {WORK} --observe-limit 60s --budget 3m --limit 10ms");
+    let line = format!("explain slow.smt2 --instrumented z3str3-gcov {limits} {options}");
+    folder.json(&line)["where_time_goes"].take()
+}
+
+#[track_caller]
+fn assert_string_theory_leads(found: &Value) {
+    let begins = |text: &Value, start: &str| text.as_str().expect("a text").starts_with(start);
+
+    let five = &items(&found["functions"])[..5];
+    assert!(five.iter().any(|each| begins(&each["name"], "smt::theory_str::")), "{five:?}");
+    assert!(
+        five.iter().all(|each| !begins(&each["file"], "util/") && number(&each["line"]) > 0.0),
+        "{five:?}"
+    );
+    assert!(five.is_sorted_by(|one, other| number(&one["share"]) >= number(&other["share"])));
+
+    let generic = items(&found["generic"]);
+    assert!(generic.iter().any(|each| begins(&each["file"], "util/")), "{generic:?}");
+    let share = number(&found["generic_share"]);
+    assert!(share > 0.1 && share < 0.95, "{share}");
+
+    assert!(
+        items(&found["lines"]).iter().all(|line| number(&line["slow"]) > number(&line["fast"]))
+    );
 }
 
 #[test]
 fn the_string_theory_is_among_the_five_hottest_and_containers_are_not() {
-    let (observe, table) = observe();
-    for fast in [Some(QUICK), None] {
-        let found = hottest(&observe, &table, fast);
-        let five = &found.ranking.functions[..5];
-        assert!(five.iter().any(|each| each.name.starts_with("smt::theory_str::")), "{five:?}");
-        assert!(
-            five.iter().all(|each| !each.file.starts_with("util/") && each.line > 0),
-            "{five:?}"
-        );
-        assert!(five.is_sorted_by(|one, other| one.share >= other.share));
-        let generic = &found.ranking.generic;
-        assert!(generic.iter().any(|each| each.file.starts_with("util/")), "{generic:?}");
-        assert!(found.ranking.generic_share > 0.1 && found.ranking.generic_share < 0.95);
-        assert!(found.ranking.lines.iter().all(|line| line.slow > line.fast));
-        assert_eq!(found.fast.is_some(), fast.is_some());
-        assert!(found.fast.is_none_or(|fast| fast.executions * 3 < found.slow.executions));
-    }
+    let found = count_lines(&write_scripts(&["z3str3", "cvc4"]), "");
+
+    assert_string_theory_leads(&found);
+    assert!(found["fast"].is_null(), "{found}");
 }
 
 #[test]
-fn a_ranking_is_the_same_each_time() {
-    let (observe, table) = observe();
-    let [one, other] = [(); 2].map(|()| hottest(&observe, &table, Some(QUICK)));
-    assert_eq!(one.ranking, other.ranking);
+fn a_ranking_against_a_fast_script_is_the_same_each_time() {
+    let folder = write_scripts(&["z3str3", "cvc4"]);
+    let found = count_lines(&folder, "--against quick.smt2");
+
+    assert_string_theory_leads(&found);
+    assert!(number(&found["fast"]["executions"]) * 3.0 < number(&found["slow"]["executions"]));
+
+    let again = count_lines(&folder, "--against quick.smt2");
+    for key in ["functions", "lines", "generic", "generic_share"] {
+        assert_eq!(found[key], again[key], "{key}");
+    }
 }
 
 #[test]
@@ -99,53 +126,17 @@ fn the_lines_of_all_functions_make_the_lines_of_the_run() {
     }
 }
 
-/// Arguments of the verb with little time for each run.
-fn arguments(file: PathBuf, target: &str) -> ExplainArgs {
-    ExplainArgs {
-        seed: None,
-        file,
-        target: target.parse().expect("a name"),
-        reference: "cvc4".parse().expect("a name"),
-        against: None,
-        instrumented: None,
-        limit: Duration::from_millis(400),
-        observe_limit: Duration::from_secs(1),
-        observe_soft_limit: 0,
-        budget: Duration::from_secs(2),
-        jobs: NonZeroUsize::MIN,
-        profiles: None,
-        out: None,
-        json: true,
-    }
-}
-
-/// Writes a script into a file of `folder`.
-fn written(folder: &Path, assertions: &str) -> PathBuf {
-    let file = folder.join("instance.smt2");
-    let text = printer::print(&script(assertions), Dialect::SmtLib25, &PrintOptions::default())
-        .expect("printable");
-    std::fs::write(&file, text).expect("writable");
-    file
-}
-
-fn explained(args: &ExplainArgs) -> String {
-    let mut output = Vec::new();
-    explain::run(args, &Interrupt::new(), &mut output).expect("the file is sound");
-    String::from_utf8(output).expect("UTF-8")
-}
+/// Little time for each run.
+const SHORT_RUNS: &str = "--limit 400ms --observe-limit 1s";
 
 #[test]
 fn the_verb_prints_both_answers_and_writes_the_plot() {
-    let (_, _) = (solver("z3str3"), solver("cvc4"));
-    let folder = tempfile::tempdir().expect("a folder");
-    let out = folder.path().join("new/folder");
+    let folder = write_scripts(&["z3str3", "cvc4"]);
+    let out = folder.path("new/folder");
     // The runs on the script itself take about two seconds of the budget.
-    let args = ExplainArgs {
-        out: Some(out.clone()),
-        budget: Duration::from_secs(6),
-        ..arguments(written(folder.path(), SLOW), "z3str3")
-    };
-    let found: serde_json::Value = serde_json::from_str(&explained(&args)).expect("JSON");
+    let found =
+        folder.json(&format!("explain slow.smt2 {SHORT_RUNS} --budget 6s --out new/folder"));
+
     assert_eq!(found["where_time_goes"]["kind"], "counted");
     assert_eq!(found["where_time_goes"]["functions"].as_array().map(Vec::len), Some(10));
     let dimensions = found["growth"]["dimensions"].as_array().expect("an array");
@@ -169,15 +160,13 @@ fn the_verb_prints_both_answers_and_writes_the_plot() {
 
 #[test]
 fn without_an_instrumented_build_growth_is_left_and_the_reader_is_told() {
-    let (_, _) = (solver("z3seq"), solver("cvc4"));
-    let folder = tempfile::tempdir().expect("a folder");
-    let reference = "z3seq".parse().expect("a name");
-    let args =
-        ExplainArgs { json: false, reference, ..arguments(written(folder.path(), QUICK), "cvc4") };
-    let text = explained(&args);
-    assert!(
-        text.contains("## Where the time goes") && text.contains("no instrumented build"),
-        "{text}"
-    );
-    assert!(text.contains("## How it grows") && text.contains("### By assertions"), "{text}");
+    let folder = write_scripts(&["z3seq", "cvc4"]);
+    let line =
+        format!("explain quick.smt2 --target cvc4 --reference z3seq {SHORT_RUNS} --budget 2s");
+    let output = folder.command(&line).output().expect("the program starts");
+    assert!(output.status.success(), "{output:?}");
+
+    let text = String::from_utf8_lossy(&output.stdout);
+    has(&text, &["## Where the time goes", "no instrumented build"]);
+    has(&text, &["## How it grows", "### By assertions"]);
 }

@@ -4,24 +4,13 @@
 use std::fs;
 use std::path::Path;
 use std::process::Output;
-use std::time::Duration;
 
-use mulstringfuzz::hunt::chains::{ChainSettings, Chains};
-use mulstringfuzz::hunt::source::{Source, Storm, StormSettings, Themselves};
-use mulstringfuzz::hunt::{Found, Plan, State, Tally, hunt};
-use mulstringfuzz::operator::storm::Bounds;
-use mulstringfuzz::operator::type_aware::{Settings, Way};
-use mulstringfuzz::oracle::correctness::Kind;
-use mulstringfuzz::oracle::prover::{InstalledProver, Prover};
-use mulstringfuzz::smtlib::fragment::Fragment;
-use mulstringfuzz::smtlib::operator_set::OperatorSet;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
-use mulstringfuzz::smtlib::script::Script;
-use mulstringfuzz::solver::process::Interrupt;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::support::findings::List;
+use crate::support::folder::Folder;
 use crate::support::installed::solver;
+use crate::support::stored::{items, number};
 
 /// Z3 4.8.10 rewrites the second disjunct wrongly, to false.
 const REPLACED: &str = "(declare-fun a () String)\n(declare-fun x () Int)\n\
@@ -29,58 +18,63 @@ const REPLACED: &str = "(declare-fun a () String)\n(declare-fun x () Int)\n\
                         (assert (not (and (= (str.len a) x) (str.prefixof \"zz\" a))))\n\
                         (check-sat)\n";
 
-fn seed(text: &str) -> Vec<(String, Script)> {
-    vec![("seed".to_owned(), parse(text, "seed", &ParseOptions::default()).expect("a script"))]
+/// What `hunt --json` prints for these seeds, solvers and options. Findings are not reduced.
+fn hunt(seeds: &[&str], solvers: &[&str], options: &str) -> Value {
+    let folder = Folder::new("", solvers);
+    for (place, text) in seeds.iter().enumerate() {
+        folder.write(&format!("seeds/{place}.smt2"), text);
+    }
+
+    let solvers = solvers.join(" --solver ");
+    folder.json(&format!(
+        "hunt --seeds seeds --solver {solvers} {options} --limit 2s --jobs 2 --minimise none \
+         --out out"
+    ))
 }
 
-fn run(source: &dyn Source, names: &[&str], instances: u64) -> (Tally, Vec<Found>) {
-    let provers: Vec<InstalledProver> =
-        names.iter().map(|name| InstalledProver::new(solver(name))).collect();
-    let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(2).build().expect("threads");
-    let plan = Plan { instances, ..Plan::new(Duration::from_secs(2), &pool) };
-    let (mut list, mut state) = (List::default(), State::default());
-    hunt(source, &provers, &plan, &mut list, &mut state, &Interrupt::new())
-        .expect("the solvers run");
-    (state.tally, list.0)
+/// The same on the seeds themselves.
+fn check(seeds: &[&str], solvers: &[&str]) -> Value {
+    hunt(seeds, solvers, "--strategy none")
+}
+
+/// Each of the solvers, and no other, gave these answers.
+#[track_caller]
+fn assert_all_answer(hunted: &Value, solvers: &[&str], counts: &Value) {
+    let expected: Value =
+        solvers.iter().map(|name| (solver(name).label(), counts.clone())).collect();
+    assert_eq!(hunted["answers"], expected);
 }
 
 #[test]
 fn storm_finds_a_wrong_unsat_without_asking_for_the_truth() {
-    let settings =
-        StormSettings { bounds: Bounds::default(), incremental: 0.3, instances: None, seed: 1 };
-    let (tally, found) = run(&Storm::new(&seed(REPLACED), settings), &["z3seq"], 30);
-    assert_eq!((tally.instances, tally.unsatisfied), (30, 0));
-    let wrong =
-        found.iter().filter(|each| each.finding.kind == Kind::RefutationUnsoundness).count();
-    assert!(wrong >= 10, "{wrong} of 30 instances assert what Z3 refutes wrongly");
+    let hunted = hunt(&[REPLACED], &["z3seq"], "--incremental 0.3 --seed 1 -n 30");
+    assert_eq!(hunted["instances"], 30);
+    assert_eq!(hunted["unsatisfied"], 0);
+
+    let wrong = number(&hunted["accused"]["z3seq@4.8.10"]["refutation-unsoundness"]);
+    assert!(wrong >= 10.0, "{wrong} of 30 instances assert what Z3 refutes wrongly");
 }
 
 #[test]
 fn the_solver_with_the_wrong_model_is_named_and_nobody_else() {
     let text = "(declare-fun x () String)\n(assert (str.< x \"\"))\n(assert (= (str.len x) 1))\n\
                 (check-sat)\n";
-    let (_, found) = run(&Themselves::new(&seed(text)), &["z3str3", "cvc4", "z3"], 10);
-    let findings: Vec<(Kind, String)> =
-        found.iter().map(|each| (each.finding.kind, each.finding.solvers.join(" "))).collect();
-    assert_eq!(findings, [(Kind::SolutionUnsoundness, "z3str3@4.8.10".to_owned())]);
-    assert!(
-        found[0].finding.evidence[0].starts_with("(str.< x \"\") is false"),
-        "{:?}",
-        found[0].finding.evidence
-    );
+    let hunted = check(&[text], &["z3str3", "cvc4", "z3"]);
+    assert_eq!(hunted["accused"], json!({"z3str3@4.8.10": {"solution-unsoundness": 1}}));
+
+    let evidence = hunted["defects"][0]["evidence"][0].as_str().expect("evidence");
+    assert!(evidence.starts_with("(str.< x \"\") is false"), "{evidence}");
 }
 
 #[test]
 fn nobody_is_accused_of_escapes_that_old_and_new_solvers_spell_differently() {
     let text = "(declare-fun x () String)\n(assert (= x \"\\u{41}\\\\n\"))\n\
                 (assert (= (str.len x) 4))\n(check-sat)\n";
-    let (tally, found) = run(&Themselves::new(&seed(text)), &["z3seq", "cvc4", "z3"], 10);
-    assert!(found.is_empty(), "{:?}", found.iter().map(|each| &each.finding).collect::<Vec<_>>());
-    assert!(
-        tally.answers.values().all(|answers| answers.len() == 1 && answers.contains_key("sat")),
-        "{tally:?}"
-    );
+    let solvers = ["z3seq", "cvc4", "z3"];
+    let hunted = check(&[text], &solvers);
+
+    assert_eq!(hunted["defects"], json!([]));
+    assert_all_answer(&hunted, &solvers, &json!({"sat": 1}));
 }
 
 #[test]
@@ -89,9 +83,10 @@ fn a_model_that_names_a_regular_language_is_checked_and_not_mistaken_for_another
                 (assert (= shape (re.+ (re.union (str.to_re \"p\") (re.++ (str.to_re \"q\") \
                 (str.to_re \"r\"))))))\n(assert (str.in_re x shape))\n\
                 (assert (not (str.in_re \"q\" shape)))\n(check-sat)\n";
-    let (tally, found) = run(&Themselves::new(&seed(text)), &["z3seq", "z3", "cvc4"], 10);
-    assert!(found.is_empty(), "{:?}", found.iter().map(|each| &each.finding).collect::<Vec<_>>());
-    assert_eq!(tally.instances, 1);
+    let hunted = check(&[text], &["z3seq", "z3", "cvc4"]);
+
+    assert_eq!(hunted["defects"], json!([]));
+    assert_eq!(hunted["instances"], 1);
 }
 
 /// What the verb prints of a seed with this text, and the folder that it writes `out` in.
@@ -183,35 +178,17 @@ fn a_solvers_model_of_the_seed_serves_as_an_assignment_whose_truth_is_computed()
 #[test]
 fn solvers_that_refuse_what_is_added_to_a_script_still_answer_it() {
     let declared = "(set-logic QF_BV)\n(declare-fun x () (_ BitVec 8))\n";
-    let scripts = [
-        ("sat", format!("{declared}(assert (bvult #x10 x))\n(check-sat)\n")),
-        ("unsat", format!("{declared}(assert (bvult x x))\n(check-sat)\n(get-model)\n")),
-        (
-            "option",
-            format!(
-                "(set-option :nosuch.option true)\n{declared}(assert (= x #x07))\n(check-sat)\n"
-            ),
-        ),
-        (
-            "tactic",
-            format!(
-                "{declared}(assert (distinct x #x07))\n(check-sat-using (then simplify smt))\n"
-            ),
-        ),
+    let seeds: [&str; 4] = [
+        &format!("{declared}(assert (bvult #x10 x))\n(check-sat)\n"),
+        &format!("{declared}(assert (bvult x x))\n(check-sat)\n(get-model)\n"),
+        &format!("(set-option :nosuch.option true)\n{declared}(assert (= x #x07))\n(check-sat)\n"),
+        &format!("{declared}(assert (distinct x #x07))\n(check-sat-using (then simplify smt))\n"),
     ];
-    let read = |(name, text): &(&str, String)| {
-        ((*name).to_owned(), parse(text, name, &ParseOptions::default()).expect("a script"))
-    };
-    let seeds: Vec<(String, Script)> = scripts.iter().map(read).collect();
     let solvers = ["z3", "cvc5", "cvc5@1.4.2", "yices", "boolector@1.5", "boolector", "bitwuzla"];
-    let (tally, found) = run(&Themselves::new(&seeds), &solvers, 10);
-    let findings: Vec<&str> = found.iter().map(|each| each.finding.because.as_str()).collect();
-    assert!(findings.is_empty(), "nobody is wrong: {findings:?}");
-    assert_eq!(tally.answers.len(), solvers.len());
-    for (solver, answers) in &tally.answers {
-        let counts = (answers.get("sat").copied(), answers.get("unsat").copied());
-        assert_eq!(counts, (Some(3), Some(1)), "{solver}: {answers:?}");
-    }
+    let hunted = check(&seeds, &solvers);
+
+    assert_eq!(hunted["defects"], json!([]), "nobody is wrong");
+    assert_all_answer(&hunted, &solvers, &json!({"sat": 3, "unsat": 1}));
 }
 
 #[test]
@@ -220,11 +197,8 @@ fn every_solver_answers_a_script_that_asks_several_times() {
                 (push 1)\n(assert (= x #x20))\n(check-sat)\n(pop 1)\n(assert (= x #x30))\n\
                 (check-sat)\n";
     let solvers = ["z3", "cvc4", "cvc5", "cvc5@1.4.2", "yices", "boolector", "bitwuzla"];
-    let (tally, _) = run(&Themselves::new(&seed(text)), &solvers, 1);
-    assert_eq!(tally.answers.len(), solvers.len());
-    for (solver, answers) in &tally.answers {
-        assert_eq!(answers.get("sat"), Some(&1), "{solver}: {answers:?}");
-    }
+
+    assert_all_answer(&check(&[text], &solvers), &solvers, &json!({"sat": 1}));
 }
 
 #[test]
@@ -262,42 +236,19 @@ fn one_program_under_two_names_is_asked_once() {
     assert_eq!(json["answers"].as_object().map(serde_json::Map::len), Some(1), "{json}");
 }
 
-/// All mutants that are one step from a seed in this way, of these operators alone if there are
-/// any.
-fn one_step(way: Way, only: &[&str]) -> ChainSettings {
-    let mut mutation = Settings::new(way);
-    mutation.operators = (!only.is_empty())
-        .then(|| OperatorSet::from_names(only.iter().copied()).expect("operators"));
-    ChainSettings { mutation, steps: 1, exhaustive: true, seed: 0 }
+/// Hunts among the mutants that are one step from the seed, until a solver is wrong in this way.
+fn hunt_neighbours(seed: &str, solvers: [&str; 2], kind: &str, options: &str) -> Value {
+    hunt(&[seed], &solvers, &format!("{options} --chain 1 --exhaustive --until {kind}"))
 }
 
-/// The mutant of `seed` on which the first of two solvers is wrong in this way first, and the
-/// refusals of both.
-fn first(
-    text: &str,
-    settings: ChainSettings,
-    names: [&str; 2],
-    kind: Kind,
-    most: u64,
-) -> (Option<u32>, Tally) {
-    let provers = names.map(|name| InstalledProver::new(solver(name)));
-    let unread: Vec<&str> =
-        provers.iter().flat_map(|prover| prover.solver().profile.unread()).collect();
-    let known = unread.into_iter().filter(|name| OperatorSet::from_names([*name]).is_ok());
-    let dialects: Vec<_> = provers.iter().map(Prover::dialect).collect();
-    let fragment = Fragment::for_pair(known, &dialects, "ALL").expect("known names");
-    let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(2).build().expect("threads");
-    let plan =
-        Plan { instances: most, until: Some(kind), ..Plan::new(Duration::from_secs(2), &pool) };
-    let (mut list, mut state) = (List::default(), State::default());
-    let seeds = seed(text);
-    let chains = Chains::new(&seeds, fragment, settings);
-    hunt(&chains, &provers, &plan, &mut list, &mut state, &Interrupt::new())
-        .expect("the solvers run");
-    let is_sought =
-        |each: &&Found| each.finding.kind == kind && each.finding.solvers == [provers[0].name()];
-    (list.0.iter().find(is_sought).map(|each| each.case.number), state.tally)
+/// The number of the first mutant on which this solver alone is wrong in this way.
+#[track_caller]
+fn find_first_wrong(hunted: &Value, name: &str, kind: &str) -> f64 {
+    let alone = json!([solver(name).label()]);
+    let is_sought = |defect: &&Value| defect["kind"] == kind && defect["solvers"] == alone;
+
+    let defect = items(&hunted["defects"]).iter().find(is_sought);
+    number(&defect.unwrap_or_else(|| panic!("no {kind} of {name}: {hunted:#}"))["instance"])
 }
 
 /// Of Figure 8c of the paper, with the other replacement.
@@ -307,10 +258,11 @@ fn opfuzz_finds_a_wrong_model_next_to_its_seed() {
                 (declare-fun u () String)\
                 (assert (= t (str.++ (str.replace_all u (str.substr (ite p t u) 0 k) t) u)))\
                 (check-sat)";
-    let (number, tally) =
-        first(seed, one_step(Way::Opfuzz, &[]), ["z3seq", "z3"], Kind::InvalidModel, 10);
-    assert!(number.is_some_and(|number| number <= 4), "{number:?} {tally:?}");
-    assert!(tally.refusals.is_empty(), "{tally:?}");
+    let kind = "invalid-model";
+    let hunted = hunt_neighbours(seed, ["z3seq", "z3"], kind, "--strategy opfuzz -n 10");
+
+    assert!(find_first_wrong(&hunted, "z3seq", kind) <= 4.0, "{hunted:#}");
+    assert_eq!(hunted["refusals"], json!({}));
 }
 
 /// Z3 4.8.10 folds `str.replace_all` of literals wrongly.
@@ -319,24 +271,25 @@ fn opfuzz_finds_a_wrong_unsat_next_to_its_seed() {
     let seed = "(declare-fun k () Int)\
                 (assert (= \"mnmnmnmn\" (str.replace \"mnmn\" \"mn\" \"mnmn\")))(assert (< 0 k))\
                 (check-sat)";
-    let (number, tally) =
-        first(seed, one_step(Way::Opfuzz, &[]), ["z3seq", "z3"], Kind::RefutationUnsoundness, 20);
-    assert!(number.is_some(), "{tally:?}");
+    let kind = "refutation-unsoundness";
+    let hunted = hunt_neighbours(seed, ["z3seq", "z3"], kind, "--strategy opfuzz -n 20");
+
+    find_first_wrong(&hunted, "z3seq", kind);
 }
 
 #[test]
 fn fuzzchick_and_typefuzz_find_wrong_answers_a_step_away() {
     let taken_twice = "(declare-fun n () Int)(declare-fun w () String)\
                        (assert (= (str.++ (str.substr \"A\" 0 n) \"B\" w) \"B\"))(check-sat)";
-    let settings = one_step(Way::Fuzzchick, &[]);
-    let (number, tally) =
-        first(taken_twice, settings, ["cvc4@1.8", "z3"], Kind::RefutationUnsoundness, 60);
-    assert!(number.is_some(), "{tally:?}");
+    let kind = "refutation-unsoundness";
+    let hunted =
+        hunt_neighbours(taken_twice, ["cvc4@1.8", "z3"], kind, "--strategy fuzzchick -n 60");
+    find_first_wrong(&hunted, "cvc4@1.8", kind);
+
     // An operator that is not in the seed.
     let replaced = "(declare-fun k () Int)(assert (= \"mnmnmnmn\" (str.++ \"mn\" \"mnmn\")))\
                     (assert (< 0 k))(check-sat)";
-    let settings = one_step(Way::Typefuzz, &["str.replace_all"]);
-    let (number, tally) =
-        first(replaced, settings, ["z3seq", "z3"], Kind::RefutationUnsoundness, 400);
-    assert!(number.is_some(), "{tally:?}");
+    let options = "--strategy typefuzz --operators str.replace_all -n 400";
+    let hunted = hunt_neighbours(replaced, ["z3seq", "z3"], kind, options);
+    find_first_wrong(&hunted, "z3seq", kind);
 }

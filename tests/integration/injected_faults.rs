@@ -5,14 +5,12 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::io::{BufRead, BufReader, Read};
 use std::os::unix::process::ExitStatusExt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
 use mulstringfuzz::random::rng_for;
-use mulstringfuzz::record::{
-    OBSERVATION_LOG, ObservationLog, RunDirectory, names, read_defects, read_suspects,
-};
+use mulstringfuzz::record::{RunDirectory, names};
 use mulstringfuzz::solver::process::{Following, Interrupt};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
@@ -22,6 +20,7 @@ use tempfile::TempDir;
 
 use crate::support::faults::{Kind, at_change, with_jumping_calendar, with_sleeping_machine};
 use crate::support::shell_solver::{EXPERIMENT, solver_that};
+use crate::support::stored::{read_column, read_json};
 use crate::support::sweep::Sweep;
 use crate::support::timing::{PATIENCE, has_ended, runs_after, wait_until};
 
@@ -81,18 +80,49 @@ fn is_told(output: &Output, what: &str) -> bool {
     true
 }
 
-fn json(path: &Path) -> Value {
-    let text =
-        fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-    serde_json::from_str(&text).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
+/// Splits the first frame off a log, as `src/fuzzing/record/frame.rs` describes it, and returns
+/// its head. A kill may leave an unfinished frame, which counts as none.
+fn take_frame<'a>(log: &mut &'a [u8]) -> Option<&'a [u8]> {
+    let prefix = log.split_off(..20)?;
+    let length_at = |place: usize| {
+        u32::from_le_bytes(prefix[place..place + 4].try_into().expect("four bytes")) as usize
+    };
+
+    let head = log.split_off(..length_at(4))?;
+    log.split_off(..length_at(8))?;
+    Some(head)
 }
 
-/// The fingerprints of all evaluations that are in the log of a run; none before it is one.
-fn evaluated(root: &Path) -> BTreeSet<u128> {
-    let log = root.join(names::OBSERVATIONS).join(OBSERVATION_LOG);
-    ObservationLog::read(&log)
-        .map(|log| log.fingerprints_before(u32::MAX).collect())
-        .unwrap_or_default()
+/// The fingerprints of all evaluations in the log of a run without screening. `evaluations.csv`
+/// would not do: it lacks those of an unfinished generation.
+fn evaluated(root: &Path) -> BTreeSet<String> {
+    let log = fs::read(root.join(names::OBSERVATIONS).join("log")).unwrap_or_default();
+    let mut rest = log.as_slice();
+
+    std::iter::from_fn(|| take_frame(&mut rest))
+        .map(|head| serde_json::from_slice::<Value>(head).expect("a head of JSON"))
+        .filter_map(|head| head["observation"]["fingerprint"].as_str().map(str::to_owned))
+        .collect()
+}
+
+/// The ids of the scripts that have a folder, which must be whole.
+fn list_suspicions(root: &Path) -> BTreeSet<u64> {
+    let read_id = |folder: PathBuf| {
+        for name in ["instance.smt2", "runs.csv"] {
+            assert!(folder.join(name).is_file(), "{} lacks {name}", folder.display());
+        }
+        read_column::<f64>(&folder.join("runs.csv"), "cpu_seconds");
+
+        read_json(&folder.join("defect.json"))["id"].as_u64().expect("an id")
+    };
+
+    [names::DEFECTS, names::CANDIDATES]
+        .into_iter()
+        .flat_map(|home| fs::read_dir(root.join(home)).into_iter().flatten())
+        .map(|entry| entry.expect("an entry").path())
+        .filter(|folder| folder.join("defect.json").exists())
+        .map(read_id)
+        .collect()
 }
 
 /// How many folders are in one of a run.
@@ -109,9 +139,9 @@ fn rows(root: &Path, name: &str) -> Vec<String> {
 /// What a run holds does not contradict itself, and is what its replay comes to.
 fn assert_sound(folder: &Path, run: &str) {
     let root = folder.join(run);
-    let summary = json(&root.join(names::SUMMARY));
+    let summary = read_json(&root.join(names::SUMMARY));
     assert_eq!(
-        json(&root.join("environment.json"))["following"],
+        read_json(&root.join("environment.json"))["following"],
         serde_json::json!(Following::here())
     );
     let evaluations = rows(&root, names::EVALUATIONS);
@@ -119,7 +149,7 @@ fn assert_sound(folder: &Path, run: &str) {
     assert_eq!(ids.len(), evaluations.len(), "no evaluation has two rows");
     assert_eq!(summary["evaluations"], evaluations.len(), "{summary}");
     let suspicions = folders(&root, names::CANDIDATES) + folders(&root, names::DEFECTS);
-    let triage = json(&root.join("triage/triage.json"));
+    let triage = read_json(&root.join("triage/triage.json"));
     assert_eq!(
         triage["instances"], suspicions,
         "the triage was told of each suspicion once: {triage}"
@@ -132,8 +162,8 @@ fn assert_sound(folder: &Path, run: &str) {
         .sum();
     assert_eq!(members + triage["dropped"].as_array().map_or(0, Vec::len), suspicions, "{triage}");
     assert!(suspicions > 0 && root.join(names::KNOWN).exists(), "{summary}");
-    let suspects = read_suspects(&root).expect("suspects");
-    let judged = json(&root.join("hunt/hunt.json"));
+    let suspects: Vec<u32> = read_column(&root.join(names::SUSPECT_TABLE), "id");
+    let judged = read_json(&root.join("hunt/hunt.json"));
     assert_eq!(
         judged["asked"].as_object().map(serde_json::Map::len),
         Some(suspects.len()),
@@ -162,16 +192,15 @@ fn begun_or_resumed(folder: &Path) -> String {
 /// What a run had recorded at the last look.
 #[derive(Default)]
 struct Kept {
-    evaluated: BTreeSet<u128>,
+    evaluated: BTreeSet<String>,
     /// The individuals that have a folder.
-    suspicions: BTreeSet<u32>,
+    suspicions: BTreeSet<u64>,
     folders: usize,
 }
 
 impl Kept {
     fn assert_grows(&mut self, root: &Path) {
-        let suspicions =
-            read_defects(root).expect("whole folders").iter().map(|it| it.record.id).collect();
+        let suspicions = list_suspicions(root);
         let folders = folders(root, names::CANDIDATES) + folders(root, names::DEFECTS);
         let now = Kept { evaluated: evaluated(root), suspicions, folders };
         assert!(now.evaluated.is_superset(&self.evaluated), "an evaluation is lost");
@@ -205,9 +234,9 @@ fn a_run_that_is_killed_at_its_changes_loses_nothing_and_counts_nothing_twice() 
     eprintln!("{kills} kills");
     assert!(kills > 5, "{kills}");
     assert_sound(folder, "run");
-    let after = json(&root.join(names::SUMMARY));
+    let after = read_json(&root.join(names::SUMMARY));
     assert_done(&output(program(folder, "fuzz --resume run --profiles own.toml --quiet")));
-    let once_more = json(&root.join(names::SUMMARY));
+    let once_more = read_json(&root.join(names::SUMMARY));
     for key in
         ["evaluations", "defects", "candidates", "refuted", "wrong_answers", "learned_patterns"]
     {
@@ -401,7 +430,7 @@ fn a_hunt_ends_with_its_code_at_whatever_change_a_fault_comes_and_goes_on_withou
             folder,
             if is_begun { "hunt --resume out --quiet" } else { begin },
         )));
-        let hunt = json(&folder.join("out/hunt.json"));
+        let hunt = read_json(&folder.join("out/hunt.json"));
         let defects = hunt["defects"].as_array().map(Vec::len);
         assert_eq!(
             (&hunt["instances"], defects),
@@ -428,7 +457,7 @@ fn a_triage_ends_with_its_code_at_whatever_change_a_fault_comes_and_is_completed
     };
     let goes_on = |folder: &Path, at: u32| {
         assert_done(&output(program(folder, verb)));
-        let triage = json(&folder.join("out/triage.json"));
+        let triage = read_json(&folder.join("out/triage.json"));
         let defects = triage["defects"].as_array().map(Vec::len);
         assert_eq!(
             (&triage["instances"], defects),
@@ -565,7 +594,7 @@ fn a_run_under_nohup_ignores_a_hangup() {
     wait_until("its folder", || root.join(names::CONFIG).exists());
     kill(Pid::from_raw(child.id().cast_signed()), Signal::SIGHUP).expect("it is ours");
     assert_done(&child.wait_with_output().expect("it is ours"));
-    assert_eq!(json(&root.join(names::SUMMARY))["stop_reason"], "generations");
+    assert_eq!(read_json(&root.join(names::SUMMARY))["stop_reason"], "generations");
 }
 
 #[test]
@@ -597,7 +626,7 @@ fn a_signal_ends_a_run_with_its_results_and_a_second_one_at_once() {
             );
             if ended.status.code() == Some(130) && times == 1 {
                 assert_eq!(
-                    json(&folder.join(&name).join(names::SUMMARY))["stop_reason"],
+                    read_json(&folder.join(&name).join(names::SUMMARY))["stop_reason"],
                     "interrupted"
                 );
             }
@@ -698,7 +727,7 @@ fn a_run_whose_terminal_is_closed_ends_with_its_results() {
         .args(arguments.split_whitespace());
     command.current_dir(folder).env("TERM", "xterm");
     let ended = output(command);
-    assert_eq!(json(&folder.join("run").join(names::SUMMARY))["stop_reason"], "interrupted");
+    assert_eq!(read_json(&folder.join("run").join(names::SUMMARY))["stop_reason"], "interrupted");
     assert_eq!(ended.status.code(), Some(130), "{}", said(&ended));
     assert_done(&output(program(
         folder,
@@ -715,7 +744,7 @@ fn hours_in_which_the_machine_sleeps_are_no_timeouts_and_cost_no_budget() {
     with_sleeping_machine(&mut command, &folder.join("hours"));
     assert_done(&output(command));
     assert!(fs::read(folder.join("hours")).expect("it slept").len() >= 18);
-    let summary = json(&folder.join("run").join(names::SUMMARY));
+    let summary = read_json(&folder.join("run").join(names::SUMMARY));
     assert_eq!(
         (&summary["stop_reason"], &summary["candidates"]),
         (&"generations".into(), &0.into()),
@@ -752,7 +781,7 @@ fn a_budget_is_of_time_that_passes_whatever_the_calendar_says() {
     let begun = Instant::now();
     assert_done(&output(command));
     assert!(begun.elapsed() > Duration::from_secs(2), "{:?}", begun.elapsed());
-    let summary = json(&folder.join("run").join(names::SUMMARY));
+    let summary = read_json(&folder.join("run").join(names::SUMMARY));
     assert_eq!(summary["stop_reason"], "budget", "{summary}");
     assert!(
         summary["wall_seconds"]

@@ -1,26 +1,19 @@
 //! Reduces, compares versions and triages with the real solvers.
 
 use std::fs;
-use std::num::NonZeroUsize;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 use std::sync::LazyLock;
 use std::time::Duration;
 
-use mulstringfuzz::cmd::matrix::{self, MatrixArgs};
-use mulstringfuzz::cmd::reduce::{self, ReduceArgs};
-use mulstringfuzz::cmd::triage::{self, TriageArgs};
 use mulstringfuzz::evaluate::complexity::complexity;
-use mulstringfuzz::exit::Status;
-use mulstringfuzz::oracle::prover::{InstalledProver, Prover, Question};
-use mulstringfuzz::reduce::strategy::Strategy;
 use mulstringfuzz::smtlib::dialect::Dialect;
 use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
 use mulstringfuzz::smtlib::printer::{self, PrintOptions};
 use mulstringfuzz::smtlib::script::Script;
 use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::process::Interrupt;
 
+use crate::support::folder::{Folder, has};
 use crate::support::installed::{script, solver, text};
 use crate::support::timing::{ample_for, limit_for, option};
 
@@ -41,12 +34,10 @@ fn for_cvc4(script: &Script) -> String {
     text(script, &solver("cvc4"))
 }
 
-fn write(folder: &Path, name: &str, script: &Script) -> PathBuf {
-    let path = folder.join(name);
+fn write(folder: &Path, name: &str, script: &Script) {
     let text = printer::print(script, Dialect::SmtLib25, &PrintOptions::default())
         .expect("the dialect spells it");
-    fs::write(&path, text).expect("a file");
-    path
+    fs::write(folder.join(name), text).expect("a file");
 }
 
 fn read(path: &Path) -> Script {
@@ -55,68 +46,41 @@ fn read(path: &Path) -> Script {
         .expect("a sound script")
 }
 
-fn args(file: PathBuf, keep: &str, out: &Path) -> ReduceArgs {
-    ReduceArgs {
-        file,
-        keep: keep.parse().expect("a property"),
-        target: "z3str3".parse().expect("a solver"),
-        reference: "cvc4".parse().expect("a solver"),
-        trusted: Vec::new(),
-        limit: Some(*LIMIT),
-        reference_limit: Some(*LIMIT / 4),
-        confirm_limit: Some(Duration::ZERO),
-        seeds: None,
-        robust: None,
-        known: Vec::new(),
-        keep_status: false,
-        keep_logic: false,
-        keep_names: false,
-        no_model_check: false,
-        strategy: Strategy::default(),
-        dialect: None,
-        max_tests: u64::MAX,
-        seed: 0,
-        jobs: NonZeroUsize::MIN,
-        out: Some(out.to_owned()),
-        profiles: None,
-        json: true,
-    }
+/// A folder with this script as `in.smt2`.
+fn write_input(input: &Script) -> Folder {
+    let folder = Folder::new("", &["z3str3", "cvc4"]);
+    write(&folder.path(""), "in.smt2", input);
+    folder
+}
+
+/// The command that reduces `in.smt2` to `out.smt2`.
+fn spell_reduce(options: &str, limit: Duration) -> String {
+    format!(
+        "reduce in.smt2 {options} --target z3str3 --reference cvc4 --limit {} \
+         --reference-limit {} --confirm-limit 0s --out out.smt2",
+        option(limit),
+        option(*LIMIT / 4)
+    )
 }
 
 /// Reduces, and gives the result and what was done.
-fn reduced(args: &ReduceArgs) -> (Script, serde_json::Value) {
-    let mut output = Vec::new();
-    let status = reduce::run(args, &Interrupt::new(), &mut output)
-        .unwrap_or_else(|error| panic!("{error:#}"));
-    assert_eq!(status, Status::Done);
-    let out = args.out.as_deref().expect("a file");
-    (read(out), serde_json::from_slice(&output).expect("JSON"))
+fn reduce(folder: &Folder, options: &str, limit: Duration) -> (Script, serde_json::Value) {
+    let summary = folder.json(&spell_reduce(options, limit));
+    (read(&folder.path("out.smt2")), summary)
 }
 
 fn answer(name: &str, script: &Script, limit: Duration) -> Answer {
-    let question = Question { script, seed: None, limit, check_model: false };
-    InstalledProver::new(solver(name))
-        .ask(&question, &Interrupt::new())
-        .expect("the solver runs")
-        .timed
-        .answer
+    mulstringfuzz::solve(script, &solver(name), limit).expect("the solver runs")
 }
 
 #[test]
 #[ignore = "a long check"]
 fn a_slow_assertion_is_found_among_others_and_made_small() {
-    solver("z3str3");
-    solver("cvc4");
-    let folder = tempfile::tempdir().expect("a folder");
-    let input = script(HIDDEN);
+    let folder = write_input(&script(HIDDEN));
     // Z3str3 answers a script on the way in about 0.35 s, so at `LIMIT` the machine would decide
     // the result.
     let limit = 4 * *LIMIT;
-    let (result, summary) = reduced(&ReduceArgs {
-        keep_status: true,
-        limit: Some(limit),
-        ..args(write(folder.path(), "in.smt2", &input), "slow", &folder.path().join("out.smt2"))
-    });
+    let (result, summary) = reduce(&folder, "--keep slow --keep-status", limit);
     assert_eq!(result.assertions().count(), 1);
     assert!(complexity(&result) <= 11, "{}", complexity(&result));
     assert!(summary["after"]["bytes"].as_u64() <= Some(139), "{summary}");
@@ -159,23 +123,16 @@ fn a_budget_ends_a_reduction_with_a_script_that_is_still_slow() {
 
 #[test]
 fn of_two_defects_in_one_script_the_other_is_found_without_what_is_known() {
-    solver("z3str3");
-    solver("cvc4");
-    let folder = tempfile::tempdir().expect("a folder");
-    let known = folder.path().join("known.smt2");
-    fs::write(
-        &known,
+    let folder = write_input(&script(
+        "(assert (= (str.substr s n 1) \"a\"))\n(assert (distinct \"\" (int.to.str n)))",
+    ));
+    folder.write(
+        "known.smt2",
         "(define-fun substr ((s String) (from Int) (n Int)) String (str.substr s (! from \
          :not-literal) n))\n",
-    )
-    .expect("a file");
-    let both =
-        script("(assert (= (str.substr s n 1) \"a\"))\n(assert (distinct \"\" (int.to.str n)))");
-    let input = write(folder.path(), "in.smt2", &both);
-    let (result, _) = reduced(&ReduceArgs {
-        known: vec![known],
-        ..args(input, "slow", &folder.path().join("out.smt2"))
-    });
+    );
+
+    let (result, _) = reduce(&folder, "--keep slow --known known.smt2", *LIMIT);
     let operators = result.telling_operators();
     assert!(
         operators.contains("str.from_int") && !operators.contains("str.substr"),
@@ -186,27 +143,21 @@ fn of_two_defects_in_one_script_the_other_is_found_without_what_is_known() {
 
 #[test]
 fn wrong_answers_and_exit_codes_are_kept() {
-    solver("z3str3");
-    solver("cvc4");
-    let folder = tempfile::tempdir().expect("a folder");
     // Z3str3 4.8.10 says `sat` to a string below itself.
     let wrong = script(
         "(assert (and (str.< (str.++ s \"a\") (str.++ s \"a\")) (= (str.len t) 3)))\n\
          (assert (> n 4))",
     );
-    let input = write(folder.path(), "in.smt2", &wrong);
-    let (result, _) = reduced(&args(input.clone(), "result", &folder.path().join("result.smt2")));
+    let (result, _) = reduce(&write_input(&wrong), "--keep result", *LIMIT);
     assert_eq!(result.assertions().count(), 1);
     assert_eq!(
         (answer("z3str3", &result, *LIMIT), answer("cvc4", &result, *LIMIT)),
         (Answer::Sat, Answer::Unsat)
     );
-    let (result, _) =
-        reduced(&args(input.clone(), "invalid-model", &folder.path().join("model.smt2")));
+    let (result, _) = reduce(&write_input(&wrong), "--keep invalid-model", *LIMIT);
     assert!(complexity(&result) < complexity(&wrong));
     // Any program: here one that looks for a word.
-    let (result, summary) =
-        reduced(&args(input, "script:grep -q str.len", &folder.path().join("script.smt2")));
+    let (result, summary) = reduce(&write_input(&wrong), "--keep 'script:grep -q str.len'", *LIMIT);
     let text = printer::print(&result, Dialect::SmtLib25, &PrintOptions::default())
         .expect("it can be spelled");
     assert!(text.contains("str.len") && !text.contains("str.<"), "{text}");
@@ -215,31 +166,21 @@ fn wrong_answers_and_exit_codes_are_kept() {
 
 #[test]
 fn an_input_without_the_property_is_told() {
-    solver("z3str3");
-    solver("cvc4");
-    let folder = tempfile::tempdir().expect("a folder");
-    let quick =
-        write(folder.path(), "in.smt2", &script("(assert (< (str.to.int t) (str.to.int s)))"));
+    let folder = write_input(&script("(assert (< (str.to.int t) (str.to.int s)))"));
     for (keep, words) in [
         ("slow", "is not slow"),
         ("crash", "nothing to keep"),
         ("invalid-model", "nothing to keep"),
     ] {
-        let args = args(quick.clone(), keep, &folder.path().join("out.smt2"));
-        let error =
-            reduce::run(&args, &Interrupt::new(), &mut Vec::new()).expect_err("it lacks it");
-        assert!(error.to_string().contains(words), "{keep}: {error}");
+        has(&folder.ends(2, &spell_reduce(&format!("--keep {keep}"), *LIMIT)), &[words]);
     }
 }
 
 #[test]
 #[ignore = "a long check"]
 fn versions_are_compared_and_findings_become_few_defects() {
-    for name in ["z3str3", "cvc4", "z3@5.4.1"] {
-        solver(name);
-    }
-    let folder = tempfile::tempdir().expect("a folder");
-    let raw = folder.path().join("raw");
+    let folder = Folder::new("", &["z3str3", "cvc4", "z3@5.4.1"]);
+    let raw = folder.path("raw");
     fs::create_dir(&raw).expect("a folder");
     let slow = |literal: &str, more: &str| {
         script(&format!("(assert (> (str.indexof \"{literal}\" t n) (str.to.int s)))\n{more}"))
@@ -253,29 +194,16 @@ fn versions_are_compared_and_findings_become_few_defects() {
         &for_cvc4(&slow("kL?]q7mm4x", "(assert (> n 3))")),
         Duration::from_millis(1500),
     );
-    let out = folder.path().join("triage");
-    let args = TriageArgs {
-        inputs: vec![raw.clone()],
-        out: out.clone(),
-        target: None,
-        reference: None,
-        seed: None,
-        also: vec!["z3@5.4.1".parse().expect("a solver")],
-        limit: Some(limit),
-        confirm_limit: Some(limit),
-        budget: None,
-        known: Vec::new(),
-        no_explain: true,
-        jobs: NonZeroUsize::MIN,
-        profiles: None,
-        fail_on_defect: true,
-        json: true,
-    };
-    let mut output = Vec::new();
-    let status = triage::run(&args, &Interrupt::new(), &mut output)
-        .unwrap_or_else(|error| panic!("{error:#}"));
-    assert_eq!(status, Status::DefectsFound);
-    let triaged: serde_json::Value = serde_json::from_slice(&output).expect("JSON");
+    let limit = option(limit);
+
+    let out = folder.path("triage");
+    let triage = format!(
+        "triage raw --out triage --also z3@5.4.1 --limit {limit} --confirm-limit {limit} \
+         --no-explain --fail-on-defect --json"
+    );
+    let output = folder.command(&triage).output().expect("the program starts");
+    assert_eq!(output.status.code(), Some(1), "{output:?}");
+    let triaged: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
     let defects = &triaged["defects"];
     assert_eq!(
         defects.as_array().map(Vec::len),
@@ -295,34 +223,23 @@ fn versions_are_compared_and_findings_become_few_defects() {
     }
     // Once more: what was reduced is not reduced again, and says the same.
     let instance = fs::read_to_string(out.join("clusters/001/reduced.smt2")).expect("an instance");
-    triage::run(&args, &Interrupt::new(), &mut Vec::new())
-        .unwrap_or_else(|error| panic!("{error:#}"));
+    folder.ends(1, &triage);
     assert_eq!(
         fs::read_to_string(out.join("clusters/001/reduced.smt2")).expect("an instance"),
         instance
     );
 
-    let args = MatrixArgs {
-        seed: None,
-        defects: vec![out.clone(), raw.join("quick.smt2")],
-        solvers: ["z3str3@4.8.10", "z3@5.4.1"].map(|name| name.parse().expect("a solver")).to_vec(),
-        answers: false,
-        limit,
-        jobs: NonZeroUsize::MIN,
-        out: Some(folder.path().join("matrix")),
-        profiles: None,
-        json: true,
-    };
-    let mut output = Vec::new();
-    matrix::run(&args, &Interrupt::new(), &mut output).unwrap_or_else(|error| panic!("{error:#}"));
-    let matrix: serde_json::Value = serde_json::from_slice(&output).expect("JSON");
+    let matrix = folder.json(&format!(
+        "matrix triage raw/quick.smt2 --solver z3str3@4.8.10 --solver z3@5.4.1 --limit {limit} \
+         --out matrix"
+    ));
     assert_eq!(matrix["rows"][0]["first_bad"], "z3str3@4.8.10", "{matrix:#}");
     // Z3 5.4.1 answers, but with another string solver: that is no fix of Z3str3.
     assert_eq!(matrix["rows"][0]["cells"][1]["verdict"], "answers", "{matrix:#}");
     assert_eq!(matrix["rows"][0]["first_good"], serde_json::Value::Null, "{matrix:#}");
     assert_eq!(matrix["rows"][1]["first_bad"], serde_json::Value::Null, "{matrix:#}");
     for file in ["matrix.svg", "matrix.png", "matrix.csv", "matrix.md"] {
-        assert!(folder.path().join("matrix").join(file).is_file(), "{file}");
+        assert!(folder.path("matrix").join(file).is_file(), "{file}");
     }
 }
 

@@ -123,7 +123,7 @@ fn an_experiment_on_a_cluster_survives_the_kill_of_a_run() {
         "a run with a finished generation",
         PATIENCE,
         || {
-            let mut generations = RUNS.iter().map(|run| (*run, experiment.generations(run).len()));
+            let mut generations = RUNS.iter().map(|run| (*run, experiment.count_generations(run)));
             let (run, _) = generations.find(|(_, count)| (2..4).contains(count))?;
             let worker = Pid::from_raw(experiment.worker(run)?);
             // Stopped first, so that what is read is what it had recorded.

@@ -11,5 +11,4 @@ mod operator_properties;
 mod releases;
 mod smtlib_corpus;
 mod smtlib_properties;
-mod statistics;
 mod type_aware;

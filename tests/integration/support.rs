@@ -5,7 +5,6 @@
 pub(crate) mod coverage_program;
 pub(crate) mod experiment;
 pub(crate) mod faults;
-pub(crate) mod findings;
 pub(crate) mod fixture;
 pub(crate) mod folder;
 pub(crate) mod gcov;
@@ -17,6 +16,7 @@ pub(crate) mod recorded;
 pub(crate) mod regressions;
 pub(crate) mod scripted;
 pub(crate) mod shell_solver;
+pub(crate) mod stored;
 pub(crate) mod sweep;
 pub(crate) mod timing;
 pub(crate) mod tutorial;

@@ -3,10 +3,9 @@
 
 use std::path::Path;
 
-use mulstringfuzz::record::read_lessons;
-
 use crate::support::folder::{Folder, has};
 use crate::support::installed::built;
+use crate::support::stored::{number, read_column, read_json_lines};
 use crate::support::sweep::Sweep;
 use crate::support::tutorial::{INSTALL, follow};
 
@@ -29,23 +28,12 @@ fn printed(folder: &Folder, line: &str) -> String {
     String::from_utf8_lossy(&output.stdout).into_owned()
 }
 
-/// The numbers of a column of a CSV text.
-fn column(text: &str, name: &str) -> Vec<f64> {
-    let mut reader = csv::Reader::from_reader(text.as_bytes());
-    let place =
-        reader.headers().expect("headers").iter().position(|header| header == name).expect(name);
-    reader
-        .records()
-        .map(|record| record.expect("a row")[place].parse().expect("a number"))
-        .collect()
-}
-
 /// What a run was charged when it last learned between two generations.
 fn last_learning_seconds(run: &Path) -> f64 {
-    let lessons = read_lessons(run).expect("the lessons");
-    let last = lessons.iter().map(|lesson| lesson.generation).max();
-    let of_last = lessons.iter().filter(|lesson| Some(lesson.generation) == last);
-    of_last.map(|lesson| lesson.solver_seconds).sum()
+    let lessons = read_json_lines(&run.join("known.jsonl"));
+    let last = lessons.iter().map(|lesson| lesson["generation"].as_u64()).max().flatten();
+    let of_last = lessons.iter().filter(|lesson| lesson["generation"].as_u64() == last);
+    of_last.map(|lesson| number(&lesson["solver_seconds"])).sum()
 }
 
 #[test]
@@ -109,13 +97,14 @@ fn check_table(folder: &Folder, run: &str, arms: &[&str]) {
     let read = |name: &str| {
         std::fs::read_to_string(tables.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
     };
+    let column = |table: &str, name: &str| read_column::<f64>(&tables.join(table), name);
     let runs = read("runs.csv");
-    assert!(column(&runs, "total_lines").iter().all(|&lines| lines > 10_000.0), "{runs}");
-    let charged = column(&runs, "charged_seconds");
+    assert!(column("runs.csv", "total_lines").iter().all(|&lines| lines > 10_000.0), "{runs}");
+    let charged = column("runs.csv", "charged_seconds");
     assert_eq!(charged.len(), arms.len(), "{runs}");
     for (row, seconds) in runs.lines().skip(1).zip(charged) {
         let arm = row.split(',').next().expect("an arm");
-        let each = column(&read(&format!("../runs/{arm}/001/evaluations.csv")), "charged_seconds");
+        let each = column(&format!("../runs/{arm}/001/evaluations.csv"), "charged_seconds");
         let last = each.last().expect("an evaluation");
         // Learning is charged too, and its last step may begin just before the budget ends.
         let learned = last_learning_seconds(&tables.join(format!("../runs/{arm}/001")));

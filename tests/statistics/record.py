@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Records what SciPy says of random samples, for tests/integration/statistics.rs: `record.py > scipy.json`, with scipy installed.
+"""Records what SciPy says of random samples, for the unit tests: `record.py > src/experiments/statistics/scipy.json`, with scipy installed.
 
 A12 is counted pair by pair here, from its definition, not derived from U.
 """

@@ -13,8 +13,7 @@ use crate::solvers::evaluate::written::text_for;
 use crate::solvers::solver::answer::Answer;
 use crate::solvers::solver::installed::Solver;
 use crate::solvers::solver::process::{Interrupt, Limits, Run, Stopped};
-#[doc(hidden)]
-pub use crate::solvers::solver::statistics::statistics;
+use crate::solvers::solver::statistics::statistics;
 
 /// The two limits, in milliseconds.
 pub(super) const LIMITS: [u64; 2] = [50, 200];

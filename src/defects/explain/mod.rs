@@ -25,20 +25,14 @@ mod scaling;
 pub(crate) use changes::{Change, Changes};
 pub(crate) use component::Component;
 pub(crate) use contrast::Contrast;
-#[doc(hidden)]
-pub use counters::statistics;
 pub use fit::{Fit, Form, Law};
 pub use growth::{Along, Growth, Measured, Point, Scaling};
 pub use hot::{Hot, RunTotals, hot};
 pub(crate) use location::{FLAME_GRAPH, Location};
 pub(crate) use names::{function_of, readable};
-pub(crate) use quantifiers::Instantiations;
-#[doc(hidden)]
-pub use quantifiers::quantifier_instances;
+pub(crate) use quantifiers::{Instantiations, quantifier_instances};
 pub use rank::{HotFunction, HotLine, Ranking};
-#[doc(hidden)]
-pub use sampler::sampled_frames;
-pub(crate) use sampler::{Frames, Sampled, Sampler, record_samples};
+pub(crate) use sampler::{Frames, Sampled, Sampler, record_samples, sampled_frames};
 pub use scaling::{Dimension, Scaled, scaled};
 
 use serde::{Deserialize, Serialize};

@@ -145,8 +145,7 @@ fn counted(
 }
 
 /// Reads lines such as `[quantifier_instances] name : 12 : 1 : 2`.
-#[doc(hidden)]
-pub fn quantifier_instances(printed: &str) -> BTreeMap<String, u64> {
+pub(crate) fn quantifier_instances(printed: &str) -> BTreeMap<String, u64> {
     let mut counts = BTreeMap::<String, u64>::new();
     for line in printed.lines().filter_map(|line| line.strip_prefix("[quantifier_instances]")) {
         let mut fields = line.split(" : ").map(str::trim);

@@ -156,8 +156,7 @@ fn is_system_file(path: &str) -> bool {
 }
 
 /// The stacks in the sampler's output: the file and address of each frame, the outermost first.
-#[doc(hidden)]
-pub fn sampled_frames(samples: &str) -> impl Iterator<Item = Vec<(&str, u64)>> {
+pub(crate) fn sampled_frames(samples: &str) -> impl Iterator<Item = Vec<(&str, u64)>> {
     let mut paths = HashMap::new();
     samples.lines().filter_map(move |line| {
         paths.extend(line.strip_prefix("F ").and_then(|rest| rest.split_once(' ')));

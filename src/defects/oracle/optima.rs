@@ -149,12 +149,6 @@ pub(crate) fn read_optima(script: &Script, command_line: &str, output: &str) -> 
     optima
 }
 
-/// The values of the optima in a solver's output. For the fuzz target of answers.
-#[doc(hidden)]
-pub fn list_optima(output: &str) -> Vec<String> {
-    read_optima(&Script::new(), "", output).into_iter().map(|it| it.value).collect()
-}
-
 fn read_list(text: &str, query: usize, priority: Priority) -> Option<Vec<Optimum>> {
     let list = children(text)?;
     let (&"objectives", pairs) = list.split_first()? else { return None };

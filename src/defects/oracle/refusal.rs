@@ -11,10 +11,8 @@ use crate::support::text::shortened;
 /// Characters of a command that a message shows.
 const MOST_SHOWN: usize = 60;
 
-/// The message about the `printed` text, with the command in place of its line. It is public for
-/// its fuzz target.
-#[doc(hidden)]
-pub fn name_command(message: &str, printed: &str) -> String {
+/// The message about the `printed` text, with the command in place of its line.
+pub(crate) fn name_command(message: &str, printed: &str) -> String {
     let Some((place, line)) = find_place(message) else { return message.to_owned() };
 
     let label = line.and_then(|line| {

@@ -11,3 +11,6 @@ pub use convergence::convergence;
 pub use effect::{Magnitude, a12, magnitude};
 pub use quantile::{mean, median, quantile};
 pub use rank_sum::{RankSum, holm, rank_sum};
+
+#[cfg(test)]
+mod tests;

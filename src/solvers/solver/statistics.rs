@@ -16,8 +16,7 @@ impl Solver {
 
 /// The whole numbers in a reply to `(get-info :all-statistics)`: Z3's `:name 7`, cvc5's
 /// `("name" 7)` and `("name" { KEY: 7 })`.
-#[doc(hidden)]
-pub fn statistics(output: &str) -> BTreeMap<String, u64> {
+pub(crate) fn statistics(output: &str) -> BTreeMap<String, u64> {
     let words = output
         .split(|c: char| c.is_whitespace() || "(){},".contains(c))
         .filter(|word| !word.is_empty());

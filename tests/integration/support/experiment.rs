@@ -6,8 +6,9 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 use std::time::{Duration, Instant};
 
-use mulstringfuzz::record::format::{EvaluationRow, GenerationRow, ResultRow};
-use mulstringfuzz::record::{names, read_population, read_rows};
+use mulstringfuzz::record::names;
+
+use super::stored::{list_population, read_column};
 
 /// Individuals of a population.
 pub(crate) const POPULATION: u64 = 5;
@@ -132,8 +133,13 @@ impl Experiment {
             .flatten()
     }
 
-    pub(crate) fn generations(&self, run: &str) -> Vec<GenerationRow> {
-        read_rows(&self.run_folder(run).join(names::GENERATIONS)).unwrap_or_default()
+    /// A column of a run's `generations.csv`, which has a row for each finished generation.
+    pub(crate) fn read_generations(&self, run: &str, column: &str) -> Vec<u64> {
+        read_column(&self.run_folder(run).join(names::GENERATIONS), column)
+    }
+
+    pub(crate) fn count_generations(&self, run: &str) -> usize {
+        self.read_generations(run, "generation").len()
     }
 
     /// What a run has recorded for good: the rows of finished generations, and its log of
@@ -141,7 +147,7 @@ impl Experiment {
     pub(crate) fn recorded(&self, run: &str) -> Recorded {
         let folder = self.run_folder(run);
         let rows = fs::read_to_string(folder.join(names::EVALUATIONS)).unwrap_or_default();
-        let generations = self.generations(run).len();
+        let generations = self.count_generations(run);
         let finished = |line: &&str| {
             let generation = line.split(',').nth(1);
             generation.is_none_or(|text| {
@@ -149,8 +155,7 @@ impl Experiment {
             })
         };
         let rows: Vec<String> = rows.lines().take_while(finished).map(str::to_owned).collect();
-        let log =
-            fs::read(folder.join(names::OBSERVATIONS).join(mulstringfuzz::record::OBSERVATION_LOG));
+        let log = fs::read(folder.join(names::OBSERVATIONS).join("log"));
         Recorded { rows, log: log.unwrap_or_default() }
     }
 
@@ -169,26 +174,21 @@ impl Experiment {
         assert_eq!(found, RUNS.map(str::to_owned).into(), "the runs that were planned");
         for run in RUNS {
             let folder = self.run_folder(run);
-            let rows: Vec<EvaluationRow> =
-                read_rows(&folder.join(names::EVALUATIONS)).expect("evaluations");
-            let ids: Vec<u64> = rows.iter().map(|row| u64::from(row.id)).collect();
+            let ids: Vec<u64> = read_column(&folder.join(names::EVALUATIONS), "id");
             // Bred but never evaluated are duplicates of others, so that numbers may be left out.
             assert!(
                 ids.is_sorted_by(|one, next| one < next),
                 "{run}: each evaluation once: {ids:?}"
             );
             assert_eq!(ids.len() as u64, POPULATION * (GENERATIONS + 1), "{run}: {ids:?}");
-            let generations = self.generations(run);
-            let numbers: Vec<u64> =
-                generations.iter().map(|row| u64::from(row.generation)).collect();
+
+            let numbers = self.read_generations(run, "generation");
             assert_eq!(numbers, (0..=GENERATIONS).collect::<Vec<_>>(), "{run}");
-            let total = generations.last().map(|row| row.total_evaluations);
+            let total = self.read_generations(run, "total_evaluations").pop();
             assert_eq!(total, Some(ids.len() as u64), "{run}");
-            let measured: Vec<ResultRow> =
-                read_rows(&folder.join(names::RESULT_SET)).expect("a result set");
-            let measured: Vec<u32> = measured.iter().map(|row| row.id).collect();
-            let population: Vec<u32> =
-                read_population(&folder).expect("a population").into_keys().collect();
+
+            let measured: Vec<u32> = read_column(&folder.join(names::RESULT_SET), "id");
+            let population: Vec<u32> = list_population(&folder).into_keys().collect();
             assert_eq!(measured, population, "{run}: every member is measured once");
         }
         for row in self.status() {

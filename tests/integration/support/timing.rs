@@ -7,7 +7,6 @@
 use std::process::Child;
 use std::time::{Duration, Instant};
 
-use mulstringfuzz::oracle::candidate::REFERENCE_SHARE;
 use mulstringfuzz::solver::installed::Solver;
 use mulstringfuzz::solver::process::{Interrupt, Limits};
 
@@ -16,6 +15,9 @@ use super::installed::solver;
 /// The guard against hangs: reaching it is a failure. The longest wait is for a CPU minute on a
 /// share of one core.
 pub(crate) const PATIENCE: Duration = Duration::from_mins(10);
+
+/// A reference is quick if it answers within the limit divided by this.
+pub(crate) const REFERENCE_SHARE: u32 = 10;
 
 /// The same work takes up to twice the CPU time on a core whose sibling is busy.
 const MARGIN: u32 = 3;

@@ -1,7 +1,8 @@
-//! Statistics against what `SciPy` said of the same samples (`statistics/record.py`).
+//! Statistics against what `SciPy` said of the same samples (`tests/statistics/record.py`).
 
-use mulstringfuzz::experiment::statistics::{a12, rank_sum};
 use serde::Deserialize;
+
+use super::{a12, rank_sum};
 
 #[derive(Deserialize)]
 struct Recorded {
@@ -19,8 +20,8 @@ struct Case {
 
 #[test]
 fn u_p_and_a12_agree_with_scipy() {
-    let recorded: Recorded = serde_json::from_str(include_str!("../../statistics/scipy.json"))
-        .expect("recorded samples");
+    let recorded: Recorded =
+        serde_json::from_str(include_str!("scipy.json")).expect("recorded samples");
     let mut tied = 0;
     for (number, case) in recorded.cases.iter().enumerate() {
         let Case { x, y, u, p, a12: effect } = case;
