@@ -25,6 +25,8 @@ mod experiments; // many runs and their tables
 mod migrations; // opens what earlier releases stored
 mod report; // runs → one HTML page with plots
 mod commands; // the command line, and the builders at the root
+#[doc(hidden)]
+pub mod fuzz_entries; // the private parsers, for the fuzz targets
 
 #[cfg(test)]
 #[path = "../tests/engine/mod.rs"]
@@ -52,9 +54,3 @@ pub use {
 
 #[doc(hidden)]
 pub use commands::program;
-#[doc(hidden)]
-pub use {
-    defects::oracle::optima::list_optima, defects::oracle::refusal::name_command,
-    defects::store::list_of_store, smt::text::log::as_one_script,
-    solvers::coverage::code::blocks_of_code,
-};

@@ -60,14 +60,5 @@ pub(crate) use task::{Outcome, Task};
 #[cfg(test)]
 pub(crate) use tests::examiner::{Confirm, ScriptedExaminer};
 
-/// The list of the store in a folder, or why it cannot be read. For the fuzz target of stored
-/// files.
-#[doc(hidden)]
-pub fn list_of_store(
-    folder: &std::path::Path,
-) -> Result<Option<String>, crate::support::storage::RecordError> {
-    Ok(Store::read(folder)?.map(|store| views::List::of(&store, None).markdown()))
-}
-
 #[cfg(test)]
 mod tests;

@@ -9,5 +9,4 @@ mod docs;
 mod operator_properties;
 mod smtlib_corpus;
 mod smtlib_properties;
-mod statistics;
 mod type_aware;

@@ -5,7 +5,6 @@
 pub(crate) mod coverage_program;
 pub(crate) mod experiment;
 pub(crate) mod faults;
-pub(crate) mod findings;
 pub(crate) mod fixture;
 pub(crate) mod folder;
 pub(crate) mod gcov;
@@ -15,6 +14,7 @@ pub(crate) mod own_process;
 pub(crate) mod program;
 pub(crate) mod regressions;
 pub(crate) mod shell_solver;
+pub(crate) mod stored;
 pub(crate) mod sweep;
 pub(crate) mod timing;
 pub(crate) mod tutorial;

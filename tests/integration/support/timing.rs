@@ -6,7 +6,6 @@
 
 use std::time::Duration;
 
-use mulstringfuzz::oracle::candidate::REFERENCE_SHARE;
 use mulstringfuzz::solver::installed::Solver;
 use mulstringfuzz::solver::process::{Interrupt, Limits};
 
@@ -14,6 +13,9 @@ use super::installed::solver;
 pub(crate) use super::waiting::{
     PATIENCE, has_ended, option, runs_after, wait_until, with_enough_time,
 };
+
+/// A reference is quick if it answers within the limit divided by this.
+pub(crate) const REFERENCE_SHARE: u32 = 10;
 
 /// The same work takes up to twice the CPU time on a core whose sibling is busy.
 const MARGIN: u32 = 3;
