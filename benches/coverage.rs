@@ -14,10 +14,10 @@ use std::process::{Command, Stdio};
 use std::time::Instant;
 
 use installed::{built, map_folder, script, text};
-use mulstringfuzz::coverage::{
+use msf_solvers::coverage::{
     Archive, CounterChannel, CoverageMap, CumulativeCoverage, FlowMap, Mode, reward,
 };
-use mulstringfuzz::solver::installed::Solver;
+use msf_solvers::solver::installed::Solver;
 use nix::sys::resource::{UsageWho, getrusage};
 
 /// Runs of each kind; of the tools that take seconds.

@@ -4,17 +4,17 @@
 
 use std::time::Duration;
 
-use mulstringfuzz::evaluate::individual::Timed;
-use mulstringfuzz::evaluate::time;
-use mulstringfuzz::generator::{Generator, Swarm};
-use mulstringfuzz::random::rng_for;
-use mulstringfuzz::smtlib::script::Script;
-use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::fragments::shared_fragment;
-use mulstringfuzz::solver::installed::Solver;
-use mulstringfuzz::solver::process::{Interrupt, Limits};
-use mulstringfuzz::solver::profile::SelfTest;
-use mulstringfuzz::solver::provision::{Cache, find, known_profiles};
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::time;
+use msf_smt::generator::{Generator, Swarm};
+use msf_support::random::rng_for;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::fragments::shared_fragment;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Interrupt, Limits};
+use msf_solvers::solver::profile::SelfTest;
+use msf_solvers::solver::provision::{Cache, find, known_profiles};
 use rayon::prelude::*;
 
 const SOLVERS: [&str; 6] =

@@ -4,14 +4,14 @@
 use divan::Bencher;
 use divan::counter::{BytesCount, ItemsCount};
 
-use mulstringfuzz::generator::layered::parameters::Parameters as LayeredParameters;
-use mulstringfuzz::generator::stringfuzz::recipes;
-use mulstringfuzz::generator::{Generator, Layered, Parameters, Preset, StringGenerator};
-use mulstringfuzz::random::rng_for;
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::fragment::Fragment;
-use mulstringfuzz::smtlib::printer::{PrintOptions, print, print_into};
-use mulstringfuzz::smtlib::script::Script;
+use msf_smt::generator::layered::parameters::Parameters as LayeredParameters;
+use msf_smt::generator::stringfuzz::recipes;
+use msf_smt::generator::{Generator, Layered, Parameters, Preset, StringGenerator};
+use msf_support::random::rng_for;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::printer::{PrintOptions, print, print_into};
+use msf_smt::smtlib::script::Script;
 
 fn main() {
     divan::main();

@@ -3,21 +3,21 @@
 use divan::Bencher;
 use divan::counter::ItemsCount;
 
-use mulstringfuzz::generator::{Parameters, StringGenerator};
-use mulstringfuzz::operator::Context;
-use mulstringfuzz::operator::mutation::{FuzzLiterals, MUTATORS, Mutator, mutate_once};
-use mulstringfuzz::operator::storm::assignment::Assignments;
-use mulstringfuzz::operator::storm::{Bounds, Pools, prepared};
-use mulstringfuzz::operator::stringfuzz::{NAMES, Options, transformers};
-use mulstringfuzz::operator::type_aware::{Seed, Settings, Way};
-use mulstringfuzz::random::{chance, rng_for};
-use mulstringfuzz::semantics::evaluate::{Evaluator, Limits};
-use mulstringfuzz::smtlib::canonical::canonical_hash;
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::fragment::Fragment;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
-use mulstringfuzz::smtlib::printer::{PrintOptions, print, print_into};
-use mulstringfuzz::smtlib::script::Script;
+use msf_smt::generator::{Parameters, StringGenerator};
+use msf_smt::operator::Context;
+use msf_smt::operator::mutation::{FuzzLiterals, MUTATORS, Mutator, mutate_once};
+use msf_smt::operator::storm::assignment::Assignments;
+use msf_smt::operator::storm::{Bounds, Pools, prepared};
+use msf_smt::operator::stringfuzz::{NAMES, Options, transformers};
+use msf_smt::operator::type_aware::{Seed, Settings, Way};
+use msf_support::random::{chance, rng_for};
+use msf_smt::semantics::evaluate::{Evaluator, Limits};
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::printer::{PrintOptions, print, print_into};
+use msf_smt::smtlib::script::Script;
 
 fn main() {
     divan::main();

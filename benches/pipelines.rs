@@ -24,12 +24,12 @@ use std::time::{Duration, Instant};
 
 use installed::{built, fragment, map_folder, random_scripts, solver};
 use median::median;
-use mulstringfuzz::config::parse_duration;
-use mulstringfuzz::evaluate::individual::{Individual, IndividualId, Origin};
-use mulstringfuzz::evaluate::{Evaluate, Evaluator, Fusion, Instrumented, Observe, evaluate_batch};
-use mulstringfuzz::smtlib::canonical::canonical_hash;
-use mulstringfuzz::solver::process::Interrupt;
-use mulstringfuzz::trace::{TraceLines, similarity};
+use msf_support::duration::parse_duration;
+use msf_solvers::evaluate::individual::{Individual, IndividualId, Origin};
+use msf_solvers::evaluate::{Evaluate, Evaluator, Fusion, Instrumented, Observe, evaluate_batch};
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::trace::{TraceLines, similarity};
 use naive::Naive;
 use paper_search::{CompareTraces, Search};
 

@@ -26,7 +26,7 @@ PAIRS = [("cvc5@1.4.2", "z3@5.4.2"), ("z3@5.5.0", "cvc5@1.4.2"), ("z3str3", "cvc
 SEEDS = [1, 2, 3]
 SEARCH_ALONE = ["--variant", "diverse", "--no-learn", "--no-confirm", "--no-triage", "--no-hunt"]
 TRIVIAL = '(declare-fun x () String)\n(assert (= x "a"))\n(check-sat)\n'
-# The preambles of src/solvers/solver/executor/preamble.rs: the header, the command, and the blanks behind a script.
+# The preambles of crates/solvers/src/solver/executor/preamble.rs: the header, the command, and the blanks behind a script.
 WARM_UP = {
     "z3": ("(set-logic QF_S)", "(define-sort |warm up| () Bool)", 2048),
     "cvc5": ("(set-logic QF_SLIA)", "(simplify true)", 0),
@@ -119,7 +119,7 @@ class Bench:
         header, command, blanks = WARM_UP["cvc5" if target["name"] == "cvc5" else "z3"]
         folder, library = self.scratch / f"floor-{target['name']}", self.scratch / "fork_server.so"
         folder.mkdir()
-        run("gcc", "-O2", "-shared", "-fPIC", ROOT / "launchers/fork_server.c", "-ldl", "-o", library)
+        run("gcc", "-O2", "-shared", "-fPIC", ROOT / "crates/solvers/launchers/fork_server.c", "-ldl", "-o", library)
         (folder / "instance.smt2").write_text((header + command).ljust(1 << 16))
         ours, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
         control = os.dup2(theirs.fileno(), 198)

@@ -1,7 +1,7 @@
 //! Trace logs: reading speed, and the similarity of pairs like those of a solver.
 
 use divan::counter::BytesCount;
-use mulstringfuzz::trace::{Trace, TraceLines, read_trace, similarity};
+use msf_solvers::trace::{Trace, TraceLines, read_trace, similarity};
 
 fn main() {
     divan::main();

@@ -20,9 +20,9 @@ use std::time::Instant;
 use gnu_diff::diff;
 use installed::{random_scripts, script, solver, text};
 use median::median;
-use mulstringfuzz::solver::installed::{RunOptions, Solver};
-use mulstringfuzz::solver::process::{Interrupt, Limits};
-use mulstringfuzz::trace::{Trace, TraceLines, common_lines, read_trace, similarity};
+use msf_solvers::solver::installed::{RunOptions, Solver};
+use msf_solvers::solver::process::{Interrupt, Limits};
+use msf_solvers::trace::{Trace, TraceLines, common_lines, read_trace, similarity};
 use nix::fcntl::{FcntlArg, fcntl};
 
 const SLOW: &str = "(assert (> (str.indexof \"kL?]q7mm4x\" t n) (str.to.int s)))";

@@ -17,7 +17,7 @@ major() {
         END { if (!other) print major }' || true
 }
 
-# `setup` chooses the same way (src/solvers/solver/provision/compiler.rs).
+# `setup` chooses the same way (crates/solvers/src/solver/provision/compiler.rs).
 need_gcc() {
     local compiler own
     for compiler in "${CXX:-g++}" g++ g++-1{5,4,3,2}; do

@@ -19,12 +19,12 @@ use crate::experiments::{Campaigns, Coverages, Hunts, Plan, Spec};
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::CheckpointRecord;
 use crate::fuzzing::record::{ObservationLog, read_lines, read_members, read_summary};
-use crate::fuzzing::status::Standing;
+use crate::commands::job::status::Standing;
 use crate::report::study::Run;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::coverage::{Archive, LineSlot};
-use crate::solvers::solver::statistics::statistics;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::coverage::{Archive, LineSlot};
+use msf_solvers::solver::statistics::statistics;
 
 /// Reads statistics, instantiations, stacks, optima and a refusal from what a solver printed.
 pub fn check_solver_output(output: &str, message: &str) {

@@ -14,11 +14,9 @@
 
 // It panics when standard error is gone; `say!` does not.
 #![warn(clippy::print_stderr)]
+#![warn(missing_docs, missing_debug_implementations, clippy::missing_errors_doc)]
 
 // A folder uses only those above it. ARCHITECTURE.md has the map.
-mod support; // small tools that know nothing of SMT
-mod smt; // scripts: reading, printing, evaluating, generating, mutating
-mod solvers; // getting, running and measuring solvers
 mod defects; // from a suspicious script to a bug report
 mod fuzzing; // the evolutionary search
 mod experiments; // many runs and their tables
@@ -38,18 +36,18 @@ pub use {
     fuzzing::campaign::{Feedback, Sample},
     fuzzing::record::format::Summary,
     fuzzing::search::Measured,
-    smt::generator::Generator,
-    smt::operator::Context as MutationContext,
-    smt::operator::mutation::{MutationResult, Mutator},
-    smt::smtlib::dialect::Dialect,
-    smt::smtlib::parser::{ParseError, ParseOptions, parse},
-    smt::smtlib::printer::{PrintError, PrintOptions, print},
-    smt::smtlib::script::{Command, Script},
-    smt::smtlib::term::{TermId, Terms},
-    solvers::solver::answer::Answer,
-    solvers::solver::installed::Solver,
-    solvers::solver::process::Interrupt,
-    support::random::{FuzzRng, below, pick},
+    msf_smt::generator::Generator,
+    msf_smt::operator::Context as MutationContext,
+    msf_smt::operator::mutation::{MutationResult, Mutator},
+    msf_smt::smtlib::dialect::Dialect,
+    msf_smt::smtlib::parser::{ParseError, ParseOptions, parse},
+    msf_smt::smtlib::printer::{PrintError, PrintOptions, print},
+    msf_smt::smtlib::script::{Command, Script},
+    msf_smt::smtlib::term::{TermId, Terms},
+    msf_solvers::solver::answer::Answer,
+    msf_solvers::solver::installed::Solver,
+    msf_solvers::solver::process::Interrupt,
+    msf_support::random::{FuzzRng, below, pick},
 };
 
 #[doc(hidden)]

@@ -18,7 +18,7 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: ~/.cache/mulstringfuzz
-          key: solvers-${{ hashFiles('src/solvers/solver/profiles.toml', 'gcov-tools/**', 'launchers/**') }}
+          key: solvers-${{ hashFiles('crates/solvers/src/solver/profiles.toml', 'gcov-tools/**', 'crates/solvers/launchers/**') }}
           restore-keys: solvers-
       - uses: actions/cache@v4
         with:

@@ -9,14 +9,14 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use mulstringfuzz::coverage::{CoverageMap, LineCounts, LineSlot};
-use mulstringfuzz::evaluate::individual::{Individual, Observation};
-use mulstringfuzz::evaluate::written::text_for;
-use mulstringfuzz::evaluate::{Evaluate, EvaluateError, Evaluator, Fusion, Observe};
-use mulstringfuzz::smtlib::script::Script;
-use mulstringfuzz::solver::installed::{RunOptions, Solver};
-use mulstringfuzz::solver::process::{Interrupt, Limits};
-use mulstringfuzz::trace::{Trace, TraceLines, read_trace};
+use msf_solvers::coverage::{CoverageMap, LineCounts, LineSlot};
+use msf_solvers::evaluate::individual::{Individual, Observation};
+use msf_solvers::evaluate::written::text_for;
+use msf_solvers::evaluate::{Evaluate, EvaluateError, Evaluator, Fusion, Observe};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::installed::{RunOptions, Solver};
+use msf_solvers::solver::process::{Interrupt, Limits};
+use msf_solvers::trace::{Trace, TraceLines, read_trace};
 use rustc_hash::{FxHashMap, FxHasher};
 
 use crate::gcov;

@@ -8,19 +8,19 @@ use std::sync::Arc;
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 
-use mulstringfuzz::evaluate::individual::{Evaluated, Individual, IndividualId, Origin};
-use mulstringfuzz::evaluate::{Evaluate, EvaluateError, evaluate_batch};
-use mulstringfuzz::generator::{Parameters, StringGenerator};
-use mulstringfuzz::operator::Context;
-use mulstringfuzz::operator::mutation::MUTATORS;
-use mulstringfuzz::operator::offspring::{Variation, offspring};
-use mulstringfuzz::random::rng_for;
-use mulstringfuzz::smtlib::canonical::canonical_hash;
-use mulstringfuzz::smtlib::fragment::Fragment;
-use mulstringfuzz::smtlib::script::Script;
-use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::process::Interrupt;
-use mulstringfuzz::trace::Trace;
+use msf_solvers::evaluate::individual::{Evaluated, Individual, IndividualId, Origin};
+use msf_solvers::evaluate::{Evaluate, EvaluateError, evaluate_batch};
+use msf_smt::generator::{Parameters, StringGenerator};
+use msf_smt::operator::Context;
+use msf_smt::operator::mutation::MUTATORS;
+use msf_smt::operator::offspring::{Variation, offspring};
+use msf_support::random::rng_for;
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::trace::Trace;
 use rayon::prelude::*;
 
 /// The paper's population size.

@@ -4,10 +4,10 @@
 
 use libfuzzer_sys::fuzz_target;
 use mulstringfuzz::fuzz_entries::{check_solver_output, check_values};
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
-use mulstringfuzz::solver::answer::{Answer, check_sat_answers};
-use mulstringfuzz::solver::process::{Exit, Run};
-use mulstringfuzz::solver::profile::{SolverSpec, Version};
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_solvers::solver::answer::{Answer, check_sat_answers};
+use msf_solvers::solver::process::{Exit, Run};
+use msf_solvers::solver::profile::{SolverSpec, Version};
 use mulstringfuzz_fuzz::byte_parts;
 
 const SCRIPT: &str =

@@ -3,10 +3,10 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::semantics::evaluate::{Evaluator, Limits};
-use mulstringfuzz::semantics::evidence;
-use mulstringfuzz::semantics::interpretation::Interpretation;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse_lenient};
+use msf_smt::semantics::evaluate::{Evaluator, Limits};
+use msf_smt::semantics::evidence;
+use msf_smt::semantics::interpretation::Interpretation;
+use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
 
 fuzz_target!(|text: &str| {
     let Ok(script) = parse_lenient(text, "fuzz", &ParseOptions::default()) else { return };

@@ -4,11 +4,11 @@
 use std::path::Path;
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::coverage::{CoverageMap, SourceFilter, gcda, gcno, read_data_folder};
+use msf_solvers::coverage::{CoverageMap, SourceFilter, gcda, gcno, read_data_folder};
 use mulstringfuzz_fuzz::{byte_parts, file, folder};
 
 fuzz_target!(|bytes: &[u8]| {
-    assert!(mulstringfuzz::blocks_of_code(bytes) <= bytes.len());
+    assert!(msf_solvers::coverage::code::blocks_of_code(bytes) <= bytes.len());
     let (notes, data) = byte_parts(bytes);
     let path = Path::new("fuzzed");
     if let Ok(data) = gcda::read(data, path) {

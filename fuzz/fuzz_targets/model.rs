@@ -3,11 +3,11 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::semantics::evaluate::{Evaluator, Limits};
-use mulstringfuzz::semantics::{evidence, model};
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
-use mulstringfuzz::smtlib::sort::Sort;
+use msf_smt::semantics::evaluate::{Evaluator, Limits};
+use msf_smt::semantics::{evidence, model};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::sort::Sort;
 
 /// A symbol of each kind.
 const SCRIPT: &str = "(declare-sort A 0)(declare-fun a () A)(declare-fun f (Int) Int)(declare-fun \

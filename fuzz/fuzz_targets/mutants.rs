@@ -3,13 +3,13 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::operator::type_aware::classes::Classes;
-use mulstringfuzz::operator::type_aware::{Seed, Settings, Way};
-use mulstringfuzz::random::rng_for;
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::fragment::Fragment;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
-use mulstringfuzz::smtlib::printer::{PrintOptions, print};
+use msf_smt::operator::type_aware::classes::Classes;
+use msf_smt::operator::type_aware::{Seed, Settings, Way};
+use msf_support::random::rng_for;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::printer::{PrintOptions, print};
 
 /// Steps of each chain: a mutant grows with each.
 const STEPS: u32 = 4;

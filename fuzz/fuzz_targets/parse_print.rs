@@ -4,17 +4,17 @@
 use std::collections::HashSet;
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::smtlib::canonical::canonical_hash;
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse, parse_all, parse_keeping, parse_lenient};
-use mulstringfuzz::smtlib::printer::{PrintOptions, print};
-use mulstringfuzz::smtlib::script::{Command, Script};
-use mulstringfuzz::smtlib::sort::Sort;
-use mulstringfuzz::smtlib::term::{Head, TermId};
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse, parse_all, parse_keeping, parse_lenient};
+use msf_smt::smtlib::printer::{PrintOptions, print};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::{Head, TermId};
 
 /// How to read a script.
 type Reader =
-    fn(&str, &str, &ParseOptions) -> Result<Script, mulstringfuzz::smtlib::parser::ParseError>;
+    fn(&str, &str, &ParseOptions) -> Result<Script, msf_smt::smtlib::parser::ParseError>;
 
 /// Whether another spelling changes what is read. Text that is kept as it is written may have
 /// string literals. An operator on a term of unknown sort may be of strings in one spelling
@@ -71,7 +71,7 @@ fn reads_back(script: &Script, read: Reader) {
 }
 
 fuzz_target!(|text: &str| {
-    assert_eq!(mulstringfuzz::as_one_script(text).lines().count(), text.lines().count());
+    assert_eq!(msf_smt::text::log::as_one_script(text).lines().count(), text.lines().count());
 
     let options = ParseOptions::default();
     let lenient = parse_lenient(text, "fuzz", &options);

@@ -7,11 +7,11 @@
 use std::fs;
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::coverage::{Archive, Covered, LineCounts};
+use msf_solvers::coverage::{Archive, Covered, LineCounts};
 use mulstringfuzz::fuzz_entries::{
     check_checkpoint, check_checkpoint_head, check_log, check_results, check_status,
 };
-use mulstringfuzz::record::names;
+use msf_support::storage::names;
 use mulstringfuzz_fuzz::{byte_parts, file, folder};
 use sha2::{Digest, Sha256};
 

@@ -4,7 +4,7 @@
 
 use libfuzzer_sys::fuzz_target;
 use mulstringfuzz::fuzz_entries::{check_config, check_experiment, check_run};
-use mulstringfuzz::solver::profile::{Profile, Profiles, SolverSpec};
+use msf_solvers::solver::profile::{Profile, Profiles, SolverSpec};
 use mulstringfuzz_fuzz::{file, folder};
 
 fuzz_target!(|bytes: &[u8]| {

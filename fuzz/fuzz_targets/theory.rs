@@ -3,8 +3,8 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::smtlib::signature::table;
-use mulstringfuzz::smtlib::sort::Sort;
+use msf_smt::smtlib::signature::table;
+use msf_smt::smtlib::sort::Sort;
 
 fuzz_target!(|text: &str| {
     let extended = match table().extended(text, "fuzz") {

@@ -5,7 +5,7 @@
 use std::io::Read;
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::trace::{Trace, TraceLines, common_lines, read_trace, similarity};
+use msf_solvers::trace::{Trace, TraceLines, common_lines, read_trace, similarity};
 use mulstringfuzz_fuzz::byte_parts;
 
 /// Hands out a few bytes at a time.

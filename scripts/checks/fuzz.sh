@@ -55,10 +55,10 @@ seed() {
         cp tests/corpus/*.smt2 "$corpora/$target"
         pieces "$target" 8 tests/data/ground_terms/*.smt2
         ;;
-    theory) pieces theory 10 src/smt/smtlib/theories/*.smt2 ;;
+    theory) pieces theory 10 crates/smt/src/smtlib/theories/*.smt2 ;;
     settings)
         cp experiments/*.toml "$corpora/settings"
-        pieces settings 40 src/solvers/solver/profiles.toml
+        pieces settings 40 crates/solvers/src/solver/profiles.toml
         ;;
     gcno) compiled_notes ;;
     esac
@@ -69,7 +69,7 @@ dictionary() {
     local words
     case $1 in
     parse_print | evaluate | model | mutants | theory)
-        words=$(sed 's/;.*//' src/smt/smtlib/theories/*.smt2 | grep -oE '[^() ]{2,}'
+        words=$(sed 's/;.*//' crates/smt/src/smtlib/theories/*.smt2 | grep -oE '[^() ]{2,}'
             sed 's/;.*//' tests/corpus/*.smt2 fuzz/seeds/model/* | grep -oE '\([a-z!_][a-z-]*' | tr -d '(')
         ;;
     *) words=$(cat "fuzz/seeds/$1"/* 2>/dev/null | grep -aoE '[A-Za-z_:-]{3,}' || true) ;;

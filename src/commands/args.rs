@@ -14,8 +14,8 @@ use crate::commands::exit::Status;
 use crate::commands::job::guard::bisect::Bisect;
 use crate::commands::job::guard::export::Export;
 use crate::commands::job::guard::regress::Regress;
-use crate::solvers::solver::executor::Choice;
-use crate::solvers::solver::process::Interrupt;
+use msf_solvers::solver::executor::Choice;
+use msf_solvers::solver::process::Interrupt;
 
 /// What `--help` prints below the options.
 pub(crate) const EXIT_CODES: &str = "\

@@ -16,8 +16,8 @@ use parking_lot::Mutex;
 
 use crate::fuzzing::campaign::{Doing, Monitor, Progress, Usage};
 use crate::fuzzing::record::format::GenerationRow;
-use crate::solvers::evaluate::individual::Evaluated;
-use crate::support::stderr::{say, tells_progress};
+use msf_solvers::evaluate::individual::Evaluated;
+use msf_support::stderr::{say, tells_progress};
 pub use hunting::HuntStatus;
 use panel::plain_line;
 use screen::{Screen, Shared};
@@ -61,7 +61,7 @@ impl Console {
     /// A console for so many jobs; silent if nobody wants to see progress.
     pub fn new(jobs: usize) -> Self {
         let standing = Shared::default();
-        standing.lock().evaluating = vec![false; crate::support::threads::bounded(jobs)];
+        standing.lock().evaluating = vec![false; msf_support::threads::bounded(jobs)];
         let view = if !tells_progress() {
             View::Silent
         } else if is_terminal() {

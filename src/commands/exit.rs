@@ -2,12 +2,12 @@
 
 use crate::defects::oracle::OracleError;
 use crate::experiments::ExperimentError;
-use crate::solvers::evaluate::EvaluateError;
-use crate::solvers::solver::process::ProcessError;
-use crate::solvers::solver::profile::ProfileError;
-use crate::solvers::solver::provision::ProvisionError;
-use crate::support::failure::{ChildFailed, NotWritten, SolverUnusable};
-use crate::support::storage::RecordError;
+use msf_solvers::evaluate::EvaluateError;
+use msf_solvers::solver::process::ProcessError;
+use msf_solvers::solver::profile::ProfileError;
+use msf_solvers::solver::provision::ProvisionError;
+use msf_support::failure::{ChildFailed, NotWritten, SolverUnusable};
+use msf_support::storage::RecordError;
 
 /// How a verb ended without an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

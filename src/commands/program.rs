@@ -6,9 +6,9 @@ use super::args::CommandLine;
 use super::cmd;
 use super::cmd::output::StandardOutput;
 use super::exit::{self, Status};
-use crate::solvers::solver::process::Interrupt;
-use crate::support::failure::{self, AlreadyReported};
-use crate::support::stderr;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::failure::{self, AlreadyReported};
+use msf_support::stderr;
 
 /// The definition of the command line.
 pub fn command() -> clap::Command {

@@ -25,7 +25,7 @@ pub(crate) use series::{Demand, Point, Series};
 pub(crate) use timer::SolverTimer;
 
 #[cfg(doc)]
-use crate::smt::template::Template;
+use msf_smt::template::Template;
 
 type Result<T> = std::result::Result<T, crate::defects::oracle::OracleError>;
 

@@ -18,13 +18,13 @@ use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::model::has_option_of_meaning;
 use crate::defects::oracle::omissions::Adaptation;
 use crate::defects::oracle::prover::Prover;
-use crate::smt::semantics::interpretation::Interpretation;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::{is_starved, ran_out};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::isolate::isolated;
+use msf_smt::semantics::interpretation::Interpretation;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::runtime::{is_starved, ran_out};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::isolate::isolated;
 use row::Run;
 
 /// What makes a solver bad on an instance.
@@ -92,7 +92,7 @@ const DONE: &str = "done";
 pub struct Cell {
     /// The answer's name, as in `evaluations.csv`; [`INTERNAL_ERROR`] if this program itself
     /// failed.
-    #[serde(deserialize_with = "crate::smt::smtlib::symbol::interned")]
+    #[serde(deserialize_with = "msf_smt::smtlib::symbol::interned")]
     pub result: &'static std::primitive::str,
     /// The solver's message, where the answer has one.
     pub detail: String,
@@ -254,7 +254,7 @@ impl Matrix {
                 .take_if(|_| measure == Measure::Time && has_option_of_meaning(&subject.script))
                 .is_some()
             {
-                crate::support::note::on_script(&format!(
+                msf_support::note::on_script(&format!(
                     "{}: an option changes what it means, so different answers are no \
                      contradiction",
                     subject.name

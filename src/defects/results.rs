@@ -16,7 +16,7 @@ pub(crate) use scripts::{is_standard_input, scripts_at};
 
 use crate::defects::hunt::outcome::names::{FINDING_JSON, FINDINGS, HUNT};
 use crate::defects::store::views::{CLUSTERS, INSTANCE, JSON, PROBABLE, RECORD, REPORT_JSON};
-use crate::support::storage::{names, version};
+use msf_support::storage::{names, version};
 
 /// A witness lies so deep below a store at most: `RUN/triage/clusters/NNN/witnesses/FILE`.
 const DEEPEST_WITNESS: usize = 5;

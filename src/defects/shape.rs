@@ -1,8 +1,8 @@
 //! Which scripts are equal up to names and literals.
 
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
 
 /// The shape of a script: equal for scripts that are the same up to names, literals, widths of
 /// bit-vectors and other indices, the logic, and on which side of an equation its literal stands.

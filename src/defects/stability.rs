@@ -13,10 +13,10 @@ use super::oracle::forms::{Change, Form};
 use super::oracle::judge::Judge;
 use super::oracle::judge::thresholds::clearly_within;
 use super::oracle::prover::Prover;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 /// The result of `matrix --perturb`. The fields are the keys of its JSON.
 #[derive(Debug, Serialize)]

@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 
 use include_dir::{Dir, include_dir};
 
-use crate::solvers::solver::provision::Cache;
-use crate::support::failure::NotWritten;
-use crate::support::storage::write_atomically;
+use msf_solvers::solver::provision::Cache;
+use msf_support::failure::NotWritten;
+use msf_support::storage::write_atomically;
 
 static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/experiments");
 

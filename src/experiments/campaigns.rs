@@ -19,9 +19,9 @@ use super::{
 };
 use crate::fuzzing::config::{ConfirmSettings, RunConfig, RunOptions};
 use crate::fuzzing::search::Variant;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, ProvisionError, find, known_profiles};
-use crate::support::failure::SolverUnusable;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::{Cache, ProvisionError, find, known_profiles};
+use msf_support::failure::SolverUnusable;
 
 /// A guess at the CPU time of a census, as a share of the search's.
 const CENSUS_SHARE: f64 = 0.4;

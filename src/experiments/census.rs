@@ -7,8 +7,8 @@ use std::path::Path;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::store::CountedCause;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::storage::{RecordError, names, read_json};
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::storage::{RecordError, names, read_json};
 
 /// `[census]` in a specification.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 
 use super::state::{Phase, TaskState};
-use crate::solvers::coverage::{CoverageTotals, Covered};
-use crate::support::storage::{RecordError, RunDirectory, read_json, write_atomically};
+use msf_solvers::coverage::{CoverageTotals, Covered};
+use msf_support::storage::{RecordError, RunDirectory, read_json, write_atomically};
 
 /// Where it is and what it covered so far: [`Progress`] as one line of JSON, then
 /// [`Covered::encode`]. One file, so that the numbers and the set are of the same moment, whenever

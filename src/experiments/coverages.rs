@@ -13,9 +13,9 @@ use super::ExperimentError;
 use super::arm::Arm;
 use crate::defects::hunt::choices::{MUTANT_LIMIT, StrategyName};
 use crate::fuzzing::config::absolute;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration;
-use crate::support::random::{choose_front, rng_for};
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration;
+use msf_support::random::{choose_front, rng_for};
 
 /// Mutants of each seed, unless the specification says otherwise: that of the paper.
 const MUTANTS: u32 = 10;

@@ -11,7 +11,7 @@ use super::ExperimentError;
 use crate::defects::reports::Member;
 use crate::fuzzing::record::format::EvaluationRow;
 use crate::fuzzing::record::{Lesson, read_defects, read_lessons};
-use crate::support::storage::{names, read_json, read_rows};
+use msf_support::storage::{names, read_json, read_rows};
 
 /// When the confirmed defects of one run were found, in CPU seconds that the search was charged
 /// with.
@@ -170,7 +170,7 @@ mod tests {
     fn lessons_are_paid_for_before_the_generation_that_they_decide() {
         let row = |id: u32, generation: u32, charged: f64| {
             let text = format!("{id},{generation},0,,,,,0,,0,0,,,0,0,,,,true,,9,,,{charged}");
-            let header = <EvaluationRow as crate::support::storage::Row>::COLUMNS.join(",");
+            let header = <EvaluationRow as msf_support::storage::Row>::COLUMNS.join(",");
             let table = format!("{header}\n{text}\n");
             csv::Reader::from_reader(table.as_bytes()).deserialize().next().unwrap().unwrap()
         };

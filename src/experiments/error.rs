@@ -3,12 +3,11 @@
 use std::path::PathBuf;
 
 use crate::fuzzing::config::ConfigError;
-use crate::solvers::solver::process::ProcessError;
-use crate::support::storage::RecordError;
+use msf_solvers::solver::process::ProcessError;
+use msf_support::storage::RecordError;
 
 /// An experiment that cannot be read, run or tabulated.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum ExperimentError {
     /// A file cannot be read.
     #[error("cannot read {path}: {source}")]

@@ -7,13 +7,13 @@ use std::path::{Path, PathBuf};
 use super::ExperimentError;
 use super::plan::{Plan, Task};
 use super::state::{Phase, TaskState};
-use crate::support::storage::file::is_unfinished;
-use crate::support::storage::{RecordError, RunDirectory, version, write_atomically};
+use msf_support::storage::file::is_unfinished;
+use msf_support::storage::{RecordError, RunDirectory, version, write_atomically};
 
 /// The names in an experiment's folder.
 pub mod names {
     /// The plan: everything that decides the runs.
-    pub const PLAN: &str = crate::support::storage::names::EXPERIMENT;
+    pub const PLAN: &str = msf_support::storage::names::EXPERIMENT;
     /// `ARM/NNN`, of hunts `ARM/DEFECT/NNN`, a run directory each.
     pub const RUNS: &str = "runs";
     /// The tables as Markdown, CSV and LaTeX.

@@ -13,11 +13,11 @@ use anyhow::{bail, ensure};
 use super::scored::{RUN, TIMES};
 use super::task::TaskRun;
 use crate::defects::oracle::OracleError;
-use crate::solvers::solver::process::{self, Command, Interrupt, Limits};
-use crate::support::duration::format_duration;
-use crate::support::storage::file::remove_folder;
-use crate::support::storage::names::DEFECTS;
-use crate::support::storage::write_atomically;
+use msf_solvers::solver::process::{self, Command, Interrupt, Limits};
+use msf_support::duration::format_duration;
+use msf_support::storage::file::remove_folder;
+use msf_support::storage::names::DEFECTS;
+use msf_support::storage::write_atomically;
 
 const POLL: Duration = Duration::from_millis(250);
 

@@ -11,9 +11,9 @@ use super::state::{Phase, TaskState};
 use crate::defects::hunt::outcome::{Outcome, names};
 use crate::defects::hunt::size::InstanceSize;
 use crate::defects::oracle::correctness::Kind;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::solvers::solver::answer::crash::place_of_crash;
-use crate::support::storage::{RecordError, RunDirectory, read_json, write_atomically};
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_solvers::solver::answer::crash::place_of_crash;
+use msf_support::storage::{RecordError, RunDirectory, read_json, write_atomically};
 
 /// The folder of the hunt.
 const HUNT: &str = "hunt";

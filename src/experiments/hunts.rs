@@ -19,11 +19,11 @@ use crate::defects::hunt::choices::{INCREMENTAL, INSTANCES, Minimise, StrategyNa
 use crate::defects::oracle::correctness::Kind;
 use crate::defects::reduce::strategy::Strategy;
 use crate::fuzzing::config::absolute;
-use crate::smt::generator::layered::parameters::Parameters;
-use crate::smt::generator::{PRESETS, Preset};
-use crate::smt::operator::storm::Bounds;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration;
+use msf_smt::generator::layered::parameters::Parameters;
+use msf_smt::generator::{PRESETS, Preset};
+use msf_smt::operator::storm::Bounds;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration;
 
 /// A defect that all arms hunt for.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

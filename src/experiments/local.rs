@@ -10,9 +10,9 @@ use std::time::{Duration, Instant};
 use parking_lot::Mutex;
 
 use super::{ExperimentError, ExperimentFolder, Overview, Phase, Standing};
-use crate::solvers::solver::executor::Choice;
-use crate::solvers::solver::process::{Command, Exit, Interrupt, Limits, Run, Stopped, run};
-use crate::support::storage::RunDirectory;
+use msf_solvers::solver::executor::Choice;
+use msf_solvers::solver::process::{Command, Exit, Interrupt, Limits, Run, Stopped, run};
+use msf_support::storage::RunDirectory;
 
 /// What runs a task.
 #[derive(Clone, Debug)]
@@ -96,7 +96,7 @@ impl Local {
         let queue = Mutex::new(waiting.collect());
         let failures = Mutex::new(Vec::new());
         let worked = std::thread::scope(|scope| {
-            let jobs = crate::support::threads::bounded(self.jobs);
+            let jobs = msf_support::threads::bounded(self.jobs);
             let workers: Vec<_> = (0..jobs)
                 .map(|_| scope.spawn(|| self.work(folder, &queue, &failures, interrupt)))
                 .collect();

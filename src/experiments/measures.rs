@@ -8,8 +8,8 @@ use super::triage::Triaged;
 use crate::defects::oracle::candidate::is_quick_as_recorded;
 use crate::fuzzing::record::format::{GenerationRow, ResultRow, Summary};
 use crate::fuzzing::record::read_summary;
-use crate::solvers::evaluate::runtime::ran_out_as_recorded;
-use crate::support::storage::{RecordError, names, read_rows};
+use msf_solvers::evaluate::runtime::ran_out_as_recorded;
+use msf_support::storage::{RecordError, names, read_rows};
 
 /// What one run came to. Means are over the result set.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -17,7 +17,7 @@ use super::{
     HuntSettings, Hunts, Plan, Spec, TriageSettings,
 };
 use crate::fuzzing::config::RunOptions;
-use crate::support::duration;
+use msf_support::duration;
 
 /// The keys of `experiment.toml`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

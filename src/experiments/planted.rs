@@ -22,7 +22,7 @@ use serde::{Deserialize, Serialize};
 use super::plan_file::PlanFile;
 use super::spec::{Document, scale_named};
 use super::{Arm, ExperimentError};
-use crate::support::duration;
+use msf_support::duration;
 
 /// The names in the folder of such an experiment.
 pub(crate) mod names {

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 use super::plan_file::PlanFile;
 use super::spec::{Document, scale_named};
 use super::{Arm, ExperimentError};
-use crate::support::duration;
+use msf_support::duration;
 use feature::Feature;
 
 /// In the folder of a run: what became of each report.

@@ -9,11 +9,11 @@ use super::task::TaskRun;
 use super::{ExperimentError, Phase, TaskState};
 use crate::defects::store::views::{PROBABLE, WITNESSES};
 use crate::fuzzing::config::absolute;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::evaluate::time;
-use crate::solvers::solver::installed::Solver;
-use crate::support::storage::RunDirectory;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::runtime::ran_out;
+use msf_solvers::evaluate::time;
+use msf_solvers::solver::installed::Solver;
+use msf_support::storage::RunDirectory;
 
 /// In the folder of a run: what `fuzz` writes.
 pub(crate) const RUN: &str = "run";

@@ -20,7 +20,7 @@ use super::plan_file::PlanFile;
 use super::triage::TriageSettings;
 use crate::fuzzing::config::RunOptions;
 use crate::fuzzing::config::absolute;
-use crate::support::duration;
+use msf_support::duration;
 pub(super) use document::Document;
 
 /// How large an experiment is.

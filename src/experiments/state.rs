@@ -7,7 +7,7 @@ use super::ExperimentError;
 use super::triage::Triaged;
 use crate::fuzzing::record::format::{GenerationRow, ResultRow};
 use crate::fuzzing::record::{read_population, read_summary};
-use crate::support::storage::{RunDirectory, names, read_last_row, read_rows};
+use msf_support::storage::{RunDirectory, names, read_last_row, read_rows};
 
 /// What is done of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -184,7 +184,7 @@ mod tests {
         )
         .unwrap();
         assert_eq!(phase(), Phase::Measuring);
-        let header = <ResultRow as crate::support::storage::Row>::COLUMNS.join(",");
+        let header = <ResultRow as msf_support::storage::Row>::COLUMNS.join(",");
         let measured = |rows: &str| {
             std::fs::write(root.join(names::RESULT_SET), format!("{header}\n{rows}")).unwrap();
         };

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::experiments::slurm::{InQueue, Queue, Stage};
 use crate::experiments::{ExperimentFolder, Overview, Phase, Plan, Standing};
-use crate::support::duration::format_duration;
+use msf_support::duration::format_duration;
 
 /// The experiment, for scripts.
 #[derive(Debug, Serialize)]

@@ -12,12 +12,12 @@ use crate::defects::oracle::OracleError;
 use crate::defects::reports::List;
 use crate::defects::store::CountedCause;
 use crate::fuzzing::config::RunOptions;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::EvaluateError;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::storage::RunDirectory;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::EvaluateError;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::storage::RunDirectory;
 
 /// What the subcommands do, as far as runs need it. The command line hands it in.
 pub(crate) trait Jobs {

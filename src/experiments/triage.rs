@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 use super::ExperimentError;
 use crate::defects::reports::List;
 use crate::fuzzing::config::Stop;
-use crate::support::duration;
-use crate::support::storage::{names, read_json};
+use msf_support::duration;
+use msf_support::storage::{names, read_json};
 
 /// What a triage may spend; a key that is absent is left to the next source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -7,10 +7,10 @@ use anyhow::ensure;
 
 use crate::defects::explain::function_of;
 use crate::fuzzing::search::reach::CodeMap;
-use crate::solvers::coverage::code::{Code, Function};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::{Breakpoints, Interrupt, Limits};
+use msf_solvers::coverage::code::{Code, Function};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Breakpoints, Interrupt, Limits};
 
 /// CPU seconds for a trivial script with all breakpoints.
 const TRIAL_SECONDS: f64 = 20.0;

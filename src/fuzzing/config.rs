@@ -32,10 +32,10 @@ use crate::defects::store::Setting;
 use crate::fuzzing::screen::Rungs;
 use crate::fuzzing::search::Variant;
 use crate::fuzzing::search::design::{Blocks, Scripts};
-use crate::smt::generator::{self, general::parts};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::solvers::evaluate::Fusion;
-use crate::solvers::trace::TraceLines;
+use msf_smt::generator::{self, general::parts};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_solvers::evaluate::Fusion;
+use msf_solvers::trace::TraceLines;
 
 /// Everything that decides a run, resolved.
 #[derive(Clone, Debug, PartialEq)]

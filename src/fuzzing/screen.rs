@@ -22,14 +22,14 @@ use crate::defects::oracle::caveats::is_beyond_judgement;
 use crate::defects::oracle::prover::Question;
 use crate::defects::oracle::references::References;
 use crate::defects::oracle::suspicion::Suspicion;
-use crate::solvers::evaluate::behaviour::Behaviour;
-use crate::solvers::evaluate::individual::{Individual, Observation, Screened, Timed};
-use crate::solvers::evaluate::runtime::is_valid;
-use crate::solvers::evaluate::written::text_for;
-use crate::solvers::evaluate::{EvaluateError, Observe, Observed};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::{Breakpoints, Interrupt, Pause};
+use msf_solvers::evaluate::behaviour::Behaviour;
+use msf_solvers::evaluate::individual::{Individual, Observation, Screened, Timed};
+use msf_solvers::evaluate::runtime::is_valid;
+use msf_solvers::evaluate::written::text_for;
+use msf_solvers::evaluate::{EvaluateError, Observe, Observed};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Breakpoints, Interrupt, Pause};
 
 /// The references are asked about one of so many `unsat` answers. Between versions of one solver,
 /// that also holds for `sat` answers whose model our evaluator has not confirmed.

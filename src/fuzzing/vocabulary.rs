@@ -8,16 +8,16 @@ use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::model::has_option_of_meaning;
-use crate::smt::generator::general::{Settings, Vocabulary, parts::Part};
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
-use crate::solvers::evaluate::written::{text_for, undecided_operator};
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::{Interrupt, Limits, ProcessError};
-use crate::solvers::solver::settings::Setting;
-use crate::support::storage::{RecordError, RunDirectory, read_json};
+use msf_smt::generator::general::{Settings, Vocabulary, parts::Part};
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_solvers::evaluate::written::{text_for, undecided_operator};
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Interrupt, Limits, ProcessError};
+use msf_solvers::solver::settings::Setting;
+use msf_support::storage::{RecordError, RunDirectory, read_json};
 
 /// CPU seconds for a trial, beyond twice those of a trivial script.
 const TRIAL_SECONDS: f64 = 0.03;

@@ -10,7 +10,7 @@ use crate::fuzzing::config::{Added, RunConfig, RunOptions, Screening};
 use crate::fuzzing::record::check_ladder;
 use crate::fuzzing::screen::Rungs;
 use crate::fuzzing::search::Variant;
-use crate::support::storage::{RecordError, names};
+use msf_support::storage::{RecordError, names};
 
 const SCREENING_FILE: &str = "screening.toml";
 

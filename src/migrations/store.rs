@@ -24,9 +24,9 @@ use crate::defects::store::{
     Setting, Signature, Store, Stored,
 };
 use crate::fuzzing::record::{read_lessons, read_records};
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Script;
-use crate::support::storage::{RecordError, names, read_json};
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Script;
+use msf_support::storage::{RecordError, names, read_json};
 
 /// What is needed of a defect in the `triage.json` of any format.
 #[derive(Deserialize)]

@@ -6,7 +6,7 @@ use super::study::{Distinct, Run, Study};
 use crate::defects::reports::{CauseReport, Fold};
 use crate::defects::store::{OfRun, Signature, across_runs};
 use crate::fuzzing::record::format::DefectState;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::parser::{ParseOptions, parse};
 
 /// A defect of one run.
 #[derive(Clone, Debug)]

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use super::figure::png::PngError;
 use crate::experiments::ExperimentError;
 use crate::fuzzing::config::ConfigError;
-use crate::support::storage::RecordError;
+use msf_support::storage::RecordError;
 
 /// A report that cannot be made.
 #[derive(Debug, thiserror::Error)]

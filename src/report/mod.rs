@@ -22,7 +22,7 @@ use crate::defects::compare::Compared;
 use crate::defects::explain::Growth;
 use crate::defects::matrix::Matrix;
 use crate::defects::reports::growth::GrowthReport;
-use crate::support::storage::{RecordError, write_atomically};
+use msf_support::storage::{RecordError, write_atomically};
 use figure::Figure;
 use figure::png;
 use figure::svg::{self, Styles};

@@ -7,7 +7,7 @@ use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::reports::CauseReport;
 use crate::defects::store::views::REPORT_JSON;
-use crate::support::storage::read_json;
+use msf_support::storage::read_json;
 
 /// Versions, or the names of builds that have none.
 #[derive(Debug, Default, PartialEq)]

@@ -13,7 +13,7 @@ mod teacher;
 #[path = "../integration/support"]
 #[allow(dead_code, reason = "the integration tests use the rest")]
 mod support {
-    use crate::support::random;
+    use msf_support::random;
 
     pub(super) mod faults;
     mod fixture;

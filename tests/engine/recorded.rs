@@ -6,7 +6,7 @@ use std::path::Path;
 
 use super::scripted::{Options, config, read, run};
 use crate::report::{self, Written};
-use crate::support::storage::names;
+use msf_support::storage::names;
 
 /// The limit at which result sets were measured again, CPU seconds.
 const RESULT_LIMIT: f64 = 10.0;

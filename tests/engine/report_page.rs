@@ -10,7 +10,7 @@ use super::recorded::{
 };
 use super::support::sweep::Sweep;
 use crate::report::ReportError;
-use crate::support::storage::names;
+use msf_support::storage::names;
 
 /// Every plot, with the titles of its axes.
 const FIGURES: [(&str, &[&str]); 15] = [

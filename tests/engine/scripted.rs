@@ -17,21 +17,21 @@ use crate::fuzzing::campaign::{
 };
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{Environment, LineTable};
-use crate::fuzzing::record::{OBSERVATION_LOG, ObservationLog, Recorder, read_config, read_lines};
-use crate::migrations::run_campaign;
-use crate::smt::generator::general::General;
-use crate::smt::generator::stringfuzz::Stringbreak;
-use crate::smt::generator::{Generator, Grammar, Parameters, StringGenerator, Swarm};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::coverage::{LineCounts, LineSlot};
-use crate::solvers::evaluate::individual::{Individual, Observation, Timed};
-use crate::solvers::evaluate::{Evaluate, EvaluateError};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::trace::{TraceLines, read_trace, similarity};
-use crate::support::storage::{RunDirectory, names};
+use crate::fuzzing::record::{OBSERVATION_LOG, ObservationLog, Recorder, read_lines};
+use crate::migrations::{read_config, run_campaign};
+use msf_smt::generator::general::General;
+use msf_smt::generator::stringfuzz::Stringbreak;
+use msf_smt::generator::{Generator, Grammar, Parameters, StringGenerator, Swarm};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::coverage::{LineCounts, LineSlot};
+use msf_solvers::evaluate::individual::{Individual, Observation, Timed};
+use msf_solvers::evaluate::{Evaluate, EvaluateError};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::trace::{TraceLines, read_trace, similarity};
+use msf_support::storage::{RunDirectory, names};
 
 /// The dialect of the scripted solver.
 const DIALECT: Dialect = Dialect::SmtLib25;

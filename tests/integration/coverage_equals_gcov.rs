@@ -8,12 +8,12 @@ use std::os::unix::process::ExitStatusExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
-use mulstringfuzz::coverage::{
+use msf_solvers::coverage::{
     CounterChannel, CoverageError, CoverageMap, CumulativeCoverage, FlowMap, SourceFilter,
     read_data_folder, write_data_folder,
 };
-use mulstringfuzz::solver::process::Interrupt;
-use mulstringfuzz::solver::provision::preload_library;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::provision::preload_library;
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
@@ -373,7 +373,7 @@ fn programs_that_share_nothing_are_told_apart() {
         [inherited.as_raw_fd().to_string(), "99999999999".to_owned(), "x".to_owned(), String::new()]
     {
         let mut command = Command::new(program.path().join("shared"));
-        command.env(mulstringfuzz::coverage::COUNTERS_VARIABLE, &value).env_remove("POINT");
+        command.env(msf_solvers::coverage::COUNTERS_VARIABLE, &value).env_remove("POINT");
         assert!(command.status().expect("it ends").success(), "{value}");
     }
     assert_eq!(std::fs::read_to_string(file.path()).expect("readable"), "precious");

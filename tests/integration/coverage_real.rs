@@ -8,15 +8,15 @@
 
 use std::time::Duration;
 
-use mulstringfuzz::coverage::{
+use msf_solvers::coverage::{
     CounterChannel, Counters, CoverageMap, CumulativeCoverage, FlowMap, SourceFilter,
     write_data_folder,
 };
-use mulstringfuzz::evaluate::{Fusion, Instrumented, Observe};
-use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::installed::{RunOptions, Solver};
-use mulstringfuzz::solver::process::{Interrupt, Limits};
-use mulstringfuzz::solver::profile::CounterSource;
+use msf_solvers::evaluate::{Fusion, Instrumented, Observe};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::{RunOptions, Solver};
+use msf_solvers::solver::process::{Interrupt, Limits};
+use msf_solvers::solver::profile::CounterSource;
 
 use crate::support::gcov::flow::{assert_same_flow, gcov_flow_of};
 use crate::support::gcov::{assert_same, table};

@@ -4,15 +4,15 @@
 use std::sync::LazyLock;
 use std::time::Duration;
 
-use mulstringfuzz::coverage::read_data_folder;
-use mulstringfuzz::evaluate::complexity::complexity;
-use mulstringfuzz::evaluate::individual::{Observation, Timed};
-use mulstringfuzz::evaluate::{Evaluator, Fusion, Instrumented, Observe, runtime};
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::printer::{self, PrintOptions};
-use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::process::Interrupt;
-use mulstringfuzz::trace::{TraceLines, similarity};
+use msf_solvers::coverage::read_data_folder;
+use msf_solvers::evaluate::complexity::complexity;
+use msf_solvers::evaluate::individual::{Observation, Timed};
+use msf_solvers::evaluate::{Evaluator, Fusion, Instrumented, Observe, runtime};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::printer::{self, PrintOptions};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::trace::{TraceLines, similarity};
 
 use crate::support::folder::Folder;
 use crate::support::installed::{built, map_folder, script, solver, text};

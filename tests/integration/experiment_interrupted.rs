@@ -6,7 +6,7 @@ use std::os::unix::process::CommandExt;
 use std::path::PathBuf;
 use std::process::{Child, ExitStatus};
 
-use mulstringfuzz::record::{RunDirectory, names};
+use msf_support::storage::{RunDirectory, names};
 use nix::sys::signal::{Signal, kill, killpg};
 use nix::unistd::Pid;
 

@@ -3,11 +3,11 @@
 
 use std::time::Duration;
 
-use mulstringfuzz::coverage::FunctionTable;
-use mulstringfuzz::evaluate::{Fusion, Instrumented, Observe};
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::printer::{self, PrintOptions};
-use mulstringfuzz::solver::process::Interrupt;
+use msf_solvers::coverage::FunctionTable;
+use msf_solvers::evaluate::{Fusion, Instrumented, Observe};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::printer::{self, PrintOptions};
+use msf_solvers::solver::process::Interrupt;
 use serde_json::Value;
 
 use crate::support::folder::{Folder, has};
@@ -118,7 +118,7 @@ fn the_lines_of_all_functions_make_the_lines_of_the_run() {
     let lines = map.line_counts(&counters);
     let of_functions =
         map.function_counts(&counters).flat_map(|(_, lines)| lines.iter().collect::<Vec<_>>());
-    assert_eq!(of_functions.collect::<mulstringfuzz::coverage::LineCounts>(), lines);
+    assert_eq!(of_functions.collect::<msf_solvers::coverage::LineCounts>(), lines);
     // Every function that ran has a name and a place.
     for (function, _) in map.function_counts(&counters) {
         let found = table.get(function).expect("in the table");

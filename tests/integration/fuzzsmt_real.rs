@@ -1,16 +1,16 @@
 //! Formulas in layers, shown to the real solvers: all that is made is read, and what an old solver
 //! gets wrong is found without seeds.
 
-use mulstringfuzz::evaluate::written::text_for;
-use mulstringfuzz::generator::layered::parameters::Parameters;
-use mulstringfuzz::generator::{Generator, Layered, PRESETS, Preset};
-use mulstringfuzz::random::rng_for;
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::fragment::Fragment;
-use mulstringfuzz::smtlib::operator_set::OperatorSet;
-use mulstringfuzz::smtlib::script::Command;
-use mulstringfuzz::solver::installed::Solver;
-use mulstringfuzz::solver::process::{Exit, Interrupt, Limits};
+use msf_solvers::evaluate::written::text_for;
+use msf_smt::generator::layered::parameters::Parameters;
+use msf_smt::generator::{Generator, Layered, PRESETS, Preset};
+use msf_support::random::rng_for;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::operator_set::OperatorSet;
+use msf_smt::smtlib::script::Command;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Exit, Interrupt, Limits};
 use serde_json::json;
 
 use crate::support::folder::Folder;

@@ -12,12 +12,12 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::Duration;
 
-use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::installed::Solver;
-use mulstringfuzz::solver::process::{
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{
     Command, Exit, Following, Interrupt, Limits, Run, Scratch, Signal, Stopped, find_program, run,
 };
-use mulstringfuzz::solver::provision::{find, known_profiles};
+use msf_solvers::solver::provision::{find, known_profiles};
 
 use crate::support::fixture::compiled_c;
 use crate::support::installed::cache;

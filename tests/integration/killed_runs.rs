@@ -7,9 +7,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use mulstringfuzz::evaluate::{Fusion, Instrumented, Observe, Observed};
-use mulstringfuzz::solver::process::Interrupt;
-use mulstringfuzz::trace::TraceLines;
+use msf_solvers::evaluate::{Fusion, Instrumented, Observe, Observed};
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::trace::TraceLines;
 
 use crate::support::installed::{built, map_folder, script};
 use crate::support::own_process::passed_in_own_process;

@@ -5,9 +5,9 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::installed::RunOptions;
-use mulstringfuzz::solver::process::{Interrupt, Limits};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::RunOptions;
+use msf_solvers::solver::process::{Interrupt, Limits};
 
 use crate::support::installed::{random_scripts, solver, text};
 use crate::support::shell_solver::solver_that;

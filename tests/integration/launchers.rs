@@ -5,24 +5,24 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use mulstringfuzz::semantics::evaluate::Evaluator;
-use mulstringfuzz::semantics::model::read;
-use mulstringfuzz::semantics::value::Value;
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
-use mulstringfuzz::smtlib::script::Script;
-use mulstringfuzz::smtlib::signature::table;
-use mulstringfuzz::smtlib::sort::Sort;
-use mulstringfuzz::smtlib::symbol::Symbol;
-use mulstringfuzz::smtlib::term::Head;
-use mulstringfuzz::solver::answer::{Answer, check_sat_answers};
-use mulstringfuzz::solver::fragments::readable_fragment;
-use mulstringfuzz::solver::installed::{RunOptions, Solver};
-use mulstringfuzz::solver::process::{
+use msf_smt::semantics::evaluate::Evaluator;
+use msf_smt::semantics::model::read;
+use msf_smt::semantics::value::Value;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::signature::table;
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::Head;
+use msf_solvers::solver::answer::{Answer, check_sat_answers};
+use msf_solvers::solver::fragments::readable_fragment;
+use msf_solvers::solver::installed::{RunOptions, Solver};
+use msf_solvers::solver::process::{
     self, Command, Exit, Interrupt, Limits, Run, Signal, Stopped,
 };
-use mulstringfuzz::solver::profile::Profiles;
-use mulstringfuzz::solver::provision::{Setup, probe, provide};
+use msf_solvers::solver::profile::Profiles;
+use msf_solvers::solver::provision::{Setup, probe, provide};
 
 use crate::support::installed;
 use crate::support::installed::{cache, solver};

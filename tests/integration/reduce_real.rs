@@ -6,12 +6,12 @@ use std::process::Command;
 use std::sync::LazyLock;
 use std::time::Duration;
 
-use mulstringfuzz::evaluate::complexity::complexity;
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
-use mulstringfuzz::smtlib::printer::{self, PrintOptions};
-use mulstringfuzz::smtlib::script::Script;
-use mulstringfuzz::solver::answer::Answer;
+use msf_solvers::evaluate::complexity::complexity;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::printer::{self, PrintOptions};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
 
 use crate::support::folder::{Folder, has};
 use crate::support::installed::{script, solver, text};

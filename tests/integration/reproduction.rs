@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use mulstringfuzz::solver::process::{Command, Interrupt, Limits, Run, Stopped, run};
+use msf_solvers::solver::process::{Command, Interrupt, Limits, Run, Stopped, run};
 
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;

@@ -6,7 +6,7 @@ use std::os::fd::OwnedFd;
 use std::path::Path;
 use std::time::Duration;
 
-use mulstringfuzz::solver::process::{
+use msf_solvers::solver::process::{
     Command, Exit, Interrupt, Limits, ProcessError, Run, Scratch, Signal, Stopped, find_program,
     run,
 };

@@ -1,11 +1,11 @@
 //! Runs the real solvers, provided as `setup` provides them: a solver that cannot be got is a
 //! failure, not a skip.
 
-use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::installed::{RunOptions, Solver};
-use mulstringfuzz::solver::process::{Interrupt, Limits, Stopped};
-use mulstringfuzz::solver::profile::Profiles;
-use mulstringfuzz::solver::provision::{Cache, ProvisionError, find, self_test};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::{RunOptions, Solver};
+use msf_solvers::solver::process::{Interrupt, Limits, Stopped};
+use msf_solvers::solver::profile::Profiles;
+use msf_solvers::solver::provision::{Cache, ProvisionError, find, self_test};
 
 use crate::support::installed::solver;
 use crate::support::timing::in_one_attempt;

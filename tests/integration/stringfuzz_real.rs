@@ -1,18 +1,18 @@
 //! What StringFuzz's generators and the swarm make, and what StringFuzz's transformers make of the
 //! former, is accepted by the paper's two solvers.
 
-use mulstringfuzz::generator::stringfuzz::{
+use msf_smt::generator::stringfuzz::{
     Concats, DepthType, Equality, Lengths, Membership, Recipe, Regex, recipes,
 };
-use mulstringfuzz::generator::{Generator, Parameters, StringGenerator, Swarm};
-use mulstringfuzz::operator::Context;
-use mulstringfuzz::operator::mutation::mutate_once;
-use mulstringfuzz::operator::stringfuzz::{Options, transformers};
-use mulstringfuzz::random::rng_for;
-use mulstringfuzz::smtlib::script::Script;
-use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::installed::Solver;
-use mulstringfuzz::solver::process::{Interrupt, Limits};
+use msf_smt::generator::{Generator, Parameters, StringGenerator, Swarm};
+use msf_smt::operator::Context;
+use msf_smt::operator::mutation::mutate_once;
+use msf_smt::operator::stringfuzz::{Options, transformers};
+use msf_support::random::rng_for;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Interrupt, Limits};
 
 use crate::support::installed::{fragment, solver, text};
 use crate::support::sweep::Sweep;

@@ -21,4 +21,4 @@ pub(crate) mod tutorial;
 mod waiting;
 
 // `sweep` is also compiled into the library's unit tests, where this module has another path.
-use mulstringfuzz::random;
+use msf_support::random;

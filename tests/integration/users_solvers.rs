@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use mulstringfuzz::solver::answer::Answer;
-use mulstringfuzz::solver::answer::crash::is_same_crash;
-use mulstringfuzz::solver::process::{Interrupt, Limits, Run};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::answer::crash::is_same_crash;
+use msf_solvers::solver::process::{Interrupt, Limits, Run};
 
 use crate::support::fixture::compiled_c;
 use crate::support::folder::{Folder, has};

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use assert_cmd::Command;
-use mulstringfuzz::solver::installed::RunOptions;
+use msf_solvers::solver::installed::RunOptions;
 
 use crate::support::installed;
 

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use crate::defects::store::Store;
 use crate::defects::store::views::REPORT;
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::script::Script;
 
 /// One confirmed cause of slowness.
 #[derive(Clone, Debug)]

@@ -11,10 +11,10 @@ use crate::defects::store::import::Scope;
 use crate::fuzzing::campaign::{Extensions, Feedback, Sample};
 use crate::fuzzing::config::RunOptions;
 use crate::fuzzing::record::format::Summary;
-use crate::smt::generator::Generator;
-use crate::smt::operator::mutation::Mutator;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::storage::names;
+use msf_smt::generator::Generator;
+use msf_smt::operator::mutation::Mutator;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::storage::names;
 
 /// Searches for scripts that are slow for a target and quick for a reference, as
 /// `mulstringfuzz fuzz` does.
@@ -59,7 +59,7 @@ impl Fuzzer {
             extensions: Extensions::default(),
             profiles: None,
             known: Vec::new(),
-            jobs: crate::support::threads::cores(),
+            jobs: msf_support::threads::cores(),
             interrupt: Interrupt::new(),
         }
     }

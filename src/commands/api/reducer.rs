@@ -9,10 +9,10 @@ use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::{Judgement, Property, Rigour};
 use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::reduce::{Plan, reduce};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::threads::thread_pool;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::threads::thread_pool;
 
 /// Makes a script smaller while a property holds. Every script that the property sees is
 /// well-sorted.
@@ -31,7 +31,7 @@ pub struct Reducer {
 impl Default for Reducer {
     fn default() -> Self {
         Reducer {
-            jobs: crate::support::threads::cores(),
+            jobs: msf_support::threads::cores(),
             max_tests: u64::MAX,
             interrupt: Interrupt::new(),
         }

@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use crate::commands::job::solvers::provided;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::time;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::provision::{Cache, known_profiles};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::time;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::provision::{Cache, known_profiles};
 
 /// The solver of this name, as the command line takes it: `z3@5.4.2`, or `./build/z3`. A released
 /// solver that is not in the cache folder is downloaded first.

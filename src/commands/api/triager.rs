@@ -7,7 +7,7 @@ use std::time::Duration;
 use super::defect::{Defect, defects_in};
 use crate::commands::job::triage::{self, Extent, TriageRequest};
 use crate::defects::store::views::CLUSTERS;
-use crate::solvers::solver::process::Interrupt;
+use msf_solvers::solver::process::Interrupt;
 
 /// Groups slow scripts by cause, and reduces and confirms one script of each, as
 /// `mulstringfuzz triage` does.
@@ -32,7 +32,7 @@ impl Triager {
             limit: Duration::from_secs(1),
             budget: None,
             profiles: None,
-            jobs: crate::support::threads::cores(),
+            jobs: msf_support::threads::cores(),
             interrupt: Interrupt::new(),
         }
     }

@@ -7,7 +7,7 @@ use anyhow::anyhow;
 use clap::Subcommand;
 
 use crate::commands::job::batch::Batch;
-use crate::support::number::positive;
+use msf_support::number::positive;
 
 /// Arguments of the subcommands that make many scripts. They may come before or after the kind or
 /// strategy.

@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 
 use crate::commands::job::input::{load_theories, read_unchanged};
 use crate::defects::results::scripts_at;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseError, ParseOptions, parse_all};
-use crate::smt::text::log;
-use crate::support::failure::AlreadyReported;
-use crate::support::number::positive;
-use crate::support::stderr::say;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseError, ParseOptions, parse_all};
+use msf_smt::text::log;
+use msf_support::failure::AlreadyReported;
+use msf_support::number::positive;
+use msf_support::stderr::say;
 use rayon::prelude::*;
 use serde::Serialize;
 
@@ -88,7 +88,7 @@ pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
                 checked.push(unread(path, "it contains no .smt2 files".to_owned()));
             }
             Ok(files) if args.jobs.get() > 1 => {
-                let pool = crate::support::threads::thread_pool(args.jobs.get())?;
+                let pool = msf_support::threads::thread_pool(args.jobs.get())?;
                 pool.install(|| checked.par_extend(files.par_iter().map(|file| check(file, args))));
             }
             Ok(files) => checked.extend(files.iter().map(|file| check(file, args))),

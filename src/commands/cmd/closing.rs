@@ -4,9 +4,9 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::offer::Offer;
-use crate::support::stderr::progress;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::offer::Offer;
+use msf_support::stderr::progress;
 
 /// The most files that are named.
 const MOST_FILES: usize = 6;

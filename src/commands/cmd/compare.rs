@@ -12,13 +12,13 @@ use crate::commands::exit::Status;
 use crate::commands::job::compare::{self as job, CompareRequest, Depth, Ended};
 use crate::commands::job::write_json;
 use crate::defects::compare::{Compared, Pair, Verdict};
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration::parse_duration;
-use crate::support::number::positive;
-use crate::support::offer::Offer;
-use crate::support::stderr::say;
-use crate::support::threads::cores;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
+use msf_support::offer::Offer;
+use msf_support::stderr::say;
+use msf_support::threads::cores;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

@@ -8,9 +8,9 @@ use anyhow::Context as _;
 use super::closing::close_scripts;
 use crate::commands::job::destination::{for_each_script, write_one};
 use crate::commands::job::input::{dialect_in_run, load_theories, read_unchanged, warn_of_escapes};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::text::parse_file_leniently;
-use crate::solvers::evaluate::written::with_old_regexes;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::text::parse_file_leniently;
+use msf_solvers::evaluate::written::with_old_regexes;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

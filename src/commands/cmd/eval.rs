@@ -4,7 +4,7 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use crate::commands::job::eval::{self as job, EvalRequest};
-use crate::smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::dialect::Dialect;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

@@ -8,11 +8,11 @@ use std::time::Duration;
 use anyhow::Context;
 
 use crate::commands::job::evaluate::{self as job, EvaluateRequest};
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration::parse_duration;
-use crate::support::failure::AlreadyReported;
-use crate::support::number::positive;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration::parse_duration;
+use msf_support::failure::AlreadyReported;
+use msf_support::number::positive;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

@@ -16,8 +16,8 @@ use anyhow::Context;
 use crate::commands::exit::Status;
 use crate::experiments::{ExperimentFolder, Plan, built_in, names};
 use crate::migrations::{is_planted_without_plan, read_experiment, released_plan};
-use crate::solvers::solver::process::Interrupt;
-use crate::support::stderr::say;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::stderr::say;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

@@ -9,11 +9,11 @@ use anyhow::Context;
 
 use super::closing::{offer, see};
 use crate::commands::job::explain::{self as job, ExplainRequest};
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration::parse_duration;
-use crate::support::number::positive;
-use crate::support::offer::Offer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
+use msf_support::offer::Offer;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

@@ -21,14 +21,14 @@ use crate::fuzzing::config::{
 };
 use crate::fuzzing::search::Variant;
 use crate::migrations::read_options;
-use crate::smt::generator;
-use crate::solvers::evaluate::Fusion;
-use crate::solvers::solver::likeness;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::trace::TraceLines;
-use crate::support::duration::parse_duration;
-use crate::support::note;
-use crate::support::number::{positive, whole};
+use msf_smt::generator;
+use msf_solvers::evaluate::Fusion;
+use msf_solvers::solver::likeness;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::trace::TraceLines;
+use msf_support::duration::parse_duration;
+use msf_support::note;
+use msf_support::number::{positive, whole};
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
@@ -346,7 +346,7 @@ impl Arguments {
     }
 
     fn jobs(&self) -> NonZeroUsize {
-        self.jobs.unwrap_or_else(crate::support::threads::cores)
+        self.jobs.unwrap_or_else(msf_support::threads::cores)
     }
 
     /// Adds file and line to an error about a value in `--config`.

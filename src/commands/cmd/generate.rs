@@ -8,13 +8,13 @@ use clap::builder::PossibleValuesParser;
 use super::batch::{BatchArgs, unknown};
 use super::closing::close_scripts;
 use crate::commands::job::generate::{fragment, write, write_general, write_small, write_texts};
-use crate::smt::generator::general::parts::{GROWTH, SEEDS};
-use crate::smt::generator::parameters::probability;
-use crate::smt::generator::stringfuzz::{
+use msf_smt::generator::general::parts::{GROWTH, SEEDS};
+use msf_smt::generator::parameters::probability;
+use msf_smt::generator::stringfuzz::{
     Concats, Equality, Lengths, Overlaps, RandomAst, RandomText, Recipe, Regex, Stringbreak,
 };
-use crate::smt::generator::{Layered, Parameters, STRINGS, StringGenerator, Swarm, names};
-use crate::smt::smtlib::dialect::Dialect;
+use msf_smt::generator::{Layered, Parameters, STRINGS, StringGenerator, Swarm, names};
+use msf_smt::smtlib::dialect::Dialect;
 use listed::ListedKind;
 
 /// What `--help` prints below the options.

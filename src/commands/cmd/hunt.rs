@@ -14,13 +14,13 @@ use crate::defects::hunt::choices::{Minimise, StrategyName};
 pub use crate::defects::hunt::parameters::StormParameters as StormArgs;
 use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
 use crate::defects::oracle::correctness::Kind;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration::parse_duration;
-use crate::support::failure::SolverUnusable;
-use crate::support::number::positive;
-use crate::support::offer::Offer;
-use crate::support::stderr::say;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration::parse_duration;
+use msf_support::failure::SolverUnusable;
+use msf_support::number::positive;
+use msf_support::offer::Offer;
+use msf_support::stderr::say;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
@@ -65,7 +65,7 @@ pub struct HuntArgs {
         long,
         value_name = "SHARE",
         default_value_t = 0.0,
-        value_parser = crate::smt::generator::parameters::probability,
+        value_parser = msf_smt::generator::parameters::probability,
         help_heading = SOLVERS
     )]
     pub check_sat_using: f64,

@@ -7,9 +7,9 @@ use std::path::PathBuf;
 use anyhow::Context;
 use clap::Command;
 
-use crate::support::failure::NotWritten;
-use crate::support::shell::quote;
-use crate::support::stderr::progress;
+use msf_support::failure::NotWritten;
+use msf_support::shell::quote;
+use msf_support::stderr::progress;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

@@ -12,12 +12,12 @@ use crate::commands::exit::Status;
 use crate::commands::job::matrix::{self as job, MatrixRequest};
 use crate::commands::job::stability;
 use crate::defects::stability::Verdict;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration::parse_duration;
-use crate::support::number::positive;
-use crate::support::offer::Offer;
-use crate::support::stderr::progress;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
+use msf_support::offer::Offer;
+use msf_support::stderr::progress;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

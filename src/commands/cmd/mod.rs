@@ -32,7 +32,7 @@ use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
 
 use crate::fuzzing::record::{Journal, TOLD};
-use crate::support::note::{NOTE, WARNING};
+use msf_support::note::{NOTE, WARNING};
 
 /// Lets the library's log through to standard error, warnings and with each `-v` one level more;
 /// and to the journal of a run, while there is one.
@@ -58,7 +58,7 @@ pub fn log_to_stderr(verbose: u8) {
     let notes =
         layer().with_target(false).with_level(false).without_time().with_writer(std::io::stderr);
     let is_note = filter_fn(|event| {
-        event.target() == WARNING || (event.target() == NOTE && !crate::support::stderr::is_quiet())
+        event.target() == WARNING || (event.target() == NOTE && !msf_support::stderr::is_quiet())
     })
     .with_max_level_hint(LevelFilter::INFO);
     let notes = notes.log_internal_errors(false).with_filter(is_note);

@@ -11,12 +11,12 @@ use crate::commands::job::batch::Batch;
 use crate::commands::job::destination::for_each_script;
 use crate::commands::job::mutate::{MutateRequest, TypeAware, write_mutants, write_storm};
 use crate::defects::hunt::parameters::{MutantParameters, StormParameters};
-use crate::smt::operator::mutation::{MUTATORS, Mutator, mutate_once};
-use crate::smt::operator::stringfuzz::{self, Options, transformers};
-use crate::smt::operator::type_aware::Way;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::number::positive;
+use msf_smt::operator::mutation::{MUTATORS, Mutator, mutate_once};
+use msf_smt::operator::stringfuzz::{self, Options, transformers};
+use msf_smt::operator::type_aware::Way;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::number::positive;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

@@ -8,7 +8,7 @@ use nix::sys::stat::fstat;
 
 use crate::commands::exit::Status;
 pub use crate::commands::job::destination::{Destination, OutputError};
-use crate::support::failure::{AlreadyReported, NotWritten};
+use msf_support::failure::{AlreadyReported, NotWritten};
 
 /// Standard output, for a verb's result. What a reader that stopped reading misses is no error; any
 /// other failure is remembered, and is what the program ends with.

@@ -8,9 +8,9 @@ use crate::commands::exit::Status;
 use crate::commands::job::reduce::{self as job, Goal, OUTPUT, Reduced, Request};
 use crate::commands::job::reference::default_reference;
 use crate::defects::reduce::property::Keeps;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::offer::Offer;
-use crate::support::stderr::say;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::offer::Offer;
+use msf_support::stderr::say;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

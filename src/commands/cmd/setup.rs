@@ -8,11 +8,11 @@ use anyhow::Context;
 use serde::Serialize;
 
 use crate::commands::job::solvers::set_up;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::failure::AlreadyReported;
-use crate::support::number::positive;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::failure::AlreadyReported;
+use msf_support::number::positive;
 
 /// What `setup` gets when no solver is named: the paper's pair, and a newer solver to verify their
 /// answers.
@@ -90,8 +90,8 @@ impl From<&Solver> for Row {
 /// The first solver's error, a `ProvisionError` unless the profiles cannot be read or `output` not
 /// be written.
 pub fn run(args: &SetupArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
-    let jobs = crate::support::threads::bounded(
-        args.jobs.unwrap_or_else(crate::support::threads::cores).get(),
+    let jobs = msf_support::threads::bounded(
+        args.jobs.unwrap_or_else(msf_support::threads::cores).get(),
     );
     let (ready, failure) = set_up(&args.wanted()?, args.profiles.as_deref(), jobs, interrupt)?;
     let rows: Vec<Row> = ready.iter().map(Row::from).collect();

@@ -9,10 +9,10 @@ use anyhow::Context;
 
 use crate::commands::exit::Status;
 use crate::commands::job::similarity::{self as job, SimilarityRequest};
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration::parse_duration;
-use crate::support::number::positive;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

@@ -14,11 +14,11 @@ use crate::commands::job::reference::default_reference;
 use crate::commands::job::triage::defaults::{Defaults, choose_reference};
 use crate::commands::job::triage::{self as job, Extent, TriageRequest};
 use crate::defects::store::views::{List, pages};
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration::parse_duration;
-use crate::support::number::positive;
-use crate::support::offer::Offer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
+use msf_support::offer::Offer;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::rows::{Row, per_second, seconds};
 use crate::defects::oracle::correctness::Kind;
-use crate::support::number::counted;
+use msf_support::number::counted;
 
 /// Rows of the panel.
 pub(super) const ROWS: usize = 6;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::rows::{Row, per_second, seconds};
 use crate::fuzzing::campaign::{Progress, Usage};
-use crate::support::number::{self, counted, tallied};
+use msf_support::number::{self, counted, tallied};
 
 /// Rows of the panel.
 pub(super) const ROWS: usize = 10;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::support::duration::format_duration;
+use msf_support::duration::format_duration;
 
 /// Columns before the first part of a row, and before the sign that turns in the first one.
 const INDENT: usize = 12;

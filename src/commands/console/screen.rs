@@ -11,7 +11,7 @@ use super::hunting::HuntStatus;
 use super::panel::{Activity, Shown, panel};
 use super::terminal::Terminal;
 use crate::fuzzing::campaign::{Progress, Usage};
-use crate::support::stderr::say;
+use msf_support::stderr::say;
 
 /// How often the status is drawn again when nothing happens.
 const TICK: Duration = Duration::from_millis(500);

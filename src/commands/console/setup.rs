@@ -6,8 +6,8 @@ use std::time::Duration;
 use indicatif::{ProgressBar, ProgressStyle};
 
 use super::{is_terminal, say};
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Progress, Step};
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::{Progress, Step};
 
 /// Without a terminal, every so many compiled objects are worth a line.
 const OBJECTS_PER_LINE: usize = 50;

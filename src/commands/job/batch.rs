@@ -50,7 +50,7 @@ impl Batch {
         make: impl Fn(&mut W, usize, &mut String) -> anyhow::Result<()> + Sync,
     ) -> anyhow::Result<()> {
         let destination = Destination::open(self.out.as_deref(), count)?;
-        let pool = crate::support::threads::thread_pool(self.jobs.get())?;
+        let pool = msf_support::threads::thread_pool(self.jobs.get())?;
         let jobs = pool.current_num_threads();
         // A round holds one chunk per thread in memory, and is written in order.
         for round in (1..=count).step_by(CHUNK * jobs) {

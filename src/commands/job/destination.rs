@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use anyhow::{bail, ensure};
 
 use crate::defects::results::scripts_at;
-use crate::support::failure::{AlreadyReported, NotWritten};
-use crate::support::stderr::say;
+use msf_support::failure::{AlreadyReported, NotWritten};
+use msf_support::stderr::say;
 
 /// Why scripts could not be put where the user wants them.
 #[derive(Debug, thiserror::Error)]
@@ -54,7 +54,7 @@ pub fn for_each_script(
     let mut ended = Ok(());
     for file in &files {
         // What is written is not compressed, and must not replace the result of another file.
-        let plain = crate::smt::text::uncompressed_name(file);
+        let plain = msf_smt::text::uncompressed_name(file);
         let is_taken =
             plain != *file && (plain.exists() || out.join(plain.strip_prefix(input)?).exists());
         let place = out.join(

@@ -15,17 +15,17 @@ use crate::commands::job::input::{read_script, with_query};
 use crate::commands::job::instrumented::{soft_limit, twin_or_reason};
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::defects::results::scripts_at;
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::coverage::{Archive, CoverageMap, CoverageTotals, Mode, reward};
-use crate::solvers::evaluate::individual::{Evaluated, Individual, Origin, Timed};
-use crate::solvers::evaluate::{Evaluator, Fusion, Instrumented, Observe, evaluate_batch, runtime};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, find, find_working, known_profiles};
-use crate::solvers::trace::TraceLines;
-use crate::support::stderr::say;
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::coverage::{Archive, CoverageMap, CoverageTotals, Mode, reward};
+use msf_solvers::evaluate::individual::{Evaluated, Individual, Origin, Timed};
+use msf_solvers::evaluate::{Evaluator, Fusion, Instrumented, Observe, evaluate_batch, runtime};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::{Cache, find, find_working, known_profiles};
+use msf_solvers::trace::TraceLines;
+use msf_support::stderr::say;
 
 /// What an evaluation is asked for.
 #[derive(Clone, Debug)]
@@ -148,7 +148,7 @@ pub fn run(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Eval
         return Ok(EvaluatedFiles { entries, ended: Ok(()) });
     }
     let evaluator = evaluator(args, interrupt)?;
-    let pool = crate::support::threads::thread_pool(args.jobs.get())?;
+    let pool = msf_support::threads::thread_pool(args.jobs.get())?;
     let ended = evaluate(&evaluator, &inputs, &mut entries, &pool, interrupt)
         .and_then(|()| again::run_again(args, &evaluator, &inputs, &pool, interrupt));
     let ended = ended

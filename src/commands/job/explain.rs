@@ -20,14 +20,14 @@ use crate::defects::reduce::property::Meter;
 use crate::defects::reports::explanation::where_time_goes;
 use crate::defects::reports::growth::{GrowthReport, PROGRAM};
 use crate::report;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, find_working, known_profiles};
-use crate::support::duration::format_duration;
-use crate::support::failure::NotWritten;
-use crate::support::note;
-use crate::support::storage::write_atomically;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::{Cache, find_working, known_profiles};
+use msf_support::duration::format_duration;
+use msf_support::failure::NotWritten;
+use msf_support::note;
+use msf_support::storage::write_atomically;
 
 /// CPU time for which stacks are sampled, unless the limit is shorter.
 const SAMPLED: Duration = Duration::from_secs(1);
@@ -214,7 +214,7 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     } else {
         let spent = Duration::from_secs_f64(meter.spent().solver_seconds);
         explainer.scaled.all = budget.saturating_sub(spent);
-        let pool = crate::support::threads::thread_pool(args.jobs.get())?;
+        let pool = msf_support::threads::thread_pool(args.jobs.get())?;
         explainer.growth(&script, &prover, &reference, &pool, judge)?
     };
 

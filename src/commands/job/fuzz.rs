@@ -20,7 +20,7 @@ use crate::commands::console::Console;
 use crate::defects::store::import::Scope;
 use crate::fuzzing::campaign::{Extensions, StopReason, Usage};
 use crate::fuzzing::record::format::Summary;
-use crate::solvers::solver::process::Interrupt;
+use msf_solvers::solver::process::Interrupt;
 pub(crate) use afterwards::Afterwards;
 pub(crate) use campaign::{Asked, begin, resume};
 

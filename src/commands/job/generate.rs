@@ -8,16 +8,16 @@ use parking_lot::Mutex;
 
 use super::batch::Batch;
 use super::patterns::patterns_at;
-use crate::smt::generator::general::General;
-use crate::smt::generator::small::Small;
-use crate::smt::generator::stringfuzz::RandomText;
-use crate::smt::generator::{Generator, STRINGS, logic_of};
-use crate::smt::operator::declarations::drop_unused;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::printer::{PrintOptions, print_into};
-use crate::smt::smtlib::script::Script;
-use crate::support::random::{pick, rng_for};
+use msf_smt::generator::general::General;
+use msf_smt::generator::small::Small;
+use msf_smt::generator::stringfuzz::RandomText;
+use msf_smt::generator::{Generator, STRINGS, logic_of};
+use msf_smt::operator::declarations::drop_unused;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::printer::{PrintOptions, print_into};
+use msf_smt::smtlib::script::Script;
+use msf_support::random::{pick, rng_for};
 
 /// What scripts in a dialect may use.
 pub fn fragment(dialect: Dialect) -> Fragment {

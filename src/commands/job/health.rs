@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::{Profiles, SolverSpec};
-use crate::solvers::solver::provision::{Cache, ProvisionError, find, known_profiles, probe};
-use crate::support::failure::SolverUnusable;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::{Profiles, SolverSpec};
+use msf_solvers::solver::provision::{Cache, ProvisionError, find, known_profiles, probe};
+use msf_support::failure::SolverUnusable;
 
 /// One solver in the list.
 #[derive(Debug, Serialize)]

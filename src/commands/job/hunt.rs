@@ -26,11 +26,11 @@ use crate::defects::hunt::seeds::Seeds;
 use crate::defects::hunt::source::Source;
 use crate::defects::hunt::{Ended, Plan, Screening, State, Tally, hunt_screened};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::{Interrupt, Scratch};
-use crate::solvers::solver::profile::Profiles;
-use crate::solvers::solver::provision::{Cache, known_profiles};
-use crate::support::storage::file::remove_folder;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::{Interrupt, Scratch};
+use msf_solvers::solver::profile::Profiles;
+use msf_solvers::solver::provision::{Cache, known_profiles};
+use msf_support::storage::file::remove_folder;
 use display::Display;
 pub use lists::lists_in_force;
 use models::Models;
@@ -86,7 +86,7 @@ impl Begun {
         interrupt: &Interrupt,
     ) -> anyhow::Result<(Outcome, anyhow::Result<()>)> {
         let Begun { args, seeds, before, out, .. } = self;
-        let pool = crate::support::threads::thread_pool(args.jobs.get())?;
+        let pool = msf_support::threads::thread_pool(args.jobs.get())?;
         let order = args.shuffle.then(|| seeds.shuffled(args.seed));
         let plan = Plan {
             instances: args.instances(),

@@ -17,14 +17,14 @@ use crate::defects::oracle::omissions::describe_queries_after_exit;
 use crate::defects::oracle::queries::NO_QUERY;
 pub(crate) use crate::defects::results::is_standard_input;
 use crate::fuzzing::config::{RunOptions, absolute};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, detect, parse_lenient};
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::signature::load_theory;
-use crate::smt::text::{self, Syntax, log};
-use crate::support::note;
-use crate::support::number::counted;
-use crate::support::storage::names;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, detect, parse_lenient};
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::signature::load_theory;
+use msf_smt::text::{self, Syntax, log};
+use msf_support::note;
+use msf_support::number::counted;
+use msf_support::storage::names;
 pub(crate) use logs::{split_file, split_instance};
 
 /// Loads the user's theory files, before any script is read.

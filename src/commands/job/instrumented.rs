@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::profile::Profiles;
-use crate::solvers::solver::provision::{Cache, ProvisionError, find};
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::profile::Profiles;
+use msf_solvers::solver::provision::{Cache, ProvisionError, find};
 
 /// What to do without it.
 const NO_COVERAGE: &str = "coverage needs an instrumented target (or choose --variant no-coverage)";

@@ -11,7 +11,7 @@ use crate::defects::results::{Part, PathKind, parts_at, whole_record};
 use crate::defects::store::import::Scope;
 use crate::defects::store::views::INSTANCE;
 use crate::defects::store::{Store, import};
-use crate::support::storage::names::REDUCED;
+use msf_support::storage::names::REDUCED;
 
 /// Adds what is known at a path to a store.
 ///

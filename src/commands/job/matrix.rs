@@ -19,12 +19,12 @@ use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::NO_QUERY;
 use crate::defects::results::{Instance, instances_of};
 use crate::report;
-use crate::smt::semantics::model;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, known_profiles};
-use crate::support::storage::{Row, Table, internal_errors, names, write_atomically};
+use msf_smt::semantics::model;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::{Cache, known_profiles};
+use msf_support::storage::{Row, Table, internal_errors, names, write_atomically};
 
 /// What a matrix is asked for.
 #[derive(Clone, Debug)]
@@ -120,7 +120,7 @@ fn measured(
     interrupt: &Interrupt,
 ) -> anyhow::Result<Matrix> {
     let provers: Vec<&dyn Prover> = provers.iter().map(|prover| prover as &dyn Prover).collect();
-    let pool = crate::support::threads::thread_pool(args.jobs.get())?;
+    let pool = msf_support::threads::thread_pool(args.jobs.get())?;
     let runs = args
         .out
         .as_ref()
@@ -248,7 +248,7 @@ fn refuse_twice(names: impl Iterator<Item = String>) -> anyhow::Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::script::Script;
+    use msf_smt::smtlib::script::Script;
 
     #[test]
     fn a_script_on_which_the_program_failed_is_kept_beside_the_table() {

@@ -10,15 +10,15 @@ use super::batch::Batch;
 use super::input::{dialect_of, read};
 use crate::defects::hunt::parameters::StormParameters;
 use crate::defects::hunt::source::{INSTANCES_A_ROUND, Source, Storm, StormSettings};
-use crate::smt::generator::grammar;
-use crate::smt::operator::Context;
-use crate::smt::operator::seed::normalise_seed;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::printer::{PrintOptions, print_into};
-use crate::smt::smtlib::script::Script;
-use crate::smt::text::parse_file;
-use crate::support::random::{FuzzRng, rng_for};
+use msf_smt::generator::grammar;
+use msf_smt::operator::Context;
+use msf_smt::operator::seed::normalise_seed;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::printer::{PrintOptions, print_into};
+use msf_smt::smtlib::script::Script;
+use msf_smt::text::parse_file;
+use msf_support::random::{FuzzRng, rng_for};
 pub use chains::TypeAware;
 
 /// The script to mutate, and how many mutants there are to be.

@@ -14,10 +14,10 @@ use crate::defects::results::{PathKind, home_of, list, scripts_at, whole_record}
 use crate::defects::store::import::Scope;
 use crate::defects::store::views::{CLUSTERS, INSTANCE, ISSUE, REPORT_JSON};
 use crate::fuzzing::record::Lesson;
-use crate::smt::smtlib::script::Script;
-use crate::support::stderr::say;
-use crate::support::storage::names::{DEFECTS, PATTERN, REDUCED};
-use crate::support::storage::read_json;
+use msf_smt::smtlib::script::Script;
+use msf_support::stderr::say;
+use msf_support::storage::names::{DEFECTS, PATTERN, REDUCED};
+use msf_support::storage::read_json;
 
 /// What a file that is named as known holds.
 pub(super) enum KnownFile {

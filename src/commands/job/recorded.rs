@@ -11,9 +11,9 @@ use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{Environment, SolverRecord};
 use crate::fuzzing::record::read_environment;
 use crate::migrations::{self, config_of_run};
-use crate::solvers::solver::installed::Solver;
-use crate::support::stderr::say;
-use crate::support::storage::{RecordError, names, version};
+use msf_solvers::solver::installed::Solver;
+use msf_support::stderr::say;
+use msf_support::storage::{RecordError, names, version};
 
 /// The configuration and the environment of an earlier run.
 pub(crate) fn recorded(root: &Path) -> anyhow::Result<(RunConfig, Environment)> {

@@ -38,16 +38,16 @@ use crate::defects::reduce::search::Tally;
 use crate::defects::reduce::size::Size;
 use crate::defects::reduce::strategy::Freedom;
 use crate::defects::reduce::{Plan, Reduction, reduce};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, find_working, known_profiles};
-use crate::support::duration::format_duration;
-use crate::support::stderr::say;
-use crate::support::storage::write_atomically;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::{Cache, find_working, known_profiles};
+use msf_support::duration::format_duration;
+use msf_support::stderr::say;
+use msf_support::storage::write_atomically;
 
 /// CPU time of each run, unless the user says otherwise.
 const LIMIT: Duration = Duration::from_secs(5);
@@ -116,7 +116,7 @@ fn reduce_file(
     let known = patterns_at(&args.known)?;
     let script = input::script(args, &text, &known, interrupt)?;
     check_place(args)?;
-    let pool = crate::support::threads::thread_pool(args.jobs.get())?;
+    let pool = msf_support::threads::thread_pool(args.jobs.get())?;
     let shop = Workshop {
         args,
         input: &script,

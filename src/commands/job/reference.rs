@@ -11,15 +11,15 @@ use crate::defects::oracle::judge::thresholds::SHORTEST_RUN;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::stuck_query;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::{Profiles, SolverSpec};
-use crate::solvers::solver::provision::{
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::{Profiles, SolverSpec};
+use msf_solvers::solver::provision::{
     Cache, find, find_working, installed_releases, known_profiles,
 };
-use crate::support::note;
-use crate::support::number::counted;
+use msf_support::note;
+use msf_support::number::counted;
 
 /// The paper's reference, which is tried first.
 const DEFAULT: &str = "cvc4";

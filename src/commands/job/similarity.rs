@@ -11,19 +11,19 @@ use crate::commands::console::columns;
 use crate::commands::job::input::{open, read_script};
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::defects::reduce::property::refusal;
-use crate::smt::text;
-use crate::solvers::evaluate::EvaluateError;
-use crate::solvers::evaluate::{Fusion, Observe};
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, find, known_profiles, self_test};
-use crate::solvers::trace::{
+use msf_smt::text;
+use msf_solvers::evaluate::EvaluateError;
+use msf_solvers::evaluate::{Fusion, Observe};
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::{Cache, find, known_profiles, self_test};
+use msf_solvers::trace::{
     Comparison, LineTexts, Trace, TraceLines, read_trace_and_texts, share, side_by_side,
 };
-use crate::support::duration::format_duration;
-use crate::support::number::counted;
-use crate::support::stderr::say;
+use msf_support::duration::format_duration;
+use msf_support::number::counted;
+use msf_support::stderr::say;
 
 /// What is asked of two traces.
 #[derive(Clone, Debug)]

@@ -10,10 +10,10 @@ use crate::defects::oracle::model_search;
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::oracle::references::Reference;
 use crate::defects::store::Session;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::{Profiles, SolverSpec};
-use crate::solvers::solver::provision::{
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::{Profiles, SolverSpec};
+use msf_solvers::solver::provision::{
     Cache, ProvisionError, Setup, check_requirements, find, find_any, known_profiles,
     provide_newest, self_test,
 };
@@ -80,7 +80,7 @@ pub(crate) fn provided(
         return Ok(solver);
     }
     let display = SetupStatus::new(spec);
-    let jobs = crate::support::threads::cores().get();
+    let jobs = msf_support::threads::cores().get();
     let setup = Setup { profiles, cache: &cache, progress: display.progress(), interrupt, jobs };
     let solver = provide_newest(spec, &setup)?;
     display.done("ready");

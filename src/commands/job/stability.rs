@@ -10,12 +10,12 @@ use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::NO_QUERY;
 use crate::defects::oracle::references::as_read;
 use crate::defects::stability::{Stabilities, Stability};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::failure::NotWritten;
-use crate::support::note;
-use crate::support::stderr::progress;
-use crate::support::storage::write_atomically;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::failure::NotWritten;
+use msf_support::note;
+use msf_support::stderr::progress;
+use msf_support::storage::write_atomically;
 
 pub(crate) const TABLE: &str = "stability.md";
 const JSON: &str = "stability.json";
@@ -28,7 +28,7 @@ pub(crate) fn run(
     interrupt: &Interrupt,
 ) -> anyhow::Result<Stabilities> {
     let Prepared { subjects, left_out, provers } = prepared(args, interrupt)?;
-    let pool = crate::support::threads::thread_pool(args.jobs.get())?;
+    let pool = msf_support::threads::thread_pool(args.jobs.get())?;
     let mut all = Stabilities {
         limit_seconds: args.limit.as_secs_f64(),
         rows: Vec::new(),

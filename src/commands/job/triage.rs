@@ -30,13 +30,13 @@ use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::read_summary;
 use crate::migrations;
 use crate::report;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::failure::NotWritten;
-use crate::support::number::counted;
-use crate::support::offer::Offer;
-use crate::support::stderr::{progress, say};
-use crate::support::storage::{RunDirectory, names, version};
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::failure::NotWritten;
+use msf_support::number::counted;
+use msf_support::offer::Offer;
+use msf_support::stderr::{progress, say};
+use msf_support::storage::{RunDirectory, names, version};
 
 /// The list of a large merge takes seconds to write, so that gets one part in so many of the time.
 const WRITING_ONE_IN: u32 = 10;

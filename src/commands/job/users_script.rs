@@ -17,17 +17,17 @@ use crate::defects::oracle::model::{children, remove_idle_printing};
 use crate::defects::oracle::omissions::{describe_idle_printing, describe_queries_after_exit};
 use crate::defects::oracle::optima::ask_for_optima;
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
-use crate::smt::smtlib::parser::{ParseOptions, parse_keeping};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::text::log::place_in_file;
-use crate::solvers::evaluate::written::with_needed_logic;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, find, find_any, known_profiles};
-use crate::support::note;
+use msf_smt::smtlib::parser::{ParseOptions, parse_keeping};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::text::log::place_in_file;
+use msf_solvers::evaluate::written::with_needed_logic;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::{Cache, find, find_any, known_profiles};
+use msf_support::note;
 
 /// CPU time in which a solver reads a script.
 const READING: Duration = Duration::from_secs(5);

@@ -19,9 +19,9 @@ use crate::defects::oracle::role::Role;
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::verification::{Trust, are_independent, has_small_model};
 use crate::defects::oracle::worth::ModelVerdict;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 /// Answers to one script that are checked. A verifier's log may win hundreds.
 const MOST_CHECKED: usize = 8;

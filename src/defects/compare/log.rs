@@ -13,7 +13,7 @@ use super::check::Check;
 use super::run::Run;
 use crate::defects::oracle::judge::{self, Key, RunLog, name_build};
 use crate::defects::oracle::prover::Prover;
-use crate::support::storage::{RecordError, json_lines};
+use msf_support::storage::{RecordError, json_lines};
 
 pub(crate) const RUNS: &str = "runs.jsonl";
 /// Saving waits for the disk, which takes longer than most runs.

@@ -6,7 +6,7 @@ use crate::defects::oracle::omissions::Adaptation;
 use crate::defects::oracle::optima::list_optimising;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::role::Role;
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::script::Script;
 
 pub(super) fn add(outcome: &mut Outcome, query: &Script, solvers: Pair<&dyn Prover>) {
     let Some(runs) = &outcome.runs else { return };

@@ -16,9 +16,9 @@ use crate::defects::oracle::model::has_option_of_meaning;
 use crate::defects::oracle::optima::Optimum;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::up_to;
-use crate::smt::smtlib::script::Script;
-use crate::support::duration::format_duration;
-use crate::support::number::counted;
+use msf_smt::smtlib::script::Script;
+use msf_support::duration::format_duration;
+use msf_support::number::counted;
 
 /// The limit of screening, within which most queries of a test suite end.
 const SCREENING_LIMIT: Duration = Duration::from_millis(100);

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::defects::matrix::{Cell, Verdict};
 use crate::defects::oracle::judge::{self, thresholds::slower_than};
 use crate::defects::oracle::optima::{Optimum, list_other_optima};
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::solver::answer::Answer;
 
 /// The fields are the keys of the `runs` of each query in `compare.json`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

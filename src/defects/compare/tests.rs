@@ -4,9 +4,9 @@ use super::*;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::scripted::Scripted;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 const LIMIT: Duration = Duration::from_secs(5);
 const SCRIPT: &str = "(declare-const first Bool)(assert first)(check-sat)";

@@ -6,10 +6,10 @@ use super::summary::{Change, Compared, Cure, OptionEffect, Row};
 use super::verdict::{Pair, Verdict};
 use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Stopped;
-use crate::smt::smtlib::printer::assertions_in_brief;
-use crate::support::markdown::{Table, cell, code, plain, plain_cell};
-use crate::support::number::counted;
-use crate::support::text::shortened;
+use msf_smt::smtlib::printer::assertions_in_brief;
+use msf_support::markdown::{Table, cell, code, plain, plain_cell};
+use msf_support::number::counted;
+use msf_support::text::shortened;
 
 /// Rows of each list on the screen.
 const MOST_ON_SCREEN: usize = 5;

@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 
 use super::function_of;
 use crate::defects::oracle::OracleError;
-use crate::solvers::coverage::code::{Code, Function};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::{Breakpoints, Interrupt, Limits};
+use msf_solvers::coverage::code::{Code, Function};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Breakpoints, Interrupt, Limits};
 
 /// Builds that differ in more functions, such as those of different compilers, run many of them on
 /// every script.

@@ -7,7 +7,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::stacks::{Stacks, theory_of};
-use crate::support::markdown::code;
+use msf_support::markdown::code;
 
 /// A theory solver with less than this share of the samples is not where the solver is stuck.
 const LEAST_SHARE: f64 = 0.2;

@@ -10,13 +10,13 @@ use super::stacks::Stacks;
 use super::{Location, Sampler};
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::Meter;
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::written::text_for;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::markdown::{Table, cell, code};
-use crate::support::text::shortened;
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::written::text_for;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::markdown::{Table, cell, code};
+use msf_support::text::shortened;
 
 /// Commands of each script, and functions of each hot path, that are listed.
 const MOST_LISTED: usize = 6;

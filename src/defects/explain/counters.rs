@@ -8,12 +8,12 @@ use serde::{Deserialize, Serialize};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::with_only;
 use crate::defects::reduce::property::Meter;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::written::text_for;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::{Interrupt, Limits, Run, Stopped};
-use crate::solvers::solver::statistics::statistics;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::written::text_for;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Interrupt, Limits, Run, Stopped};
+use msf_solvers::solver::statistics::statistics;
 
 /// The two limits, in milliseconds.
 pub(super) const LIMITS: [u64; 2] = [50, 200];

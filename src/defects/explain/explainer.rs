@@ -8,13 +8,13 @@ use super::{Growth, Scaling, WhereTime, hot};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::coverage::FunctionTable;
-use crate::solvers::evaluate::{EvaluateError, Fusion, Instrumented, Observe};
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::{ProfileError, Profiles, SolverSpec, Source};
-use crate::solvers::solver::provision::{Cache, ProvisionError, find};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::coverage::FunctionTable;
+use msf_solvers::evaluate::{EvaluateError, Fusion, Instrumented, Observe};
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::{ProfileError, Profiles, SolverSpec, Source};
+use msf_solvers::solver::provision::{Cache, ProvisionError, find};
 
 /// CPU time of the runs on scaled copies.
 #[derive(Clone, Copy, Debug)]

@@ -20,10 +20,10 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::Prover;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::allowance::Allowance;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::runtime::ran_out;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::allowance::Allowance;
 
 /// CPU seconds beyond the trivial script's below which a time says nothing of growth.
 pub const NOISE_SECONDS: f64 = 0.05;

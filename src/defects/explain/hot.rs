@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 use super::names::readable;
 use super::rank::{Profile, Ranking};
 use super::scaling::without_assertions;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::coverage::{FunctionTable, LineCounts, SourceFunction};
-use crate::solvers::evaluate::{Counted, EvaluateError, Observe};
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::coverage::{FunctionTable, LineCounts, SourceFunction};
+use msf_solvers::evaluate::{Counted, EvaluateError, Observe};
+use msf_solvers::solver::process::Interrupt;
 
 /// What one observed run came to.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]

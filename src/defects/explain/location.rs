@@ -11,11 +11,11 @@ use super::sampler::Sampler;
 use super::stacks::Stacks;
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::Meter;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::written::text_for;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::markdown::{Table, cell, code, plain, plain_cell};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::written::text_for;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::markdown::{Table, cell, code, plain, plain_cell};
 
 /// The flame graph, beside a report.
 pub(crate) const FLAME_GRAPH: &str = "flamegraph.svg";

@@ -9,19 +9,19 @@ use serde::Serialize;
 
 use super::contrast::MOST_SHOWN;
 use crate::defects::oracle::OracleError;
-use crate::smt::operator::declarations::renamed_words;
-use crate::smt::operator::perturbation::{names_in, new_name};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::print_term;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, Parts, TermId};
-use crate::solvers::evaluate::written::text_for;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::{Interrupt, Limits};
-use crate::support::markdown::{Table, cell, code};
-use crate::support::text::shortened;
+use msf_smt::operator::declarations::renamed_words;
+use msf_smt::operator::perturbation::{names_in, new_name};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::printer::print_term;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, Parts, TermId};
+use msf_solvers::evaluate::written::text_for;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Interrupt, Limits};
+use msf_support::markdown::{Table, cell, code};
+use msf_support::text::shortened;
 
 const MOST_LISTED: usize = 10;
 /// A quantifier is listed if the slow script has so many times its instances, and at least the
@@ -235,7 +235,7 @@ fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<String, Term
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::operator::perturbation::{renamed, shuffled};
+    use msf_smt::operator::perturbation::{renamed, shuffled};
 
     #[test]
     fn a_quantifier_has_one_name_in_all_forms() {

@@ -24,7 +24,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use crate::solvers::coverage::{LineCounts, LineSlot, SourceFunction};
+use msf_solvers::coverage::{LineCounts, LineSlot, SourceFunction};
 
 /// Functions and lines that are listed, and generic functions.
 const LISTED: usize = 10;

@@ -1,4 +1,4 @@
-//! Runs an unchanged solver with `launchers/stack_sampler.c`, and names the frames by the symbol
+//! Runs an unchanged solver with `crates/solvers/launchers/stack_sampler.c`, and names the frames by the symbol
 //! tables of its files.
 
 use std::collections::HashMap;
@@ -17,12 +17,11 @@ use super::names::function_of;
 use super::stacks::Stacks;
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::Meter;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::{RunOptions, Solver};
-use crate::solvers::solver::process::{Interrupt, Limits, is_sanitized};
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::{RunOptions, Solver};
+use msf_solvers::solver::process::{Interrupt, Limits, STACK_SAMPLER, is_sanitized};
 
-const LIBRARY: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/stack_sampler.so"));
 /// The numbers under which the solver finds the file of samples and the library.
 const SAMPLES_DESCRIPTOR: RawFd = 197;
 const LIBRARY_DESCRIPTOR: RawFd = 199;
@@ -176,7 +175,7 @@ fn preloading() -> io::Result<(File, RunOptions)> {
     let samples = File::from(memfd_create("samples", MFdFlags::MFD_CLOEXEC)?);
     fcntl(&samples, FcntlArg::F_SETFL(OFlag::O_APPEND))?;
     let mut library = File::from(memfd_create("stack_sampler.so", MFdFlags::MFD_CLOEXEC)?);
-    library.write_all(LIBRARY)?;
+    library.write_all(STACK_SAMPLER)?;
     let inherited = vec![
         (SAMPLES_DESCRIPTOR, samples.try_clone()?.into()),
         (LIBRARY_DESCRIPTOR, library.into()),

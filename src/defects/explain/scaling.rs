@@ -12,8 +12,8 @@ mod tests;
 use serde::{Deserialize, Serialize};
 
 use self::terms::Factor;
-use crate::smt::operator::declarations::is_status;
-use crate::smt::smtlib::script::{Command, Script};
+use msf_smt::operator::declarations::is_status;
+use msf_smt::smtlib::script::{Command, Script};
 
 /// Most applications and leaves that a copy may have, written out: larger ones measure the parser.
 const LARGEST_TREE: f64 = 1e6;

@@ -9,17 +9,17 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reduce::cosmetics::{renamable, rename};
-use crate::smt::smtlib::logic::{has_quantifier, likely_logic};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::logic::{has_quantifier, likely_logic};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::process::Interrupt;
 
 /// One form of an instance, run once on the target.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Variant {
     /// What is different.
-    #[serde(deserialize_with = "crate::smt::smtlib::symbol::interned")]
+    #[serde(deserialize_with = "msf_smt::smtlib::symbol::interned")]
     pub name: &'static std::primitive::str,
     /// What came of it.
     pub timed: Timed,

@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 
 use crate::defects::oracle::judge::meter::Meter;
-use crate::smt::template::Template;
-use crate::solvers::evaluate::{EvaluateError, Observe};
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::template::Template;
+use msf_solvers::evaluate::{EvaluateError, Observe};
+use msf_solvers::solver::process::Interrupt;
 
 /// Each doubles the one before.
 const SIZES: [u32; 3] = [8, 16, 32];

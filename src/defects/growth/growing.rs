@@ -9,9 +9,9 @@ use super::function::Function;
 use super::law::Law;
 use super::series::{Demand, Point, Series};
 use super::timer::{Instance, Timer};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::smt::template::Template;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_smt::template::Template;
 
 /// A sampled run gets this many CPU seconds, or so many times the reference's. The part that grows
 /// then has most of it.

@@ -7,8 +7,8 @@ use super::series::Demand;
 use super::timer::{Instance, Timer};
 use crate::defects::oracle::judge::thresholds::still_slower_than;
 use crate::defects::oracle::role::Role;
-use crate::smt::smtlib::script::Script;
-use crate::smt::template::{EXAMPLE_SIZE, Template};
+use msf_smt::smtlib::script::Script;
+use msf_smt::template::{EXAMPLE_SIZE, Template};
 
 /// CPU seconds in which the target must answer the smallest size. Otherwise size is not the cause.
 const SMALL_LIMIT: f64 = 0.2;

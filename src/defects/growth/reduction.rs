@@ -7,7 +7,7 @@ use super::recognition::is_quick_when_small;
 use super::series::Demand;
 use super::timer::{Instance, Timer};
 use crate::defects::oracle::role::Role;
-use crate::smt::template::Template;
+use msf_smt::template::Template;
 
 /// On a simpler template, the reference may take so many times its first time, and so many further
 /// seconds. With more, a reduction ends at a template that grows for both solvers.

@@ -6,7 +6,7 @@ use super::growing::Growing;
 use super::timer::{Instance, Timer};
 use crate::defects::explain::Measured;
 use crate::defects::oracle::role::Role;
-use crate::smt::template::{MOST_BYTES, Template};
+use msf_smt::template::{MOST_BYTES, Template};
 
 const FIRST_SIZE: u32 = 6;
 /// CPU seconds of a run at the first size. A script that is slow there needs no template.

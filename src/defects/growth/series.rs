@@ -9,7 +9,7 @@ use super::timer::{Instance, Timer};
 use crate::defects::explain::{self, Measured};
 use crate::defects::oracle::judge::Thresholds;
 use crate::defects::oracle::role::Role;
-use crate::smt::template::{EXAMPLE_SIZE, MOST_BYTES, Template};
+use msf_smt::template::{EXAMPLE_SIZE, MOST_BYTES, Template};
 
 /// CPU seconds beyond the smallest size's that are more than noise.
 const NOISE: f64 = 0.02;

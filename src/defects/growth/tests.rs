@@ -11,9 +11,9 @@ use crate::defects::explain::Measured;
 use crate::defects::explain::stacks::Stacks;
 use crate::defects::oracle::judge::{Source, Thresholds};
 use crate::defects::oracle::role::Role;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::smt::template::Template;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_smt::template::Template;
 
 const START: f64 = 0.01;
 const DEMAND: Demand = Demand(Thresholds {

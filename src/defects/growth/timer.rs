@@ -8,14 +8,14 @@ use crate::defects::explain::{Measured, Sampler};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::meter::Meter;
 use crate::defects::oracle::role::Role;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::template::Template;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::evaluate::written::text_for;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::{RunOptions, Solver};
-use crate::solvers::solver::process::{Interrupt, Limits};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::template::Template;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::runtime::ran_out;
+use msf_solvers::evaluate::written::text_for;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::{RunOptions, Solver};
+use msf_solvers::solver::process::{Interrupt, Limits};
 
 /// One size of a template.
 #[derive(Clone, Copy)]

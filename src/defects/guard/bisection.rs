@@ -102,7 +102,7 @@ impl Bisection {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::support::random::{choose_front, rng_for};
+    use msf_support::random::{choose_front, rng_for};
 
     /// The findings, and the number of builds.
     fn bisected(

@@ -11,9 +11,9 @@ use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::has_warm_up;
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::worth::ModelVerdict;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::Profiles;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::Profiles;
 
 /// CPU time in which a solver reads a test.
 const READING: Duration = Duration::from_millis(250);

@@ -9,14 +9,14 @@ use crate::defects::oracle::all_commands::{AllCommands, further_commands};
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::judge::thresholds::MUCH_MEMORY;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::template::Template;
-use crate::solvers::evaluate::behaviour::work_in;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::statistics::statistics;
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::template::Template;
+use msf_solvers::evaluate::behaviour::work_in;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::statistics::statistics;
 
 /// A test allows so many times the work of the good version, and at least the least, so that later
 /// versions have room.

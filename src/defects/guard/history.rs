@@ -8,11 +8,11 @@ mod releases;
 use super::bisection::{Bisection, Finding, Order};
 use super::test::{Outcome, Test};
 use crate::defects::reports::Culprit;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::number::counted;
-use crate::support::stderr::progress;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::number::counted;
+use msf_support::stderr::progress;
 pub(crate) use commits::{Build, Commits};
 pub(crate) use releases::Releases;
 

@@ -8,7 +8,7 @@ use super::test::{self, Test};
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::reports::Fold;
 use crate::defects::store::{Dismissal, Entry, Fact, Origin, Session, Signature, Store};
-use crate::solvers::solver::process::Interrupt;
+use msf_solvers::solver::process::Interrupt;
 
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct KnownDefect {

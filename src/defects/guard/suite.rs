@@ -17,11 +17,11 @@ use crate::defects::oracle::performance::Confirmed;
 use crate::defects::results::{home_of, scripts_at};
 use crate::defects::store::Store;
 use crate::defects::store::views::{INSTANCE, REPORT_JSON, WITNESSES};
-use crate::smt::operator::declarations::is_status;
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::solvers::solver::answer::Answer;
-use crate::support::storage::{names, read_json};
+use msf_smt::operator::declarations::is_status;
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_solvers::solver::answer::Answer;
+use msf_support::storage::{names, read_json};
 
 /// The limit of a script that has none on record.
 const LIMIT: Duration = Duration::from_secs(5);

@@ -4,16 +4,16 @@ use std::fmt::Write;
 
 use super::export::Format;
 use crate::defects::oracle::OracleError;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::{PrintError, PrintOptions, print};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::{Interrupt, Limits, Run};
-use crate::solvers::solver::profile::{Profiles, SolverSpec};
-use crate::solvers::solver::tactic;
-use crate::support::text::shortened;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::printer::{PrintError, PrintOptions, print};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Interrupt, Limits, Run};
+use msf_solvers::solver::profile::{Profiles, SolverSpec};
+use msf_solvers::solver::tactic;
+use msf_support::text::shortened;
 
 /// CPU seconds of each run. A suite waits for minutes.
 pub(super) const PATIENCE_SECONDS: f64 = 10.0;

@@ -16,11 +16,11 @@ use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::{alone, has_warm_up, listed, to_query};
 use crate::defects::oracle::testimony::Testimony;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
 
 /// Options whose work is done for every script that needs it.
 const IMPLIED: [&str; 5] = ["--incremental", "-i", "--arrays-exp", "--check-models", "--quiet"];

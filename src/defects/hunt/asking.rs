@@ -7,9 +7,9 @@ use super::{Plan, Screening};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::Prover;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::allowance::Allowance;
-use crate::support::isolate::isolated;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::allowance::Allowance;
+use msf_support::isolate::isolated;
 
 /// What was heard of an instance, or the message of our own failure. `None` if nobody was asked.
 pub(super) type Asked = Option<Result<Result<Heard, OracleError>, String>>;

@@ -2,9 +2,9 @@
 
 use super::seeds::{Prepared, Seeds, Unusable};
 use super::source::{Case, Source};
-use crate::smt::operator::type_aware::{Seed, Settings};
-use crate::smt::smtlib::fragment::Fragment;
-use crate::support::random::rng_for;
+use msf_smt::operator::type_aware::{Seed, Settings};
+use msf_smt::smtlib::fragment::Fragment;
+use msf_support::random::rng_for;
 
 /// Steps of a chain before the next seed's turn comes, unless the user says otherwise. The paper
 /// has used 10 to 100.

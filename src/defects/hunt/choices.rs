@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::smt::operator::type_aware::Way;
+use msf_smt::operator::type_aware::Way;
 
 /// Instances at most, unless the user says otherwise.
 pub const INSTANCES: u64 = 1000;

@@ -7,8 +7,8 @@ use toml::Spanned;
 
 use super::lists::ListError;
 use super::source::Case;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::random::{below, chance, mix, rng_for};
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::random::{below, chance, mix, rng_for};
 
 /// Sets of options by the name of a solver, as a file has them: `z3 = ["", "smt.arith.solver=2"]`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -118,7 +118,7 @@ impl Configurations {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::script::Script;
+    use msf_smt::smtlib::script::Script;
 
     fn specs(texts: &[&str]) -> Vec<SolverSpec> {
         texts.iter().map(|text| text.parse().expect("a solver")).collect()

@@ -8,8 +8,8 @@ use super::source::{Case, Source};
 use super::step::{Counting, Step};
 use super::{Ended, Keeper, Position, State};
 use crate::defects::oracle::OracleError;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::pool::{Pool, Priority};
+use msf_solvers::solver::process::Interrupt;
+use msf_support::pool::{Pool, Priority};
 
 /// Blocks that wait for each further job. More would use up the budget that minimising needs.
 const BLOCKS_PER_JOB: usize = 4;

@@ -2,8 +2,8 @@
 
 use super::seeds::Unusable;
 use super::source::{Case, Source};
-use crate::smt::generator::{Generator, Layered};
-use crate::support::random::rng_for;
+use msf_smt::generator::{Generator, Layered};
+use msf_support::random::rng_for;
 
 /// Formulas that are made and asked about at once, before the next ones are.
 const AT_ONCE: usize = 8;

@@ -11,7 +11,7 @@ use crate::defects::oracle::correctness::{Finding, Kind, judge};
 use crate::defects::oracle::each_query::{Accusation, AnswerCheck};
 use crate::defects::oracle::model::without_own_options;
 use crate::defects::oracle::testimony::Testimony;
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::solver::answer::Answer;
 
 /// One of so many instances is screened by new processes: only they show a crash while a solver
 /// frees its memory.

@@ -16,11 +16,11 @@ use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use crate::defects::oracle::worth::ModelVerdict;
 use crate::defects::reduce::property::{Judgement, Prescreen, Property, Rigour};
-use crate::smt::semantics::model;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::answer::crash::is_same_crash;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::semantics::model;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::answer::crash::is_same_crash;
+use msf_solvers::solver::process::Interrupt;
 
 /// A finding as a property of scripts.
 #[derive(Debug)]

@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::Found;
 use crate::defects::oracle::correctness::Kind;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::answer::crash::place_of_crash;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::crash::place_of_crash;
 
 /// What findings of one defect share.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
 use super::Found;
-use crate::solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::profile::SolverSpec;
 
 /// Texts, of all solvers or of one.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
@@ -148,7 +148,7 @@ mod tests {
     use super::*;
     use crate::defects::hunt::source::Case;
     use crate::defects::oracle::correctness::{Finding, Kind};
-    use crate::smt::smtlib::script::Script;
+    use msf_smt::smtlib::script::Script;
 
     const FILE: &str = "crash = [\"panic in\"]\nduplicates = [\"theory_seq.cpp\"]\n\n[solver.z3]\n\
                         ignore = [\"not implemented\"]\nduplicates = [\"signal 11\"]\n";

@@ -7,12 +7,12 @@ use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::{Judgement, Property, Rigour};
 use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::reduce::{Plan, Reduction, reduce};
-use crate::smt::operator::storm::{Bounds, Pools, depth, instances_for, prepared};
-use crate::smt::semantics::interpretation::Interpretation;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::random::{FuzzRng, rng_for};
+use msf_smt::operator::storm::{Bounds, Pools, depth, instances_for, prepared};
+use msf_smt::semantics::interpretation::Interpretation;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::random::{FuzzRng, rng_for};
 
 /// The least bounds, as in STORM's implementation: with fewer assertions too little is left of an
 /// instance.

@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 use super::likeness::Likeness;
 use super::{Ended, Position, Tally};
 use crate::defects::oracle::correctness::{Kind, program};
-use crate::support::markdown::Table;
-use crate::support::number::counted;
+use msf_support::markdown::Table;
+use msf_support::number::counted;
 
 /// The names in a hunt's folder.
 pub mod names {

@@ -9,9 +9,9 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::{Finding, program};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
-use crate::solvers::solver::likeness;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::likeness;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
 
 /// The finding, if possible of a configuration of the same program with fewer options, and the CPU
 /// seconds that asking took. `provers` are asked in the order of the number of their options, until
@@ -82,8 +82,8 @@ mod tests {
     use crate::defects::hunt::source::Case;
     use crate::defects::oracle::correctness::Kind;
     use crate::defects::oracle::scripted::Scripted;
-    use crate::smt::smtlib::script::Script;
-    use crate::solvers::solver::answer::Answer;
+    use msf_smt::smtlib::script::Script;
+    use msf_solvers::solver::answer::Answer;
 
     fn crashing(name: &'static str) -> Scripted {
         Scripted::new(name, |_| Answer::Crash("ASSERTION VIOLATION".into()))

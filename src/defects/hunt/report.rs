@@ -6,9 +6,9 @@ use super::Found;
 use crate::defects::oracle::correctness::{Finding, Kind};
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use crate::defects::oracle::worth::ModelVerdict;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::solvers::solver::answer::Answer;
-use crate::support::markdown::{Table, fenced, plain, plain_cell};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_solvers::solver::answer::Answer;
+use msf_support::markdown::{Table, fenced, plain, plain_cell};
 
 /// The texts that a finding's page shows.
 #[derive(Clone, Copy, Debug)]

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
 
 /// The ladder's first step, unless the solver is slow to start.
 const SHORTEST: Duration = Duration::from_millis(25);

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 
 use crate::defects::oracle::OracleError;
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::script::Script;
 
 /// The scripts that instances are made of.
 pub trait Seeds: Debug + Sync {

@@ -9,7 +9,7 @@ use crate::defects::oracle::correctness::{Finding, Kind, Truth};
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::script::Script;
 
 mod page;
 

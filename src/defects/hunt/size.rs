@@ -1,7 +1,7 @@
 //! How large an instance is, in the measures of STORM's Table 4.
 
-use crate::smt::operator::storm::depth;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::operator::storm::depth;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
 
 /// The size of an instance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,13 +11,13 @@ use crate::defects::oracle::correctness::Truth;
 use crate::defects::oracle::model::{as_judged, is_question};
 use crate::defects::oracle::queries::NO_QUERY;
 use crate::defects::oracle::worth::{ModelVerdict, worth};
-use crate::smt::operator::declarations::is_status;
-use crate::smt::operator::storm::assignment::Assignments;
-use crate::smt::operator::storm::{Bounds, Pools, has_fragments, instances_for, prepared};
-use crate::smt::semantics::evaluate::Limits;
-use crate::smt::semantics::interpretation::Interpretation;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::support::random::{FuzzRng, chance, rng_for};
+use msf_smt::operator::declarations::is_status;
+use msf_smt::operator::storm::assignment::Assignments;
+use msf_smt::operator::storm::{Bounds, Pools, has_fragments, instances_for, prepared};
+use msf_smt::semantics::evaluate::Limits;
+use msf_smt::semantics::interpretation::Interpretation;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_support::random::{FuzzRng, chance, rng_for};
 
 /// A script to ask about.
 #[derive(Clone, Debug)]

@@ -12,9 +12,9 @@ use super::source::{Case, Source};
 use super::tally::{InternalError, Tally};
 use super::{Keeper, Plan, Position, State};
 use crate::defects::oracle::OracleError;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::allowance::Allowance;
-use crate::support::isolate::isolated;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::allowance::Allowance;
+use msf_support::isolate::isolated;
 
 /// Seeds that have their turns at once; not the number of threads, so that nothing depends on that.
 const SEEDS_AT_ONCE: usize = 8;

@@ -8,8 +8,8 @@ use std::fmt::Write;
 use super::outcome::{Defect, Outcome};
 use super::tally::NO_LOGIC;
 use crate::defects::oracle::correctness::programs;
-use crate::support::markdown::Table;
-use crate::support::number::counted;
+use msf_support::markdown::Table;
+use msf_support::number::counted;
 
 /// The most options that have a row of their own.
 const MOST_OPTIONS: usize = 3;

@@ -12,8 +12,8 @@ use super::source::Case;
 use crate::defects::oracle::correctness::{Finding, Kind, programs};
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::worth::ModelVerdict;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::solvers::solver::answer::Answer;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_solvers::solver::answer::Answer;
 
 /// The most seeds that are named of those that give nothing.
 const SHOWN_LEFT_OUT: usize = 8;

@@ -9,9 +9,9 @@ use super::source::{Storm, StormSettings, Themselves};
 use super::*;
 use crate::defects::hunt::kept::KeptFinding;
 use crate::defects::oracle::scripted::Scripted;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::solvers::solver::answer::Answer;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_solvers::solver::answer::Answer;
 
 /// Says `unsat` to every script with this word, and nothing of all others.
 fn refuted(text: &str, word: &str) -> Answer {
@@ -82,7 +82,7 @@ impl Keeper<OracleError> for List {
 fn storm(seed: u64) -> Storm<'static> {
     static SEEDS: LazyLock<Vec<(String, Script)>> = LazyLock::new(seeds);
     let settings = StormSettings {
-        bounds: crate::smt::operator::storm::Bounds::default(),
+        bounds: msf_smt::operator::storm::Bounds::default(),
         incremental: 0.5,
         instances: None,
         seed,
@@ -93,7 +93,7 @@ fn storm(seed: u64) -> Storm<'static> {
 #[test]
 fn an_assignment_that_decides_no_fragment_does_not_end_a_seed() {
     let seeds = parsed(include_str!("../../../experiments/typefuzz/quantifiers-alternate.smt2"));
-    let bounds = crate::smt::operator::storm::Bounds::default();
+    let bounds = msf_smt::operator::storm::Bounds::default();
     let storm =
         Storm::new(&seeds, StormSettings { bounds, incremental: 0.0, instances: None, seed: 1 });
     for round in 0..10 {
@@ -392,7 +392,7 @@ fn a_seed_that_cannot_be_read_is_counted_and_the_others_have_their_turns() {
 
 /// A finding of STORM's, of which this part of the instances asks several times.
 fn first_found(solver: &dyn Prover, incremental: f64, shows: impl Fn(&Script) -> bool) -> Found {
-    let bounds = crate::smt::operator::storm::Bounds::default();
+    let bounds = msf_smt::operator::storm::Bounds::default();
     let settings = StormSettings { bounds, incremental, instances: None, seed: 5 };
     let (_, found) = run(&Storm::new(&seeds(), settings), &[solver], 60, 1);
     found.into_iter().find(|found| shows(&found.case.script)).expect("a finding")
@@ -401,7 +401,7 @@ fn first_found(solver: &dyn Prover, incremental: f64, shows: impl Fn(&Script) ->
 fn least_by_bounds(found: &Found, solver: &dyn Prover) -> Script {
     let kept =
         KeptFinding::of(found, &[solver], Duration::from_secs(1), None).expect("it can be kept");
-    let bounds = crate::smt::operator::storm::Bounds::default();
+    let bounds = msf_smt::operator::storm::Bounds::default();
     by_bounds(&found.case, bounds, &kept, 3, &Interrupt::new()).expect("no solver runs")
 }
 
@@ -411,7 +411,7 @@ fn the_least_bounds_that_show_a_defect_are_those_of_what_shows_it() {
     let found = first_found(&allergic, 0.0, |script| script.assertions().count() > 5);
     let least = least_by_bounds(&found, &allergic);
     assert_eq!(least.assertions().count(), 1);
-    assert!(crate::smt::operator::storm::depth(&least) <= 1, "an atom, or its negation");
+    assert!(msf_smt::operator::storm::depth(&least) <= 1, "an atom, or its negation");
     assert!(least.print().contains("str.contains"));
 }
 
@@ -425,5 +425,5 @@ fn a_defect_of_incremental_mode_stays_one_within_its_bounds() {
     assert!(least.is_incremental());
     assert_eq!(least.assertions().count(), 2, "one before the first question, and one after it");
     // The assignment satisfies one assertion as it is, or its negation.
-    assert!(crate::smt::operator::storm::depth(&least) <= 1);
+    assert!(msf_smt::operator::storm::depth(&least) <= 1);
 }

@@ -12,8 +12,8 @@ use super::source::Case;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::Testimony;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 /// What was heard of instances that all provers agree on; none of the others. With it, the CPU
 /// seconds of all runs.

@@ -6,12 +6,12 @@
 //! accepted, however satisfiable it may be.
 
 use crate::defects::oracle::worth::{ModelVerdict, worth};
-use crate::smt::semantics::evaluate::Limits;
-use crate::smt::semantics::interpretation::{Function, Interpretation};
-use crate::smt::semantics::model::write;
-use crate::smt::semantics::value::Value;
-use crate::smt::smtlib::script::{Declaration, Script};
-use crate::smt::smtlib::sort::Sort;
+use msf_smt::semantics::evaluate::Limits;
+use msf_smt::semantics::interpretation::{Function, Interpretation};
+use msf_smt::semantics::model::write;
+use msf_smt::semantics::value::Value;
+use msf_smt::smtlib::script::{Declaration, Script};
+use msf_smt::smtlib::sort::Sort;
 
 /// Choices of values that are tried for one candidate.
 const MOST_CHOICES: usize = 400;

@@ -6,8 +6,8 @@ use std::cell::Cell;
 use rustc_hash::FxHashSet;
 
 use super::pattern::{Bindings, Numbers, Pattern};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::term::{Head, TermId, Terms};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::term::{Head, TermId, Terms};
 
 /// How many terms are tried for the parts of a pattern in one script, where those for one part do
 /// not decide; a pattern that has not been found by then does not occur.

@@ -17,12 +17,12 @@ use super::pattern::{Pattern, Place};
 use super::sample::Sampler;
 use super::wider::widened;
 use crate::defects::oracle::OracleError;
-use crate::smt::generator::{PRESETS, Preset};
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, TermId, Terms};
-use crate::support::random::{FuzzRng, between};
+use msf_smt::generator::{PRESETS, Preset};
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, TermId, Terms};
+use msf_support::random::{FuzzRng, between};
 
 /// Whether the target is slow on a script.
 pub type IsSlow<'a> = &'a mut dyn FnMut(&Script) -> Result<bool, OracleError>;

@@ -4,8 +4,8 @@
 use super::pattern::{Neutralised, Numbers, Pattern};
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::{Judgement, Property, Rigour};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
 
 /// A property that counts only where none of the patterns occurs. Without it a reduction of two
 /// defects always ends at the simpler one.

@@ -6,11 +6,11 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::asserted;
 use super::wider::{is_extension, is_wider};
-use crate::smt::operator::declarations::{fresh_variable, taken_names};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, TermId, Terms};
+use msf_smt::operator::declarations::{fresh_variable, taken_names};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, TermId, Terms};
 
 /// How many arguments of a long equation are tried as the sides of a pattern: all pairs of them
 /// are.

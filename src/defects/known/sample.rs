@@ -3,14 +3,14 @@
 
 use super::asserted::parts;
 use super::pattern::{Pattern, Place};
-use crate::smt::generator::layered::parameters::Parameters as LayeredParameters;
-use crate::smt::generator::{Grammar, Layered, Parameters, Preset, Scope, StringGenerator};
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::script::{Command, Declaration, Script};
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, TermId, Terms};
-use crate::support::random::{FuzzRng, chance, pick};
+use msf_smt::generator::layered::parameters::Parameters as LayeredParameters;
+use msf_smt::generator::{Grammar, Layered, Parameters, Preset, Scope, StringGenerator};
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::{Command, Declaration, Script};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, TermId, Terms};
+use msf_support::random::{FuzzRng, chance, pick};
 
 /// How often a place that takes anything gets a literal.
 const LITERAL: f64 = 0.5;
@@ -178,7 +178,7 @@ impl Variables {
 mod tests {
     use super::*;
     use crate::defects::known::text::read_one as pattern;
-    use crate::support::random::rng_for;
+    use msf_support::random::rng_for;
 
     /// Fresh scripts about strings for a pattern, those that can be made of 40.
     fn scripts(text: &str) -> Vec<Script> {

@@ -13,13 +13,13 @@ use std::fmt;
 
 use super::asserted;
 use super::pattern::{Pattern, Place};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{self, ParseOptions};
-use crate::smt::smtlib::script::{Command, Definition, Script};
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
-use crate::support::markdown::fenced;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{self, ParseOptions};
+use msf_smt::smtlib::script::{Command, Definition, Script};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, Parts, TermId, Terms};
+use msf_support::markdown::fenced;
 
 /// The attribute of an application that is slow at larger widths of bit-vectors, too.
 const OR_WIDER: &str = ":or-wider";

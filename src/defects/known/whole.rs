@@ -5,9 +5,9 @@ use rustc_hash::FxHashSet;
 use super::asserted::conjuncts;
 use super::pattern::{Pattern, Place};
 use super::text::read;
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, Terms};
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, Terms};
 
 /// The pattern that occurs wherever all that `script` asserts is asserted, with any terms for its
 /// variables; none if that cannot be said as a pattern.

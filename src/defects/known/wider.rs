@@ -2,8 +2,8 @@
 //! would be learned again and again.
 
 use super::pattern::Pattern;
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::{Head, Parts, TermId, Terms};
 
 /// Operators whose indices may differ where widths do: they say how much is added, not what is
 /// taken.
@@ -53,7 +53,7 @@ pub(super) fn widened(pattern: &Pattern, bits: u32) -> Option<Pattern> {
 mod tests {
     use super::*;
     use crate::defects::known::text::read_one as pattern;
-    use crate::smt::smtlib::script::Script;
+    use msf_smt::smtlib::script::Script;
 
     fn script(width: u32, assertion: &str) -> Script {
         let text = format!(

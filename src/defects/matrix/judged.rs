@@ -10,9 +10,9 @@ use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::spread;
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::worth::{ModelVerdict, worth};
-use crate::smt::semantics::evaluate::Limits;
-use crate::smt::smtlib::script::Command;
-use crate::solvers::solver::answer::Answer;
+use msf_smt::semantics::evaluate::Limits;
+use msf_smt::smtlib::script::Command;
+use msf_solvers::solver::answer::Answer;
 
 /// What each solver says, judged by our evaluator; `None` after an interrupt.
 pub(super) fn runs(subject: &Subject, check: AnswerCheck<'_>) -> Option<Vec<Run>> {
@@ -98,10 +98,10 @@ mod tests {
     use super::super::{Matrix, Measure};
     use super::*;
     use crate::defects::oracle::scripted::Scripted;
-    use crate::smt::semantics::model;
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::smt::smtlib::script::Script;
-    use crate::solvers::solver::process::Interrupt;
+    use msf_smt::semantics::model;
+    use msf_smt::smtlib::dialect::Dialect;
+    use msf_smt::smtlib::script::Script;
+    use msf_solvers::solver::process::Interrupt;
 
     const SCRIPT: &str = "(set-logic QF_LIA)(declare-const x Int)(assert (> x 3))(check-sat)";
 

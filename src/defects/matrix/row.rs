@@ -7,12 +7,12 @@ use crate::defects::oracle::all_commands::AllCommands;
 use crate::defects::oracle::optima::{Optimum, list_other_optima};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::{NO_QUERY, has_warm_up, listed};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::is_same_file;
-use crate::solvers::solver::profile::Version;
-use crate::support::text::add_clause;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::is_same_file;
+use msf_solvers::solver::profile::Version;
+use msf_support::text::add_clause;
 
 /// What the detail of a cell begins with if the script has several queries.
 pub(super) const QUERY: &str = "query ";

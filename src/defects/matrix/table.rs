@@ -5,10 +5,10 @@ use std::fmt::Write as _;
 use super::releases::Release;
 use super::row::QUERY;
 use super::{Cell, LeftOut, Matrix, Row, Verdict};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::seed;
-use crate::support::markdown::{Table, plain, plain_cell};
-use crate::support::number::counted;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::seed;
+use msf_support::markdown::{Table, plain, plain_cell};
+use msf_support::number::counted;
 
 fn describe_first_bad(row: &Row) -> String {
     let bad = row.first_bad.as_deref().map_or("-".into(), plain_cell);

@@ -9,12 +9,12 @@ use super::forms::Form;
 use super::judge::thresholds::clearly_within;
 use super::judge::{Judge, Run};
 use super::prover::Prover;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::ran_out_as_recorded;
-use crate::solvers::solver::answer::Answer;
-use crate::support::text::shortened;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::runtime::ran_out_as_recorded;
+use msf_solvers::solver::answer::Answer;
+use msf_support::text::shortened;
 
 /// A command that ends is called slow if it adds the time of the queries, and so many seconds more.
 const NOTICEABLE_SECONDS: f64 = 0.25;
@@ -199,7 +199,7 @@ fn last_command(script: &Script) -> String {
 mod tests {
     use super::*;
     use crate::defects::oracle::scripted::Scripted;
-    use crate::solvers::solver::process::Interrupt;
+    use msf_solvers::solver::process::Interrupt;
 
     #[test]
     fn the_command_that_does_not_end_is_named_and_a_refused_one_changes_no_answer() {

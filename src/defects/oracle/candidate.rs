@@ -5,8 +5,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 pub use super::judge::thresholds::REFERENCE_SHARE;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::{is_solved_as_recorded, ran_out};
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::runtime::{is_solved_as_recorded, ran_out};
 
 /// How a target fails to answer what the reference answers quickly.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -53,7 +53,7 @@ pub fn candidate(target: &Timed, reference: &Timed, limit: Duration) -> Option<F
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::solvers::solver::answer::Answer;
+    use msf_solvers::solver::answer::Answer;
 
     const LIMIT: Duration = Duration::from_secs(5);
 

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use super::needs::Need;
-use crate::smt::smtlib::script::{Command, Definition, Script};
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, TermId, Terms};
-use crate::support::markdown::code;
+use msf_smt::smtlib::script::{Command, Definition, Script};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, TermId, Terms};
+use msf_support::markdown::code;
 
 /// The standard gives these no value for some arguments. For the first three, that is a divisor
 /// of 0.

@@ -99,9 +99,9 @@ mod tests {
     use super::*;
     use crate::defects::oracle::judge::{Difference, Judge, Strength};
     use crate::defects::oracle::scripted::Scripted;
-    use crate::smt::smtlib::script::Script;
-    use crate::solvers::solver::answer::Answer;
-    use crate::solvers::solver::process::Interrupt;
+    use msf_smt::smtlib::script::Script;
+    use msf_solvers::solver::answer::Answer;
+    use msf_solvers::solver::process::Interrupt;
 
     /// Compares a target without seeds to a version that does the same work on every form.
     fn compare(target: fn(&str) -> Answer) -> Comparison {

@@ -12,8 +12,8 @@ use serde::{Deserialize, Serialize};
 use super::queries::to_query;
 use super::testimony::{CrashOn, Testimony};
 use super::worth::ModelVerdict;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::profile::SolverSpec;
 
 /// The kinds of defect.
 #[derive(

@@ -11,8 +11,8 @@ use super::prover::Prover;
 use super::queries::{alone, to_query};
 use super::testimony::Testimony;
 use super::worth::ModelVerdict;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_solvers::solver::process::Interrupt;
 
 /// Queries of one script that are asked again. Contradictions come first.
 const MOST_ASKED_AGAIN: usize = 8;

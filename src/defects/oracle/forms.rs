@@ -7,9 +7,9 @@ use std::fmt;
 use serde::Serialize;
 
 use super::prover::Prover;
-use crate::smt::operator::perturbation::{renamed, shuffled};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
+use msf_smt::operator::perturbation::{renamed, shuffled};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]

@@ -25,9 +25,9 @@ pub(crate) use thresholds::{Source, Thresholds};
 use super::OracleError;
 use super::forms::Form;
 use super::prover::{Prover, Question, Reply};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::runtime::ran_out;
+use msf_solvers::solver::process::Interrupt;
 use meter::Meter;
 
 type Result<T> = std::result::Result<T, OracleError>;

@@ -4,7 +4,7 @@ use std::fs;
 
 use serde::{Deserialize, Serialize};
 
-use crate::support::number::counted;
+use msf_support::number::counted;
 
 /// A machine: processor, cores, operating system.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -22,7 +22,7 @@ impl Machine {
     pub fn this() -> Machine {
         Machine {
             processor: field_of("/proc/cpuinfo", "model name", ':').unwrap_or_else(unknown),
-            cores: crate::support::threads::cores().get(),
+            cores: msf_support::threads::cores().get(),
             system: system(),
         }
     }

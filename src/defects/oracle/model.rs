@@ -2,12 +2,12 @@
 //! script of its own, in which the values that it gives are asserted.
 
 use super::all_commands::{blocks_models, computes};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::expression::expression_length;
-use crate::smt::smtlib::parser::{self, ParseOptions};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
-use crate::solvers::solver::profile::ModelQuestion;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::expression::expression_length;
+use msf_smt::smtlib::parser::{self, ParseOptions};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_solvers::solver::profile::ModelQuestion;
 
 /// A model: the value of each declared constant, as the reference spells both.
 #[derive(Clone, PartialEq, Eq, Debug, Default, serde::Serialize, serde::Deserialize)]
@@ -250,7 +250,7 @@ pub(crate) fn remove_options_of_meaning(script: &mut Script) {
         let (Command::Other(text), true) = (&*command, is_option_of_meaning(command)) else {
             return true;
         };
-        crate::support::note::on_script(&format!(
+        msf_support::note::on_script(&format!(
             "{} changes what a script means, so answers are compared without it",
             text.as_str()
         ));

@@ -11,18 +11,18 @@ use nix::time::{ClockId, clock_gettime};
 use super::OracleError;
 use super::model::asking_for_model;
 use super::prover::{Prover, Question, Reply};
-use crate::smt::operator::storm::assignment::Assignments;
-use crate::smt::semantics::evaluate::{Evaluator, Limits};
-use crate::smt::semantics::interpretation::Interpretation;
-use crate::smt::semantics::value::Value;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::printer::print_term;
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::term::Terms;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::random::rng_for;
+use msf_smt::operator::storm::assignment::Assignments;
+use msf_smt::semantics::evaluate::{Evaluator, Limits};
+use msf_smt::semantics::interpretation::Interpretation;
+use msf_smt::semantics::value::Value;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::printer::print_term;
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::term::Terms;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::random::rng_for;
 
 /// Its name among references.
 pub(crate) const NAME: &str = "small-models";
@@ -42,7 +42,7 @@ pub(crate) fn answer(script: &Script, is_over: &dyn Fn() -> bool) -> (Answer, St
         return (Answer::Unknown(String::new()), "unknown\n".to_owned());
     };
     let mut terms = Terms::new();
-    let pair = |declared: &crate::smt::smtlib::script::Declaration| {
+    let pair = |declared: &msf_smt::smtlib::script::Declaration| {
         let (name, value) = (
             terms.constant(declared.name, declared.sort),
             model.value(declared.name)?.term(&mut terms),
@@ -58,7 +58,7 @@ pub(crate) fn answer(script: &Script, is_over: &dyn Fn() -> bool) -> (Answer, St
 fn model_of(script: &Script, is_over: &dyn Fn() -> bool) -> Option<Interpretation> {
     // With several questions, or with assumptions, a model of all assertions answers nothing.
     let assumes =
-        |command| matches!(command, &crate::smt::smtlib::script::Command::CheckSatAssuming(_));
+        |command| matches!(command, &msf_smt::smtlib::script::Command::CheckSatAssuming(_));
     if asking_for_model(script).is_none() || script.commands.iter().any(assumes) {
         return None;
     }

@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 use super::all_commands::computes;
 use super::model::is_option_of_solver;
 use super::queries::alone;
-use crate::smt::operator::declarations::tidy;
-use crate::smt::smtlib::script::{Command, Declaration, Definition, Script};
-use crate::support::markdown::code;
+use msf_smt::operator::declarations::tidy;
+use msf_smt::smtlib::script::{Command, Declaration, Definition, Script};
+use msf_support::markdown::code;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]

@@ -4,9 +4,9 @@ use std::collections::{BTreeSet, HashMap};
 
 use super::model::prints_idly;
 use super::prover::Prover;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::text::log::count_unreached;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::text::log::count_unreached;
 
 /// The commands of a script that no solver gets because they only print.
 pub(crate) fn describe_idle_printing(script: &Script) -> Option<String> {

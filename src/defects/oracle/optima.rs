@@ -10,12 +10,12 @@ use serde::{Deserialize, Serialize};
 use super::all_commands::with_only;
 use super::each_query::plain_query;
 use super::model::children;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
-use crate::solvers::solver::answer::Answer;
-use crate::support::text::shortened;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_solvers::solver::answer::Answer;
+use msf_support::text::shortened;
 
 const QUESTION: &str = "get-objectives";
 const PRIORITY: &str = "opt.priority";

@@ -21,10 +21,10 @@ use super::judge::{Judge, Source, Symptom, Thresholds};
 use super::profile::{PROFILE_SEEDS, SeedProfile};
 use super::prover::{Prover, Question};
 use super::verification::{Contradiction, Verification, Verified, Verifiers};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 /// How much is asked of a confirmation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

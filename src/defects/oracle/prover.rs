@@ -11,16 +11,15 @@ pub use installed::InstalledProver;
 use serde::{Deserialize, Serialize};
 
 use super::model::{asking_for_model, without_own_options};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::{Interrupt, ProcessError};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::{Interrupt, ProcessError};
 
 /// What keeps an oracle from its verdict: our own fault or the user's wish, never a solver's
 /// failure.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum OracleError {
     /// The user interrupted; what is finished has been delivered.
     #[error("interrupted")]
@@ -216,7 +215,7 @@ pub trait Prover: fmt::Debug + Sync {
     /// A faster form of it, whose replies are no evidence ([`Solver::for_screening`]); `None` if it
     /// has none.
     ///
-    /// [`Solver::for_screening`]: crate::solvers::solver::installed::Solver::for_screening
+    /// [`Solver::for_screening`]: msf_solvers::solver::installed::Solver::for_screening
     fn for_screening(&self, _interrupt: &Interrupt) -> Option<&dyn Prover> {
         None
     }

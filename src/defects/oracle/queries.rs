@@ -5,10 +5,10 @@ use std::time::Duration;
 use super::OracleError;
 use super::judge::Judge;
 use super::prover::{Prover, Reply};
-use crate::smt::operator::declarations::is_status;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::term::Head;
-use crate::solvers::solver::answer::Answer;
+use msf_smt::operator::declarations::is_status;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::term::Head;
+use msf_solvers::solver::answer::Answer;
 
 /// What is said behind the name of a script that asks nothing.
 pub(crate) const NO_QUERY: &str = "has no check-sat before its end or (exit), so it asks nothing";

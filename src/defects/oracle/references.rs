@@ -9,11 +9,11 @@ use super::evidence::Instance;
 use super::judge::Judge;
 use super::model_search::ModelSearch;
 use super::prover::{InstalledProver, Prover, Question, Reply};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::written::text_for;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::written::text_for;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 /// One reference.
 #[derive(Clone, Debug)]
@@ -66,7 +66,7 @@ impl References {
     }
 
     /// The first reference, which is a solver.
-    pub(crate) fn first(&self) -> Option<&crate::solvers::solver::installed::Solver> {
+    pub(crate) fn first(&self) -> Option<&msf_solvers::solver::installed::Solver> {
         if let Reference::Solver(first) = &self.all[0] { Some(first.solver()) } else { None }
     }
 

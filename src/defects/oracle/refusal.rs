@@ -3,10 +3,10 @@
 
 use std::ops::Range;
 
-use crate::smt::smtlib::lexer::line_and_column;
-use crate::smt::smtlib::outline::{WrittenCommand, find_commands};
-use crate::solvers::solver::process::SCRIPT;
-use crate::support::text::shortened;
+use msf_smt::smtlib::lexer::line_and_column;
+use msf_smt::smtlib::outline::{WrittenCommand, find_commands};
+use msf_solvers::solver::process::SCRIPT;
+use msf_support::text::shortened;
 
 /// Characters of a command that a message shows.
 const MOST_SHOWN: usize = 60;

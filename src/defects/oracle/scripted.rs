@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use super::OracleError;
 use super::prover::{Prover, Question, Reply};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 /// Answers what the rule makes of the script's text, and prints the answer, or a text of its own.
 #[derive(Clone, Copy, Debug)]

@@ -10,12 +10,12 @@ use super::judge::Judge;
 use super::judge::thresholds::SHORTEST_RUN;
 use super::needs::Need;
 use super::prover::Prover;
-use crate::smt::operator::declarations::words_of;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::signature::table;
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::Head;
-use crate::solvers::solver::settings::UNSUPPORTED_TACTICS;
+use msf_smt::operator::declarations::words_of;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::signature::table;
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::Head;
+use msf_solvers::solver::settings::UNSUPPORTED_TACTICS;
 
 /// A script's theory already implies these sorts.
 const USUAL_SORTS: [&str; 9] =

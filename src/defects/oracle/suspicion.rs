@@ -5,7 +5,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::solver::answer::Answer;
 
 /// Why a script is worth a hunt, the strongest reason first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

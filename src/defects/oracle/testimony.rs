@@ -9,10 +9,10 @@ use super::OracleError;
 use super::model::asking_for_model;
 use super::prover::{Form, ModelReply, Prover, Question};
 use super::worth::{ModelVerdict, model_in, verdict};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 /// Bytes that are kept of what was printed before a crash.
 const MOST_PRINTED: usize = 1000;
@@ -224,7 +224,7 @@ mod tests {
     use super::*;
     use crate::defects::oracle::model::without_own_options;
     use crate::defects::oracle::prover::Reply;
-    use crate::smt::smtlib::dialect::Dialect;
+    use msf_smt::smtlib::dialect::Dialect;
 
     /// Refuses scripts with options, and finds its own models wrong.
     #[derive(Debug)]

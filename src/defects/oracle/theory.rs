@@ -4,9 +4,9 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::{Head, TermId, Terms};
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::{Head, TermId, Terms};
 
 /// A script belongs to the first of these that it uses. The stored names are those of
 /// `--generator`.

@@ -4,14 +4,14 @@ use std::time::Duration;
 
 use super::OracleError;
 use super::prover::{Prover, Question};
-use crate::smt::smtlib::annotation::name_in;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, Parts};
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::annotation::name_in;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, Parts};
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 /// The positions of the assertions in the core of the last query, and the run. A solver that gives
 /// no core gives no positions.

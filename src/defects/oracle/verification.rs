@@ -12,10 +12,10 @@ use super::prover::{Prover, Question};
 use super::queries;
 use super::testimony::Testimony;
 use super::worth::{ModelVerdict, model_in, verdict};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::is_same_file as is_same;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::is_same_file as is_same;
+use msf_solvers::solver::process::Interrupt;
 use std::time::Duration;
 
 /// Why a reference's answer is trusted, if it is.
@@ -305,7 +305,7 @@ mod tests {
 
     use super::*;
     use crate::defects::oracle::prover::Reply;
-    use crate::smt::smtlib::dialect::Dialect;
+    use msf_smt::smtlib::dialect::Dialect;
 
     #[derive(Debug)]
     struct Named(&'static str, &'static str, PathBuf);

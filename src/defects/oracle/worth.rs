@@ -3,17 +3,17 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::smt::semantics::evaluate::{Evaluator, Limits, Open};
-use crate::smt::semantics::evidence::evidence;
-use crate::smt::semantics::interpretation::Interpretation;
-use crate::smt::semantics::model;
-use crate::smt::semantics::value::Value;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::expression::expression_length;
-use crate::smt::smtlib::printer::print_term;
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::term::{TermId, Terms};
-use crate::support::text::shortened;
+use msf_smt::semantics::evaluate::{Evaluator, Limits, Open};
+use msf_smt::semantics::evidence::evidence;
+use msf_smt::semantics::interpretation::Interpretation;
+use msf_smt::semantics::model;
+use msf_smt::semantics::value::Value;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::expression::expression_length;
+use msf_smt::smtlib::printer::print_term;
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::term::{TermId, Terms};
+use msf_support::text::shortened;
 
 /// The most atoms that are shown of an assertion.
 const MOST_ATOMS: usize = 8;

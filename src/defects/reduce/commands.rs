@@ -5,9 +5,9 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
 use crate::defects::oracle::needs::Need;
-use crate::smt::operator::declarations;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
+use msf_smt::operator::declarations;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
 
 /// Up to so many groups each is tried alone: that costs one accepted step and many refused ones.
 /// More are halved first: that costs more accepted steps, but few in all.

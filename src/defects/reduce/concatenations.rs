@@ -4,9 +4,9 @@
 use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
 use super::terms::levels;
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::{Head, TermId, Terms};
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::{Head, TermId, Terms};
 
 impl Search<'_> {
     /// Takes one level of brackets out of each concatenation, and joins literals that stand side by

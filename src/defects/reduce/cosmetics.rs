@@ -8,12 +8,12 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::search::{Search, Stop};
 use super::signatures::{constructor_names, declared_datatypes, has_signatures};
 use super::tokens::Tokens;
-use crate::smt::operator::declarations::{bound_names, renamed_words, taken_names, words_of};
-use crate::smt::operator::perturbation::{OF_OWN_WORDS, is_built_in};
-use crate::smt::smtlib::parser::NamesInText;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
+use msf_smt::operator::declarations::{bound_names, renamed_words, taken_names, words_of};
+use msf_smt::operator::perturbation::{OF_OWN_WORDS, is_built_in};
+use msf_smt::smtlib::parser::NamesInText;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, Parts, TermId, Terms};
 
 /// Short words that mean something to a solver.
 const RESERVED: [&str; 6] = ["as", "bv", "fp", "is", "or", "pi"];

@@ -3,12 +3,12 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::search::{Search, Stop};
-use crate::smt::operator::declarations;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::signature::Associativity;
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, Parts, TermId};
+use msf_smt::operator::declarations;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::signature::Associativity;
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, Parts, TermId};
 
 /// One simplification of one script. The ids are of that script's arena.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

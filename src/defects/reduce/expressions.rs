@@ -3,11 +3,11 @@
 use super::search::{Search, Stop};
 use super::size::Size;
 use super::tokens::Tokens;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse_keeping};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::Head;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse_keeping};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::Head;
 
 impl Search<'_> {
     /// Replaces lists by their items and drops items, outermost first, while that keeps the

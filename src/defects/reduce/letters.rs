@@ -4,8 +4,8 @@
 use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
 use super::terms::levels;
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::term::{Head, LiteralKind, TermId};
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::term::{Head, LiteralKind, TermId};
 
 /// How many different letters are tried, the most frequent first: each costs a candidate or two.
 const MOST_LETTERS: usize = 64;

@@ -3,9 +3,9 @@
 use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
 use super::terms::levels;
-use crate::smt::smtlib::signature::table;
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::{Head, LiteralKind, TermId, Terms};
+use msf_smt::smtlib::signature::table;
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::{Head, LiteralKind, TermId, Terms};
 
 /// What may become of a literal; each is tried for all literals of a script at once.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -25,10 +25,10 @@ mod tokens;
 use serde::Serialize;
 
 use crate::defects::oracle::OracleError;
-use crate::smt::operator::normal::{OPENINGS, opened};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::operator::normal::{OPENINGS, opened};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
 use property::{Judgement, Property, Rigour};
 use search::{OnBest, Search, Stop, Tally};
 use size::Size;

@@ -4,8 +4,8 @@
 use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
 use super::terms::{can_stand_for, levels};
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::term::{Head, TermId, Terms};
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::term::{Head, TermId, Terms};
 
 /// The pass over the levels is quick enough for a shorter chain.
 const SHORTEST_CHAIN: usize = 8;

@@ -10,8 +10,8 @@ mod unstable;
 
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{Prover, screening};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
 
 pub use crate::defects::oracle::judge::meter::{Meter, Spent};
 pub use answer::{CRASH_MARGIN, CRASH_PATIENCE, Keeps, KeptAnswer, RunLimit};

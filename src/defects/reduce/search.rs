@@ -10,10 +10,10 @@ use super::property::{Judgement, Property, Rigour};
 use super::size::Size;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::caveats::has_open_answer;
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
 
 /// How many candidates were looked at, and what became of them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]

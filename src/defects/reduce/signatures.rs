@@ -3,9 +3,9 @@
 
 use super::search::{Search, Stop};
 use super::tokens::{Patch, Tokens};
-use crate::smt::operator::declarations::drop_unused;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::term::{Head, TermId};
+use msf_smt::operator::declarations::drop_unused;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::term::{Head, TermId};
 
 /// Beyond this many tokens only what is unused is dropped: the other patches take quadratic time,
 /// and terms go first.

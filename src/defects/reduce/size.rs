@@ -1,9 +1,9 @@
 //! How large a script is: what a reduction makes smaller.
 
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::term::TermId;
-use crate::solvers::evaluate::complexity::complexity_of_all_terms;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::term::TermId;
+use msf_solvers::evaluate::complexity::complexity_of_all_terms;
 
 /// The size of a script. Sizes compare field by field: what makes an instance hard to read comes
 /// first.

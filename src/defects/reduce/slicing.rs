@@ -6,10 +6,10 @@ use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
 use super::terms::{Kind, levels};
 use crate::defects::oracle::queries::alone;
-use crate::smt::operator::declarations::{assertion_indices, drop_unused};
-use crate::smt::operator::normal::{Opening, opened};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::sort::Sort;
+use msf_smt::operator::declarations::{assertion_indices, drop_unused};
+use msf_smt::operator::normal::{Opening, opened};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::sort::Sort;
 
 /// With more assertions than this, most are taken for axioms that the query does not need.
 const MANY_ASSERTIONS: usize = 64;

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::search::{Search, Stop};
 use super::signatures::has_signatures;
-use crate::smt::operator::normal::{OPENINGS, opened};
+use msf_smt::operator::normal::{OPENINGS, opened};
 
 /// A published strategy, or the best combination.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize, clap::ValueEnum)]

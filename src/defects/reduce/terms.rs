@@ -7,13 +7,13 @@ use rustc_hash::FxHashSet;
 
 use super::edit::{Draft, Edit, takes_any_number};
 use super::search::{Search, Stop};
-use crate::smt::operator::declarations::named_by_commands;
-use crate::smt::smtlib::bit_vector::WIDEST;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::signature::table;
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, LiteralKind, Parts, TermId};
+use msf_smt::operator::declarations::named_by_commands;
+use msf_smt::smtlib::bit_vector::WIDEST;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::signature::table;
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, LiteralKind, Parts, TermId};
 
 /// How many subterms, beyond its arguments, may stand for a term: the nearest ones.
 const MOST_DESCENDANTS: usize = 6;
@@ -239,7 +239,7 @@ fn descendants(script: &Script, term: TermId) -> Vec<TermId> {
 /// The simplest values of a sort, the simplest first.
 pub fn constants(draft: &mut Draft, sort: Sort) -> Vec<TermId> {
     let terms = &mut draft.script.terms;
-    let nullary = |terms: &mut crate::smt::smtlib::term::Terms, name: &str| {
+    let nullary = |terms: &mut msf_smt::smtlib::term::Terms, name: &str| {
         table().canonical(name).map(|op| terms.apply(op, &[], sort))
     };
     match sort {

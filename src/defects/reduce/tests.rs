@@ -9,10 +9,10 @@ use super::property::{Judgement, Property, Rigour};
 use super::strategy::{Freedom, Strategy};
 use super::terms::{Kind, levels};
 use super::*;
-use crate::smt::generator::{Generator, Parameters, StringGenerator};
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::support::random::rng_for;
+use msf_smt::generator::{Generator, Parameters, StringGenerator};
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_support::random::rng_for;
 
 /// Holds for scripts whose text has all these words; a look may ask for fewer.
 struct Words {

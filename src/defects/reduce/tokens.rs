@@ -3,10 +3,10 @@
 
 use std::ops::Range;
 
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::lexer::{Lexer, TokenKind};
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::lexer::{Lexer, TokenKind};
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Script;
 
 const DIALECT: Dialect = Dialect::SmtLib26;
 
@@ -35,7 +35,7 @@ impl Tokens {
                 // Text that is kept as written may have bars that the printer leaves out.
                 TokenKind::QuotedSymbol => {
                     let quoted = std::mem::take(&mut word);
-                    crate::smt::smtlib::printer::write_symbol(
+                    msf_smt::smtlib::printer::write_symbol(
                         &mut word,
                         &quoted[1..quoted.len() - 1],
                     )

@@ -7,8 +7,8 @@
 use std::time::Duration;
 
 use crate::defects::oracle::performance::{Confirmed, Step};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::SAFE_MODE;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::SAFE_MODE;
 
 /// The benchmark definition, beside the list of defects.
 pub const BENCHMARK: &str = "benchexec.xml";

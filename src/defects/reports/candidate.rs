@@ -4,9 +4,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::performance::RunRow;
-use crate::solvers::evaluate::individual::Timed;
-use crate::support::markdown::{fenced, plain};
-use crate::support::spreadsheet::without_formulas;
+use msf_solvers::evaluate::individual::Timed;
+use msf_support::markdown::{fenced, plain};
+use msf_support::spreadsheet::without_formulas;
 
 /// Where a suspicion stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -12,8 +12,8 @@ use crate::defects::explain::Location;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::theory::Theory;
-use crate::solvers::solver::profile::Version;
-use crate::support::markdown::{cell, code, fenced, plain};
+use msf_solvers::solver::profile::Version;
+use msf_support::markdown::{cell, code, fenced, plain};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]

@@ -5,9 +5,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::explain::Component;
 use crate::defects::oracle::verification::Trust;
-use crate::solvers::solver::profile::Version;
-use crate::solvers::solver::settings::{OptionChange, OptionChangeKind};
-use crate::support::markdown::{code, plain};
+use msf_solvers::solver::profile::Version;
+use msf_solvers::solver::settings::{OptionChange, OptionChangeKind};
+use msf_support::markdown::{code, plain};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Diagnosis {

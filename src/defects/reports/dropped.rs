@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::Stopped;
 use crate::defects::oracle::performance::Reason as Refusal;
-use crate::support::markdown::plain;
+use msf_support::markdown::plain;
 
 /// With more dismissed instances than this, the list only counts them.
 const MOST_NAMED: usize = 10;

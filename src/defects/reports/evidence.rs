@@ -8,7 +8,7 @@ use crate::defects::oracle::evidence::{Inputs, Instance};
 use crate::defects::oracle::model::Model;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::verification::Verification;
-use crate::support::markdown::{Table, cell, code, fenced, plain};
+use msf_support::markdown::{Table, cell, code, fenced, plain};
 
 /// One line that says which solver fails how on `instance`, and which does not.
 pub(crate) fn title(confirmed: &Confirmed, instance: &str) -> String {

@@ -7,7 +7,7 @@ use crate::defects::explain::{
     Along, Explanation, Fit, Form, Growth, Hot, HotFunction, Law, Measured, Ranking, RunTotals,
     WhereTime,
 };
-use crate::support::markdown::{Table, cell};
+use msf_support::markdown::{Table, cell};
 
 impl Explanation {
     /// The two sections.

@@ -8,9 +8,9 @@ use super::evidence::seconds;
 use crate::defects::explain::Measured;
 use crate::defects::growth::{Growing, Law, Point};
 use crate::defects::oracle::performance::Confirmed;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::template::EXAMPLE_SIZE;
-use crate::support::markdown::{Table, code, fenced, plain, plain_cell};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::template::EXAMPLE_SIZE;
+use msf_support::markdown::{Table, code, fenced, plain, plain_cell};
 
 /// The program in a defect's folder that prints its script at any size.
 pub(crate) const PROGRAM: &str = "grow.py";

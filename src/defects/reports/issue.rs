@@ -14,7 +14,7 @@ use crate::defects::matrix::{Cell, Matrix};
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Step};
 use crate::defects::oracle::verification::Verification;
-use crate::support::markdown::{code, fenced, plain};
+use msf_support::markdown::{code, fenced, plain};
 pub(crate) use regression::Basis;
 
 /// Instances of more bytes than this are to be attached.

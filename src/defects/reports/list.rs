@@ -12,9 +12,9 @@ use super::rank::{count_folded, split_folded};
 use super::severity::{Class, Severity};
 use super::unreduced::{UnreducedCause, describe_unreduced};
 use crate::defects::oracle::machine::Machine;
-use crate::smt::smtlib::printer::assertions_in_brief;
-use crate::support::markdown::{Table, cell, code, plain, plain_cell};
-use crate::support::number::counted;
+use msf_smt::smtlib::printer::assertions_in_brief;
+use msf_support::markdown::{Table, cell, code, plain, plain_cell};
+use msf_support::number::counted;
 
 /// The fields are the keys of `triage.json`.
 #[derive(Debug, Serialize)]

@@ -10,8 +10,8 @@ use crate::defects::known;
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::{Comparison, Conclusion};
 use crate::defects::oracle::performance::NotConfirmed;
-use crate::support::markdown::{Table, fenced, plain, plain_cell};
-use crate::support::number::counted;
+use msf_support::markdown::{Table, fenced, plain, plain_cell};
+use msf_support::number::counted;
 
 /// A script as it was found is shown up to this many bytes. It lies beside the report in any case.
 const MOST_SHOWN: usize = 4096;

@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::markdown::plain;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::markdown::plain;
 
 /// The text with `build/z3@5.5.0` for `/home/me/z3/build/z3@5.5.0`, and with further folders where
 /// two builds need them.

@@ -11,7 +11,7 @@ use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::verification::Trust;
-use crate::support::number::counted;
+use msf_support::number::counted;
 
 /// Why a confirmed defect is only counted in a list. The least doubtful reason comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

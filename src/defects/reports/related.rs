@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{CauseReport, DefectReport, Diagnosis, Novelty};
 use crate::defects::oracle::procedures::replaces_whole_solver;
-use crate::support::markdown::code;
+use msf_support::markdown::code;
 
 /// The fields are the keys of `cause.related` in `report.json`.
 #[derive(Clone, Debug, Serialize, Deserialize)]

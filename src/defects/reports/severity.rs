@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::profile::Stability;
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::solver::answer::Answer;
 
 /// What lists call a defect of the highest class on which the target times out.
 pub(crate) const NO_ANSWER: &str = "no answer";

@@ -4,10 +4,10 @@ use super::evidence::seconds;
 use crate::defects::oracle::all_commands::computes;
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::performance::Confirmed;
-use crate::smt::smtlib::expression::expression_length;
-use crate::smt::smtlib::script::Command;
-use crate::smt::smtlib::symbol::Symbol;
-use crate::support::markdown::code;
+use msf_smt::smtlib::expression::expression_length;
+use msf_smt::smtlib::script::Command;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_support::markdown::code;
 
 const QUERY: &str = "(check-sat";
 

@@ -3,8 +3,8 @@
 use serde::Serialize;
 
 use super::Fold;
-use crate::support::markdown::{Table, cell, plain_cell};
-use crate::support::number::counted;
+use msf_support::markdown::{Table, cell, plain_cell};
+use msf_support::number::counted;
 
 /// The fields are the keys of each of `unreduced` in `triage.json`.
 #[derive(Debug, Serialize)]

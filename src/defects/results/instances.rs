@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 use super::{has_store, list, name_of, scripts_at};
 use crate::defects::hunt::outcome::names::FINDINGS;
 use crate::defects::store::views::{CLUSTERS, INSTANCE, PROBABLE, WITNESSES};
-use crate::smt::text::{log, uncompressed_name};
-use crate::support::storage::names::{CANDIDATES, DEFECTS, PATTERN, REDUCED};
-use crate::support::storage::version;
+use msf_smt::text::{log, uncompressed_name};
+use msf_support::storage::names::{CANDIDATES, DEFECTS, PATTERN, REDUCED};
+use msf_support::storage::version;
 
 /// The file that holds an assignment that satisfies a script.
 const ASSIGNMENT: &str = "assignment.smt2";

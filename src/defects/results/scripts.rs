@@ -7,10 +7,10 @@ use anyhow::Context;
 
 use super::{PathKind, holds_defects, list};
 use crate::defects::store::views::INSTANCE;
-use crate::smt::text::{log, uncompressed_name};
-use crate::support::note;
-use crate::support::number::counted;
-use crate::support::storage::{names, version};
+use msf_smt::text::{log, uncompressed_name};
+use msf_support::note;
+use msf_support::number::counted;
+use msf_support::storage::{names, version};
 
 /// Whether a path means standard input.
 pub(crate) fn is_standard_input(file: &Path) -> bool {

@@ -5,8 +5,8 @@ use std::fmt::{self, Write};
 use super::{Run, Stabilities, Stability, Verdict};
 use crate::defects::matrix::LeftOut;
 use crate::defects::oracle::forms::Change;
-use crate::solvers::solver::answer::Answer;
-use crate::support::markdown::{Table, plain, plain_cell};
+use msf_solvers::solver::answer::Answer;
+use msf_support::markdown::{Table, plain, plain_cell};
 
 impl Stabilities {
     pub(crate) fn markdown(&self) -> String {

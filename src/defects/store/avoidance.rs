@@ -9,7 +9,7 @@ use super::place::{Feature, Outline};
 use super::signature::Signature;
 use super::state::Store;
 use crate::defects::known::{Numbers, Pattern, neutralised};
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::script::Script;
 
 /// The share of the search's time that one cause may take. A dozen frequent ones leave two thirds.
 const SHARE: f64 = 0.03;

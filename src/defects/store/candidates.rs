@@ -12,7 +12,7 @@ use super::place::Place;
 use super::state::Store;
 use super::views::INSTANCE;
 use crate::defects::reports::candidate::SearchResult;
-use crate::support::storage::names;
+use msf_support::storage::names;
 
 /// A slow script, as the search hands it over.
 #[derive(Clone, Debug, Serialize, Deserialize)]

@@ -14,8 +14,8 @@ use super::operators::{Operators, has_all, is_predicate};
 use super::signature::Signature;
 use super::{Goal, Plan, Store};
 use crate::defects::oracle::OracleError;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
 
 /// A confirmed cause, and the individuals that have it. An individual can have several.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -10,8 +10,8 @@ use super::task::Task;
 use crate::defects::oracle::no_thread;
 use crate::defects::reduce::property::Spent;
 use crate::defects::reports::expenses::Expense;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::pool::{Pool, Priority};
+use msf_solvers::solver::process::Interrupt;
+use msf_support::pool::{Pool, Priority};
 
 /// A step that has ended.
 #[derive(Debug)]

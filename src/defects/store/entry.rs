@@ -19,8 +19,8 @@ use crate::defects::reduce::size::Size;
 use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::{Culprit, Diagnosis, Fold, Robustness};
 use crate::defects::shape::shape;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
 
 /// All that is known of one candidate.
 #[derive(Clone, Debug, Default)]

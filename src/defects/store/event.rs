@@ -22,11 +22,11 @@ use crate::defects::oracle::support::Support;
 use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::expenses::Expense;
 use crate::defects::reports::{Conditions, Culprit, Diagnosis, Evidence, Fold, Onset};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse, parse_keeping, parse_lenient};
-use crate::smt::smtlib::printer::PrintError;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::answer::Answer;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse, parse_keeping, parse_lenient};
+use msf_smt::smtlib::printer::PrintError;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]

@@ -15,11 +15,11 @@ use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
 use crate::defects::oracle::{OracleError, no_thread};
 use crate::defects::reduce::property::Meter;
 use crate::defects::reports::Evidence;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::EvaluateError;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::storage::RecordError;
-use crate::support::threads::thread_pool;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::EvaluateError;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::storage::RecordError;
+use msf_support::threads::thread_pool;
 
 /// Our own fault, the machine's, or an interrupt; never a solver's failure.
 #[derive(Debug, thiserror::Error)]

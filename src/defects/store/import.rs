@@ -14,8 +14,8 @@ use super::state::Store;
 use crate::defects::growth::Growing;
 use crate::defects::known::Pattern;
 use crate::defects::oracle::judge::digest_script;
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::script::Script;
 
 /// Copies what the `others` found out about the same scripts, as far as it holds under our limits.
 /// The caller has checked that the solvers have the same names. `known` are our known patterns.

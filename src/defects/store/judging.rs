@@ -11,8 +11,8 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::performance::{Reason, RunRow, Verdict};
 use crate::defects::oracle::support::Support;
 use crate::defects::reports::{Evidence, Robustness};
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::script::Script;
 
 pub(super) struct Judging<'a, 'w> {
     pub(super) entry: &'a Entry,

@@ -4,12 +4,12 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::operators::{MEMBERSHIP, OPEN_RANGE, Operators, applications, has_all, is_named};
-use crate::smt::operator::declarations::{
+use msf_smt::operator::declarations::{
     assertion_indices, assertion_point, fresh_variable, taken_names, tidy,
 };
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::{Head, TermId};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::{Head, TermId};
 
 /// A script is split into so many pieces at most, and by its variables only if it has at most so
 /// many assertions.

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::term::{Head, TermId, Terms};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::term::{Head, TermId, Terms};
 
 pub(crate) type Operators = BTreeSet<String>;
 

@@ -12,9 +12,9 @@ use crate::defects::explain::stacks::Jaccard;
 use crate::defects::explain::{Component, Frames};
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::theory::Theory;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::answer::Answer;
-use crate::support::markdown::code;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
+use msf_support::markdown::code;
 
 /// A run with fewer samples has reached its limit of work at once, and they show only its end.
 const LEAST_SAMPLES: u64 = 8;

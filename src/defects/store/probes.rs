@@ -14,13 +14,13 @@ use super::state::Store;
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::Spent;
 use crate::defects::reports::expenses::{Expense, Purpose};
-use crate::smt::operator::crossover::conjoined;
-use crate::smt::operator::declarations::tidy;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::TermId;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::random::{FuzzRng, choose_front};
+use msf_smt::operator::crossover::conjoined;
+use msf_smt::operator::declarations::tidy;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::TermId;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::random::{FuzzRng, choose_front};
 
 /// The operator under which a run records a probe.
 pub(crate) const PROBE: &str = "probe";

@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 use super::placing::choose_varied;
 use super::views::JSON;
 use super::{Dismissal, Entry, Fact, Found, Session, Store, Stored, import};
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::storage::{RecordError, names};
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::storage::{RecordError, names};
 
 /// A merge keeps the scripts of so many probable members of each cause of a run.
 const KEPT_PROBABLE: usize = 3;

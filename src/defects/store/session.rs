@@ -33,11 +33,11 @@ use crate::defects::oracle::performance::{ConfirmSettings, Confirmed, Verdict};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::references::{Reference, References, as_read};
 use crate::defects::reports::{Conditions, Evidence};
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::{Source, Version};
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::{Source, Version};
 use access::Measured;
 use widening::Widening;
 
@@ -125,7 +125,7 @@ impl Session {
             setting,
             sampler: Sampler::default(),
             measured: Measured::default(),
-            jobs: crate::support::threads::bounded(jobs),
+            jobs: msf_support::threads::bounded(jobs),
         }
     }
 

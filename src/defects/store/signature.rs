@@ -17,8 +17,8 @@ use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::theory::Theory;
 use crate::defects::reports::{Diagnosis, Fold, Onset};
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Script;
 
 const NONLINEAR_BITS: [&str; 6] = ["bvmul", "bvudiv", "bvurem", "bvsdiv", "bvsrem", "bvsmod"];
 /// From this width on, multiplication and division are hard for every solver that bit-blasts.

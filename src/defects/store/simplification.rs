@@ -7,17 +7,17 @@ use super::examine::Work;
 use super::masking::declarations;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::caveats::Caveat;
-use crate::smt::operator::normal::{Opening, opened};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::printer::print_term;
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::signature::table;
-use crate::smt::smtlib::term::{Head, TermId};
-use crate::solvers::evaluate::written::text_for;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Limits;
+use msf_smt::operator::normal::{Opening, opened};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::printer::print_term;
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::signature::table;
+use msf_smt::smtlib::term::{Head, TermId};
+use msf_solvers::evaluate::written::text_for;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Limits;
 
 /// Printed behind each result.
 const END: &str = "end-of-term";

@@ -13,8 +13,8 @@ use super::signature::Signature;
 use super::steps::Step;
 use crate::defects::known::Pattern;
 use crate::defects::reports::expenses::{Expense, Purpose};
-use crate::support::storage::json_lines::{self, Unsaved};
-use crate::support::storage::{RecordError, names};
+use msf_support::storage::json_lines::{self, Unsaved};
+use msf_support::storage::{RecordError, names};
 
 /// A search stops probing for a defect that it has met so often, and for a cause without a good
 /// witness after three times that.

@@ -10,9 +10,9 @@ use super::steps::{Occasion, Step};
 use crate::defects::known::Pattern;
 use crate::defects::reduce::property::Spent;
 use crate::defects::reports::expenses::{Expense, Purpose};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::isolate::isolated;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::isolate::isolated;
 
 #[derive(Debug)]
 pub(crate) struct Task {

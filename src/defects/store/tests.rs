@@ -13,8 +13,8 @@ use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::reports::{Conditions, Culprit, Evidence, Onset};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
 
 mod changes;
 mod diagnoses;

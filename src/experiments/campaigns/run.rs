@@ -14,15 +14,15 @@ use crate::experiments::task::{Suspects, TaskRun};
 use crate::experiments::{Census, CensusSettings, Phase, TriageSettings, Triaged};
 use crate::fuzzing::record::format::ResultRow;
 use crate::fuzzing::record::{ResultSet, read_defects, read_population, read_summary};
-use crate::smt::smtlib::parser::{self, ParseOptions};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::evaluate::time;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::stderr::progress;
-use crate::support::storage::{RecordError, RunDirectory, names};
-use crate::support::threads::thread_pool;
+use msf_smt::smtlib::parser::{self, ParseOptions};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::runtime::ran_out;
+use msf_solvers::evaluate::time;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::stderr::progress;
+use msf_support::storage::{RecordError, RunDirectory, names};
+use msf_support::threads::thread_pool;
 
 /// Takes the run through the phases that it has left.
 pub(super) fn run(campaigns: &Campaigns, run: &TaskRun<'_>) -> anyhow::Result<()> {

@@ -13,19 +13,19 @@ use crate::defects::hunt::seeds::Unusable;
 use crate::defects::hunt::source::{INSTANCES_A_ROUND, Source, Storm, StormSettings};
 use crate::experiments::task::Jobs;
 use crate::experiments::{Arm, CoverageConfig, CoverageRun, Coverages, Measured, Progress};
-use crate::smt::operator::storm::Bounds;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::coverage::CumulativeCoverage;
-use crate::solvers::evaluate::written::text_for;
-use crate::solvers::evaluate::{Fusion, Instrumented, Observe};
-use crate::solvers::solver::fragments::readable_fragment;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::{Interrupt, Scratch};
-use crate::solvers::solver::provision::{Cache, find, known_profiles};
-use crate::support::digest::half_of;
-use crate::support::isolate::isolated;
-use crate::support::storage::RunDirectory;
+use msf_smt::operator::storm::Bounds;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::coverage::CumulativeCoverage;
+use msf_solvers::evaluate::written::text_for;
+use msf_solvers::evaluate::{Fusion, Instrumented, Observe};
+use msf_solvers::solver::fragments::readable_fragment;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Interrupt, Scratch};
+use msf_solvers::solver::provision::{Cache, find, known_profiles};
+use msf_support::digest::half_of;
+use msf_support::isolate::isolated;
+use msf_support::storage::RunDirectory;
 
 /// A measurement to be made.
 pub(super) struct Covering<'a> {

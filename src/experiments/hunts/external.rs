@@ -12,11 +12,11 @@ use super::shown::{Asked, Provers, Shown};
 use crate::defects::hunt::outcome::names;
 use crate::defects::reduce::property::Meter;
 use crate::experiments::{External, HuntRun};
-use crate::solvers::solver::process::{
+use msf_solvers::solver::process::{
     Command, Exit, Interrupt, Limits, Run, Scratch, Stopped, find_program, run as run_process,
 };
-use crate::support::failure::NotWritten;
-use crate::support::storage::write_atomically;
+use msf_support::failure::NotWritten;
+use msf_support::storage::write_atomically;
 
 /// A reducer on this machine.
 #[derive(Debug)]
@@ -169,9 +169,9 @@ mod tests {
     use super::*;
     use crate::defects::oracle::OracleError;
     use crate::defects::oracle::prover::{Prover, Question, Reply};
-    use crate::smt::smtlib::dialect::Dialect;
-    use crate::solvers::evaluate::individual::Timed;
-    use crate::solvers::solver::answer::Answer;
+    use msf_smt::smtlib::dialect::Dialect;
+    use msf_solvers::evaluate::individual::Timed;
+    use msf_solvers::solver::answer::Answer;
 
     /// What a solver does that is asked.
     #[derive(Debug)]
@@ -205,7 +205,7 @@ mod tests {
                 Fake::Says(answer) | Fake::IsLate(answer) => answer.clone(),
                 Fake::IsKilled => return Err(OracleError::Interrupted),
                 Fake::IsMissing => {
-                    return Err(crate::solvers::solver::process::ProcessError::NotFound(
+                    return Err(msf_solvers::solver::process::ProcessError::NotFound(
                         "fake".into(),
                     )
                     .into());

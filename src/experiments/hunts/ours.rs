@@ -13,9 +13,9 @@ use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::reduce::{Ended, Plan, reduce as reduced};
 use crate::experiments::{External, HuntRun};
 use crate::fuzzing::campaign::own_cpu_seconds;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::failure::NotWritten;
-use crate::support::storage::write_atomically;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::failure::NotWritten;
+use msf_support::storage::write_atomically;
 
 /// Reduces the file `instance`, and records in `run` what came of it. `false` after an interrupt,
 /// which leaves no record.
@@ -54,7 +54,7 @@ fn recorded(
     let bytes = fs::metadata(instance)
         .with_context(|| format!("cannot read {}", instance.display()))?
         .len();
-    let pool = crate::support::threads::thread_pool(1)?;
+    let pool = msf_support::threads::thread_pool(1)?;
     let before = own_cpu_seconds();
     let seconds = || meter.spent().solver_seconds + own_cpu_seconds() - before;
     let plan = Plan {
@@ -86,7 +86,7 @@ fn recorded(
 mod tests {
     use super::*;
     use crate::defects::oracle::scripted::Scripted;
-    use crate::solvers::solver::answer::Answer;
+    use msf_solvers::solver::answer::Answer;
 
     const INSTANCE: &str = "(declare-fun x () (_ BitVec 4))\n(assert (bvult (bvnot x) #x3))\n\
                             (assert (= (bvmul x x) #x4))\n(check-sat)\n";

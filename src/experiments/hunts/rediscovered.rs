@@ -10,9 +10,9 @@ use crate::defects::hunt::outcome::{Outcome, names};
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::experiments::task::Jobs;
 use crate::experiments::{Defect, HuntRun, Rediscovery};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::provision::{Cache, known_profiles};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::provision::{Cache, known_profiles};
 
 /// The least CPU time that the fixed version has for an instance. A hunt's limit is too short: a
 /// wrong `unsat` often comes from a shortcut that the fixed version no longer takes, and its

@@ -14,9 +14,9 @@ use crate::defects::reduce::strategy::Strategy;
 use crate::experiments::task::{HuntOrder, TaskRun};
 use crate::experiments::{ExperimentFolder, HuntRun, Task};
 use crate::fuzzing::record::copy;
-use crate::support::failure::NotWritten;
-use crate::support::storage::RunDirectory;
-use crate::support::storage::file::remove_folder;
+use msf_support::failure::NotWritten;
+use msf_support::storage::RunDirectory;
+use msf_support::storage::file::remove_folder;
 
 /// What makes the instance small after the hunt.
 #[derive(Debug)]

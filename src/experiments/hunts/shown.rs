@@ -18,14 +18,14 @@ use crate::defects::reduce::property::{
 use crate::experiments::Defect;
 use crate::experiments::task::Jobs;
 use crate::fuzzing::config::absolute;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration::{format_duration, parse_duration};
-use crate::support::shell::quote;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration::{format_duration, parse_duration};
+use msf_support::shell::quote;
 
 /// A wrong answer, or a crash. External reducers pass it as the options of `experiment shows`.
 #[derive(Clone, Debug, clap::Args)]

@@ -88,7 +88,7 @@ mod tests {
 
     fn table(all: &[Trials], budget: f64) -> String {
         super::super::tables::summary(
-            &super::table(all, budget, crate::support::markdown::code),
+            &super::table(all, budget, msf_support::markdown::code),
             RULE,
         )
     }

@@ -9,15 +9,15 @@ use anyhow::ensure;
 
 use super::binary::Binary;
 use super::{Plant, PlantSet, names};
-use crate::smt::generator::{Generator, PRESETS, Swarm};
-use crate::solvers::evaluate::time;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::fragments::{LOGIC, shared_fragment};
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::failure::NotWritten;
-use crate::support::random::rng_for;
-use crate::support::storage::{read_json, write_atomically};
+use msf_smt::generator::{Generator, PRESETS, Swarm};
+use msf_solvers::evaluate::time;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::fragments::{LOGIC, shared_fragment};
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::failure::NotWritten;
+use msf_support::random::rng_for;
+use msf_support::storage::{read_json, write_atomically};
 
 /// Scripts on which a planted copy must not contradict the original, and the limit of each. A plant
 /// may only cost time: one that changes answers is no cause of slowness.

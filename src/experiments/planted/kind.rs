@@ -13,7 +13,7 @@ use crate::experiments::task::{Jobs, TaskRun};
 use crate::experiments::{
     Adjustments, Arm, ExperimentError, ExperimentFolder, Phase, Plan, Task, TaskState,
 };
-use crate::support::storage::read_json;
+use msf_support::storage::read_json;
 
 impl Kind for Planted {
     fn name(&self) -> &'static str {

@@ -12,10 +12,10 @@ use crate::defects::store::views::INSTANCE;
 use crate::experiments::fuzz_process::Times;
 use crate::experiments::scored::{self, RUN, TIMES};
 use crate::experiments::task::TaskRun;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::installed::Solver;
-use crate::support::storage::names::{DEFECTS, REDUCED};
-use crate::support::storage::read_json;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::installed::Solver;
+use msf_support::storage::names::{DEFECTS, REDUCED};
+use msf_support::storage::read_json;
 
 /// The labels of the defects of the search that has ended in `root`.
 pub(super) fn of(

@@ -9,9 +9,9 @@ use crate::experiments::fuzz_process::FuzzProcess;
 use crate::experiments::task::TaskRun;
 use crate::experiments::{Discovery, Phase, scored};
 use crate::fuzzing::config::absolute;
-use crate::support::duration::format_duration;
-use crate::support::shell::quote;
-use crate::support::storage::write_atomically;
+use msf_support::duration::format_duration;
+use msf_support::shell::quote;
+use msf_support::storage::write_atomically;
 
 /// Where searches are compared, a defect is what is slow at the search's limit, and nothing else
 /// takes solver time.

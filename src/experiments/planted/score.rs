@@ -132,7 +132,7 @@ mod tests {
             &[defect("e a", "c", 5.0), defect("a", "d a", 9.0), defect("b+c", "a", 7.0)],
         );
         let scores = [score];
-        let summary = table(&scores, crate::support::markdown::code);
+        let summary = table(&scores, msf_support::markdown::code);
         assert_eq!(summary.rows, [["`all`", "3", "2", "1", "1.50", "`c`", "`a` 5, `b+c` 7"]]);
         assert_eq!(table(&scores, str::to_owned).records, [["all", "3", "2", "1", "1.5", "c"]]);
         assert_eq!(causes(&scores).records, [["all", "a", "5"], ["all", "b+c", "7"]]);

@@ -8,8 +8,8 @@ use super::score::{self, Labelled, Score};
 use super::{Planted, names};
 use crate::experiments::tables::{Summary, Table, Tables};
 use crate::experiments::{ExperimentError, ExperimentFolder};
-use crate::support::markdown::code;
-use crate::support::storage::read_json;
+use msf_support::markdown::code;
+use msf_support::storage::read_json;
 
 pub(super) fn of<'a>(
     planted: &Planted,

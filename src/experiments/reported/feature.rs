@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::theory::is_nonlinear;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::term::Head;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::term::Head;
 
 /// Alternatives with `|` between them. Each is a word of the script, or an operator or quantifier
 /// with the name of the sort that it takes, as in `= RegLan`, or `nonlinear`.

@@ -12,10 +12,10 @@ use crate::experiments::Phase;
 use crate::experiments::fuzz_process::{FuzzProcess, Times};
 use crate::experiments::scored::{self, RUN, TIMES};
 use crate::experiments::task::TaskRun;
-use crate::smt::generator::general::parts::ALL;
-use crate::smt::smtlib::script::Script;
-use crate::support::storage::names::{DEFECTS, REDUCED};
-use crate::support::storage::{read_json, write_atomically};
+use msf_smt::generator::general::parts::ALL;
+use msf_smt::smtlib::script::Script;
+use msf_support::storage::names::{DEFECTS, REDUCED};
+use msf_support::storage::{read_json, write_atomically};
 
 /// What a run has found of a report.
 #[derive(Clone, Debug, Serialize, Deserialize)]

@@ -4,7 +4,7 @@ use super::OUTCOMES;
 use super::run::Outcome;
 use crate::experiments::tables::{Table, Tables};
 use crate::experiments::{ExperimentError, ExperimentFolder};
-use crate::support::storage::read_json;
+use msf_support::storage::read_json;
 
 pub(super) fn of(folder: &ExperimentFolder) -> Result<Tables<'_>, ExperimentError> {
     let plan = &folder.plan;

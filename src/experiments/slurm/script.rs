@@ -14,7 +14,7 @@ use std::time::Duration;
 use super::array::compress;
 use super::{Options, names};
 use crate::experiments::local::Worker;
-use crate::support::shell::quote;
+use msf_support::shell::quote;
 
 /// How long before the time limit the run is told to stop: Slurm's timer is coarse, and an
 /// evaluation in flight is dropped at once.

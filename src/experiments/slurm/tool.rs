@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 
 use crate::experiments::ExperimentError;
-use crate::solvers::solver::process::{Command, Exit, Interrupt, Limits, find_program, run};
+use msf_solvers::solver::process::{Command, Exit, Interrupt, Limits, find_program, run};
 
 /// Seconds after which a command of Slurm is taken to hang: it gives up by itself when its
 /// controller is silent.

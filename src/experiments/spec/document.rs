@@ -21,7 +21,7 @@ impl Document<'_> {
         path: &Path,
         use_it: impl FnOnce(Document<'_>) -> Result<T, ExperimentError>,
     ) -> Result<T, ExperimentError> {
-        let text = crate::smt::text::read_settings(path)
+        let text = msf_smt::text::read_settings(path)
             .map_err(|source| ExperimentError::Read { path: path.to_owned(), source })?;
         let table = DeTable::parse(&text).map_err(|error| unparsed(path, error))?;
         use_it(Document { path, text: &text, table })

@@ -9,7 +9,7 @@ use crate::defects::oracle::correctness::Kind;
 use crate::experiments::{
     Arm, ExperimentError, ExperimentFolder, HuntRun, Hunts, Plan, Published, PublishedSolver, Task,
 };
-use crate::solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::profile::SolverSpec;
 
 /// The finished hunts of an experiment that compares solvers.
 #[derive(Clone, Debug)]

@@ -6,8 +6,8 @@ use super::layout::{NONE, Table, grouped, halves, or_none};
 use crate::experiments::ExperimentError;
 use crate::experiments::arm::PaperRow;
 use crate::experiments::statistics::median;
-use crate::solvers::coverage::{CoverageError, CoverageTotals, Share};
-use crate::support::number::counted;
+use msf_solvers::coverage::{CoverageError, CoverageTotals, Share};
+use msf_support::number::counted;
 
 /// What is counted: its heading, and where it stands in totals and in the paper's row.
 struct Kind {

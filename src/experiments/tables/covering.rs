@@ -9,8 +9,8 @@ use crate::experiments::statistics::median;
 use crate::experiments::{
     Arm, CoverageRun, ExperimentError, ExperimentFolder, Measured, Plan, Task,
 };
-use crate::solvers::coverage::Covered;
-use crate::support::storage::RecordError;
+use msf_solvers::coverage::Covered;
+use msf_support::storage::RecordError;
 
 /// The finished runs of an experiment of coverage.
 #[derive(Clone, Debug)]

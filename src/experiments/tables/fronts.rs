@@ -8,7 +8,7 @@ use super::measure::Measure;
 use crate::experiments::ExperimentError;
 use crate::experiments::statistics::median;
 use crate::fuzzing::record::format::FrontRow;
-use crate::support::storage::{names, read_rows};
+use msf_support::storage::{names, read_rows};
 
 /// A point in objective space: t-score, lines covered, negative complexity.
 type Point = [f64; 3];

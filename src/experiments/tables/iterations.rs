@@ -5,7 +5,7 @@ use super::hunted::{FinishedHunt, Hunted};
 use super::layout::{NONE, Table, grouped, halves};
 use crate::experiments::statistics::median;
 use crate::experiments::{Arm, Defect};
-use crate::support::duration::format_duration;
+use msf_support::duration::format_duration;
 
 /// What the hunts under two bounds came to.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -2,8 +2,8 @@
 
 use std::fmt::Write;
 
-use crate::support::markdown::{plain, plain_cell};
-use crate::support::{number, spreadsheet};
+use msf_support::markdown::{plain, plain_cell};
+use msf_support::{number, spreadsheet};
 
 /// A table.
 #[derive(Clone, Debug, PartialEq)]

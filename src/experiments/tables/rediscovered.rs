@@ -4,7 +4,7 @@
 use super::hunted::{FinishedHunt, Hunted};
 use super::layout::Table;
 use crate::experiments::Defect;
-use crate::support::number::counted;
+use msf_support::number::counted;
 
 /// The table.
 pub(super) fn table(hunted: &Hunted<'_>) -> Table {

@@ -5,7 +5,7 @@ use super::collect::{ArmRuns, Collected};
 use super::layout::{Table, or_none, rounded};
 use super::measure::Measure;
 use crate::experiments::statistics::median;
-use crate::support::number::counted;
+use msf_support::number::counted;
 
 /// Each with the key of its relative value.
 const MEASURES: [(Measure, &str); 3] = [

@@ -6,7 +6,7 @@ use super::column::Column;
 use super::layout::{Table, or_none};
 use super::measure::Measure;
 use crate::experiments::statistics::mean;
-use crate::support::duration::format_duration;
+use msf_support::duration::format_duration;
 
 /// The paper's columns, then three of ours.
 const COLUMNS: [Measure; 8] = [

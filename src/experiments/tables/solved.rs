@@ -6,7 +6,7 @@ use super::layout::{Table, or_none};
 use super::measure::Measure;
 use crate::experiments::PaperRow;
 use crate::experiments::statistics::mean;
-use crate::support::duration::format_duration;
+use msf_support::duration::format_duration;
 
 /// A share with its key, and the key and value of what the paper prints of it.
 type Share = (Measure, &'static str, &'static str, fn(&PaperRow) -> Option<f64>);

@@ -8,8 +8,8 @@ use super::error::CampaignError;
 use super::run::Campaign;
 use super::setup::Source;
 use crate::fuzzing::record::TOLD;
-use crate::solvers::evaluate::individual::Individual;
-use crate::support::storage::RecordError;
+use msf_solvers::evaluate::individual::Individual;
+use msf_support::storage::RecordError;
 
 impl Campaign<'_> {
     /// The next generation, no larger than the limit of evaluations allows. It is empty if nothing

@@ -5,7 +5,7 @@ use super::ledger::Ledger;
 use crate::defects::store::PROBE;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::EvaluationRow;
-use crate::solvers::evaluate::individual::{Individual, Origin};
+use msf_solvers::evaluate::individual::{Individual, Origin};
 
 /// The operator under which a run records an enumerated script.
 pub(super) const SMALL: &str = "small";
@@ -81,7 +81,7 @@ impl Balance {
 mod tests {
     use super::*;
     use crate::fuzzing::config::RunOptions;
-    use crate::smt::smtlib::script::Script;
+    use msf_smt::smtlib::script::Script;
 
     #[test]
     fn the_kind_that_is_behind_gets_most_slots_and_other_sources_keep_theirs() {

@@ -16,11 +16,11 @@ use crate::defects::oracle::needs::Need;
 use crate::fuzzing::config::CoverageMode;
 use crate::fuzzing::record::format::{EvaluationRow, Place};
 use crate::fuzzing::record::{Climbed, Recorded};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::solvers::coverage::reward;
-use crate::solvers::evaluate::EvaluateError;
-use crate::solvers::evaluate::individual::{Evaluated, Individual, Observation, Screened};
-use crate::support::storage::RecordError;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_solvers::coverage::reward;
+use msf_solvers::evaluate::EvaluateError;
+use msf_solvers::evaluate::individual::{Evaluated, Individual, Observation, Screened};
+use msf_support::storage::RecordError;
 
 /// The evaluations of a generation.
 pub(super) struct Batch {

@@ -9,9 +9,9 @@ use super::preset::Preset;
 use super::setup::Setup;
 use super::sources::{Bred, Fresh, Generation, ScriptSource};
 use super::state::State;
-use crate::smt::generator::STRINGS;
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::solvers::evaluate::individual::{Individual, IndividualId, Origin};
+use msf_smt::generator::STRINGS;
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_solvers::evaluate::individual::{Individual, IndividualId, Origin};
 
 /// The operator of a script of which something avoided was taken out.
 const NEUTRALISE: &str = "neutralise";

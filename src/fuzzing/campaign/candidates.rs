@@ -7,8 +7,8 @@ use super::setup::Source;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
 use crate::defects::store::{Candidate, Origin, PROBE, Place, Setting, Store, Stored};
 use crate::fuzzing::record::copy_candidates;
-use crate::smt::smtlib::script::Script;
-use crate::support::storage::{RecordError, names};
+use msf_smt::smtlib::script::Script;
+use msf_support::storage::{RecordError, names};
 
 /// The structural class of a script: how many assertions, and which operators how often. Candidates
 /// of one class are likely one defect.

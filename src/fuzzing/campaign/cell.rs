@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::smt::generator::swarm::is_swarmed;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::signature::Op;
-use crate::smt::smtlib::term::{Head, TermId};
+use msf_smt::generator::swarm::is_swarmed;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::signature::Op;
+use msf_smt::smtlib::term::{Head, TermId};
 
 /// Scripts of one cell compete with each other, and with nobody else.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -56,7 +56,7 @@ fn symbolic_operators(script: &Script) -> Vec<Op> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::dialect::Dialect;
+    use msf_smt::smtlib::dialect::Dialect;
 
     fn cell(assertion: &str, complexity: u64) -> Cell {
         let text = format!(

@@ -3,7 +3,7 @@
 use super::jobs::{Finished, Jobs};
 use super::run::Campaign;
 use super::setup::Among;
-use crate::support::pool::Priority;
+use msf_support::pool::Priority;
 
 /// Most suspects turn out to be right, so their checks get only this share of the search's time,
 /// or of the steps' if those have taken more.

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use nix::sys::resource::{UsageWho, getrusage};
 
 use crate::fuzzing::record::format::Spent;
-use crate::solvers::solver::process::servers_cpu_seconds;
+use msf_solvers::solver::process::servers_cpu_seconds;
 
 /// Counts on from what earlier processes of the same run used.
 #[derive(Debug)]

@@ -1,8 +1,8 @@
 //! What can stop a campaign besides its stop reasons.
 
 use crate::defects::oracle::OracleError;
-use crate::solvers::evaluate::EvaluateError;
-use crate::support::storage::RecordError;
+use msf_solvers::evaluate::EvaluateError;
+use msf_support::storage::RecordError;
 
 /// Our own fault, or the machine's; never a solver's failure, which is data.
 #[derive(Debug, thiserror::Error)]

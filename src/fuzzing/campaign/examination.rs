@@ -8,8 +8,8 @@ use super::jobs::{Finished, Jobs};
 use super::run::{Campaign, Phase};
 use super::setup::{CheckSuspects, Examiner, Pace};
 use crate::defects::store::{self, Entry, Plan, Searched, Step, Store, Task};
-use crate::smt::smtlib::printer::assertions_in_brief;
-use crate::support::pool::Priority;
+use msf_smt::smtlib::printer::assertions_in_brief;
+use msf_support::pool::Priority;
 
 /// Bringing `candidates/` up to date takes a pass over all of them, so it is done only so often.
 const FOLDER_INTERVAL: Duration = Duration::from_secs(2);

@@ -7,10 +7,10 @@ use std::sync::Arc;
 use crate::fuzzing::record::format::{BlocksRow, ChangedRow, EvaluationRow};
 use crate::fuzzing::search::corpus::Corpus;
 use crate::fuzzing::search::reach::{CodeMap, Reach};
-use crate::solvers::evaluate::individual::Evaluated;
-use crate::solvers::evaluate::runtime::is_solved_as_recorded;
-use crate::solvers::solver::process::RARE;
-use crate::support::random::FuzzRng;
+use msf_solvers::evaluate::individual::Evaluated;
+use msf_solvers::evaluate::runtime::is_solved_as_recorded;
+use msf_solvers::solver::process::RARE;
+use msf_support::random::FuzzRng;
 
 use super::ledger::{cost, is_candidate};
 use super::population::Known;

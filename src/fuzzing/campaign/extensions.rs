@@ -6,12 +6,12 @@ use anyhow::{Context, ensure};
 
 use super::feedback::{Feedback, Sample, Stateful};
 use crate::fuzzing::config::Added;
-use crate::smt::generator::Generator;
-use crate::smt::operator::mutation::Mutator;
-use crate::smt::operator::seed::normalise_seed;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::script::Script;
-use crate::support::random::{FuzzRng, rng_for};
+use msf_smt::generator::Generator;
+use msf_smt::operator::mutation::Mutator;
+use msf_smt::operator::seed::normalise_seed;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::Script;
+use msf_support::random::{FuzzRng, rng_for};
 
 /// A run does not begin if it can use none of so many scripts of an added generator.
 const TRIAL_SCRIPTS: u32 = 64;

@@ -1,8 +1,8 @@
 //! Feedbacks: the objectives that a search maximises.
 
 use crate::fuzzing::search::Measured;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::answer::Answer;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
 
 /// An evaluated script.
 #[derive(Clone, Copy, Debug)]

@@ -3,12 +3,12 @@
 use anyhow::Context;
 
 use crate::fuzzing::config::RunConfig;
-use crate::smt::generator::general::General;
-use crate::smt::generator::stringfuzz::Stringbreak;
-use crate::smt::generator::{
+use msf_smt::generator::general::General;
+use msf_smt::generator::stringfuzz::Stringbreak;
+use msf_smt::generator::{
     Generator, Grammar, Swarm, grammar, is_about_strings, is_of_swarm, logic_of,
 };
-use crate::smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::fragment::Fragment;
 
 pub(crate) struct Generators {
     /// Makes what mutation adds to scripts.

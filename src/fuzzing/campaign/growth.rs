@@ -14,9 +14,9 @@ use crate::defects::reduce::property::Meter;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
 use crate::defects::store::{Candidate, Form, Origin, Place, Stored};
 use crate::fuzzing::search::templates::Member;
-use crate::support::isolate::isolated;
-use crate::support::pool::Priority;
-use crate::support::storage::{names, read_json, write_atomically};
+use msf_support::isolate::isolated;
+use msf_support::pool::Priority;
+use msf_support::storage::{names, read_json, write_atomically};
 
 /// CPU seconds of search before the first template. A shorter run could confirm none.
 const FIRST_SECONDS: f64 = 20.0;

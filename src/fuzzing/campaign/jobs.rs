@@ -11,14 +11,14 @@ use crate::defects::growth::Screening;
 use crate::defects::oracle::{OracleError, no_thread};
 use crate::defects::reports::expenses::Expense;
 use crate::defects::store::{self, Prober};
-use crate::smt::smtlib::script::Script;
-use crate::smt::template::Template;
-use crate::solvers::evaluate::individual::{Individual, IndividualId, Screened};
-use crate::solvers::evaluate::separate::{Role, SeparateRuns};
-use crate::solvers::evaluate::{Evaluate, EvaluateError, Evaluator};
-use crate::solvers::solver::process::Interrupt;
-use crate::support::isolate::isolated;
-use crate::support::pool::{Pool, Priority};
+use msf_smt::smtlib::script::Script;
+use msf_smt::template::Template;
+use msf_solvers::evaluate::individual::{Individual, IndividualId, Screened};
+use msf_solvers::evaluate::separate::{Role, SeparateRuns};
+use msf_solvers::evaluate::{Evaluate, EvaluateError, Evaluator};
+use msf_solvers::solver::process::Interrupt;
+use msf_support::isolate::isolated;
+use msf_support::pool::{Pool, Priority};
 
 /// Separate runs begin by their role among so many scripts for each job. With more, a stop would
 /// find most evaluations unfinished.

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use crate::defects::known::{self, Pattern, PatternError};
 use crate::defects::store::{Avoided, Operators, Signature, Store};
 use crate::fuzzing::record::Lesson;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Script;
 
 /// What a run knows of defects.
 #[derive(Clone, Debug, Default)]

@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::EvaluationRow;
-use crate::solvers::evaluate::runtime::is_solved_as_recorded;
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::evaluate::runtime::is_solved_as_recorded;
+use msf_solvers::solver::answer::Answer;
 
 /// What a candidate is charged beside its runs, in limits. Finding its cause takes about that. A
 /// script that is refused, or that neither solver answers in time, shows nothing and costs the same.

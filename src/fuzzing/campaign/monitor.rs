@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::usage::Usage;
 use crate::fuzzing::record::format::GenerationRow;
-use crate::solvers::evaluate::individual::{Evaluated, IndividualId};
+use msf_solvers::evaluate::individual::{Evaluated, IndividualId};
 
 /// What one job does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,9 +1,9 @@
 //! Which mutation operators a run breeds with.
 
 use crate::fuzzing::config::{Mutators, RunConfig};
-use crate::smt::operator::mutation::{MUTATORS, Mutator};
-use crate::smt::operator::stringfuzz::{ADD_AND_POP, STRINGBREAK, WITH_TRANSFORMERS};
-use crate::smt::operator::type_aware::{TypeAware, Way};
+use msf_smt::operator::mutation::{MUTATORS, Mutator};
+use msf_smt::operator::stringfuzz::{ADD_AND_POP, STRINGBREAK, WITH_TRANSFORMERS};
+use msf_smt::operator::type_aware::{TypeAware, Way};
 
 const TYPEFUZZ: [&dyn Mutator; 1] = [&TypeAware::new(Way::Typefuzz)];
 const OPFUZZ: [&dyn Mutator; 1] = [&TypeAware::new(Way::Opfuzz)];

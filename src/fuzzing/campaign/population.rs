@@ -7,11 +7,11 @@ use crate::defects::oracle::candidate::is_quick;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::search::Measured;
 use crate::fuzzing::search::nsga2::Ranked;
-use crate::solvers::coverage::LineCounts;
-use crate::solvers::evaluate::behaviour::Behaviour;
-use crate::solvers::evaluate::individual::{Evaluated, Individual, Observation};
-use crate::solvers::evaluate::{GLANCE, runtime};
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::coverage::LineCounts;
+use msf_solvers::evaluate::behaviour::Behaviour;
+use msf_solvers::evaluate::individual::{Evaluated, Individual, Observation};
+use msf_solvers::evaluate::{GLANCE, runtime};
+use msf_solvers::solver::answer::Answer;
 
 /// An individual whose evaluation is known.
 #[derive(Clone, Debug)]
@@ -166,8 +166,8 @@ mod tests {
     use super::*;
     use crate::fuzzing::config::RunOptions;
     use crate::fuzzing::search::Variant;
-    use crate::smt::smtlib::script::Script;
-    use crate::solvers::evaluate::individual::Timed;
+    use msf_smt::smtlib::script::Script;
+    use msf_solvers::evaluate::individual::Timed;
 
     const LIMIT: Duration = Duration::from_secs(5);
 

@@ -13,7 +13,7 @@ use super::state::State;
 use crate::defects::store::MOST_PROBES;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::search::design::{Crowded, Design, Probing, Scripts, Selection, Slowness};
-use crate::smt::generator::is_of_stringfuzz;
+use msf_smt::generator::is_of_stringfuzz;
 
 /// An added generator or mutator gets a slot for so many members of the population.
 const MEMBERS_PER_ADDED_SLOT: u32 = 4;

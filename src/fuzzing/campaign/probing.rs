@@ -7,9 +7,9 @@ use super::run::Campaign;
 use super::setup::Setup;
 use crate::defects::oracle::OracleError;
 use crate::defects::store::{Event, Probing, Settled};
-use crate::smt::smtlib::script::Script;
-use crate::support::pool::Priority;
-use crate::support::random::{FuzzRng, rng_for};
+use msf_smt::smtlib::script::Script;
+use msf_support::pool::Priority;
+use msf_support::random::{FuzzRng, rng_for};
 
 /// Makes the scripts that are compared independent of those that are bred.
 const STREAM: u64 = 0x6b6e_6f77_6e00;

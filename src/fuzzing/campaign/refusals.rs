@@ -8,9 +8,9 @@ use super::population::Known;
 use super::run::Campaign;
 use super::setup::Source;
 use super::stopping::StopReason;
-use crate::solvers::evaluate::EvaluateError;
-use crate::solvers::evaluate::individual::{Observation, Timed};
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::evaluate::EvaluateError;
+use msf_solvers::evaluate::individual::{Observation, Timed};
+use msf_solvers::solver::answer::Answer;
 
 /// Fewer evaluations than these say nothing: a small generation may well hold nothing that a solver
 /// takes.

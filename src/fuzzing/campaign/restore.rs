@@ -9,13 +9,13 @@ use super::setup::{Setup, Source};
 use super::state::State;
 use crate::fuzzing::record::format::{CheckpointRecord, EvaluationRow, MemberRecord};
 use crate::fuzzing::record::{Checkpoint, Recorder, TOLD};
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{self, ParseOptions};
-use crate::solvers::coverage::Archive;
-use crate::solvers::evaluate::behaviour::Behaviour;
-use crate::solvers::evaluate::individual::{Evaluated, Individual};
-use crate::support::storage::{each_row, names};
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{self, ParseOptions};
+use msf_solvers::coverage::Archive;
+use msf_solvers::evaluate::behaviour::Behaviour;
+use msf_solvers::evaluate::individual::{Evaluated, Individual};
+use msf_support::storage::{each_row, names};
 
 /// The dialect in which checkpoints hold scripts: the one that spells every operator.
 const DIALECT: Dialect = Dialect::SmtLib26;

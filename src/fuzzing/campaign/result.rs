@@ -10,8 +10,8 @@ use super::statistics::{hypervolume_of_population, mean, pareto_front, timeouts}
 use super::stopping::StopReason;
 use crate::fuzzing::record::blocks::write_reach;
 use crate::fuzzing::record::format::{CoverageRow, FrontRow, Summary, tracefile};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::support::storage::{RecordError, names};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_support::storage::{RecordError, names};
 
 /// How a run ended.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,9 +8,9 @@ use super::error::CampaignError;
 use super::population::Known;
 use super::setup::{Setup, Source};
 use crate::fuzzing::record::{TOLD, TraceStore};
-use crate::solvers::evaluate::evaluate_batch;
-use crate::solvers::evaluate::individual::Individual;
-use crate::solvers::trace::Trace;
+use msf_solvers::evaluate::evaluate_batch;
+use msf_solvers::evaluate::individual::Individual;
+use msf_solvers::trace::Trace;
 
 /// Traces that are lost, made again by evaluating once more; `None` where there is none this time.
 /// All else that the evaluations show is what it was, and so is whatever was decided by it.

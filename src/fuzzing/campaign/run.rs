@@ -14,7 +14,7 @@ use super::templates::Templates;
 use crate::defects::store::views::RunFolders;
 use crate::defects::store::{Prober, Store};
 use crate::fuzzing::record::{ObservationLog, Recorder, ScriptLog};
-use crate::solvers::evaluate::individual::Observation;
+use msf_solvers::evaluate::individual::Observation;
 
 /// A run.
 pub(crate) struct Campaign<'a> {

@@ -4,13 +4,13 @@ use super::ledger::Ledger;
 use super::setup::Setup;
 use super::triviality::{has_idle_formula, is_easy_to_guess};
 use crate::fuzzing::record::format::EvaluationRow;
-use crate::smt::generator::general::parts::{ALL, GROWTH, MIXED};
-use crate::smt::generator::{Generator, STRINGS, Swarm, logic_of};
-use crate::smt::operator::declarations::drop_unused;
-use crate::smt::operator::objectives::with_defined_objectives;
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::signature::table;
-use crate::support::random::{FuzzRng, below, chance};
+use msf_smt::generator::general::parts::{ALL, GROWTH, MIXED};
+use msf_smt::generator::{Generator, STRINGS, Swarm, logic_of};
+use msf_smt::operator::declarations::drop_unused;
+use msf_smt::operator::objectives::with_defined_objectives;
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::signature::table;
+use msf_support::random::{FuzzRng, below, chance};
 
 /// Most reported regressions are in these theories, where a tiny script can be hard. They begin
 /// with so many times the share.

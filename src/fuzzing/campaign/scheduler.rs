@@ -24,10 +24,10 @@ use crate::fuzzing::search::nsga2::survival::survivors;
 use crate::fuzzing::search::nsga2::tournament::by_dominance;
 use crate::fuzzing::search::nsga2::{Ranked, rank_tournament, trace_crowding};
 use crate::fuzzing::search::single_objective;
-use crate::solvers::evaluate::GLANCE;
-use crate::solvers::evaluate::behaviour::Behaviour;
-use crate::solvers::evaluate::individual::Individual;
-use crate::support::random::{FuzzRng, rng_for};
+use msf_solvers::evaluate::GLANCE;
+use msf_solvers::evaluate::behaviour::Behaviour;
+use msf_solvers::evaluate::individual::Individual;
+use msf_support::random::{FuzzRng, rng_for};
 
 /// The slot whose generator decides among equally slow ones: no individual's, and not that of the
 /// choice of parents.

@@ -11,8 +11,8 @@ use super::scheduler::Contest;
 use super::{restore, statistics};
 use crate::fuzzing::config::{CoverageMode, Rescore};
 use crate::fuzzing::record::format::EvaluationRow;
-use crate::solvers::coverage::{Archive, Mode, Rarity, reward};
-use crate::solvers::evaluate::behaviour::rarities;
+use msf_solvers::coverage::{Archive, Mode, Rarity, reward};
+use msf_solvers::evaluate::behaviour::rarities;
 
 impl Campaign<'_> {
     /// Ends a generation.

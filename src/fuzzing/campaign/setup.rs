@@ -11,15 +11,15 @@ use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::LineTable;
 use crate::fuzzing::record::{ObservationLog, Recorder};
 use crate::fuzzing::search::reach::CodeMap;
-use crate::smt::generator::general::General;
-use crate::smt::generator::{Generator, Grammar};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::script::Script;
-use crate::smt::template::Template;
-use crate::solvers::evaluate::{Evaluate, Evaluator};
-use crate::solvers::solver::process::{Breakpoints, Interrupt};
-use crate::solvers::trace::Trace;
+use msf_smt::generator::general::General;
+use msf_smt::generator::{Generator, Grammar};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::Script;
+use msf_smt::template::Template;
+use msf_solvers::evaluate::{Evaluate, Evaluator};
+use msf_solvers::solver::process::{Breakpoints, Interrupt};
+use msf_solvers::trace::Trace;
 
 /// Where evaluations come from.
 #[derive(Clone, Copy)]
@@ -125,7 +125,7 @@ pub(crate) struct Setup<'a> {
     pub(crate) breakpoints: Option<&'a Breakpoints>,
     /// Where evaluations come from.
     pub(crate) source: Source<'a>,
-    /// Eq. 3: [`trace::similarity`](crate::solvers::trace::similarity()), unless another way is to
+    /// Eq. 3: [`trace::similarity`](msf_solvers::trace::similarity()), unless another way is to
     /// be measured beside it.
     pub(crate) similarity: CompareTraces<'a>,
     /// Breeds and compares traces. The run has as many jobs as this has threads.

@@ -11,7 +11,7 @@ use super::population::Known;
 use super::retrace::Retraced;
 use super::setup::CompareTraces;
 use crate::fuzzing::record::{ObservationLog, Similarities};
-use crate::support::storage::RecordError;
+use msf_support::storage::RecordError;
 
 /// Similarities by pairs of individuals' numbers, the lower first.
 #[derive(Debug, Default)]

@@ -17,10 +17,10 @@ use super::balance::Kind;
 use super::scheduler::Scheduler;
 use super::setup::Setup;
 use super::state::State;
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::{IndividualId, Origin};
-use crate::support::random::{FuzzRng, rng_for};
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::{IndividualId, Origin};
+use msf_support::random::{FuzzRng, rng_for};
 
 /// How many scripts a slot tries before it stays empty.
 const ATTEMPTS: usize = 64;
@@ -146,7 +146,7 @@ impl<F: Fn(u32, &mut FuzzRng) -> Option<Bred> + Sync> Make for F {}
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::script::Command;
+    use msf_smt::smtlib::script::Command;
 
     fn doubled(times: u32) -> Script {
         let mut script = Script::read("(assert true)");

@@ -16,9 +16,9 @@ use super::setup::Setup;
 use super::similarity::SimilarityCache;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::EvaluationRow;
-use crate::smt::generator::small::Small;
-use crate::solvers::coverage::Archive;
-use crate::solvers::evaluate::individual::Individual;
+use msf_smt::generator::small::Small;
+use msf_solvers::coverage::Archive;
+use msf_solvers::evaluate::individual::Individual;
 
 /// Everything that the next generation depends on.
 pub(crate) struct State {

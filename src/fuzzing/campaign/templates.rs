@@ -7,9 +7,9 @@ use super::ledger::weigh_causes;
 use super::setup::Setup;
 use super::state::State;
 use crate::fuzzing::search::templates::Population;
-use crate::smt::smtlib::script::Command;
-use crate::smt::template::{Rule, Template};
-use crate::support::random::{FuzzRng, chance, pick, rng_for};
+use msf_smt::smtlib::script::Command;
+use msf_smt::template::{Rule, Template};
+use msf_support::random::{FuzzRng, chance, pick, rng_for};
 
 /// Makes the templates independent of the scripts that are bred.
 const STREAM: u64 = 0x6772_6f77_7468;

@@ -1,12 +1,12 @@
 //! Tells without a solver that a script is likely trivial. Most random scripts are, and a solver's
 //! start costs far more than this.
 
-use crate::smt::operator::storm::assignment::Assignments;
-use crate::smt::semantics::evaluate::{Evaluator, Limits};
-use crate::smt::semantics::value::Value;
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::sort::Sort;
-use crate::support::random::FuzzRng;
+use msf_smt::operator::storm::assignment::Assignments;
+use msf_smt::semantics::evaluate::{Evaluator, Limits};
+use msf_smt::semantics::value::Value;
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::sort::Sort;
+use msf_support::random::FuzzRng;
 
 /// Random assignments that are tried on a script, and the work on each: recursions and quantifiers
 /// would take milliseconds.
@@ -37,7 +37,7 @@ pub(super) fn is_easy_to_guess(script: &Script, rng: &mut FuzzRng) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::support::random::rng_for;
+    use msf_support::random::rng_for;
 
     fn script(formula: &str) -> Script {
         let text = format!("(declare-const x Int)(declare-const y Int)(assert {formula})");

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 /// The time of a run so far. All but the first are CPU seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Usage {
     pub(crate) elapsed: Duration,
     /// Of this program and all solvers.

@@ -10,11 +10,11 @@ use super::{
     RunConfig, Screening, TraceSettings,
 };
 use crate::fuzzing::search::Variant;
-use crate::smt::generator::{STRINGS, general::parts};
-use crate::smt::text::read_settings;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::trace::TraceLines;
-use crate::support::duration;
+use msf_smt::generator::{STRINGS, general::parts};
+use msf_smt::text::read_settings;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::trace::TraceLines;
+use msf_support::duration;
 
 /// The limits of our own variants: CPU time of target and reference, of the run that yields
 /// coverage and trace, and of the runs that confirm.

@@ -5,7 +5,7 @@ use std::path::Path;
 use toml::de::{DeTable, DeValue};
 
 use super::{ConfigError, RunConfig};
-use crate::smt::text::read_settings;
+use msf_smt::text::read_settings;
 
 impl ConfigError {
     /// The line of `file` that has the refused value; `None` if that came from elsewhere.

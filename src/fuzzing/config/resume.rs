@@ -1,7 +1,7 @@
 //! Which options may change when a run is resumed.
 
 use super::{ConfigError, Confirm, RunConfig, RunOptions, Stop};
-use crate::solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::profile::SolverSpec;
 
 impl RunOptions {
     /// These options on top of a run's own, for `--resume`: only when to stop may differ.

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::smt::smtlib::dialect::Dialect;
-use crate::solvers::coverage::Mode;
-use crate::solvers::evaluate::Fusion;
-use crate::support::duration;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_solvers::coverage::Mode;
+use msf_solvers::evaluate::Fusion;
+use msf_support::duration;
 
 /// How the coverage archive is kept (Algorithm 2; see `coverage::reward`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, clap::ValueEnum)]
@@ -86,7 +86,7 @@ pub struct Stop {
     /// CPU time of the evaluations' solver runs, as far as the search [pays for them][charged]:
     /// the budget that makes variants comparable on a machine with other work.
     ///
-    /// [charged]: crate::solvers::evaluate::individual::Observation::charged_seconds
+    /// [charged]: msf_solvers::evaluate::individual::Observation::charged_seconds
     pub solver_budget: Option<Duration>,
     /// Generations after generation 0.
     pub generations: Option<u32>,

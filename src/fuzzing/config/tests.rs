@@ -1,5 +1,5 @@
 use super::*;
-use crate::smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::dialect::Dialect;
 
 fn settings(text: &str) -> RunOptions {
     toml::from_str(text).expect("valid settings")

@@ -10,8 +10,8 @@ use serde::de::DeserializeOwned;
 
 use super::format::{Environment, LineTable};
 use crate::fuzzing::config::RunConfig;
-use crate::support::storage::file::write_atomically;
-use crate::support::storage::{RecordError, RunDirectory, names};
+use msf_support::storage::file::write_atomically;
+use msf_support::storage::{RecordError, RunDirectory, names};
 
 /// The last column of `evaluations.csv` in a run with a ladder.
 pub(super) const WORK_COLUMN: &str = "target_work";

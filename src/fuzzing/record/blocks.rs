@@ -7,8 +7,8 @@ use std::path::Path;
 use super::beginning::{read_table, write_table};
 use super::format::{BlocksRow, ChangedRow};
 use crate::fuzzing::search::reach::CodeMap;
-use crate::support::number::{grouped, tallied};
-use crate::support::storage::{RecordError, RunDirectory, names, read_json, read_last_row, table};
+use msf_support::number::{grouped, tallied};
+use msf_support::storage::{RecordError, RunDirectory, names, read_json, read_last_row, table};
 
 /// The map within `observations/`.
 const CODE: &str = "code";

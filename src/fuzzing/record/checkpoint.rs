@@ -4,14 +4,14 @@ use std::path::Path;
 
 use super::format::CheckpointRecord;
 use super::frame;
-use crate::support::storage::{RecordError, RunDirectory, names};
+use msf_support::storage::{RecordError, RunDirectory, names};
 
 /// A checkpoint as it lies in the file: the state, and the encoded archive.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Checkpoint {
     /// The state.
     pub record: CheckpointRecord,
-    /// [`Archive::encode`](crate::solvers::coverage::Archive::encode) of the archive.
+    /// [`Archive::encode`](msf_solvers::coverage::Archive::encode) of the archive.
     pub archive: Vec<u8>,
 }
 

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use walkdir::WalkDir;
 
-use crate::support::storage::{RecordError, RunDirectory, names};
+use msf_support::storage::{RecordError, RunDirectory, names};
 
 /// What a replay writes besides its beginning, in the order in which a run writes it: the summary
 /// comes last.

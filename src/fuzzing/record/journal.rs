@@ -8,7 +8,7 @@ use std::io::{self, Write};
 
 use parking_lot::Mutex;
 
-use crate::support::storage::{RecordError, RunDirectory, names};
+use msf_support::storage::{RecordError, RunDirectory, names};
 
 static FILE: Mutex<Option<File>> = Mutex::new(None);
 

@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
-use crate::support::storage::file::write_atomically;
-use crate::support::storage::{RecordError, names};
+use msf_support::storage::file::write_atomically;
+use msf_support::storage::{RecordError, names};
 
 /// What was learned of one candidate.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, Default)]

@@ -15,10 +15,10 @@ use rustc_hash::FxHashMap;
 use super::format::{FrameHead, ObservationHead, Spent};
 use super::frame::{self, Place};
 use super::journal::TOLD;
-use crate::solvers::coverage::LineCounts;
-use crate::solvers::evaluate::individual::{Evaluated, Observation};
-use crate::support::storage::RecordError;
-use crate::support::storage::file::AppendFile;
+use msf_solvers::coverage::LineCounts;
+use msf_solvers::evaluate::individual::{Evaluated, Observation};
+use msf_support::storage::RecordError;
+use msf_support::storage::file::AppendFile;
 
 mod compact;
 pub(super) mod scan;

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use super::checkpoint::Checkpoint;
 use super::format::{DefectRecord, DefectState, Summary};
 use crate::defects::store::views::{INSTANCE, RECORD, RUNS};
-use crate::support::storage::{RecordError, names, read_json};
+use msf_support::storage::{RecordError, names, read_json};
 
 /// The summary of a run; `None` while it has none.
 ///
@@ -139,7 +139,7 @@ pub(crate) fn read_records(root: &Path) -> Result<Vec<(PathBuf, DefectRecord)>, 
 mod tests {
     use super::*;
     use crate::fuzzing::record::format::ResultRow;
-    use crate::support::storage::{read_last_row, read_rows};
+    use msf_support::storage::{read_last_row, read_rows};
 
     const HEADER: &str = "id,limit_seconds,target_result,target_seconds,target_memory_bytes,\
                           reference_result,reference_seconds,reference_memory_bytes\n";

@@ -23,8 +23,8 @@ use super::suspects::SuspectStore;
 use super::traces::TraceStore;
 use crate::defects::oracle::suspicion::Suspicion;
 use crate::fuzzing::config::RunConfig;
-use crate::support::storage::table::Table;
-use crate::support::storage::{RecordError, RunDirectory, internal_errors, names, version};
+use msf_support::storage::table::Table;
+use msf_support::storage::{RecordError, RunDirectory, internal_errors, names, version};
 
 /// The log within `observations/`.
 pub const OBSERVATION_LOG: &str = "log";

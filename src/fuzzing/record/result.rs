@@ -7,8 +7,8 @@ use std::io;
 use std::path::Path;
 
 use super::format::{CoverageRow, FrontRow, Summary};
-use crate::support::storage::file::write_synced;
-use crate::support::storage::{RecordError, RunDirectory, names, table};
+use msf_support::storage::file::write_synced;
+use msf_support::storage::{RecordError, RunDirectory, names, table};
 
 /// Where scripts are put until they all are there.
 const NEW_POPULATION: &str = "population.new";

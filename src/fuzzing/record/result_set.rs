@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use super::format::ResultRow;
-use crate::support::storage::table::Table;
-use crate::support::storage::{RecordError, RunDirectory, names, read_rows};
+use msf_support::storage::table::Table;
+use msf_support::storage::{RecordError, RunDirectory, names, read_rows};
 
 /// The growing table.
 #[derive(Debug)]

@@ -11,11 +11,11 @@ use serde::{Deserialize, Serialize};
 
 use super::frame::{self, Place};
 use super::log::scan;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::solvers::evaluate::individual::{Individual, IndividualId, Origin};
-use crate::support::storage::file::AppendFile;
-use crate::support::storage::{RecordError, names};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_solvers::evaluate::individual::{Individual, IndividualId, Origin};
+use msf_support::storage::file::AppendFile;
+use msf_support::storage::{RecordError, names};
 
 /// The file within `observations/`.
 const FILE: &str = "scripts";

@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 
 use super::format::SuspectRow;
 use crate::defects::oracle::suspicion::Suspicion;
-use crate::support::storage::file::write_atomically;
-use crate::support::storage::table::Table;
-use crate::support::storage::{RecordError, names, read_rows};
+use msf_support::storage::file::write_atomically;
+use msf_support::storage::table::Table;
+use msf_support::storage::{RecordError, names, read_rows};
 
 /// Suspects of one suspicion that are kept: more than a night of hunting can judge.
 const MOST: usize = 1000;

@@ -2,9 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::solvers::trace::Trace;
-use crate::support::storage::RecordError;
-use crate::support::storage::file::write_atomically;
+use msf_solvers::trace::Trace;
+use msf_support::storage::RecordError;
+use msf_support::storage::file::write_atomically;
 
 /// The folder of traces, one file per individual.
 #[derive(Debug)]

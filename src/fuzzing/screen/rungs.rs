@@ -8,11 +8,11 @@ use super::{failure, target};
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use crate::defects::oracle::prover::Question;
 use crate::defects::oracle::references::References;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::EvaluateError;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::EvaluateError;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
 
 /// The last limit is the run's divided by this. `results/speed/README.md` says how well that
 /// predicts the whole limit.

@@ -6,18 +6,18 @@ use std::time::Duration;
 
 use crate::defects::oracle::model::asking_as;
 use crate::defects::oracle::worth::{ModelVerdict, model_in, verdict_within};
-use crate::smt::semantics::evaluate;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::EvaluateError;
-use crate::solvers::evaluate::behaviour::work_in;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::written::{text_for, undecided_operator};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::{RunOptions, Solver, Watching};
-use crate::solvers::solver::process::{
+use msf_smt::semantics::evaluate;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::EvaluateError;
+use msf_solvers::evaluate::behaviour::work_in;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::written::{text_for, undecided_operator};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::{RunOptions, Solver, Watching};
+use msf_solvers::solver::process::{
     Breakpoints, Covering, Interrupt, Limits, Pause, Run, Sampling,
 };
-use crate::solvers::solver::statistics::statistics;
+use msf_solvers::solver::statistics::statistics;
 
 /// What the run showed.
 pub(super) struct TargetRun {

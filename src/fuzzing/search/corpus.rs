@@ -7,7 +7,7 @@ use rand_distr::Distribution;
 use rand_distr::weighted::WeightedIndex;
 use rustc_hash::FxHashMap;
 
-use crate::support::random::FuzzRng;
+use msf_support::random::FuzzRng;
 
 /// No script counts as cheaper than so many CPU seconds.
 const LEAST_SECONDS: f64 = 0.01;
@@ -112,7 +112,7 @@ impl Corpus {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::support::random::rng_for;
+    use msf_support::random::rng_for;
 
     #[test]
     fn a_script_stays_while_it_is_the_simplest_for_some_block() {

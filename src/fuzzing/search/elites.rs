@@ -9,7 +9,7 @@
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-use crate::support::random::{FuzzRng, below, chance};
+use msf_support::random::{FuzzRng, below, chance};
 
 /// How good a script is, among those of its cell.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -131,7 +131,7 @@ pub fn parents(fruitless: &[u32], count: usize, rng: &mut FuzzRng) -> Vec<usize>
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::support::random::rng_for;
+    use msf_support::random::rng_for;
 
     fn quick(cell: &str, lead: f64, rarity: f64, parents: &[usize]) -> Candidate<String> {
         let quality = Quality { slow: false, lead, rarity, complexity: 10 };

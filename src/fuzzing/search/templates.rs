@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use super::nsga2::crowding::distances;
 use super::nsga2::survival::survivors;
-use crate::smt::template::Template;
-use crate::support::random::{FuzzRng, below};
+use msf_smt::template::Template;
+use msf_support::random::{FuzzRng, below};
 
 const POPULATION: usize = 40;
 /// A template needs one of these. Otherwise it would survive only for being small.
@@ -123,7 +123,7 @@ impl Population {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::script::Script;
+    use msf_smt::smtlib::script::Script;
 
     fn member(assertions: usize, difference: f64, function: Option<&str>) -> Member {
         let template = Template::of(&Script::read(&"(assert true)".repeat(assertions)));

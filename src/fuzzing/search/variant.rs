@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::design::{Blocks, Coverage, Crowded, Design, Probing, Scripts, Selection, Slowness};
 use super::single_objective::TIMINGS;
-use crate::solvers::evaluate::individual::Needs;
+use msf_solvers::evaluate::individual::Needs;
 
 /// One way to search. [`VARIANTS`] says what each is made of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -7,7 +7,7 @@ use std::path::Path;
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::planted::{Begun, Planted, names, search_name};
 use crate::experiments::{self, ExperimentError, ExperimentFolder, scored};
-use crate::support::storage::{read_json, version};
+use msf_support::storage::{read_json, version};
 
 pub(crate) fn is_planted_without_plan(root: &Path) -> bool {
     root.join(names::BEGUN).is_file() && !root.join(experiments::names::PLAN).exists()

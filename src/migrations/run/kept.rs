@@ -11,10 +11,10 @@ use crate::fuzzing::record::format::FrontRow;
 use crate::fuzzing::record::{
     read_defects, read_population, read_summary, read_suspects, suspect_path,
 };
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::support::storage::{RecordError, names, read_rows};
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_support::storage::{RecordError, names, read_rows};
 
 /// What is left of a run's individuals.
 pub(super) struct Kept {

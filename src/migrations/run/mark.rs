@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use crate::fuzzing::record::ScriptLog;
-use crate::support::storage::{RecordError, names, write_atomically};
+use msf_support::storage::{RecordError, names, write_atomically};
 
 /// The file within `observations/` that marks a migrated run.
 const MIGRATED: &str = "migrated";

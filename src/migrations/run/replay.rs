@@ -14,8 +14,8 @@ use crate::fuzzing::record::format::{Aftermath, EvaluationRow, Summary};
 use crate::fuzzing::record::{
     OBSERVATION_LOG, ObservationLog, Recorder, copy_search, read_summary,
 };
-use crate::solvers::evaluate::runtime;
-use crate::support::storage::{RecordError, RunDirectory, names, read_rows};
+use msf_solvers::evaluate::runtime;
+use msf_support::storage::{RecordError, RunDirectory, names, read_rows};
 
 /// Replays the run that `log` belongs to. Where the ordinary loop cannot do that, the generations
 /// are taken over.

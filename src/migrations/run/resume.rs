@@ -17,10 +17,10 @@ use crate::fuzzing::campaign::{
 use crate::fuzzing::record::format::{EvaluationRow, GenerationRow};
 use crate::fuzzing::record::{Checkpoint, Recorder};
 use crate::fuzzing::search::nsga2::Ranked;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::behaviour::Behaviour;
-use crate::solvers::evaluate::individual::{Evaluated, Individual, IndividualId, Origin};
-use crate::support::storage::{RecordError, RunDirectory, names, read_sound_rows};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::behaviour::Behaviour;
+use msf_solvers::evaluate::individual::{Evaluated, Individual, IndividualId, Origin};
+use msf_support::storage::{RecordError, RunDirectory, names, read_sound_rows};
 
 /// Moves the checkpoint of the run in `directory` behind its last evaluation, unless the ordinary
 /// loop can get there. It can be stopped and called again at any point.

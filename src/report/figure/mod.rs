@@ -10,7 +10,7 @@ pub mod scale;
 pub mod space;
 pub mod svg;
 
-use crate::support::spreadsheet;
+use msf_support::spreadsheet;
 use canvas::Drawing;
 pub(crate) use columns::Columns;
 

@@ -8,7 +8,7 @@ use super::{render_figures, render_page};
 use crate::defects::compare::{Change, Compared, Row, Run, Verdict};
 use crate::report::escape::{link, prose};
 use crate::report::figure::Figure;
-use crate::support::text::shortened;
+use msf_support::text::shortened;
 
 /// Characters of an example that the page shows. An unreduced query may have millions.
 const MOST_OF_EXAMPLE: usize = 4000;

@@ -11,9 +11,9 @@ use crate::fuzzing::record::format::{EvaluationRow, SolverRecord};
 use crate::report::defects::{Suspicion, Timing, of_runs};
 use crate::report::figure::scale::{grouped, short};
 use crate::report::study::{Arm, Run, Study};
-use crate::support::number::counted;
-use crate::support::shell::quote;
-use crate::support::storage::names;
+use msf_support::number::counted;
+use msf_support::shell::quote;
+use msf_support::storage::names;
 
 /// Candidates that a page shows of a single arm, and of each of several: the whole list is in the
 /// table beside it.

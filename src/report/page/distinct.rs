@@ -22,8 +22,8 @@ use crate::report::figure::svg::{self, Styles};
 use crate::report::plots::growth::figure_of_template;
 use crate::report::releases::Releases;
 use crate::report::study::{Distinct, Study};
-use crate::smt::template::EXAMPLE_SIZE;
-use crate::support::number::counted;
+use msf_smt::template::EXAMPLE_SIZE;
+use msf_support::number::counted;
 
 /// Defects that a page shows, and names of their scripts.
 const SHOWN: usize = 100;

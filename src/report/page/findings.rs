@@ -6,7 +6,7 @@ use super::defects::copyable;
 use super::smt;
 use super::table::{Cell, Table};
 use crate::report::study::{Finding, Run, Study};
-use crate::support::number::counted;
+use msf_support::number::counted;
 
 /// Findings that a page shows.
 const SHOWN: usize = 100;

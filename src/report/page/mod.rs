@@ -29,7 +29,7 @@ use super::plots::{self, Plots};
 use super::series::operator_yields;
 use super::study::{Run, Study};
 use crate::fuzzing::record::format::Summary;
-use crate::support::number::counted;
+use msf_support::number::counted;
 use table::{Cell, Table};
 
 const STYLE: &str = include_str!("report.css");

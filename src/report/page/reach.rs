@@ -10,7 +10,7 @@ use crate::fuzzing::record::format::ChangedRow;
 use crate::report::error::ReportError;
 use crate::report::escape::join;
 use crate::report::study::Run;
-use crate::support::storage::{names, read_rows};
+use msf_support::storage::{names, read_rows};
 
 const MOST_LISTED: usize = 200;
 const MOST_SCOPES: usize = 20;

@@ -8,8 +8,8 @@ use maud::{Markup, html};
 use super::defects::copyable;
 use crate::report::escape::{join, link};
 use crate::report::study::{Experiment, Run, Study};
-use crate::support::shell::quote;
-use crate::support::storage::names;
+use msf_support::shell::quote;
+use msf_support::storage::names;
 
 /// Files of a run that a reader may want.
 const FILES: [&str; 14] = [

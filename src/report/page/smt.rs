@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 
-use crate::smt::smtlib::lexer::{Lexer, TokenKind};
+use msf_smt::smtlib::lexer::{Lexer, TokenKind};
 
 /// Letters that fit into a line.
 const WIDTH: usize = 96;

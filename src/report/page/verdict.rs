@@ -13,7 +13,7 @@ use crate::report::error::ReportError;
 use crate::report::escape::join;
 use crate::report::figure::scale::{grouped, short};
 use crate::report::study::{Arm, Run, Study};
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::solver::answer::Answer;
 
 /// More invalid evaluations than this share are worth a warning.
 const MANY_INVALID: f64 = 0.1;

@@ -18,7 +18,7 @@ use super::figure::chart::{Entry, Swatch};
 use super::figure::palette::{Ink, Shape, Stroke, dash};
 use super::figure::scale::short;
 use super::study::Study;
-use crate::support::number::counted;
+use msf_support::number::counted;
 
 /// Size of a plot over the page's whole width, figure units.
 const WIDE: (f64, f64) = (760.0, 430.0);

@@ -9,7 +9,7 @@ use crate::report::figure::scale::{Scale, grouped};
 use crate::report::figure::{Columns, Data, Figure};
 use crate::report::series::{OperatorYield, operator_yields, wilson};
 use crate::report::study::Study;
-use crate::support::number::counted;
+use msf_support::number::counted;
 
 const WIDTH: f64 = 860.0;
 /// Between two panels, figure units.

@@ -9,7 +9,7 @@ use crate::report::figure::scale::{Scale, grouped, short};
 use crate::report::figure::{Data, Figure};
 use crate::report::series::{Thinned, thin};
 use crate::report::study::{Run, Study, disagree};
-use crate::solvers::evaluate::individual::SKIPPED;
+use msf_solvers::evaluate::individual::SKIPPED;
 
 /// Light points that a plot holds.
 const MOST_POINTS: usize = 4000;

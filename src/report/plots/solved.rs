@@ -9,8 +9,8 @@ use crate::report::figure::scale::{Layout, Scale, short};
 use crate::report::figure::{Columns, Data, Figure};
 use crate::report::series::{cactus, cdf, cdf_line};
 use crate::report::study::{Arm, Member, Run, Study};
-use crate::solvers::evaluate::individual::SKIPPED;
-use crate::support::number::counted;
+use msf_solvers::evaluate::individual::SKIPPED;
+use msf_support::number::counted;
 
 /// The result sets of an arm's runs, pooled, and the longest limit at which they were measured.
 struct Pool {

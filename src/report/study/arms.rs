@@ -8,7 +8,7 @@ use crate::defects::results::{PathKind, entries, name_of};
 use crate::experiments::{ExperimentFolder, names as layout, shown_name};
 use crate::report::error::ReportError;
 use crate::report::figure::png::Letters;
-use crate::support::storage::{RunDirectory, names, version};
+use msf_support::storage::{RunDirectory, names, version};
 
 /// The most characters of a label that leave room for the plot beside it.
 const LONGEST_LABEL: usize = 40;

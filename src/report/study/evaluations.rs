@@ -6,7 +6,7 @@ use std::path::Path;
 
 use super::disagree;
 use crate::fuzzing::record::format::EvaluationRow;
-use crate::support::storage::{RecordError, each_row};
+use msf_support::storage::{RecordError, each_row};
 
 /// Rows that a sample has at most.
 const MOST_SAMPLED: usize = 100_000;
@@ -79,7 +79,7 @@ pub(super) fn is_sampled(row: &EvaluationRow, stride: u32) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::support::storage::Row;
+    use msf_support::storage::Row;
 
     #[test]
     fn a_long_table_gives_exact_sums_a_bounded_sample_and_every_row_that_matters() {

@@ -21,9 +21,9 @@ use crate::fuzzing::record::{
 use crate::migrations::read_config;
 use crate::report::error::ReportError;
 use crate::report::series::shares::{Shares, shares};
-use crate::solvers::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
-use crate::solvers::solver::answer::Answer;
-use crate::support::storage::{names, read_json, read_rows, version};
+use msf_solvers::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
+use msf_solvers::solver::answer::Answer;
+use msf_support::storage::{names, read_json, read_rows, version};
 
 /// A run as it is recorded so far.
 #[derive(Clone, Debug)]
@@ -346,6 +346,6 @@ fn work_in(
     }
     let table = root.join(names::EVALUATIONS);
     let rows =
-        crate::support::storage::each_row::<Row>(&table)?.flatten().filter(|row| is_wanted(row.id));
+        msf_support::storage::each_row::<Row>(&table)?.flatten().filter(|row| is_wanted(row.id));
     Ok(rows.map(|row| (row.id, [row.work_ratio.unwrap_or(0.0), row.counters])).collect())
 }

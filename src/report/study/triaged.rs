@@ -8,7 +8,7 @@ use serde::Deserialize;
 use crate::defects::reports::severity::Class;
 use crate::defects::store::views::{CLUSTERS, INSTANCE, JSON};
 use crate::report::error::ReportError;
-use crate::support::storage::{RecordError, read_json};
+use msf_support::storage::{RecordError, read_json};
 
 /// The triage of a run: its list, `triage/triage.json`.
 #[derive(Clone, PartialEq, Debug, Default, Deserialize)]

@@ -2,7 +2,7 @@
 
 use crate::engine_tests::scripted::{Options, assert_same_results, config, results, resume, run};
 use crate::fuzzing::campaign::CampaignError;
-use crate::support::storage::RecordError;
+use msf_support::storage::RecordError;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 

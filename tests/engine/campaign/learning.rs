@@ -7,7 +7,7 @@ use crate::engine_tests::scripted::{
 };
 use crate::engine_tests::teacher::{CULPRITS, Teacher};
 use crate::fuzzing::record::read_lessons;
-use crate::support::storage::names;
+use msf_support::storage::names;
 use std::path::Path;
 use std::sync::atomic::Ordering;
 

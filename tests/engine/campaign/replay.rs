@@ -5,7 +5,7 @@ use crate::engine_tests::scripted::{
 };
 use crate::engine_tests::support::waiting::{option, with_enough_time};
 use crate::fuzzing::campaign::{CampaignError, StopReason};
-use crate::support::storage::RecordError;
+use msf_support::storage::RecordError;
 use std::time::Duration;
 
 #[test]

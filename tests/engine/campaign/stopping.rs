@@ -8,9 +8,9 @@ use crate::engine_tests::scripted::{
 };
 use crate::engine_tests::support::waiting::{option, wait_until, with_enough_time};
 use crate::fuzzing::campaign::StopReason;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::answer::Answer;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 

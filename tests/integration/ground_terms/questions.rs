@@ -1,8 +1,8 @@
 //! What a solver thinks of equations between ground terms: many in one script, two questions each.
 
-use mulstringfuzz::solver::answer::{Answer, check_sat_answers};
-use mulstringfuzz::solver::installed::Solver;
-use mulstringfuzz::solver::process::{Interrupt, Limits, Run};
+use msf_solvers::solver::answer::{Answer, check_sat_answers};
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Interrupt, Limits, Run};
 
 /// CPU seconds for one script. A solver that is stuck is asked about the remaining equations again.
 const CPU_SECONDS: f64 = 4.0;

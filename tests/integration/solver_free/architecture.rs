@@ -238,7 +238,7 @@ fn the_engine_cannot_call_a_method_that_compat_adds_to_its_types() {
 
 #[test]
 fn smtlib_stands_alone() {
-    for path in rust_files(&root().join("src/smt/smtlib")) {
+    for path in rust_files(&root().join("crates/smt/src/smtlib")) {
         let used = used(&path);
         assert!(
             used.iter().all(|it| it.starts_with(&["smt".into(), "smtlib".into()])),

@@ -167,7 +167,7 @@ fn a_swarm_is_a_kind_whose_scripts_the_seed_decides() {
 
 #[test]
 fn generate_and_fuzz_know_the_same_generators() {
-    let program = mulstringfuzz::args::CommandLine::command();
+    let program = mulstringfuzz::program::command();
     let verb = |name| program.find_subcommand(name).expect("a subcommand");
     let option = verb("fuzz")
         .get_arguments()

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use mulstringfuzz::args::CommandLine;
+use mulstringfuzz::program;
 use mulstringfuzz::{ParseOptions, parse};
 
 use crate::support::markdown::Page;
@@ -81,7 +81,7 @@ fn workflow_calls() -> (PathBuf, String) {
 /// checked.
 #[test]
 fn every_command_in_running_text_has_only_options_that_exist() {
-    let mut program = CommandLine::command();
+    let mut program = program::command();
     program.build();
     let (mut wrong, mut count) = (Vec::new(), 0);
     for page in pages() {
@@ -120,7 +120,7 @@ fn every_command_of_the_manual_parses() {
         }
         for call in calls(&block) {
             count += 1;
-            let error = CommandLine::command()
+            let error = program::command()
                 .try_get_matches_from(&call)
                 .err()
                 .filter(clap::Error::use_stderr);
@@ -218,7 +218,7 @@ fn the_glossary_is_short_and_no_page_or_help_has_a_second_word_for_its_terms() {
     let manual = manual.filter(|it| it.extension().is_some_and(|it| it == "md"));
     let texts = manual.map(|it| fs::read_to_string(it).expect("a page"));
 
-    for text in texts.chain(list_help(&CommandLine::command())) {
+    for text in texts.chain(list_help(&program::command())) {
         // Code, flags and paths keep their released names.
         let prose = text.split('`').step_by(2).flat_map(str::split_whitespace);
         let words = prose.filter(|it| !it.contains("--") && !it.contains('/'));
@@ -232,7 +232,7 @@ fn the_glossary_is_short_and_no_page_or_help_has_a_second_word_for_its_terms() {
 #[test]
 fn the_table_of_subcommands_has_each() {
     let spans = Page::read(&root().join("docs/reference/commands.md")).spans;
-    for subcommand in CommandLine::command().get_subcommands().filter(|it| !it.is_hide_set()) {
+    for subcommand in program::command().get_subcommands().filter(|it| !it.is_hide_set()) {
         let name = subcommand.get_name();
         assert!(name == "help" || spans.iter().any(|it| it == name), "{name}");
     }

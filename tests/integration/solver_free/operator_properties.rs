@@ -2,21 +2,21 @@
 
 use proptest::prelude::*;
 
-use mulstringfuzz::generator::{Parameters, StringGenerator};
-use mulstringfuzz::operator::Context;
-use mulstringfuzz::operator::crossover::cross;
-use mulstringfuzz::operator::mutation::{MUTATORS, Mutator, mutate_once};
-use mulstringfuzz::operator::offspring::{Variation, offspring};
-use mulstringfuzz::operator::seed::normalise_seed;
-use mulstringfuzz::operator::stringfuzz::{Options, Reverse, WITH_TRANSFORMERS, transformers};
-use mulstringfuzz::random::{FuzzRng, choose_front, rng_for};
-use mulstringfuzz::smtlib::canonical::canonical_hash;
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::fragment::Fragment;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
-use mulstringfuzz::smtlib::printer::{PrintOptions, print};
-use mulstringfuzz::smtlib::script::{Command, Script};
-use mulstringfuzz::smtlib::symbol::Symbol;
+use msf_smt::generator::{Parameters, StringGenerator};
+use msf_smt::operator::Context;
+use msf_smt::operator::crossover::cross;
+use msf_smt::operator::mutation::{MUTATORS, Mutator, mutate_once};
+use msf_smt::operator::offspring::{Variation, offspring};
+use msf_smt::operator::seed::normalise_seed;
+use msf_smt::operator::stringfuzz::{Options, Reverse, WITH_TRANSFORMERS, transformers};
+use msf_support::random::{FuzzRng, choose_front, rng_for};
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::printer::{PrintOptions, print};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
 
 fn printed(script: &Script, dialect: Dialect) -> String {
     print(script, dialect, &PrintOptions::default()).expect("the dialect spells the fragment")
@@ -36,7 +36,7 @@ fn assert_sound(script: &Script, fragment: &Fragment, dialects: &[Dialect]) {
         let text = printed(script, dialect);
         let back = parsed(&text, dialect);
         assert_eq!(&back, script, "{text}");
-        let used = mulstringfuzz::operator::declarations::used_symbols(&back);
+        let used = msf_smt::operator::declarations::used_symbols(&back);
         assert!(back.declarations().all(|each| used.contains(&each.name)), "{text}");
     }
 }

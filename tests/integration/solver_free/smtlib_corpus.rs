@@ -3,10 +3,10 @@
 
 use std::path::{Path, PathBuf};
 
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse, parse_lenient};
-use mulstringfuzz::smtlib::printer::{PrintOptions, print};
-use mulstringfuzz::smtlib::script::Script;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse, parse_lenient};
+use msf_smt::smtlib::printer::{PrintOptions, print};
+use msf_smt::smtlib::script::Script;
 
 /// Files of the shared seeds that must be refused, and why.
 const REFUSED: [(&str, &str); 4] = [

@@ -1,13 +1,13 @@
 //! Properties of reading and printing, on random scripts, random text and damaged scripts.
 
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse, parse_all, parse_lenient};
-use mulstringfuzz::smtlib::printer::{PrintOptions, print};
-use mulstringfuzz::smtlib::script::{Command, Declaration, Script};
-use mulstringfuzz::smtlib::signature::{Instance, table};
-use mulstringfuzz::smtlib::sort::Sort;
-use mulstringfuzz::smtlib::symbol::Symbol;
-use mulstringfuzz::smtlib::term::{Head, LiteralKind, Parts, TermId};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse, parse_all, parse_lenient};
+use msf_smt::smtlib::printer::{PrintOptions, print};
+use msf_smt::smtlib::script::{Command, Declaration, Script};
+use msf_smt::smtlib::signature::{Instance, table};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, LiteralKind, Parts, TermId};
 use proptest::prelude::*;
 
 /// Decisions that a script is built from, consumed one by one; zeros when they run out.

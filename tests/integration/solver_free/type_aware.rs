@@ -2,13 +2,13 @@
 
 use proptest::prelude::*;
 
-use mulstringfuzz::operator::type_aware::{Seed, Settings, Way};
-use mulstringfuzz::random::rng_for;
-use mulstringfuzz::smtlib::dialect::Dialect;
-use mulstringfuzz::smtlib::fragment::Fragment;
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
-use mulstringfuzz::smtlib::printer::{PrintOptions, print};
-use mulstringfuzz::smtlib::script::Script;
+use msf_smt::operator::type_aware::{Seed, Settings, Way};
+use msf_support::random::rng_for;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::printer::{PrintOptions, print};
+use msf_smt::smtlib::script::Script;
 
 const DECLARED: &str = "(declare-datatypes ((L 0)) (((nil) (cons (head Int) (tail L)))))\n\
                         (declare-fun i () Int)\n(declare-fun b () Bool)\n\

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 use std::time::{Duration, Instant};
 
-use mulstringfuzz::record::names;
+use msf_support::storage::names;
 
 use super::stored::{list_population, read_column};
 
@@ -127,7 +127,7 @@ impl Experiment {
     /// The process that works in a run's folder now, as it wrote it there.
     pub(crate) fn worker(&self, run: &str) -> Option<i32> {
         let folder = self.run_folder(run);
-        let in_use = mulstringfuzz::record::RunDirectory::is_in_use(&folder);
+        let in_use = msf_support::storage::RunDirectory::is_in_use(&folder);
         in_use
             .then(|| fs::read_to_string(folder.join(names::LOCK)).ok()?.trim().parse().ok())
             .flatten()

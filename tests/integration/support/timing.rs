@@ -6,8 +6,8 @@
 
 use std::time::Duration;
 
-use mulstringfuzz::solver::installed::Solver;
-use mulstringfuzz::solver::process::{Interrupt, Limits};
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Interrupt, Limits};
 
 use super::installed::solver;
 pub(crate) use super::waiting::{

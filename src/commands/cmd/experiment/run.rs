@@ -10,9 +10,9 @@ use super::{Which, default_folder, is_folder, specified};
 use crate::commands::exit::Status;
 use crate::commands::job::experiment::run::{self as job, RunRequest};
 use crate::experiments::{Adjustments, ExperimentFolder, Plan};
-use crate::solvers::solver::process::Interrupt;
-use crate::support::duration::parse_duration;
-use crate::support::number::positive;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
 
 /// Where runs are made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]

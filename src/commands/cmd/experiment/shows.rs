@@ -4,7 +4,7 @@
 use std::path::PathBuf;
 
 use crate::commands::job::experiment::shown::Shown;
-use crate::solvers::solver::process::Interrupt;
+use msf_solvers::solver::process::Interrupt;
 
 /// Whether a script still shows a defect.
 #[derive(Clone, Debug, clap::Args)]

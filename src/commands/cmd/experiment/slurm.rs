@@ -8,8 +8,8 @@ use anyhow::Context;
 
 use super::Which;
 use crate::experiments::slurm::{self, Options};
-use crate::support::duration::parse_duration;
-use crate::support::number::positive;
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
 
 /// What jobs ask of the cluster.
 #[derive(Clone, Debug, clap::Args)]

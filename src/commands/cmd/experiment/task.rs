@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use crate::commands::exit::Status;
 use crate::commands::job::experiment::task::{self, TaskRequest};
-use crate::solvers::solver::process::Interrupt;
-use crate::support::duration::parse_duration;
-use crate::support::number::positive;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
 
 /// Run one task of an experiment.
 #[derive(Clone, Debug, clap::Args)]

@@ -4,9 +4,9 @@
 use clap::error::ErrorKind;
 use clap::{ArgMatches, Args, Command, FromArgMatches, Subcommand};
 
-use crate::smt::generator::general::parts::{self, ALL, MIXED};
-use crate::smt::generator::layered::parameters::Parameters;
-use crate::smt::generator::{PRESETS, Preset};
+use msf_smt::generator::general::parts::{self, ALL, MIXED};
+use msf_smt::generator::layered::parameters::Parameters;
+use msf_smt::generator::{PRESETS, Preset};
 
 /// The parameters of layered formulas that `-h` shows.
 const USUAL: [&str; 4] = ["max-variables", "max-width", "division", "boolean"];

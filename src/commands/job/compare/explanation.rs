@@ -12,7 +12,7 @@ use std::time::Instant;
 use super::rounds::Rounds;
 use super::solvers::Build;
 use crate::defects::compare::{Compared, Pair};
-use crate::solvers::solver::process::Interrupt;
+use msf_solvers::solver::process::Interrupt;
 use cures::Speed;
 
 /// Options that are tried on all queries. Each costs about half a comparison.

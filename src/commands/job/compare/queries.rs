@@ -14,9 +14,9 @@ use crate::defects::compare::{Compared, Outcome, Verdict};
 use crate::defects::oracle::judge::digest_script;
 use crate::defects::oracle::refusal::find_command;
 use crate::defects::results::{Instance, instances_of};
-use crate::smt::smtlib::script::Script;
-use crate::smt::text::log::find_origin;
-use crate::support::digest::half_of;
+use msf_smt::smtlib::script::Script;
+use msf_smt::text::log::find_origin;
+use msf_support::digest::half_of;
 
 pub(super) struct Query {
     /// Equal for equal scripts.

@@ -19,9 +19,9 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::results::Instance;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::isolate::isolated;
-use crate::support::note;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::isolate::isolated;
+use msf_support::note;
 
 /// The verdicts so far are reported after this time, and then whenever it has grown by the factor.
 const FIRST_REPORT: Duration = Duration::from_secs(15);

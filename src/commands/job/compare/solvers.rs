@@ -10,11 +10,11 @@ use crate::commands::job::solvers::{provided, verifiers};
 use crate::defects::compare::Pair;
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::prover::InstalledProver;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::Source;
-use crate::solvers::solver::provision::{Cache, known_profiles};
-use crate::support::digest::half_of;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::Source;
+use msf_solvers::solver::provision::{Cache, known_profiles};
+use msf_support::digest::half_of;
 
 /// A smaller file is no solver, but starts one.
 const LEAST_SOLVER_BYTES: u64 = 1 << 20;

@@ -8,12 +8,12 @@ use parking_lot::Mutex;
 use rayon::prelude::*;
 
 use super::{EvaluateRequest, Input};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::coverage::{CoverageTotals, CumulativeCoverage, write_data_folder};
-use crate::solvers::evaluate::{Evaluator, Instrumented};
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::provision::Cache;
-use crate::support::stderr::say;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::coverage::{CoverageTotals, CumulativeCoverage, write_data_folder};
+use msf_solvers::evaluate::{Evaluator, Instrumented};
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::provision::Cache;
+use msf_support::stderr::say;
 
 /// Writes the data files of `--gcda`, and adds up what `--totals` tells, if they are asked for.
 pub(super) fn run_again(

@@ -3,7 +3,7 @@
 use std::io::Write;
 
 use super::{Entry, EvaluatedFiles, Row};
-use crate::solvers::coverage::CoverageTotals;
+use msf_solvers::coverage::CoverageTotals;
 
 impl EvaluatedFiles {
     /// Prints what became of each file.
@@ -68,7 +68,7 @@ fn print_totals(totals: &CoverageTotals, output: &mut dyn Write) -> std::io::Res
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::solvers::coverage::Share;
+    use msf_solvers::coverage::Share;
 
     #[test]
     fn totals_are_printed_under_the_rows() {

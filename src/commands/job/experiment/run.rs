@@ -14,8 +14,8 @@ use crate::experiments::slurm::{self, Options, Slurm, wait};
 use crate::experiments::tables::Tables;
 use crate::experiments::{ExperimentFolder, Overview, Phase, status};
 use crate::fuzzing::config::absolute;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::failure::ChildFailed;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::failure::ChildFailed;
 
 /// Where runs are made.
 #[derive(Clone, Debug)]
@@ -98,7 +98,7 @@ impl RunRequest {
                 &Subcommands { profiles: self.profiles.as_deref(), interrupt },
             )?;
         }
-        let cores = || crate::support::threads::cores().get();
+        let cores = || msf_support::threads::cores().get();
         let local =
             Local { worker: self.worker()?, jobs: jobs.map_or_else(cores, NonZeroUsize::get) };
         Ok(local.run_tasks(folder, interrupt, &mut watch(console))?)

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::subcommands::Subcommands;
 pub use crate::experiments::hunts::shown::Shown;
-use crate::solvers::solver::process::Interrupt;
+use msf_solvers::solver::process::Interrupt;
 
 impl Shown {
     /// Fails if the file's script does not show it.

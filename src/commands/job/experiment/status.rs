@@ -2,7 +2,7 @@
 
 use crate::experiments::slurm::Queue;
 use crate::experiments::{self, ExperimentFolder};
-use crate::support::stderr::say;
+use msf_support::stderr::say;
 
 /// Where an experiment stands, in a table for people, or as JSON with every run.
 ///

@@ -18,12 +18,12 @@ use crate::defects::store::import::Scope;
 use crate::experiments::task::{HuntOrder, Jobs, Suspects};
 use crate::fuzzing::campaign::Extensions;
 use crate::fuzzing::config::RunOptions;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, find, known_profiles};
-use crate::support::storage::RunDirectory;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::{Cache, find, known_profiles};
+use msf_support::storage::RunDirectory;
 
 pub(super) struct Subcommands<'a> {
     pub(super) profiles: Option<&'a Path>,

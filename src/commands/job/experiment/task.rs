@@ -9,8 +9,8 @@ use super::subcommands::Subcommands;
 use crate::commands::exit::Status;
 use crate::experiments::ExperimentFolder;
 use crate::experiments::task::TaskRun;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::stderr::progress;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::stderr::progress;
 
 /// A task to be run.
 #[derive(Clone, Debug)]

@@ -8,9 +8,9 @@ use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::judge::thresholds::slower_than;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::reduce::property::refusal;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::ran_out;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::runtime::ran_out;
 
 /// Warns of what is not as an explanation takes it to be. Gives the target's run on the script.
 ///

@@ -7,10 +7,10 @@ use crate::defects::growth::{Demand, Growing, SolverTimer, recognise};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::{Source, Thresholds};
 use crate::defects::reduce::property::Meter;
-use crate::smt::smtlib::script::Script;
-use crate::smt::template::Measure;
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_smt::template::Measure;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
 
 /// Finds the template and reduces it, as far as `budget` of CPU time allows.
 pub(super) fn find(

@@ -12,7 +12,7 @@ use crate::commands::job::recorded::read_labels;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::store::views::{LIST, Tally};
 use crate::fuzzing::record::format::{Aftermath, Summary};
-use crate::support::storage::{RunDirectory, names, read_json};
+use msf_support::storage::{RunDirectory, names, read_json};
 
 /// What may fail a job, beside the summary's defects.
 #[derive(Clone, Copy, Debug, Default)]

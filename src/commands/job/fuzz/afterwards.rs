@@ -14,8 +14,8 @@ use crate::defects::store::views::RunFolders;
 use crate::fuzzing::campaign::{Report, StopReason};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::Summary;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::storage::{RunDirectory, names};
+use msf_solvers::solver::process::Interrupt;
+use msf_support::storage::{RunDirectory, names};
 
 /// The part of the core time of a run without a budget of wall time that its triage may take.
 const TRIAGE_SHARE: f64 = 0.1;

@@ -27,12 +27,12 @@ use crate::fuzzing::record::{
 use crate::fuzzing::search::reach::CodeMap;
 use crate::fuzzing::vocabulary::Answers;
 use crate::migrations::{self, run_campaign};
-use crate::smt::generator::general::General;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::{Breakpoints, Interrupt, Limits, inherited_limits_below};
-use crate::solvers::trace;
-use crate::support::storage::{RunDirectory, names};
-use crate::support::threads::thread_pool;
+use msf_smt::generator::general::General;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::{Breakpoints, Interrupt, Limits, inherited_limits_below};
+use msf_solvers::trace;
+use msf_support::storage::{RunDirectory, names};
+use msf_support::threads::thread_pool;
 
 /// What a campaign is to be, before solvers are asked.
 #[derive(Clone, Debug)]

@@ -17,10 +17,10 @@ use crate::defects::store::{Entry, Session, Store};
 use crate::fuzzing::record::blocks::read_corpus;
 use crate::fuzzing::record::format::{BlocksRow, Environment, Summary};
 use crate::fuzzing::record::read_summary;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::storage::rendered::write_if_changed;
-use crate::support::storage::{RunDirectory, names, read_json, read_last_row};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::storage::rendered::write_if_changed;
+use msf_support::storage::{RunDirectory, names, read_json, read_last_row};
 
 const FILE: &str = "earlier.json";
 

@@ -14,10 +14,10 @@ use crate::fuzzing::campaign::Templates;
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::Summary;
 use crate::report::junit::{Case, Outcome, junit};
-use crate::smt::template::EXAMPLE_SIZE;
-use crate::support::markdown::{code, fenced, plain};
-use crate::support::number::counted;
-use crate::support::storage::{RunDirectory, names, read_json};
+use msf_smt::template::EXAMPLE_SIZE;
+use msf_support::markdown::{code, fenced, plain};
+use msf_support::number::counted;
+use msf_support::storage::{RunDirectory, names, read_json};
 
 /// GitHub shows 1 MiB of a job's summary.
 const MOST_SHOWN: usize = 4096;

@@ -17,9 +17,9 @@ use crate::defects::oracle::testimony::Testimony;
 use crate::defects::reports::{CauseReport, Fold};
 use crate::defects::results::instances_of;
 use crate::defects::store::views::REPORT_JSON;
-use crate::smt::smtlib::parser::{ParseOptions, parse_lenient};
-use crate::support::markdown::{code, plain};
-use crate::support::storage::{RunDirectory, names, read_json};
+use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
+use msf_support::markdown::{code, plain};
+use msf_support::storage::{RunDirectory, names, read_json};
 
 /// A new defect or finding.
 pub(super) struct New {
@@ -196,7 +196,7 @@ mod tests {
 
     use super::*;
     use crate::defects::oracle::worth::ModelVerdict;
-    use crate::solvers::solver::answer::Answer;
+    use msf_solvers::solver::answer::Answer;
 
     fn finding(number: &str, solver: &str, operator: &str) -> Defect {
         serde_json::from_value(json!({

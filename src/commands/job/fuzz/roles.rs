@@ -13,14 +13,14 @@ use crate::defects::store::Solvers;
 use crate::fuzzing::bench::Bench;
 use crate::fuzzing::config::{NOT_INSTRUMENTED, Resolved, RunConfig};
 use crate::fuzzing::record::format::{Environment, LineTable, SolverRecord};
-use crate::smt::generator;
-use crate::solvers::evaluate::{Fusion, Instrumented};
-use crate::solvers::solver::fragments::{LOGIC, rejected, shared_fragment};
-use crate::solvers::solver::installed::Solver;
-use crate::solvers::solver::process::{Following, Interrupt};
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, find, installed_between, known_profiles, probe};
-use crate::support::failure::SolverUnusable;
+use msf_smt::generator;
+use msf_solvers::evaluate::{Fusion, Instrumented};
+use msf_solvers::solver::fragments::{LOGIC, rejected, shared_fragment};
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::{Following, Interrupt};
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::{Cache, find, installed_between, known_profiles, probe};
+use msf_support::failure::SolverUnusable;
 
 /// The logic of a run's scripts, which its generator decides.
 pub(super) fn logic_of(config: &RunConfig) -> &'static str {

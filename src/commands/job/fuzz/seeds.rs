@@ -11,13 +11,13 @@ use crate::commands::job::input;
 use crate::defects::oracle::model::remove_own_limits;
 use crate::defects::results::scripts_at;
 use crate::fuzzing::config::RunConfig;
-use crate::smt::operator::seed::{is_plain_query, normalise_seed};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Script;
-use crate::smt::text::log::{Position, split_path};
-use crate::support::number::counted;
+use msf_smt::operator::seed::{is_plain_query, normalise_seed};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Script;
+use msf_smt::text::log::{Position, split_path};
+use msf_support::number::counted;
 
 /// The dialect in which seeds are recorded: the one that spells every operator.
 const DIALECT: Dialect = Dialect::SmtLib26;
@@ -144,7 +144,7 @@ fn normalise(script: &Script, fragment: &Fragment) -> anyhow::Result<Script> {
 }
 
 fn has_all_theories(fragment: &Fragment) -> bool {
-    fragment.logic.as_str() == crate::smt::generator::general::parts::LOGIC
+    fragment.logic.as_str() == msf_smt::generator::general::parts::LOGIC
 }
 
 fn check_within(script: &Script, fragment: &Fragment) -> anyhow::Result<()> {

@@ -22,11 +22,11 @@ use crate::fuzzing::record::format::{Aftermath, DefectState, EvaluationRow, Summ
 use crate::fuzzing::record::read_records;
 use crate::fuzzing::search::Variant;
 use crate::migrations::read_config;
-use crate::smt::smtlib::printer::assertions_in_brief;
-use crate::solvers::solver::installed::is_same_file;
-use crate::support::number::counted;
-use crate::support::offer::Offer;
-use crate::support::storage::{each_row, names};
+use msf_smt::smtlib::printer::assertions_in_brief;
+use msf_solvers::solver::installed::is_same_file;
+use msf_support::number::counted;
+use msf_support::offer::Offer;
+use msf_support::storage::{each_row, names};
 
 /// Distinct defects that are listed one by one.
 const MOST_LISTED: usize = 20;

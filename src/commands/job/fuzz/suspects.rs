@@ -27,16 +27,16 @@ use crate::fuzzing::campaign::{Among, CheckSuspects};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::SuspectRow;
 use crate::fuzzing::record::suspect_path;
-use crate::smt::operator::storm::Bounds;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{Cache, find, known_profiles};
-use crate::support::number::counted;
-use crate::support::stderr::say;
-use crate::support::storage::names;
+use msf_smt::operator::storm::Bounds;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::{Cache, find, known_profiles};
+use msf_support::number::counted;
+use msf_support::stderr::say;
+use msf_support::storage::names;
 
 /// CPU time for one suspect beside the search. Only a finding takes that long, to be minimised.
 const MOST_FOR_ONE: Duration = Duration::from_mins(1);
@@ -210,7 +210,7 @@ impl<'a> RunsHunt<'a> {
 
         // The share is for this process: what an earlier one spent does not count.
         let budget = Some(cpu.saturating_add(before.tally.spent()));
-        let pool = crate::support::threads::thread_pool(jobs.get())?;
+        let pool = msf_support::threads::thread_pool(jobs.get())?;
         let plan = Plan { budget, by_seed: true, ..Plan::new(config.limit, &pool) };
         let keeping = Keeping {
             out: self.root.join(names::HUNT),

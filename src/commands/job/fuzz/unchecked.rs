@@ -12,8 +12,8 @@ use crate::defects::hunt::outcome::{Outcome, names as hunt_names};
 use crate::defects::oracle::suspicion::Suspicion;
 use crate::fuzzing::record::format::SuspectRow;
 use crate::fuzzing::record::{read_suspects, suspect_path};
-use crate::support::storage::rendered::write_if_changed;
-use crate::support::storage::{Row, names, read_json, table};
+use msf_support::storage::rendered::write_if_changed;
+use msf_support::storage::{Row, names, read_json, table};
 
 /// The table of provisional places, in the folder of a run's hunt.
 pub(super) const PROBABLE: &str = "probable.csv";

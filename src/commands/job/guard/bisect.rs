@@ -14,10 +14,10 @@ use crate::commands::job::solvers::provided;
 use crate::defects::guard::history::{
     Bisected, Build, Commits, Ends, History, Releases, Verdict, bisect,
 };
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration::parse_duration;
-use crate::support::number::counted;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration::parse_duration;
+use msf_support::number::counted;
 
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = "\

@@ -13,12 +13,12 @@ use crate::defects::guard::test::Test;
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::model::remove_own_limits;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::{Profiles, SolverSpec};
-use crate::solvers::solver::provision::{Cache, find};
-use crate::support::number::counted;
-use crate::support::stderr::say;
-use crate::support::storage::write_atomically;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::{Profiles, SolverSpec};
+use msf_solvers::solver::provision::{Cache, find};
+use msf_support::number::counted;
+use msf_support::stderr::say;
+use msf_support::storage::write_atomically;
 
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = "\

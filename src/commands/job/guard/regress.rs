@@ -13,11 +13,11 @@ use crate::commands::job::solvers::provided;
 use crate::defects::guard::test::{Outcome, Tested};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::report::junit::{self, Case, junit};
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::failure::{self, ChildFailed};
-use crate::support::number::{counted, positive};
-use crate::support::storage::write_atomically;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::failure::{self, ChildFailed};
+use msf_support::number::{counted, positive};
+use msf_support::storage::write_atomically;
 
 /// The exit codes at which `git bisect run` skips a commit, and at which it stops.
 const SKIP: i32 = 125;
@@ -79,7 +79,7 @@ impl Regress {
             self.suite.tests(self.witnesses, std::slice::from_ref(&self.target), interrupt)?;
         let target =
             InstalledProver::new(provided(&self.target, &self.suite.profiles()?, interrupt)?);
-        let pool = crate::support::threads::thread_pool(self.jobs.get())?;
+        let pool = msf_support::threads::thread_pool(self.jobs.get())?;
         let results: Vec<Tested> = pool.install(|| {
             tests.par_iter().map(|test| test.run(&target, interrupt)).collect::<Result<_, _>>()
         })?;

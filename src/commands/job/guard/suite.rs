@@ -13,12 +13,12 @@ use crate::defects::guard::suite::{self, Files};
 use crate::defects::guard::test::Test;
 use crate::defects::oracle::all_commands::asks_anything;
 use crate::defects::results::{Part, PathKind, parts_at, scripts_at};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::{Profiles, SolverSpec};
-use crate::solvers::solver::provision::{Cache, known_profiles};
-use crate::support::duration::parse_duration;
-use crate::support::note;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::{Profiles, SolverSpec};
+use msf_solvers::solver::provision::{Cache, known_profiles};
+use msf_support::duration::parse_duration;
+use msf_support::note;
 
 // The arguments that the three subcommands share. A doc comment would replace their descriptions.
 #[derive(Clone, Debug, clap::Args)]

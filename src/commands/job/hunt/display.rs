@@ -12,7 +12,7 @@ use crate::defects::hunt::seeds::Seeds;
 use crate::defects::hunt::{Found, State, Tally};
 use crate::defects::oracle::correctness::Kind;
 use crate::defects::oracle::testimony::Testimony;
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::solver::answer::Answer;
 
 /// Shows how a hunt stands, and tells what is to be known of its seeds as they are met.
 #[derive(Debug)]

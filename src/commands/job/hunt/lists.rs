@@ -7,8 +7,8 @@ use anyhow::Context;
 
 use crate::defects::hunt::lists::{Lists, Texts};
 use crate::defects::oracle::prover::InstalledProver;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::provision::{Cache, known_profiles};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::provision::{Cache, known_profiles};
 
 /// What stands above the lists that are printed.
 const HEAD: &str = "\
@@ -33,7 +33,7 @@ pub(super) fn read(file: Option<&Path>) -> anyhow::Result<Lists> {
     let Some(file) = file else { return Ok(Lists::default()) };
     let name = file.display().to_string();
     let text =
-        crate::smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
+        msf_smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
     Ok(Lists::read(&text, &name)?)
 }
 

@@ -7,13 +7,13 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::model::questions_only;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::testimony::Testimony;
-use crate::smt::semantics::interpretation::Interpretation;
-use crate::smt::semantics::model;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::signature::table;
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::TermId;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::semantics::interpretation::Interpretation;
+use msf_smt::semantics::model;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::signature::table;
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::TermId;
+use msf_solvers::solver::process::Interrupt;
 
 /// A solver that is asked for a model of each seed, and where it says `unsat`, of the negation.
 #[derive(Debug)]

@@ -15,9 +15,9 @@ use crate::defects::hunt::outcome::{Outcome, names};
 use crate::defects::hunt::seeds::Seeds;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::fuzzing::config::absolute;
-use crate::support::failure::NotWritten;
-use crate::support::storage::file::is_unfinished;
-use crate::support::storage::{
+use msf_support::failure::NotWritten;
+use msf_support::storage::file::is_unfinished;
+use msf_support::storage::{
     RecordError, RunDirectory, names as record_names, read_json, version, write_atomically,
 };
 

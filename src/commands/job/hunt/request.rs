@@ -10,8 +10,8 @@ use crate::defects::hunt::choices::{INSTANCES, Minimise, StrategyName};
 use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
 use crate::defects::hunt::{Ladder, Screening};
 use crate::defects::oracle::correctness::Kind;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration;
 
 /// What a hunt is asked for.
 #[derive(Clone, Debug, Serialize, Deserialize)]

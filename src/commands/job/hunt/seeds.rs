@@ -12,13 +12,13 @@ use crate::commands::job::input::{
 };
 use crate::defects::hunt::seeds::{Seeds, Unusable};
 use crate::defects::results::scripts_at;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::detect;
-use crate::smt::smtlib::script::Script;
-use crate::smt::text::parse_file;
-use crate::support::digest::half_of;
-use crate::support::number::counted;
-use crate::support::random::{choose_front, rng_for};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::detect;
+use msf_smt::smtlib::script::Script;
+use msf_smt::text::parse_file;
+use msf_support::digest::half_of;
+use msf_support::number::counted;
+use msf_support::random::{choose_front, rng_for};
 
 /// The most files whose literals are told to be read differently, one by one.
 const SHOWN_AMBIGUOUS: usize = 8;

@@ -8,8 +8,8 @@ use crate::defects::hunt::choices::Minimise;
 use crate::defects::hunt::kept::KeptFinding;
 use crate::defects::hunt::minimise::{by_bounds, shrunk};
 use crate::defects::oracle::OracleError;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
 
 /// The smallest instance that shows a finding.
 #[derive(Debug)]
@@ -98,8 +98,8 @@ mod tests {
     use crate::defects::oracle::correctness::{Finding, Kind};
     use crate::defects::oracle::scripted::Scripted;
     use crate::defects::oracle::testimony::Testimony;
-    use crate::solvers::solver::answer::Answer;
-    use crate::solvers::solver::process::Interrupt;
+    use msf_solvers::solver::answer::Answer;
+    use msf_solvers::solver::process::Interrupt;
 
     /// Crashes always.
     const FRAGILE: Scripted = Scripted::new("fragile", |_| Answer::Crash("signal 11".to_owned()));

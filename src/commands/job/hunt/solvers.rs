@@ -10,10 +10,10 @@ use crate::commands::job::solvers::provers;
 use crate::defects::hunt::configurations::{Configurations, OptionSets};
 use crate::defects::hunt::lists::Lists;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::{Profiles, SolverSpec};
-use crate::solvers::solver::tactic;
-use crate::support::stderr::say;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::{Profiles, SolverSpec};
+use msf_solvers::solver::tactic;
+use msf_support::stderr::say;
 
 /// Solvers that can be asked.
 #[derive(Debug)]
@@ -76,7 +76,7 @@ fn option_sets(file: Option<&Path>, solvers: &[SolverSpec]) -> anyhow::Result<Op
     let Some(file) = file else { return Ok(OptionSets::default()) };
     let name = file.display().to_string();
     let text =
-        crate::smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
+        msf_smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
     Ok(OptionSets::read(&text, &name, solvers)?)
 }
 

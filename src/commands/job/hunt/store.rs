@@ -20,13 +20,13 @@ use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::shape::shape;
-use crate::smt::operator::storm::Bounds;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::failure::NotWritten;
-use crate::support::isolate::isolated;
-use crate::support::storage::file::remove_folder;
-use crate::support::storage::{internal_errors, names as record_names, write_atomically};
+use msf_smt::operator::storm::Bounds;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::failure::NotWritten;
+use msf_support::isolate::isolated;
+use msf_support::storage::file::remove_folder;
+use msf_support::storage::{internal_errors, names as record_names, write_atomically};
 
 /// How often the summary is written, but for when there is a new defect: a hunt that is killed
 /// repeats what came after.

@@ -8,10 +8,10 @@ use crate::defects::hunt::fresh::Fresh;
 use crate::defects::hunt::seeds::Seeds;
 use crate::defects::hunt::source::{Source, Storm, StormSettings, Themselves};
 use crate::defects::oracle::prover::InstalledProver;
-use crate::smt::generator::Layered;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::solvers::solver::fragments::readable_fragment;
-use crate::solvers::solver::profile::Profile;
+use msf_smt::generator::Layered;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_solvers::solver::fragments::readable_fragment;
+use msf_solvers::solver::profile::Profile;
 
 /// What makes instances of `seeds` for these solvers; STORM's first assignments come from `models`,
 /// if there are any.

@@ -3,7 +3,7 @@
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::{Found, State};
 use crate::defects::oracle::testimony::Testimony;
-use crate::support::stderr::{progress, say};
+use msf_support::stderr::{progress, say};
 
 /// Is told how a hunt goes.
 pub(in crate::commands::job) trait Watch: Sync {

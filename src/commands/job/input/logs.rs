@@ -10,7 +10,7 @@ use parking_lot::Mutex;
 
 use super::read_unchanged;
 use crate::defects::results::Instance;
-use crate::smt::text::log::{self, Entry, Position};
+use msf_smt::text::log::{self, Entry, Position};
 
 /// Logs that stay in memory. Reading a log for each of its scripts would take quadratic time, and
 /// all logs together may be larger than the memory.

@@ -6,15 +6,15 @@ use anyhow::{Context, bail};
 
 use super::{MutateRequest, fragment_of};
 use crate::defects::hunt::parameters::MutantParameters;
-use crate::smt::operator::type_aware::{Chain, Seed, Settings, Way};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::printer::{PrintOptions, print_into};
-use crate::solvers::solver::fragments::readable_fragment;
-use crate::solvers::solver::profile::{Profile, SolverSpec};
-use crate::solvers::solver::provision::{Cache, known_profiles};
-use crate::support::random::{FuzzRng, rng_for};
-use crate::support::stderr::say;
+use msf_smt::operator::type_aware::{Chain, Seed, Settings, Way};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::printer::{PrintOptions, print_into};
+use msf_solvers::solver::fragments::readable_fragment;
+use msf_solvers::solver::profile::{Profile, SolverSpec};
+use msf_solvers::solver::provision::{Cache, known_profiles};
+use msf_support::random::{FuzzRng, rng_for};
+use msf_support::stderr::say;
 
 /// How type-aware mutants are made.
 #[derive(Clone, Debug)]

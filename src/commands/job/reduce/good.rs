@@ -5,7 +5,7 @@ use anyhow::anyhow;
 use super::Workshop;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::reduce::property::{Property, StillGood};
-use crate::support::duration::format_duration;
+use msf_support::duration::format_duration;
 
 /// Its limit by default, as a multiple of the target's.
 const LIMITS: u32 = 10;

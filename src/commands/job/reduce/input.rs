@@ -8,11 +8,11 @@ use crate::defects::oracle::model::{
     remove_idle_printing, remove_options_of_meaning, remove_printing,
 };
 use crate::defects::reduce::property::Keeps;
-use crate::smt::smtlib::script::Script;
-use crate::smt::text::parse_file_leniently;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::number::counted;
-use crate::support::stderr::say;
+use msf_smt::smtlib::script::Script;
+use msf_smt::text::parse_file_leniently;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::number::counted;
+use msf_support::stderr::say;
 
 /// The script of a text, without what is known and what would hide the property.
 pub(super) fn script(

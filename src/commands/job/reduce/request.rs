@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use super::Goal;
 use crate::defects::reduce::strategy::Strategy;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration::parse_duration;
-use crate::support::number::positive;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
 
 /// The headings of the options.
 const SOLVERS: &str = "Solvers";

@@ -11,10 +11,10 @@ use super::{Request, Workshop};
 use crate::commands::job::place::{free_name, is_same};
 use crate::defects::reduce::property::Spent;
 use crate::defects::reduce::{Ended, Reduction};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::storage::{can_write, write_atomically};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::storage::{can_write, write_atomically};
 
 /// Refuses a place where the result cannot be, before anything runs.
 ///

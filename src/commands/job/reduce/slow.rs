@@ -16,9 +16,9 @@ use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::Ended;
 use crate::defects::reduce::property::{Robustness, Slow, SlowSettings, not_quick, refusal};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::profile::SolverSpec;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::profile::SolverSpec;
 
 /// How many times longer than the limit the target must be slow for the result to count as
 /// confirmed.

@@ -9,7 +9,7 @@ use crate::defects::reduce::Ended;
 use crate::defects::reduce::property::{CRASH_MARGIN, KeptAnswer, RunLimit, Spent};
 use crate::defects::reduce::search::Tally;
 use crate::defects::reduce::size::Size;
-use crate::support::number::counted;
+use msf_support::number::counted;
 
 /// What was done, for `--json` and for the summary.
 #[derive(Debug, Serialize)]

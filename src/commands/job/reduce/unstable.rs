@@ -5,7 +5,7 @@ use anyhow::bail;
 use super::{Reduced, Workshop};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::reduce::property::Unstable;
-use crate::support::offer::Offer;
+use msf_support::offer::Offer;
 
 impl Workshop<'_> {
     pub(super) fn keep_unstable(&self, target: &InstalledProver) -> anyhow::Result<Reduced> {

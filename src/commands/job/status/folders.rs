@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::defects::hunt::outcome::names as hunts;
-use crate::support::storage::{RecordError, RunDirectory, version};
+use msf_support::storage::{RecordError, RunDirectory, version};
 
 /// How deep runs and hunts may lie below a folder: `EXPERIMENT/runs/ARM/DEFECT/001/hunt`.
 const DEPTH: u32 = 6;

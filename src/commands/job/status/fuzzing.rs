@@ -7,7 +7,7 @@ use crate::defects::hunt::outcome::{Outcome, names as hunt_names};
 use crate::fuzzing::record::format::{DefectState, GenerationRow, Summary};
 use crate::fuzzing::record::{read_defects, read_lessons, read_summary};
 use crate::migrations::read_config;
-use crate::support::storage::{RecordError, names, read_json, read_rows};
+use msf_support::storage::{RecordError, names, read_json, read_rows};
 
 /// Over so many generations the growth of coverage is told.
 const RECENT: usize = 10;

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::{Hunting, Kind, Phase, Standing, newest, since, written};
 use crate::defects::hunt::outcome::{Outcome, names};
-use crate::support::storage::{RecordError, read_json};
+use msf_support::storage::{RecordError, read_json};
 
 pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
     let path = folder.join(names::HUNT);

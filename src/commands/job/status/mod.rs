@@ -12,8 +12,8 @@ use std::time::{Duration, SystemTime};
 
 use serde::Serialize;
 
-use crate::smt::smtlib::printer::assertions_in_brief;
-use crate::support::storage::{RecordError, RunDirectory, version};
+use msf_smt::smtlib::printer::assertions_in_brief;
+use msf_support::storage::{RecordError, RunDirectory, version};
 
 pub use folders::find;
 pub use page::page_of;

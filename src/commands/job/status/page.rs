@@ -12,10 +12,10 @@ use crate::defects::store::views::{CLUSTERS, causes_in};
 use crate::defects::store::{OfRun, across_runs};
 use crate::fuzzing::record::read_environment;
 use crate::fuzzing::search::Variant;
-use crate::support::duration::format_duration;
-use crate::support::number::{counted, tallied};
-use crate::support::offer::Offer;
-use crate::support::storage::names::{DEFECTS, TRIAGE, TRIAGED};
+use msf_support::duration::format_duration;
+use msf_support::number::{counted, tallied};
+use msf_support::offer::Offer;
+use msf_support::storage::names::{DEFECTS, TRIAGE, TRIAGED};
 
 /// Columns that a line may have: a terminal's 80.
 const WIDTH: usize = 80;

@@ -16,10 +16,10 @@ use crate::defects::oracle::judge::{Judge, Source};
 use crate::defects::results::{PathKind, instances_with_candidates};
 use crate::defects::store::Store;
 use crate::fuzzing::config::{RunConfig, RunOptions};
-use crate::smt::text::log::find_origin;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::storage::version;
+use msf_smt::text::log::find_origin;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::storage::version;
 
 /// Scripts of a folder that the search for a reference looks at, evenly spaced.
 const MOST_SCRIPTS: usize = 32;

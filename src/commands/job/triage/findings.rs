@@ -7,7 +7,7 @@ use crate::commands::job::fuzz::unchecked::{Unchecked, read_outcome};
 use crate::commands::job::recorded::read_labels;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::reports::Finding;
-use crate::support::storage::names;
+use msf_support::storage::names;
 
 /// What the hunts of merged runs have come to.
 pub(super) struct Hunts {

@@ -21,12 +21,12 @@ use crate::defects::store::views::{CLUSTERS, JSON, LIST, OF_ALL_DEFECTS};
 use crate::defects::store::{Examine, Found, Session, Store, Stored, import};
 use crate::fuzzing::config::RunConfig;
 use crate::migrations;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::support::duration::format_duration;
-use crate::support::stderr::say;
-use crate::support::storage::file::is_unfinished;
-use crate::support::storage::{names, rendered, version};
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration::format_duration;
+use msf_support::stderr::say;
+use msf_support::storage::file::is_unfinished;
+use msf_support::storage::{names, rendered, version};
 
 /// Inputs that a message names. An experiment may have hundreds of runs.
 const MOST_NAMED: usize = 3;

@@ -8,10 +8,10 @@ use crate::defects::oracle::performance::ConfirmSettings;
 use crate::defects::results::holds_defects;
 use crate::defects::store::{Session, Solvers};
 use crate::migrations::read_config;
-use crate::solvers::solver::fragments::{LOGIC, shared_fragment};
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::{
+use msf_solvers::solver::fragments::{LOGIC, shared_fragment};
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::{
     Cache, ProvisionError, find, find_working, installed_between, known_profiles,
 };
 

@@ -5,8 +5,8 @@ use super::*;
 use crate::defects::explain::fit::Form;
 use crate::defects::oracle::prover::Question;
 use crate::defects::oracle::scripted::Simulated;
-use crate::smt::smtlib::term::TermId;
-use crate::solvers::solver::answer::Answer;
+use msf_smt::smtlib::term::TermId;
+use msf_solvers::solver::answer::Answer;
 
 const LIMIT: Duration = Duration::from_secs(5);
 /// What every run costs beyond its work.
@@ -18,7 +18,7 @@ fn solver(name: &'static str, work: fn(f64) -> f64) -> Simulated {
         let script = question.script.compacted();
         let characters: usize = (0..script.terms.len() as u32)
             .map(TermId)
-            .filter(|&term| script.terms.sort(term) == crate::smt::smtlib::sort::Sort::STRING)
+            .filter(|&term| script.terms.sort(term) == msf_smt::smtlib::sort::Sort::STRING)
             .map(|term| script.terms.text(term).len())
             .sum();
 

@@ -2,9 +2,9 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::smt::smtlib::script::{Command, Declaration, Script};
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, Parts, TermId};
+use msf_smt::smtlib::script::{Command, Declaration, Script};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, Parts, TermId};
 
 /// Makes the script ask for `copies` (at least 1) of its assertions at once; answers how many
 /// assertions it has then. `None` if the script is more than one plain question (definitions, named

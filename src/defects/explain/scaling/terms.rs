@@ -1,9 +1,9 @@
 //! Scaling within terms: literals and arguments.
 
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::signature::{Associativity, Op};
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::signature::{Associativity, Op};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
 
 /// A fraction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,11 +3,11 @@
 use proptest::prelude::*;
 
 use super::*;
-use crate::smt::generator::{Generator, Parameters, StringGenerator, grammar};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::term::TermId;
-use crate::support::random::rng_for;
+use msf_smt::generator::{Generator, Parameters, StringGenerator, grammar};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::term::TermId;
+use msf_support::random::rng_for;
 
 fn asserting(assertions: &str) -> Script {
     let declarations =

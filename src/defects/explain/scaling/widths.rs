@@ -1,10 +1,10 @@
 //! Scaling the widths of bit-vectors: sorts, literals, and the indices of operators.
 
 use super::terms::Factor;
-use crate::smt::smtlib::script::{Command, Definition, Script};
-use crate::smt::smtlib::signature::{Op, table};
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
+use msf_smt::smtlib::script::{Command, Definition, Script};
+use msf_smt::smtlib::signature::{Op, table};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
 
 /// No copy has a bit-vector of more bits.
 const WIDEST: u32 = 4096;

@@ -16,16 +16,16 @@ use crate::defects::guard::bisection::Order;
 use crate::defects::guard::test::{Outcome, Test};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::InstalledProver;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::provision::Cache;
-use crate::support::digest::half_of;
-use crate::support::failure::{NotWritten, SolverUnusable, message};
-use crate::support::shell::quote;
-use crate::support::stderr::progress;
-use crate::support::storage::file::remove_folder;
-use crate::support::storage::{read_json, write_atomically};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::provision::Cache;
+use msf_support::digest::half_of;
+use msf_support::failure::{NotWritten, SolverUnusable, message};
+use msf_support::shell::quote;
+use msf_support::stderr::progress;
+use msf_support::storage::file::remove_folder;
+use msf_support::storage::{read_json, write_atomically};
 
 const STATE: &str = "state.json";
 

@@ -8,7 +8,7 @@ use anyhow::{Context, ensure};
 
 use super::{Ends, Revision};
 use crate::defects::oracle::OracleError;
-use crate::solvers::solver::process::{Command, Interrupt, Limits, Run, find_program, run};
+use msf_solvers::solver::process::{Command, Interrupt, Limits, Run, find_program, run};
 
 /// The elapsed time that a tool other than the build may take.
 pub(super) const TOOL_SECONDS: f64 = 3600.0;

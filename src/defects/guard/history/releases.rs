@@ -6,10 +6,10 @@ use super::{Ends, History, Provide, Revision};
 use crate::defects::guard::bisection::Order;
 use crate::defects::guard::test::{Outcome, Test};
 use crate::defects::oracle::prover::InstalledProver;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::profile::{Profiles, SolverSpec, Source};
-use crate::solvers::solver::provision::releases;
-use crate::support::failure::message;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::{Profiles, SolverSpec, Source};
+use msf_solvers::solver::provision::releases;
+use msf_support::failure::message;
 
 pub(crate) struct Releases<'a> {
     solvers: Vec<SolverSpec>,

@@ -5,9 +5,9 @@ use std::num::NonZeroUsize;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::hunt::fresh::TOGETHER;
-use crate::smt::generator::layered::parameters::Parameters;
-use crate::smt::generator::{PRESETS, Preset};
-use crate::support::number::positive;
+use msf_smt::generator::layered::parameters::Parameters;
+use msf_smt::generator::{PRESETS, Preset};
+use msf_support::number::positive;
 
 /// Parameters of FuzzSMT.
 #[derive(Clone, Debug, Serialize, Deserialize, clap::Args)]

@@ -6,11 +6,11 @@ use anyhow::Context;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::hunt::chains::{CHAIN, ChainSettings};
-use crate::smt::generator::parameters::probability;
-use crate::smt::operator::type_aware::classes::Classes;
-use crate::smt::operator::type_aware::{Settings, Way};
-use crate::smt::smtlib::operator_set::OperatorSet;
-use crate::smt::text::{self, Syntax};
+use msf_smt::generator::parameters::probability;
+use msf_smt::operator::type_aware::classes::Classes;
+use msf_smt::operator::type_aware::{Settings, Way};
+use msf_smt::smtlib::operator_set::OperatorSet;
+use msf_smt::text::{self, Syntax};
 
 /// Parameters of TypeFuzz, OpFuzz and FuzzChick.
 #[derive(Clone, Debug, Serialize, Deserialize, clap::Args)]

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::defects::hunt::choices::INCREMENTAL;
-use crate::smt::operator::storm::Bounds;
+use msf_smt::operator::storm::Bounds;
 
 /// STORM's parameters.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize, clap::Args)]
@@ -25,7 +25,7 @@ pub struct StormParameters {
         long,
         value_name = "SHARE",
         default_value_t = INCREMENTAL,
-        value_parser = crate::smt::generator::parameters::probability
+        value_parser = msf_smt::generator::parameters::probability
     )]
     pub incremental: f64,
 }

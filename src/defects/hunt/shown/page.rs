@@ -16,13 +16,13 @@ use crate::defects::oracle::model::without_own_options;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::detect;
-use crate::smt::smtlib::printer::PrintError;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::profile::SolverSpec;
-use crate::solvers::solver::tactic;
-use crate::support::markdown::{fenced, plain};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::detect;
+use msf_smt::smtlib::printer::PrintError;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::tactic;
+use msf_support::markdown::{fenced, plain};
 
 /// A longer script is not repeated for the solvers that read another text.
 const MOST_REPEATED: usize = 4096;
@@ -186,7 +186,7 @@ fn written(script: &Script, dialect: Dialect, solver: Option<&str>) -> Result<St
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::smt::smtlib::parser::{ParseOptions, parse};
+    use msf_smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
     fn an_instance_is_read_again_as_its_solver_reads_it() {
@@ -198,7 +198,7 @@ mod tests {
             for dialect in [Dialect::SmtLib25, Dialect::SmtLib26] {
                 let mut again = read(&written(&script, dialect, None).expect("it prints"), None);
                 again.commands.retain(|command| {
-                    !matches!(command, crate::smt::smtlib::script::Command::Other(_))
+                    !matches!(command, msf_smt::smtlib::script::Command::Other(_))
                 });
                 assert_eq!(again, script, "{literal}, {dialect}");
             }

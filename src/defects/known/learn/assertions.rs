@@ -7,11 +7,11 @@ use super::{IsSlow, Lesson, has_operator_of};
 use crate::defects::known::asserted::conjuncts;
 use crate::defects::known::sample::Sampler;
 use crate::defects::oracle::OracleError;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, TermId};
-use crate::support::random::FuzzRng;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, TermId};
+use msf_support::random::FuzzRng;
 
 /// A core with more assertions is not reduced, and is not asked about.
 const MOST: usize = 6;

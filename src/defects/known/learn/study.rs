@@ -7,12 +7,12 @@ use super::is_value;
 use crate::defects::known::pattern::{Pattern, Place};
 use crate::defects::known::sample::Sampler;
 use crate::defects::oracle::OracleError;
-use crate::smt::operator::declarations::{fresh_variable, taken_names};
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, Parts, TermId, Terms};
-use crate::support::random::FuzzRng;
+use msf_smt::operator::declarations::{fresh_variable, taken_names};
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, Parts, TermId, Terms};
+use msf_support::random::FuzzRng;
 
 /// How many literals are tried in a place; most of them decide.
 const LITERALS: u32 = 3;

@@ -1,10 +1,10 @@
 use super::*;
 use crate::defects::known::text::read_one as pattern;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Command;
-use crate::smt::smtlib::sort::Sort;
-use crate::support::random::rng_for;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Command;
+use msf_smt::smtlib::sort::Sort;
+use msf_support::random::rng_for;
 
 fn script(assertions: &str) -> Script {
     let text = format!("(declare-const a String)(declare-const b Int){assertions}(check-sat)");

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::defects::oracle::prover::Form;
-use crate::solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::individual::Timed;
 
 fn testimony(solver: &str, answer: &Answer, verdict: ModelVerdict) -> Testimony {
     let answers = if answer.is_solved() { vec![answer.name().to_owned()] } else { Vec::new() };

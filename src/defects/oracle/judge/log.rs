@@ -10,9 +10,9 @@ use sha2::{Digest, Sha256};
 use super::{Process, Run};
 use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::prover::Prover;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::support::digest::half_of;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_support::digest::half_of;
 
 /// A log that is not saved begins anew at this size. A night's reductions make millions of runs.
 const MOST_KEYS: usize = 50_000;

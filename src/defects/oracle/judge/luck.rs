@@ -11,8 +11,8 @@ use crate::defects::oracle::candidate::failing;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::prover::Prover;
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::symbol::Symbol;
 
 /// The statistical test is made after so many forms. The first one settles most scripts.
 const STAGES: [u32; 2] = [4, 10];

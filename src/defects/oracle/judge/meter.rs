@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::unsat_core::unsat_core;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::process::Interrupt;
 
 /// Counts runs, from several threads.
 #[derive(Debug, Default)]

@@ -8,11 +8,11 @@ use super::thresholds::MUCH_MEMORY;
 use crate::defects::oracle::optima::{Optimum, read_optima};
 use crate::defects::oracle::prover::{Question, Reply};
 use crate::defects::oracle::queries::spread;
-use crate::solvers::evaluate::behaviour::work_in;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::{is_starved, ran_out};
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::statistics::statistics;
+use msf_solvers::evaluate::behaviour::work_in;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::runtime::{is_starved, ran_out};
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::statistics::statistics;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Run {

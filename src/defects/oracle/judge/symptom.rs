@@ -6,9 +6,9 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::thresholds::{MUCH_MEMORY, REFERENCE_SHARE};
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::runtime::ran_out;
+use msf_solvers::solver::answer::Answer;
 
 /// The first makes the best example of a defect. The names are the `kind` in `report.json`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]

@@ -3,9 +3,9 @@ use proptest::prelude::*;
 use super::thresholds::{slower_than, still_slower_than};
 use super::*;
 use crate::defects::oracle::scripted::Scripted;
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
 
 const SECOND: Duration = Duration::from_secs(1);
 const QUICK: Scripted = Scripted::new("quick", |_| Answer::Sat).keeping_limits();

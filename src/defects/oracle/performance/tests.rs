@@ -6,8 +6,8 @@ use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::profile::Stability;
 use crate::defects::oracle::prover::Reply;
 use crate::defects::reports::evidence::markdown;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::solvers::evaluate::individual::Timed;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_solvers::evaluate::individual::Timed;
 
 const SCRIPT: &str =
     "(set-logic QF_S)\n(declare-fun x () String)\n(assert (= (str.len x) 2))\n(check-sat)\n";

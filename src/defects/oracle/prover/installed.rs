@@ -7,15 +7,15 @@ use std::time::Duration;
 use super::{Form, ModelReply, OracleError, Prover, Question, Reply, Together, one_by_one};
 use crate::defects::oracle::model::{asking_as, without_own_options};
 use crate::defects::oracle::refusal::name_command;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::written;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::installed::{RunOptions, Solver};
-use crate::solvers::solver::process::{Interrupt, Limits};
-use crate::solvers::solver::profile::Source;
-use crate::support::shell::quote;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::written;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::{RunOptions, Solver};
+use msf_solvers::solver::process::{Interrupt, Limits};
+use msf_solvers::solver::profile::Source;
+use msf_support::shell::quote;
 
 /// A solver on this machine, under the name that reports use.
 #[derive(Clone, Debug)]
@@ -148,7 +148,7 @@ impl Prover for InstalledProver {
                 if !reply.timed.answer.is_refusal() {
                     if let Some(ModelReply { reply: Reply { timed, .. }, .. }) = &refusal {
                         let why = reason_in(timed.answer.detail());
-                        crate::support::note::on_script(&format!(
+                        msf_support::note::on_script(&format!(
                             "{} runs without the script's options and tactics, which it refuses: \
                              {why}",
                             self.name

@@ -9,11 +9,11 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::NO_QUERY;
 use crate::defects::reduce::slicing::has_many_assertions;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::answer::crash::is_same_crash;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::runtime::ran_out;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::answer::crash::is_same_crash;
+use msf_solvers::solver::process::Interrupt;
 
 /// Which answer stays.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

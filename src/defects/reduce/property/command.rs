@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use super::{Judgement, Meter, Property, Rigour};
 use crate::defects::oracle::OracleError;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::{
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::{
     Command, Exit, Interrupt, Limits, ProcessError, Run, Scratch, Stopped, find_program, run,
 };
 
@@ -113,7 +113,7 @@ impl<'a> ExitCode<'a> {
             folder: scratch.path().to_owned(),
             source,
         })?;
-        let path = crate::support::shell::quote(&instance.display().to_string());
+        let path = msf_support::shell::quote(&instance.display().to_string());
         let line = if self.command.contains(PLACE) {
             self.command.replace(PLACE, &path)
         } else {

@@ -7,9 +7,9 @@ use std::time::Duration;
 use super::{Judgement, Meter, Property, Rigour};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{Prover, Question};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::process::Interrupt;
 
 /// A quick check gives the good version so many times what the input took, and the least time at
 /// least.

@@ -7,10 +7,10 @@ use super::{Judgement, Meter, Prescreen, Property, Rigour};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::listed;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::runtime::ran_out;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 /// The property that the target contradicts solvers that are trusted, and agree. Which of `sat` and
 /// `unsat` they say may change while the script shrinks, as in the paper, unless a status is to be

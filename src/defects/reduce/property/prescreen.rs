@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use super::{Judgement, Rigour};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::Prover;
-use crate::solvers::solver::process::Interrupt;
+use msf_solvers::solver::process::Interrupt;
 
 /// Whether fork servers show the property, once a script that has it was tried on them. A crash may
 /// depend on the process.

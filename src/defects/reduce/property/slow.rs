@@ -18,11 +18,11 @@ use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick};
 use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::judge::{Judge, RunLog, Source, Symptom, Thresholds};
 use crate::defects::oracle::prover::{Prover, Question};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::runtime::ran_out;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 pub use lack::{not_quick, refusal};
 

@@ -12,9 +12,9 @@ use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::judge::thresholds::clearly_within;
 use crate::defects::oracle::prover::Prover;
-use crate::smt::operator::perturbation::{renamed, shuffled};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::operator::perturbation::{renamed, shuffled};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_solvers::solver::process::Interrupt;
 
 /// Forms of each change. They are the first ones of `matrix --perturb`.
 const FORMS: u32 = 4;

@@ -17,9 +17,9 @@ use rustc_hash::FxHashSet;
 use crate::defects::reduce::edit::{Draft, Edit};
 use crate::defects::reduce::search::{Search, Stop};
 use crate::defects::reduce::terms::{Kind, can_stand_for, levels};
-use crate::smt::smtlib::script::{Command, Script};
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::{Head, TermId};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::{Head, TermId};
 use nodes::{Node, Nodes};
 
 impl Search<'_> {
@@ -153,6 +153,6 @@ fn asserting(script: &Script, root: TermId) -> Script {
         *term = root;
         std::mem::replace(&mut first, false)
     });
-    crate::smt::operator::declarations::drop_unused(&mut script);
+    msf_smt::operator::declarations::drop_unused(&mut script);
     script
 }

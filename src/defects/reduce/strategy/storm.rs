@@ -9,8 +9,8 @@ use crate::defects::reduce::edit::{Draft, Edit};
 use crate::defects::reduce::search::{Search, Stop};
 use crate::defects::reduce::size::depth;
 use crate::defects::reduce::terms::{Kind, levels};
-use crate::smt::smtlib::script::Script;
-use crate::support::random::{choose_front, rng_for};
+use msf_smt::smtlib::script::Script;
+use msf_support::random::{choose_front, rng_for};
 
 /// Instances that are tried within each bound. The paper makes NM (300 to 1000) new instances; ours
 /// are only parts of one script, so fewer suffice.
@@ -48,7 +48,7 @@ impl Search<'_> {
 
 /// The script with at most `most` of its assertions, drawn at random.
 fn some_assertions(script: &Script, most: usize, seed: u64, slot: u32) -> Script {
-    let mut indices = crate::smt::operator::declarations::assertion_indices(script);
+    let mut indices = msf_smt::operator::declarations::assertion_indices(script);
     let mut rng = rng_for(seed, most as u32, slot);
     choose_front(&mut rng, &mut indices, most);
     let dropped: Vec<Edit> = indices.iter().skip(most).map(|&index| Edit::Drop(index)).collect();

@@ -5,8 +5,8 @@ use super::{Basis, Issue};
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::reports::rank::split_folded;
 use crate::defects::reports::{DefectReport, Evidence, List, Member};
-use crate::support::markdown::{Table, plain};
-use crate::support::number::counted;
+use msf_support::markdown::{Table, plain};
+use msf_support::number::counted;
 
 /// GitHub refuses an issue or comment of more than 65,536 characters.
 const MOST_BYTES: usize = 65_000;

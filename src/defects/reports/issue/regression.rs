@@ -7,8 +7,8 @@ use super::Issue;
 use crate::defects::matrix::Verdict;
 use crate::defects::oracle::comparison::{Comparison, Conclusion};
 use crate::defects::reports::cause::Onset;
-use crate::solvers::solver::profile::{Profiles, SolverSpec, Version};
-use crate::support::markdown::plain;
+use msf_solvers::solver::profile::{Profiles, SolverSpec, Version};
+use msf_support::markdown::plain;
 
 /// What an older version made of the script.
 struct Trial {

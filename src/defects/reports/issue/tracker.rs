@@ -8,9 +8,9 @@ use super::regression::History;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::reports::CauseReport;
 use crate::defects::reports::growth::GrowthReport;
-use crate::solvers::solver::installed::SAFE_MODE;
-use crate::solvers::solver::profile::{Profiles, SolverSpec, Source};
-use crate::support::markdown::plain;
+use msf_solvers::solver::installed::SAFE_MODE;
+use msf_solvers::solver::profile::{Profiles, SolverSpec, Source};
+use msf_support::markdown::plain;
 
 const FUZZING_CVC5: &str = "https://github.com/cvc5/cvc5/wiki/Fuzzing-cvc5";
 

@@ -13,12 +13,12 @@ use crate::defects::reduce::property::{Meter, Rigour, Slow, SlowSettings};
 use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Entry, Fact};
-use crate::smt::smtlib::canonical::canonical_hash;
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::random::rng_for;
+use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::random::rng_for;
 
 /// Random seeds of the target that are tried of a core: where it is not slow on all, a script is
 /// slow if it is on any.

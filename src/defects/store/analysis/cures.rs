@@ -9,9 +9,9 @@ use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::procedures::other_procedures;
 use crate::defects::reports::{Diagnosis, Robustness};
 use crate::defects::store::signature::Signature;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::settings::OptionChange;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::settings::OptionChange;
 
 /// Sets of options that are tried on one script.
 const MOST_TRIALS: usize = 24;

@@ -16,8 +16,8 @@ use crate::defects::reduce::property::not_quick;
 use crate::defects::reports::{Diagnosis, Onset, Robustness};
 use crate::defects::store::signature::Pairing;
 use crate::defects::store::{Dismissal, Entry, Fact};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
 
 /// The target is usually sampled for this long, unless the limit is shorter or a trial is longer.
 const LONGEST_SAMPLE: Duration = Duration::from_secs(1);

@@ -11,11 +11,11 @@ use crate::defects::store::masking::{masked, pieces, with_assertions};
 use crate::defects::store::operators::is_specific;
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Dismissal, Entry, Fact, Form, Stored};
-use crate::smt::operator::declarations::assertion_indices;
-use crate::smt::operator::normal::{OPENINGS, opened};
-use crate::smt::operator::objectives::with_defined_objectives;
-use crate::smt::smtlib::script::Script;
-use crate::support::note;
+use msf_smt::operator::declarations::assertion_indices;
+use msf_smt::operator::normal::{OPENINGS, opened};
+use msf_smt::operator::objectives::with_defined_objectives;
+use msf_smt::smtlib::script::Script;
+use msf_support::note;
 
 /// Checks that one candidate may take to drop assertions. A reduction does the rest.
 const MOST_CHECKS: usize = 24;

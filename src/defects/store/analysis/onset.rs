@@ -4,8 +4,8 @@ use super::diagnosis::Baseline;
 use super::{Analysis, Result};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::Onset;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::solver::profile::Version;
+use msf_solvers::evaluate::runtime::ran_out;
+use msf_solvers::solver::profile::Version;
 
 /// How far back the releases are tried.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -14,8 +14,8 @@ use crate::defects::reduce::{Ended, Reduction, reduce};
 use crate::defects::store::operators::{Operators, has_named};
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Dismissal, Entry, Fact, Form, Reduced, Stored};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
 
 /// CPU time in which a fork server answers a trivial script.
 const AT_ONCE: Duration = Duration::from_millis(15);

@@ -13,10 +13,10 @@ use crate::defects::store::masking::{hidden, replaced};
 use crate::defects::store::operators::{Operators, rewrite_of};
 use crate::defects::store::probes::{MOST_TOKENS, Rewrite};
 use crate::defects::store::simplification::{is_value, read_result, words};
-use crate::smt::smtlib::printer::print_term;
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::term::{TermId, Terms};
-use crate::solvers::evaluate::runtime::ran_out;
+use msf_smt::smtlib::printer::print_term;
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::term::{TermId, Terms};
+use msf_solvers::evaluate::runtime::ran_out;
 
 /// Differences that are tested in one script.
 const MOST_TESTS: usize = 8;

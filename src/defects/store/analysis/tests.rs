@@ -11,7 +11,7 @@ use crate::defects::reports::{Diagnosis, Robustness};
 use crate::defects::store::operators::has_named;
 use crate::defects::store::tests::{AT, NUMBER, script};
 use crate::defects::store::{Entry, Found, Reduced, Stored};
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::solver::answer::Answer;
 use solvers::{Releases, Rule};
 
 fn candidate(atom: &str) -> Entry {

@@ -3,10 +3,10 @@
 
 use Shape::{Apply, Hole, Peer, Variable};
 
-use crate::smt::operator::declarations::{fresh_variable, taken_names};
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::term::{TermId, Terms};
+use msf_smt::operator::declarations::{fresh_variable, taken_names};
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::term::{TermId, Terms};
 
 #[derive(Debug)]
 enum Shape {

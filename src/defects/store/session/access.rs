@@ -14,11 +14,11 @@ use crate::defects::oracle::references::as_read;
 use crate::defects::store::analysis::SolverAccess;
 use crate::defects::store::examine::Work;
 use crate::defects::store::simplification::{question, simplify};
-use crate::smt::smtlib::parser::{ParseOptions, parse};
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::term::TermId;
-use crate::solvers::evaluate::written::text_for;
-use crate::solvers::solver::settings::OptionChange;
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::term::TermId;
+use msf_solvers::evaluate::written::text_for;
+use msf_solvers::solver::settings::OptionChange;
 
 /// A quick check gets the longest of: the limit divided by `QUICK_SHARE`, `TRIVIAL_FACTOR` times
 /// what a trivial script takes, and `SHORTEST_QUICK`.

@@ -12,9 +12,9 @@ use crate::defects::oracle::performance::{
 use crate::defects::oracle::prover::Prover;
 use crate::defects::store::analysis::SolverAccess;
 use crate::defects::store::examine::{Depth, Runs, Work};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::installed::SAFE_MODE;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::installed::SAFE_MODE;
+use msf_solvers::solver::process::Interrupt;
 
 impl Session {
     pub(super) fn confirm(

@@ -10,7 +10,7 @@ use crate::defects::store::analysis::SAMPLED;
 use crate::defects::store::entry::Entry;
 use crate::defects::store::event::Explained;
 use crate::defects::store::examine::{Error, Work};
-use crate::solvers::solver::installed::Solver;
+use msf_solvers::solver::installed::Solver;
 
 impl Session {
     pub(super) fn find_location(&self, entry: &Entry, work: &Work<'_>) -> Result<Location, Error> {

@@ -22,9 +22,9 @@ use crate::defects::store::entry::Entry;
 use crate::defects::store::event::{Dismissal, Fact, Form, Judgement, Origin, Reduced, Stored};
 use crate::defects::store::examine::{Examine, Work};
 use crate::defects::store::steps::Step;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::runtime::ran_out;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::runtime::ran_out;
+use msf_solvers::solver::process::Interrupt;
 
 type Result<T> = std::result::Result<T, OracleError>;
 

@@ -11,8 +11,8 @@ use crate::defects::explain::{Dimension, scaled};
 use crate::defects::known::{Modulo, Pattern};
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow, SlowSettings};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
 
 /// What a widened core must be.
 #[derive(Clone, Copy, Debug)]
@@ -82,7 +82,7 @@ mod tests {
     use crate::defects::known;
     use crate::defects::oracle::scripted::Simulated;
     use crate::defects::reduce::property::Meter;
-    use crate::solvers::solver::answer::Answer;
+    use msf_solvers::solver::answer::Answer;
 
     /// A solver that takes so many seconds at 100 bits, and four times as long at twice the width.
     fn quadratic(seconds: f64) -> Simulated {

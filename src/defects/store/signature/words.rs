@@ -8,9 +8,9 @@ use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::unusual_features;
 use crate::defects::oracle::theory::Theory;
 use crate::defects::store::operators::{MEMBERSHIP, OPEN_RANGE, Operators, applications};
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::term::Head;
-use crate::support::markdown::code;
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::term::Head;
+use msf_support::markdown::code;
 
 impl Signature {
     /// Describes a cause by its witness's `script`: operators are spelled as there, and its rare

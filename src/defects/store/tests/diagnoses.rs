@@ -11,8 +11,8 @@ use crate::defects::oracle::support::Support;
 use crate::defects::oracle::verification::{Trust, Verification};
 use crate::defects::reports::issue::tests::confirmed;
 use crate::defects::reports::{DefectReport, Diagnosis, Fold, Robustness};
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::settings::{OptionChange, OptionChangeKind};
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::settings::{OptionChange, OptionChangeKind};
 
 pub(super) fn strings_since(release: &str) -> Diagnosis {
     Diagnosis {

@@ -9,7 +9,7 @@ use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
 use crate::defects::reports::Evidence;
 use crate::defects::reports::issue::tests::confirmed;
 use crate::defects::store::{Depth, Entry, Error, Examine, Runs, Setting, Work};
-use crate::smt::smtlib::script::Script;
+use msf_smt::smtlib::script::Script;
 
 /// Notes the facts of one step on a candidate.
 type NoteFacts<'a> = &'a (dyn Fn(&Entry, &mut Work<'_>) + Sync);

@@ -1,6 +1,6 @@
 //! The folders of a run follow its store.
 
-use crate::support::storage::read_json;
+use msf_support::storage::read_json;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
@@ -8,8 +8,8 @@ use super::*;
 use crate::defects::growth::Growing;
 use crate::defects::reports::candidate::{DefectRecord, DefectState, SearchResult, SearchRun};
 use crate::defects::store::views::{RunFolders, Tally};
-use crate::smt::template::Template;
-use crate::solvers::evaluate::individual::Timed;
+use msf_smt::template::Template;
+use msf_solvers::evaluate::individual::Timed;
 
 fn candidate(store: &Store, individual: u32, atom: &str) -> Candidate {
     let [target, reference] = ["slow", "quick"].map(|name| SearchRun::of(name, &Timed::skipped()));

@@ -10,8 +10,8 @@ use super::*;
 use crate::defects::explain::Frames;
 use crate::defects::explain::stacks::Stacks;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
 
 pub(super) const SPLIT: &str = "smt::theory_seq::split";
 const DERIVE: &str = "smt::theory_seq::derive";

@@ -1,7 +1,7 @@
 //! Missing rewrites, and the probes that aim at them.
 
 use super::*;
-use crate::smt::smtlib::term::TermId;
+use msf_smt::smtlib::term::TermId;
 
 fn probes_of(script: &Script, term: TermId, result: TermId) -> Vec<Script> {
     probes::Rewrite { operator: "", script: script.clone(), term, result }.probes()

@@ -15,7 +15,7 @@ use crate::defects::reports::{CauseReport, DefectReport, Example, Member, Novelt
 use crate::defects::store::grouping::Cause;
 use crate::defects::store::link::Link;
 use crate::defects::store::{Entry, Signature, Store};
-use crate::smt::smtlib::logic::certain_logic;
+use msf_smt::smtlib::logic::certain_logic;
 
 /// `probable` are the unexamined candidates that probably have the cause.
 pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> DefectReport {

@@ -16,9 +16,9 @@ use crate::defects::reports::names::with_short_names;
 use crate::defects::store::event::Dismissal;
 use crate::defects::store::placing::{MOST_PROBABLE, choose_varied};
 use crate::defects::store::state::Store;
-use crate::solvers::solver::process::Limits;
-use crate::support::storage::names::{INTERNAL_ERRORS, PATTERN, REDUCED};
-use crate::support::storage::{RecordError, internal_errors, read_json, rendered};
+use msf_solvers::solver::process::Limits;
+use msf_support::storage::names::{INTERNAL_ERRORS, PATTERN, REDUCED};
+use msf_support::storage::{RecordError, internal_errors, read_json, rendered};
 
 /// Members that get a file although they were not reduced. A night has thousands; the store and the
 /// run keep all.

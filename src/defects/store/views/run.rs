@@ -14,7 +14,7 @@ use super::{
 };
 use crate::defects::reports::candidate::{DefectRecord, DefectState};
 use crate::defects::store::{Candidate, Fact, Folder, Form, Store};
-use crate::support::storage::{RecordError, names, rendered};
+use msf_support::storage::{RecordError, names, rendered};
 
 /// Where a folder lies while it is made or removed.
 const UNFINISHED: &str = "folder.new";

@@ -7,7 +7,7 @@ use crate::experiments::tables::{Format, Tables};
 use crate::experiments::{
     CoverageRun, ExperimentError, ExperimentFolder, Measured, Plan, Progress,
 };
-use crate::solvers::coverage::Covered;
+use msf_solvers::coverage::Covered;
 
 const PLAN: &str = "title = 'T'\nreproduces = ''\ncompute = ['coverage']\nscale = 's'\nseed = 5\n\
                     repeats = 2\n[coverage]\nsolver = 'z3str3-gcov'\nseeds = ['seed.smt2']\n\

@@ -11,9 +11,9 @@ use crate::fuzzing::campaign::setup::Setup;
 use crate::fuzzing::campaign::state::State;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::search::nsga2::Ranked;
-use crate::solvers::evaluate::behaviour::Behaviour;
-use crate::solvers::evaluate::individual::Individual;
-use crate::support::random::FuzzRng;
+use msf_solvers::evaluate::behaviour::Behaviour;
+use msf_solvers::evaluate::individual::Individual;
+use msf_support::random::FuzzRng;
 
 /// A line of descent ends after so many offspring that are no better.
 const MOST_FRUITLESS: u32 = 24;

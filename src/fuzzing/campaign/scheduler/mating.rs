@@ -8,8 +8,8 @@ use crate::fuzzing::campaign::population::Known;
 use crate::fuzzing::campaign::setup::Setup;
 use crate::fuzzing::campaign::state::State;
 use crate::fuzzing::search::nsga2::tournament::crowded_tournament;
-use crate::solvers::evaluate::individual::Individual;
-use crate::support::random::FuzzRng;
+use msf_solvers::evaluate::individual::Individual;
+use msf_support::random::FuzzRng;
 
 /// The scripts that compete to be parents.
 pub(super) struct MatingPool<'s, 'a> {

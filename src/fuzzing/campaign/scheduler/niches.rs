@@ -9,8 +9,8 @@ use crate::fuzzing::campaign::state::State;
 use crate::fuzzing::search::design::Crowded;
 use crate::fuzzing::search::niches;
 use crate::fuzzing::search::nsga2::Ranked;
-use crate::solvers::evaluate::individual::Individual;
-use crate::support::random::FuzzRng;
+use msf_solvers::evaluate::individual::Individual;
+use msf_support::random::FuzzRng;
 
 /// The population has a niche of timeouts for so many members.
 const MEMBERS_PER_NICHE: usize = 8;

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::{Bred, Generation, ScriptSource};
 use crate::fuzzing::campaign::extensions::{AddedGenerator, AddedMutator};
-use crate::smt::operator::mutation::mutate_once;
+use msf_smt::operator::mutation::mutate_once;
 
 impl ScriptSource for AddedGenerator {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {

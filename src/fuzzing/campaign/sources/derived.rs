@@ -5,12 +5,12 @@ use std::ops::Range;
 use super::{Bred, Generation, ScriptSource};
 use crate::fuzzing::campaign::mutators;
 use crate::fuzzing::search::single_objective::{self, MUTATION_ROUNDS};
-use crate::smt::operator::Context;
-use crate::smt::operator::mutation::mutate_once;
-use crate::smt::operator::offspring::{Variation, offspring};
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::{Individual, Origin};
-use crate::support::random::{FuzzRng, chance};
+use msf_smt::operator::Context;
+use msf_smt::operator::mutation::mutate_once;
+use msf_smt::operator::offspring::{Variation, offspring};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::{Individual, Origin};
+use msf_support::random::{FuzzRng, chance};
 
 impl<'a> Generation<'a> {
     pub(super) fn context(&self) -> Context<'a> {

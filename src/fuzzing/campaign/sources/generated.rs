@@ -9,12 +9,12 @@ use crate::defects::store::PROBE;
 use crate::fuzzing::campaign::balance::{Kind, SMALL};
 use crate::fuzzing::campaign::setup::Setup;
 use crate::fuzzing::campaign::state::State;
-use crate::smt::generator::general::parts::{LOGIC, SEEDS};
-use crate::smt::generator::small::Small;
-use crate::smt::operator::local::extend_leaves;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::{Individual, Origin};
-use crate::support::random::{below, between};
+use msf_smt::generator::general::parts::{LOGIC, SEEDS};
+use msf_smt::generator::small::Small;
+use msf_smt::operator::local::extend_leaves;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::{Individual, Origin};
+use msf_support::random::{below, between};
 
 /// An extended script begins as one of the first 2^k small ones, for a k between these, and gets so
 /// many further leaves.

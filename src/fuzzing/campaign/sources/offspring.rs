@@ -8,15 +8,15 @@ use crate::fuzzing::campaign::balance::Kind;
 use crate::fuzzing::campaign::mutators::{self, MIXED};
 use crate::fuzzing::campaign::setup::Setup;
 use crate::fuzzing::config::Mutators;
-use crate::smt::generator::general::parts;
-use crate::smt::operator::Context;
-use crate::smt::operator::local::LOCAL;
-use crate::smt::operator::mutation::{Mutator, mutate_once};
-use crate::smt::operator::splice::spliced;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::{Individual, IndividualId, Origin};
-use crate::support::random::{FuzzRng, chance, pick, repeats};
+use msf_smt::generator::general::parts;
+use msf_smt::operator::Context;
+use msf_smt::operator::local::LOCAL;
+use msf_smt::operator::mutation::{Mutator, mutate_once};
+use msf_smt::operator::splice::spliced;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::{Individual, IndividualId, Origin};
+use msf_support::random::{FuzzRng, chance, pick, repeats};
 
 /// How likely a parent is crossed.
 const CROSSED: f64 = 0.6;

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::support::storage::Row;
+use msf_support::storage::Row;
 
 /// What a run has reached by the end of a generation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

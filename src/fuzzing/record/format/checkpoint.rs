@@ -3,8 +3,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::{Individual, IndividualId, Origin};
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::{Individual, IndividualId, Origin};
 
 /// One member of the population.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::solvers::coverage::{CoverageMap, LineSlot};
-use crate::support::storage::Row;
+use msf_solvers::coverage::{CoverageMap, LineSlot};
+use msf_support::storage::Row;
 
 /// One line of the archive.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

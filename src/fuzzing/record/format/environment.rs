@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::machine::Machine;
-use crate::solvers::solver::process::Following;
-use crate::solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::process::Following;
+use msf_solvers::solver::profile::SolverSpec;
 
 /// Versions, machine, command.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::solvers::evaluate::individual::Evaluated;
-use crate::support::storage::Row;
+use msf_solvers::evaluate::individual::Evaluated;
+use msf_support::storage::Row;
 
 /// Where the search placed an individual when it first saw it.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -112,7 +112,7 @@ impl EvaluationRow {
             solver_seconds: observation.solver_seconds,
             fingerprint: format!("{:032x}", individual.fingerprint),
             seed_file: match &individual.origin {
-                crate::solvers::evaluate::individual::Origin::Seed(file) => file.clone(),
+                msf_solvers::evaluate::individual::Origin::Seed(file) => file.clone(),
                 _ => String::new(),
             },
             charged_seconds: place.charged_seconds,

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::solvers::evaluate::individual::{Evaluated, Timed};
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::evaluate::individual::{Evaluated, Timed};
+use msf_solvers::solver::answer::Answer;
 
 /// What a run has used when a frame is written, over all its processes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::support::storage::Row;
+use msf_support::storage::Row;
 
 /// One member of the Pareto front.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::support::storage::Row;
+use msf_support::storage::Row;
 
 /// One generation, after survival. Means are over the population.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

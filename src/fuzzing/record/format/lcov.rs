@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::LineTable;
-use crate::solvers::coverage::{Archive, LineSlot};
+use msf_solvers::coverage::{Archive, LineSlot};
 
 /// The tracefile of an archive: per file, ascending, each line of `lines` with the most that any
 /// run executed it (0 if none did), then how many lines there are (`LF`) and how many ran (`LH`). A
@@ -31,7 +31,7 @@ pub fn tracefile(lines: &LineTable, archive: &Archive) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::solvers::coverage::LineCounts;
+    use msf_solvers::coverage::LineCounts;
 
     #[test]
     fn a_tracefile_has_all_lines_of_each_file_and_those_that_ran() {

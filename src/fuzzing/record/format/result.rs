@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::solvers::evaluate::individual::Timed;
-use crate::support::storage::Row;
+use msf_solvers::evaluate::individual::Timed;
+use msf_support::storage::Row;
 
 /// Both solvers on one member of the result set. Times are CPU seconds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

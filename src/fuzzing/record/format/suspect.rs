@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::suspicion::Suspicion;
-use crate::support::storage::Row;
+use msf_support::storage::Row;
 
 /// One suspect.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -4,9 +4,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::fuzzing::record::format::{FrameHead, ObservationHead, Spent};
-use crate::solvers::evaluate::behaviour::Behaviour;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
+use msf_solvers::evaluate::behaviour::Behaviour;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
 
 /// The first byte of such a head. A JSON head begins with a brace.
 const MARK: u8 = 1;

@@ -5,8 +5,8 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use super::super::frame;
-use crate::support::storage::RecordError;
-use crate::support::storage::file::AppendFile;
+use msf_support::storage::RecordError;
+use msf_support::storage::file::AppendFile;
 
 /// How much is looked through at a time for the mark of a frame.
 const STRETCH: usize = 1 << 20;

@@ -3,8 +3,8 @@
 use super::Recorder;
 use crate::fuzzing::record::Climbed;
 use crate::fuzzing::record::format::{EvaluationRow, Spent};
-use crate::solvers::evaluate::individual::Evaluated;
-use crate::support::storage::{RecordError, each_row, names};
+use msf_solvers::evaluate::individual::Evaluated;
+use msf_support::storage::{RecordError, each_row, names};
 
 impl Recorder {
     /// The rows of `evaluations.csv` from here on belong to a new generation.

@@ -9,8 +9,8 @@ use crate::fuzzing::record::format::{
     CheckpointRecord, EvaluationRow, GenerationRow, PopulationRow, Spent,
 };
 use crate::fuzzing::record::{Checkpoint, ScriptLog, Similarities, StoppedWithin};
-use crate::solvers::evaluate::individual::Individual;
-use crate::support::storage::RecordError;
+use msf_solvers::evaluate::individual::Individual;
+use msf_support::storage::RecordError;
 
 /// A run with a ladder ends many generations a second, and writes a checkpoint only so often. A
 /// kill loses nothing in between: a resumed run goes through the log from the last checkpoint.

@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use mulstringfuzz::evaluate::{EvaluateError, Fusion, Instrumented, Observe, Observed};
-use mulstringfuzz::smtlib::parser::{ParseOptions, parse};
-use mulstringfuzz::solver::process::Interrupt;
-use mulstringfuzz::solver::profile::Profiles;
-use mulstringfuzz::solver::provision::{Cache, find};
+use msf_solvers::evaluate::{EvaluateError, Fusion, Instrumented, Observe, Observed};
+use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::Profiles;
+use msf_solvers::solver::provision::{Cache, find};
 
 use crate::support::gcov::compiler;
 

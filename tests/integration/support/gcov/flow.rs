@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::path::Path;
 
-use mulstringfuzz::coverage::{
+use msf_solvers::coverage::{
     CoverageMap, CumulativeCoverage, FlowMap, FunctionTable, LineSlot, Share,
 };
 

@@ -9,7 +9,7 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use mulstringfuzz::coverage::{CoverageMap, LineCounts, LineSlot};
+use msf_solvers::coverage::{CoverageMap, LineCounts, LineSlot};
 
 /// (file, line) → count, for every line with code.
 pub(crate) type Table = BTreeMap<(String, u32), u64>;

@@ -22,7 +22,7 @@ use crate::defects::oracle::procedures::other_procedures;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::alone;
 use crate::defects::oracle::theory::Theory;
-use crate::solvers::solver::process::Interrupt;
+use msf_solvers::solver::process::Interrupt;
 
 /// How quick a cure must be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -13,10 +13,10 @@ use crate::defects::oracle::judge::thresholds::{clearly_within, still_slower_tha
 use crate::defects::reports::{DefectReport, Dropped, Fold, Reason};
 use crate::defects::results::instances_of;
 use crate::defects::store::views::{CLUSTERS, REPORT};
-use crate::solvers::solver::process::Interrupt;
-use crate::support::number::counted;
-use crate::support::stderr::progress;
-use crate::support::text::add_clause;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::number::counted;
+use msf_support::stderr::progress;
+use msf_support::text::add_clause;
 
 /// Below this limit, a reduction drifts towards scripts that are only a little slow.
 const LEAST_LIMIT: Duration = Duration::from_millis(500);

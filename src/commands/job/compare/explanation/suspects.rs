@@ -18,12 +18,12 @@ use crate::defects::hunt::source::Themselves;
 use crate::defects::hunt::{Ended, Plan, Screening};
 use crate::defects::oracle::correctness::Kind;
 use crate::defects::oracle::prover::Prover;
-use crate::smt::operator::storm::Bounds;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
-use crate::support::digest::half_of;
-use crate::support::storage::read_json;
-use crate::support::text::add_clause;
+use msf_smt::operator::storm::Bounds;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::digest::half_of;
+use msf_support::storage::read_json;
+use msf_support::text::add_clause;
 
 pub(super) fn hunt(
     compared: &mut Compared,

@@ -15,9 +15,9 @@ use crate::defects::store::views::{self, JSON, List, RunFolders};
 use crate::defects::store::{Store, import};
 use crate::fuzzing::record::read_summary;
 use crate::migrations;
-use crate::support::number::counted;
-use crate::support::stderr::progress;
-use crate::support::storage::{RunDirectory, names, read_json, version};
+use msf_support::number::counted;
+use msf_support::stderr::progress;
+use msf_support::storage::{RunDirectory, names, read_json, version};
 
 /// What only the list of the last triage knows.
 #[derive(Deserialize)]

@@ -7,10 +7,10 @@ use super::{Slow, Symptom};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick};
 use crate::defects::reduce::property::Rigour;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 impl Slow<'_> {
     /// Asks both solvers once more, and says why `script`, which was judged to lack the property,

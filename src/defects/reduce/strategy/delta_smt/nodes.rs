@@ -2,9 +2,9 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::smt::smtlib::sort::Sort;
-use crate::smt::smtlib::symbol::Symbol;
-use crate::smt::smtlib::term::{Head, TermId, Terms};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, TermId, Terms};
 
 /// The number of a node: equal terms of all scripts of a reduction have the same.
 pub(super) type Node = usize;

@@ -8,9 +8,9 @@ use crate::defects::reduce::property::{Judgement, Property, Rigour};
 use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::reduce::tests::plain_plan;
 use crate::defects::reduce::{Plan, Reduction, reduce};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::script::Script;
-use crate::solvers::solver::process::Interrupt;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::process::Interrupt;
 
 const DECLARATIONS: &str = "(declare-fun p () Bool)\n(declare-fun q () Bool)\n\
                             (declare-fun x () (_ BitVec 4))\n(declare-fun y () (_ BitVec 4))\n\

@@ -12,15 +12,15 @@ use crate::defects::oracle::prover::{Prover, Question, Reply};
 use crate::defects::store::signature::Pairing;
 use crate::defects::store::tests::empty;
 use crate::defects::store::{Setting, Work};
-use crate::smt::smtlib::dialect::Dialect;
-use crate::smt::smtlib::fragment::Fragment;
-use crate::smt::smtlib::printer::print_term;
-use crate::smt::smtlib::script::Script;
-use crate::smt::smtlib::term::TermId;
-use crate::solvers::evaluate::individual::Timed;
-use crate::solvers::solver::answer::Answer;
-use crate::solvers::solver::process::Interrupt;
-use crate::solvers::solver::settings::{OptionChange, OptionChangeKind};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::printer::print_term;
+use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::term::TermId;
+use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::settings::{OptionChange, OptionChangeKind};
 
 /// One run, as the rule sees it.
 pub(super) struct Call<'a> {
@@ -134,7 +134,7 @@ impl Releases {
     pub(super) fn analyse<T>(&self, step: impl FnOnce(Analysis<'_>) -> Result<T>) -> T {
         let setting = empty(Path::new("")).setting().clone();
         let interrupt = Interrupt::new();
-        let threads = crate::support::threads::thread_pool(1).expect("a thread");
+        let threads = msf_support::threads::thread_pool(1).expect("a thread");
         let analysis = Analysis {
             solvers: self,
             setting: &Setting { has_versions: true, family: "z3".into(), ..setting },

@@ -1,0 +1,210 @@
+//! Writing files so that neither a crash nor a full disk leaves half a file behind.
+
+use std::ffi::OsStr;
+use std::fs::{File, OpenOptions};
+use std::io::Write;
+use std::os::unix::fs::FileExt;
+use std::path::{Path, PathBuf};
+
+use atomic_write_file::AtomicWriteFile;
+use atomic_write_file::unix::OpenOptionsExt as _;
+
+use super::error::RecordError;
+use crate::failure::NotWritten;
+
+/// Replaces a file as a whole: a reader, and whoever comes after a crash, sees the old content or
+/// the new, never a part.
+///
+/// # Errors
+/// [`RecordError::Write`]; the old content stays.
+pub fn write_atomically(path: &Path, content: &[u8]) -> Result<(), RecordError> {
+    replace(path, content).map_err(RecordError::write(path))
+}
+
+/// The same, for a caller with errors of its own.
+pub fn replace(path: &Path, content: &[u8]) -> std::io::Result<()> {
+    let mut file = begin_replacement(path)?;
+    file.write_all(content)?;
+    file.commit()
+}
+
+/// Whether [`write_atomically`] can replace this file: for a verb that writes it only after a long
+/// time.
+///
+/// # Errors
+/// [`RecordError::Write`]
+pub fn can_write(path: &Path) -> Result<(), RecordError> {
+    begin_replacement(path).and_then(AtomicWriteFile::discard).map_err(RecordError::write(path))
+}
+
+fn begin_replacement(path: &Path) -> std::io::Result<AtomicWriteFile> {
+    if path.is_dir() {
+        return Err(std::io::ErrorKind::IsADirectory.into());
+    }
+
+    // In place of a link, the file would inherit the link's mode, which lets everybody write.
+    AtomicWriteFile::options().preserve_mode(false).preserve_owner(false).open(path)
+}
+
+/// Whether `name` is what a process left that was killed while it wrote the file `intended`:
+/// `.NAME.` and six random characters, or `NAME.new` of releases up to 0.6.0.
+pub fn is_unfinished(name: &OsStr, intended: &str) -> bool {
+    let name = name.to_string_lossy();
+    let random = name.strip_prefix(&format!(".{intended}."));
+    random.is_some_and(|it| it.len() == 6) || name.strip_suffix(".new") == Some(intended)
+}
+
+/// Writes a file and waits until its content is on the disk.
+pub fn write_synced(path: &Path, content: &[u8]) -> std::io::Result<()> {
+    let mut file = File::create(path)?;
+    file.write_all(content)?;
+    file.sync_all()
+}
+
+/// A file that only grows. Every append is one unbuffered write; one that fails is taken back.
+#[derive(Debug)]
+pub struct AppendFile {
+    path: PathBuf,
+    file: File,
+    length: u64,
+}
+
+impl AppendFile {
+    /// Opens the file, or makes it.
+    pub fn open(path: &Path) -> Result<Self, RecordError> {
+        let options =
+            OpenOptions::new().read(true).write(true).create(true).truncate(false).open(path);
+        let file = options.map_err(RecordError::write(path))?;
+        let length = file.metadata().map_err(RecordError::read(path))?.len();
+        Ok(AppendFile { path: path.to_owned(), file, length })
+    }
+
+    /// Opens a file that is only read.
+    pub fn read_only(path: &Path) -> Result<Self, RecordError> {
+        let file = File::open(path).map_err(RecordError::read(path))?;
+        let length = file.metadata().map_err(RecordError::read(path))?.len();
+        Ok(AppendFile { path: path.to_owned(), file, length })
+    }
+
+    /// The file's path.
+    pub fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// The file's length in bytes: where the next append goes.
+    pub fn length(&self) -> u64 {
+        self.length
+    }
+
+    /// Appends; after an error the file is as it was before.
+    pub fn append(&mut self, bytes: &[u8]) -> Result<(), RecordError> {
+        self.overwrite_from(self.length, bytes)
+    }
+
+    /// Replaces everything from `offset` on, by one write if the new end is not shorter than the
+    /// old.
+    pub(crate) fn overwrite_from(&mut self, offset: u64, bytes: &[u8]) -> Result<(), RecordError> {
+        let end = offset + bytes.len() as u64;
+        let written = self
+            .file
+            .write_all_at(bytes, offset)
+            .and_then(|()| if end < self.length { self.file.set_len(end) } else { Ok(()) });
+        if let Err(source) = written {
+            // Taking back is all that can be done; a torn end that stays is repaired when the run
+            // is resumed.
+            drop(self.file.set_len(self.length.max(offset)));
+            return Err(RecordError::Write { path: self.path.clone(), source });
+        }
+        self.length = end;
+        Ok(())
+    }
+
+    /// Cuts the file to a length.
+    pub fn truncate(&mut self, length: u64) -> Result<(), RecordError> {
+        self.file.set_len(length).map_err(RecordError::write(&self.path))?;
+        self.length = length;
+        Ok(())
+    }
+
+    /// Makes sure that what was appended survives a power cut.
+    pub fn sync(&self) -> Result<(), RecordError> {
+        self.file.sync_data().map_err(RecordError::write(&self.path))
+    }
+
+    /// Reads a part of the file.
+    pub fn read_at(&self, offset: u64, length: usize) -> Result<Vec<u8>, RecordError> {
+        let mut bytes = vec![0; length];
+        self.file.read_exact_at(&mut bytes, offset).map_err(RecordError::read(&self.path))?;
+        Ok(bytes)
+    }
+}
+
+/// Removes a folder, if it is there.
+pub fn remove_folder(folder: &Path) -> Result<(), NotWritten> {
+    match std::fs::remove_dir_all(folder) {
+        Err(source) if source.kind() != std::io::ErrorKind::NotFound => {
+            Err(NotWritten { path: folder.to_owned(), source })
+        }
+        _ => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_append_that_fails_is_taken_back() {
+        let mut full = AppendFile {
+            path: "/dev/full".into(),
+            file: OpenOptions::new().write(true).open("/dev/full").unwrap(),
+            length: 0,
+        };
+        let error = full.append(b"row\n").unwrap_err();
+        assert!(error.is_write(), "{error}");
+        assert_eq!(full.length(), 0);
+    }
+
+    #[test]
+    fn a_replacement_leaves_no_other_file() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("summary.json");
+        write_atomically(&path, b"old").unwrap();
+        write_atomically(&path, b"new").unwrap();
+        assert_eq!(std::fs::read(&path).unwrap(), b"new");
+        assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1);
+        assert!(write_atomically(&folder.path().join("no/where"), b"x").unwrap_err().is_write());
+    }
+
+    #[test]
+    fn what_a_killed_writer_leaves_is_recognised() {
+        let folder = tempfile::tempdir().unwrap();
+        let _unfinished = begin_replacement(&folder.path().join("format")).unwrap();
+        let left = std::fs::read_dir(folder.path()).unwrap().next().unwrap().unwrap().file_name();
+
+        assert!(is_unfinished(&left, "format"));
+        assert!(is_unfinished("format.new".as_ref(), "format"));
+        assert!(!is_unfinished(&left, "lock"));
+        assert!(!is_unfinished(".format.swp".as_ref(), "format"));
+    }
+
+    #[test]
+    fn a_bare_name_is_in_the_working_directory() {
+        // Tests run in the package's folder.
+        let name = Path::new("a-bare-name.test");
+        write_atomically(name, b"new").unwrap();
+        assert_eq!(std::fs::read(name).unwrap(), b"new");
+        std::fs::remove_file(name).unwrap();
+    }
+
+    #[test]
+    fn the_end_of_a_file_can_be_replaced() {
+        let folder = tempfile::tempdir().unwrap();
+        let mut file = AppendFile::open(&folder.path().join("a")).unwrap();
+        file.append(b"one\ntwo\n").unwrap();
+        file.overwrite_from(4, b"2\n").unwrap();
+        assert_eq!(std::fs::read(file.path()).unwrap(), b"one\n2\n");
+        file.append(b"three\n").unwrap();
+        assert_eq!(file.read_at(6, 5).unwrap(), b"three");
+    }
+}

@@ -1,9 +1,0 @@
-//! SMT-LIB scripts: reading, printing, evaluating, generating and mutating them. A module uses only
-//! those above it.
-
-pub(crate) mod smtlib; // text ⇄ script: lexer, parser, sort checker, printers
-pub(crate) mod text; // a file as people save it → its text
-pub mod semantics; // the values of terms under a model
-pub mod generator; // fresh scripts
-pub mod operator; // crossover and mutation
-pub(crate) mod template; // small scripts that grow to any size
