@@ -4,17 +4,17 @@
 
 use std::time::Duration;
 
+use msf_smt::generator::{Generator, Swarm};
+use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::individual::Timed;
 use msf_solvers::evaluate::time;
-use msf_smt::generator::{Generator, Swarm};
-use msf_support::random::rng_for;
-use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::fragments::shared_fragment;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::{Interrupt, Limits};
 use msf_solvers::solver::profile::SelfTest;
 use msf_solvers::solver::provision::{Cache, find, known_profiles};
+use msf_support::random::rng_for;
 use rayon::prelude::*;
 
 const SOLVERS: [&str; 6] =
@@ -85,7 +85,7 @@ fn trivial(both: [&Solver; 2]) -> anyhow::Result<[Duration; 2]> {
     for _ in 0..TRIVIAL_RUNS {
         for (solver, seconds) in both.iter().zip(&mut seconds) {
             let (answer, run) = solver.solve(
-                solver.profile.self_test.script(),
+                &solver.profile.self_test.satisfiable(),
                 &Limits::cpu(5.0),
                 &Interrupt::new(),
             )?;

@@ -7,11 +7,11 @@ use divan::counter::{BytesCount, ItemsCount};
 use msf_smt::generator::layered::parameters::Parameters as LayeredParameters;
 use msf_smt::generator::stringfuzz::recipes;
 use msf_smt::generator::{Generator, Layered, Parameters, Preset, StringGenerator};
-use msf_support::random::rng_for;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::printer::{PrintOptions, print, print_into};
 use msf_smt::smtlib::script::Script;
+use msf_support::random::rng_for;
 
 fn main() {
     divan::main();

@@ -3,14 +3,13 @@
 use divan::Bencher;
 use divan::counter::ItemsCount;
 
-use msf_smt::generator::{Parameters, StringGenerator};
+use msf_smt::generator::{Generator, Parameters, StringGenerator};
 use msf_smt::operator::Context;
 use msf_smt::operator::mutation::{FuzzLiterals, MUTATORS, Mutator, mutate_once};
 use msf_smt::operator::storm::assignment::Assignments;
 use msf_smt::operator::storm::{Bounds, Pools, prepared};
 use msf_smt::operator::stringfuzz::{NAMES, Options, transformers};
 use msf_smt::operator::type_aware::{Seed, Settings, Way};
-use msf_support::random::{chance, rng_for};
 use msf_smt::semantics::evaluate::{Evaluator, Limits};
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::dialect::Dialect;
@@ -18,6 +17,7 @@ use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::printer::{PrintOptions, print, print_into};
 use msf_smt::smtlib::script::Script;
+use msf_support::random::{chance, rng_for};
 
 fn main() {
     divan::main();

@@ -24,12 +24,12 @@ use std::time::{Duration, Instant};
 
 use installed::{built, fragment, map_folder, random_scripts, solver};
 use median::median;
-use msf_support::duration::parse_duration;
+use msf_smt::smtlib::canonical::canonical_hash;
 use msf_solvers::evaluate::individual::{Individual, IndividualId, Origin};
 use msf_solvers::evaluate::{Evaluate, Evaluator, Fusion, Instrumented, Observe, evaluate_batch};
-use msf_smt::smtlib::canonical::canonical_hash;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::trace::{TraceLines, similarity};
+use msf_support::duration::parse_duration;
 use naive::Naive;
 use paper_search::{CompareTraces, Search};
 

@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use crate::commands::job::status::Standing;
 use crate::defects::explain::{quantifier_instances, sampled_frames};
 use crate::defects::oracle::model::Model;
 use crate::defects::oracle::optima::read_optima;
@@ -19,7 +20,6 @@ use crate::experiments::{Campaigns, Coverages, Hunts, Plan, Spec};
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::CheckpointRecord;
 use crate::fuzzing::record::{ObservationLog, read_lines, read_members, read_summary};
-use crate::commands::job::status::Standing;
 use crate::report::study::Run;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;

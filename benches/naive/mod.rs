@@ -9,11 +9,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use msf_smt::smtlib::script::Script;
 use msf_solvers::coverage::{CoverageMap, LineCounts, LineSlot};
 use msf_solvers::evaluate::individual::{Individual, Observation};
 use msf_solvers::evaluate::written::text_for;
 use msf_solvers::evaluate::{Evaluate, EvaluateError, Evaluator, Fusion, Observe};
-use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::installed::{RunOptions, Solver};
 use msf_solvers::solver::process::{Interrupt, Limits};
 use msf_solvers::trace::{Trace, TraceLines, read_trace};

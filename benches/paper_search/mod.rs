@@ -8,19 +8,19 @@ use std::sync::Arc;
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 
-use msf_solvers::evaluate::individual::{Evaluated, Individual, IndividualId, Origin};
-use msf_solvers::evaluate::{Evaluate, EvaluateError, evaluate_batch};
-use msf_smt::generator::{Parameters, StringGenerator};
+use msf_smt::generator::{Generator, Parameters, StringGenerator};
 use msf_smt::operator::Context;
 use msf_smt::operator::mutation::MUTATORS;
 use msf_smt::operator::offspring::{Variation, offspring};
-use msf_support::random::rng_for;
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::individual::{Evaluated, Individual, IndividualId, Origin};
+use msf_solvers::evaluate::{Evaluate, EvaluateError, evaluate_batch};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::trace::Trace;
+use msf_support::random::rng_for;
 use rayon::prelude::*;
 
 /// The paper's population size.

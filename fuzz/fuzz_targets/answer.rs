@@ -3,11 +3,11 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::fuzz_entries::{check_solver_output, check_values};
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_solvers::solver::answer::{Answer, check_sat_answers};
 use msf_solvers::solver::process::{Exit, Run};
 use msf_solvers::solver::profile::{SolverSpec, Version};
+use mulstringfuzz::fuzz_entries::{check_solver_output, check_values};
 use mulstringfuzz_fuzz::byte_parts;
 
 const SCRIPT: &str =

@@ -5,11 +5,11 @@
 use libfuzzer_sys::fuzz_target;
 use msf_smt::operator::type_aware::classes::Classes;
 use msf_smt::operator::type_aware::{Seed, Settings, Way};
-use msf_support::random::rng_for;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::printer::{PrintOptions, print};
+use msf_support::random::rng_for;
 
 /// Steps of each chain: a mutant grows with each.
 const STEPS: u32 = 4;

@@ -13,8 +13,7 @@ use msf_smt::smtlib::sort::Sort;
 use msf_smt::smtlib::term::{Head, TermId};
 
 /// How to read a script.
-type Reader =
-    fn(&str, &str, &ParseOptions) -> Result<Script, msf_smt::smtlib::parser::ParseError>;
+type Reader = fn(&str, &str, &ParseOptions) -> Result<Script, msf_smt::smtlib::parser::ParseError>;
 
 /// Whether another spelling changes what is read. Text that is kept as it is written may have
 /// string literals. An operator on a term of unknown sort may be of strings in one spelling

@@ -8,10 +8,10 @@ use std::fs;
 
 use libfuzzer_sys::fuzz_target;
 use msf_solvers::coverage::{Archive, Covered, LineCounts};
+use msf_support::storage::names;
 use mulstringfuzz::fuzz_entries::{
     check_checkpoint, check_checkpoint_head, check_log, check_results, check_status,
 };
-use msf_support::storage::names;
 use mulstringfuzz_fuzz::{byte_parts, file, folder};
 use sha2::{Digest, Sha256};
 

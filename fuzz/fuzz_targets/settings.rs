@@ -3,8 +3,8 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use mulstringfuzz::fuzz_entries::{check_config, check_experiment, check_run};
 use msf_solvers::solver::profile::{Profile, Profiles, SolverSpec};
+use mulstringfuzz::fuzz_entries::{check_config, check_experiment, check_run};
 use mulstringfuzz_fuzz::{file, folder};
 
 fuzz_target!(|bytes: &[u8]| {

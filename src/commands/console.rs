@@ -16,9 +16,9 @@ use parking_lot::Mutex;
 
 use crate::fuzzing::campaign::{Doing, Monitor, Progress, Usage};
 use crate::fuzzing::record::format::GenerationRow;
+pub use hunting::HuntStatus;
 use msf_solvers::evaluate::individual::Evaluated;
 use msf_support::stderr::{say, tells_progress};
-pub use hunting::HuntStatus;
 use panel::plain_line;
 use screen::{Screen, Shared};
 pub(crate) use setup::SetupStatus;

@@ -19,8 +19,8 @@ use serde::{Deserialize, Serialize};
 use super::plan_file::PlanFile;
 use super::spec::{Document, scale_named};
 use super::{Arm, ExperimentError};
-use msf_support::duration;
 use feature::Feature;
+use msf_support::duration;
 
 /// In the folder of a run: what became of each report.
 const OUTCOMES: &str = "outcomes.json";

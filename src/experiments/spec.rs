@@ -20,8 +20,8 @@ use super::plan_file::PlanFile;
 use super::triage::TriageSettings;
 use crate::fuzzing::config::RunOptions;
 use crate::fuzzing::config::absolute;
-use msf_support::duration;
 pub(super) use document::Document;
+use msf_support::duration;
 
 /// How large an experiment is.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -58,7 +58,7 @@ pub use error::CampaignError;
 pub(crate) use extensions::Extensions;
 pub use feedback::{Feedback, Sample};
 pub(crate) use generators::{Generators, fragment_of};
-pub use monitor::{Doing, Monitor, Progress, Quiet};
+pub use monitor::{Doing, Monitor, Progress};
 pub use result::Report;
 pub(crate) use run::Campaign;
 pub use setup::CompareTraces;

@@ -22,10 +22,10 @@ use crate::defects::compare::Compared;
 use crate::defects::explain::Growth;
 use crate::defects::matrix::Matrix;
 use crate::defects::reports::growth::GrowthReport;
-use msf_support::storage::{RecordError, write_atomically};
 use figure::Figure;
 use figure::png;
 use figure::svg::{self, Styles};
+use msf_support::storage::{RecordError, write_atomically};
 use plots::Plots;
 use study::Study;
 

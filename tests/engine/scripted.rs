@@ -13,10 +13,11 @@ use crate::defects::store::{
     Confirm, Dismissal, Entry, Fact, Form, Reduced, ScriptedExaminer, Setting, Work,
 };
 use crate::fuzzing::campaign::{
-    Campaign, CampaignError, Examiner, Extensions, Pace, Quiet, Report, Setup, Source, restore,
+    Campaign, CampaignError, Doing, Examiner, Extensions, Monitor, Pace, Progress, Report, Setup,
+    Source, restore,
 };
 use crate::fuzzing::config::{RunConfig, RunOptions};
-use crate::fuzzing::record::format::{Environment, LineTable};
+use crate::fuzzing::record::format::{Environment, GenerationRow, LineTable};
 use crate::fuzzing::record::{OBSERVATION_LOG, ObservationLog, Recorder, read_lines};
 use crate::migrations::{read_config, run_campaign};
 use msf_smt::generator::general::General;
@@ -424,4 +425,15 @@ pub(crate) fn assert_same_results(one: &Path, other: &Path) {
     for (name, content) in &one {
         assert!(*content == other[name], "{name} differs:\n{content}\n---\n{}", other[name]);
     }
+}
+
+/// Nobody watches.
+#[derive(Debug)]
+struct Quiet;
+
+impl Monitor for Quiet {
+    fn job(&self, _: usize, _: Doing) {}
+    fn evaluated(&self, _: &msf_solvers::evaluate::individual::Evaluated, _: &Progress) {}
+    fn generation(&self, _: &GenerationRow, _: &Progress) {}
+    fn confirmation(&self, _: u32, _: Option<&str>) {}
 }

@@ -4,12 +4,12 @@
 use std::sync::LazyLock;
 use std::time::Duration;
 
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::printer::{self, PrintOptions};
 use msf_solvers::coverage::read_data_folder;
 use msf_solvers::evaluate::complexity::complexity;
 use msf_solvers::evaluate::individual::{Observation, Timed};
 use msf_solvers::evaluate::{Evaluator, Fusion, Instrumented, Observe, runtime};
-use msf_smt::smtlib::dialect::Dialect;
-use msf_smt::smtlib::printer::{self, PrintOptions};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::trace::{TraceLines, similarity};

@@ -3,10 +3,10 @@
 
 use std::time::Duration;
 
-use msf_solvers::coverage::FunctionTable;
-use msf_solvers::evaluate::{Fusion, Instrumented, Observe};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::printer::{self, PrintOptions};
+use msf_solvers::coverage::FunctionTable;
+use msf_solvers::evaluate::{Fusion, Instrumented, Observe};
 use msf_solvers::solver::process::Interrupt;
 use serde_json::Value;
 

@@ -1,16 +1,16 @@
 //! Formulas in layers, shown to the real solvers: all that is made is read, and what an old solver
 //! gets wrong is found without seeds.
 
-use msf_solvers::evaluate::written::text_for;
 use msf_smt::generator::layered::parameters::Parameters;
 use msf_smt::generator::{Generator, Layered, PRESETS, Preset};
-use msf_support::random::rng_for;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::operator_set::OperatorSet;
 use msf_smt::smtlib::script::Command;
+use msf_solvers::evaluate::written::text_for;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::{Exit, Interrupt, Limits};
+use msf_support::random::rng_for;
 use serde_json::json;
 
 use crate::support::folder::Folder;

@@ -14,7 +14,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use msf_smt::generator::ground::{DOMAINS, Domain, GroundTerms};
-use msf_support::random::rng_for;
 use msf_smt::semantics::evaluate::{Evaluator, Open, Outcome};
 use msf_smt::semantics::interpretation::Interpretation;
 use msf_smt::smtlib::dialect::Dialect;
@@ -25,6 +24,7 @@ use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::signature::{Op, table};
 use msf_smt::smtlib::term::{Head, TermId, Terms};
 use msf_solvers::solver::installed::Solver;
+use msf_support::random::rng_for;
 use questions::{Opinion, opinions};
 use tally::{Contradiction, Tally};
 

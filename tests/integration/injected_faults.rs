@@ -9,9 +9,9 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
+use msf_solvers::solver::process::{Following, Interrupt};
 use msf_support::random::rng_for;
 use msf_support::storage::{RunDirectory, names};
-use msf_solvers::solver::process::{Following, Interrupt};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use rand::RngExt;

@@ -18,9 +18,7 @@ use msf_smt::smtlib::term::Head;
 use msf_solvers::solver::answer::{Answer, check_sat_answers};
 use msf_solvers::solver::fragments::readable_fragment;
 use msf_solvers::solver::installed::{RunOptions, Solver};
-use msf_solvers::solver::process::{
-    self, Command, Exit, Interrupt, Limits, Run, Signal, Stopped,
-};
+use msf_solvers::solver::process::{self, Command, Exit, Interrupt, Limits, Run, Signal, Stopped};
 use msf_solvers::solver::profile::Profiles;
 use msf_solvers::solver::provision::{Setup, probe, provide};
 

@@ -6,11 +6,11 @@ use std::process::Command;
 use std::sync::LazyLock;
 use std::time::Duration;
 
-use msf_solvers::evaluate::complexity::complexity;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::printer::{self, PrintOptions};
 use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::complexity::complexity;
 use msf_solvers::solver::answer::Answer;
 
 use crate::support::folder::{Folder, has};

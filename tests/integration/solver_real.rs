@@ -62,7 +62,7 @@ fn an_unsupported_operator_is_told_from_any_other_unknown() {
                   (assert (= (str.replace_all x \"a\" y) \"bcd\"))\n(check-sat)\n";
     let target = solver("z3str3");
     assert!(matches!(answer(&target, script), Answer::Unsupported(_)));
-    assert!(target.profile.rejects_operator("str.replace_all"));
+    assert!(target.profile.rejects.values().flatten().any(|it| it == "str.replace_all"));
     assert!(matches!(answer(&solver("z3seq"), script), Answer::Unknown(_)));
 }
 

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::Duration;
 
-use msf_support::random::{between, rng_for};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::{Interrupt, Limits};
+use msf_support::random::{between, rng_for};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 

@@ -8,11 +8,11 @@ use msf_smt::generator::{Generator, Parameters, StringGenerator, Swarm};
 use msf_smt::operator::Context;
 use msf_smt::operator::mutation::mutate_once;
 use msf_smt::operator::stringfuzz::{Options, transformers};
-use msf_support::random::rng_for;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::{Interrupt, Limits};
+use msf_support::random::rng_for;
 
 use crate::support::installed::{fragment, solver, text};
 use crate::support::sweep::Sweep;

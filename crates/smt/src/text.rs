@@ -40,11 +40,7 @@ pub fn decode(bytes: &[u8], file: &str, syntax: Syntax) -> Result<String, ParseE
 
 /// The script in the text of a user's file. An error has the line of the file, also if `file` names
 /// one script of a log. Without a dialect, the text decides.
-pub fn parse_file(
-    file: &Path,
-    text: &str,
-    dialect: Option<Dialect>,
-) -> Result<Script, ParseError> {
+pub fn parse_file(file: &Path, text: &str, dialect: Option<Dialect>) -> Result<Script, ParseError> {
     parse(text, &file.display().to_string(), &ParseOptions { dialect }).map_err(log::place_in_file)
 }
 

@@ -8,6 +8,7 @@ use clap::builder::PossibleValuesParser;
 use super::batch::{BatchArgs, unknown};
 use super::closing::close_scripts;
 use crate::commands::job::generate::{fragment, write, write_general, write_small, write_texts};
+use listed::ListedKind;
 use msf_smt::generator::general::parts::{GROWTH, SEEDS};
 use msf_smt::generator::parameters::probability;
 use msf_smt::generator::stringfuzz::{
@@ -15,7 +16,6 @@ use msf_smt::generator::stringfuzz::{
 };
 use msf_smt::generator::{Layered, Parameters, STRINGS, StringGenerator, Swarm, names};
 use msf_smt::smtlib::dialect::Dialect;
-use listed::ListedKind;
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\

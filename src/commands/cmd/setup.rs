@@ -90,9 +90,8 @@ impl From<&Solver> for Row {
 /// The first solver's error, a `ProvisionError` unless the profiles cannot be read or `output` not
 /// be written.
 pub fn run(args: &SetupArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
-    let jobs = msf_support::threads::bounded(
-        args.jobs.unwrap_or_else(msf_support::threads::cores).get(),
-    );
+    let jobs =
+        msf_support::threads::bounded(args.jobs.unwrap_or_else(msf_support::threads::cores).get());
     let (ready, failure) = set_up(&args.wanted()?, args.profiles.as_deref(), jobs, interrupt)?;
     let rows: Vec<Row> = ready.iter().map(Row::from).collect();
     print(&rows, args.json, output).context("cannot write the result")?;

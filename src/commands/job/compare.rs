@@ -13,14 +13,14 @@ use std::time::{Duration, Instant};
 use crate::commands::console::Console;
 use crate::defects::compare::{Compared, Pair, Row, Verdict};
 use crate::defects::reports::Stopped;
+use folder::Folder;
+pub(crate) use folder::pages;
 use msf_smt::text::log::find_origin;
 use msf_solvers::solver::process::{Interrupt, Scratch};
 use msf_solvers::solver::profile::SolverSpec;
 use msf_support::note;
 use msf_support::offer::Offer;
 use msf_support::threads::thread_pool;
-use folder::Folder;
-pub(crate) use folder::pages;
 use rounds::Rounds;
 use solvers::Build;
 

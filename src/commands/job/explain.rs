@@ -69,15 +69,6 @@ pub struct ExplainRequest {
     pub out: Option<PathBuf>,
 }
 
-/// Explains, and writes what is drawn into the folder that is asked for.
-///
-/// # Errors
-/// When a file is not a sound script or the target does not take it, a solver is missing, a result
-/// cannot be written, or the user interrupts.
-pub fn run(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Explanation> {
-    Ok(explained(args, interrupt)?.explanation)
-}
-
 /// An explanation, and where the solver is stuck.
 pub(crate) struct Explained {
     explanation: Explanation,
@@ -152,7 +143,11 @@ fn fit_to_budget(args: &ExplainRequest) -> ExplainRequest {
     }
 }
 
-/// As [`run`], with where the solver is stuck.
+/// Explains, and writes what is drawn into the folder that is asked for.
+///
+/// # Errors
+/// When a file is not a sound script or the target does not take it, a solver is missing, a result
+/// cannot be written, or the user interrupts.
 pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Explained> {
     let args = &fit_to_budget(args);
     let interrupt = &interrupt.with_budget(None);

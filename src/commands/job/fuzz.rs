@@ -20,9 +20,9 @@ use crate::commands::console::Console;
 use crate::defects::store::import::Scope;
 use crate::fuzzing::campaign::{Extensions, StopReason, Usage};
 use crate::fuzzing::record::format::Summary;
-use msf_solvers::solver::process::Interrupt;
 pub(crate) use afterwards::Afterwards;
 pub(crate) use campaign::{Asked, begin, resume};
+use msf_solvers::solver::process::Interrupt;
 
 /// What is to be done.
 #[derive(Debug)]

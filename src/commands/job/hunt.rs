@@ -24,16 +24,16 @@ use crate::defects::hunt::lists::Lists;
 use crate::defects::hunt::outcome::Outcome;
 use crate::defects::hunt::seeds::Seeds;
 use crate::defects::hunt::source::Source;
-use crate::defects::hunt::{Ended, Plan, Screening, State, Tally, hunt_screened};
+use crate::defects::hunt::{Ended, Plan, Screening, State, Tally, hunt};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
+use display::Display;
+pub use lists::lists_in_force;
+use models::Models;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::{Interrupt, Scratch};
 use msf_solvers::solver::profile::Profiles;
 use msf_solvers::solver::provision::{Cache, known_profiles};
 use msf_support::storage::file::remove_folder;
-use display::Display;
-pub use lists::lists_in_force;
-use models::Models;
 use record::{Asked, Begun};
 pub use request::HuntRequest;
 pub(in crate::commands::job) use seeds::SeedFiles;
@@ -185,9 +185,8 @@ pub(in crate::commands::job) fn hunted(
     interrupt.until(deadline, |halt| {
         let mut store = Store::create(keeping, provers, watch, halt)?;
         let plan = Plan { heard: &|testimonies| watch.heard(testimonies), ..*plan };
-        let result = hunt_screened::<anyhow::Error>(
-            source, provers, &plan, screening, &mut store, &mut state, halt,
-        );
+        let result =
+            hunt::<anyhow::Error>(source, provers, &plan, screening, &mut store, &mut state, halt);
         // Where nothing was compared, that is said, with the same words.
         if state.tally.nothing_compared().is_none() {
             state

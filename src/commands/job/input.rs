@@ -17,6 +17,7 @@ use crate::defects::oracle::omissions::describe_queries_after_exit;
 use crate::defects::oracle::queries::NO_QUERY;
 pub(crate) use crate::defects::results::is_standard_input;
 use crate::fuzzing::config::{RunOptions, absolute};
+pub(crate) use logs::{split_file, split_instance};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, detect, parse_lenient};
 use msf_smt::smtlib::script::Script;
@@ -25,7 +26,6 @@ use msf_smt::text::{self, Syntax, log};
 use msf_support::note;
 use msf_support::number::counted;
 use msf_support::storage::names;
-pub(crate) use logs::{split_file, split_instance};
 
 /// Loads the user's theory files, before any script is read.
 pub(crate) fn load_theories(files: &[PathBuf]) -> anyhow::Result<()> {

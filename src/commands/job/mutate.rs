@@ -10,6 +10,7 @@ use super::batch::Batch;
 use super::input::{dialect_of, read};
 use crate::defects::hunt::parameters::StormParameters;
 use crate::defects::hunt::source::{INSTANCES_A_ROUND, Source, Storm, StormSettings};
+pub use chains::TypeAware;
 use msf_smt::generator::grammar;
 use msf_smt::operator::Context;
 use msf_smt::operator::seed::normalise_seed;
@@ -19,7 +20,6 @@ use msf_smt::smtlib::printer::{PrintOptions, print_into};
 use msf_smt::smtlib::script::Script;
 use msf_smt::text::parse_file;
 use msf_support::random::{FuzzRng, rng_for};
-pub use chains::TypeAware;
 
 /// The script to mutate, and how many mutants there are to be.
 #[derive(Debug)]

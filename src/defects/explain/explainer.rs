@@ -108,7 +108,7 @@ impl Explainer {
         judge: Judge<'_>,
     ) -> Result<Growth, OracleError> {
         let Limits { each: limit, all: budget } = self.scaled;
-        Scaling { target, reference, limit, budget, pool }.measure_with(script, judge)
+        Scaling { target, reference, limit, budget, pool }.measure(script, judge)
     }
 }
 

@@ -127,15 +127,7 @@ impl Scaling<'_> {
     ///
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
-    pub fn measure(&self, script: &Script, interrupt: &Interrupt) -> Result<Growth, OracleError> {
-        self.measure_with(script, Judge::new(interrupt))
-    }
-
-    pub(super) fn measure_with(
-        &self,
-        script: &Script,
-        judge: Judge<'_>,
-    ) -> Result<Growth, OracleError> {
+    pub(super) fn measure(&self, script: &Script, judge: Judge<'_>) -> Result<Growth, OracleError> {
         let trivial_script = without_assertions(script);
         let mut trivial = f64::INFINITY;
         for _ in 0..TRIVIAL_RUNS {

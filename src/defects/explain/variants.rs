@@ -64,17 +64,7 @@ fn other_names(script: &Script) -> Script {
 ///
 /// # Errors
 /// [`OracleError`] if it could not be run, or the user interrupted.
-pub fn run(
-    script: &Script,
-    target: &dyn Prover,
-    limit: Duration,
-    pool: &rayon::ThreadPool,
-    interrupt: &Interrupt,
-) -> Result<Vec<Variant>, OracleError> {
-    run_with(script, target, limit, pool, Judge::new(interrupt))
-}
-
-pub(crate) fn run_with(
+pub(crate) fn run(
     script: &Script,
     target: &dyn Prover,
     limit: Duration,

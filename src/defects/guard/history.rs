@@ -8,12 +8,12 @@ mod releases;
 use super::bisection::{Bisection, Finding, Order};
 use super::test::{Outcome, Test};
 use crate::defects::reports::Culprit;
+pub(crate) use commits::{Build, Commits};
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_support::number::counted;
 use msf_support::stderr::progress;
-pub(crate) use commits::{Build, Commits};
 pub(crate) use releases::Releases;
 
 /// If the first so many builds all fail, or all refuse a script, the commits are unlikely to be at

@@ -80,16 +80,9 @@ struct Group {
 }
 
 impl Configurations {
-    /// Solvers of which those with equal numbers are configurations of one; `seed` decides which
-    /// are drawn.
-    pub fn new(numbers: &[usize], seed: u64) -> Self {
-        let all: Vec<(usize, bool)> = numbers.iter().map(|&number| (number, false)).collect();
-        Self::with_tactics(&all, 0.0, seed)
-    }
-
-    /// The same of solvers of which it is said, too, whether a tactic asks them: such a
-    /// configuration is drawn for this share of the instances (0 to 1).
-    pub fn with_tactics(solvers: &[(usize, bool)], share: f64, seed: u64) -> Self {
+    /// Solvers with equal numbers are configurations of one, and `seed` decides which are drawn. A
+    /// configuration with a tactic is marked `true`, and drawn for this `share` of the scripts.
+    pub fn new(solvers: &[(usize, bool)], share: f64, seed: u64) -> Self {
         let mut groups: BTreeMap<usize, Group> = BTreeMap::new();
         for (place, &(number, by_tactic)) in solvers.iter().enumerate() {
             let group = groups.entry(number).or_default();
@@ -144,7 +137,8 @@ mod tests {
 
     #[test]
     fn each_configuration_has_its_share_and_each_solver_is_asked() {
-        let configurations = Configurations::new(&[0, 0, 0, 1], 7);
+        let configurations =
+            Configurations::new(&[0, 0, 0, 1].map(|number| (number, false)), 0.0, 7);
         let mut times = [0; 4];
         for number in 0..600 {
             let places =
@@ -163,7 +157,7 @@ mod tests {
     fn tactics_have_their_share_together() {
         let solvers = [(0, false), (0, true), (0, true), (1, false), (2, true)];
         let times = |share: f64| {
-            let configurations = Configurations::with_tactics(&solvers, share, 7);
+            let configurations = Configurations::new(&solvers, share, 7);
             let mut times = [0; 5];
             for number in 0..600 {
                 let places =

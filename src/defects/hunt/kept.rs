@@ -119,6 +119,7 @@ impl<'a> KeptFinding<'a> {
     }
 
     /// The witness of a script that has the property.
+    #[cfg(test)]
     pub fn witness_of(&self, script: &Script) -> Option<Witness> {
         self.witness.as_ref()?.carried_to(script)
     }

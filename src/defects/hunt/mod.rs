@@ -37,14 +37,14 @@ use crate::defects::oracle::correctness::{Finding, Kind};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::{OracleError, no_thread};
-use msf_solvers::solver::answer::crash::place_of_crash;
-use msf_solvers::solver::process::Interrupt;
-use msf_support::allowance::Allowance;
-use msf_support::pool::Pool;
 use asking::Asking;
 use configurations::Configurations;
 use dispatch::Dispatch;
 use lists::Lists;
+use msf_solvers::solver::answer::crash::place_of_crash;
+use msf_solvers::solver::process::Interrupt;
+use msf_support::allowance::Allowance;
+use msf_support::pool::Pool;
 pub use refusals::Refusals;
 pub(crate) use screening::{Ladder, Screening};
 use source::{Case, Source};
@@ -225,19 +225,7 @@ pub trait Keeper<E> {
 ///
 /// # Errors
 /// [`OracleError`] if a solver could not be run, and those of `keeper`.
-pub fn hunt<E: From<OracleError>>(
-    source: &dyn Source,
-    provers: &[&dyn Prover],
-    plan: &Plan<'_>,
-    keeper: &mut dyn Keeper<E>,
-    state: &mut State,
-    interrupt: &Interrupt,
-) -> Result<Ended, E> {
-    hunt_screened(source, provers, plan, &Screening::Off, keeper, state, interrupt)
-}
-
-/// As [`hunt`], with instances screened first.
-pub(crate) fn hunt_screened<E: From<OracleError>>(
+pub(crate) fn hunt<E: From<OracleError>>(
     source: &dyn Source,
     provers: &[&dyn Prover],
     plan: &Plan<'_>,

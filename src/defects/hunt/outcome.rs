@@ -178,11 +178,6 @@ impl Outcome {
         self.defects.iter().find(|defect| defect.found_as == Some(kind) || defect.kind == kind)
     }
 
-    /// How many defects are probably none of the others.
-    pub fn distinct(&self) -> usize {
-        self.defects.iter().filter(|defect| defect.like.is_none()).count()
-    }
-
     /// How many wrong answers, wrong models and crashes there are that are probably none of the
     /// others.
     pub fn wrong_answers(&self) -> usize {

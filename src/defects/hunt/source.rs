@@ -1,9 +1,7 @@
 //! Where instances come from: the seeds themselves, STORM's instances of them, or (`chains.rs`)
 //! mutants.
 
-use std::collections::HashMap;
 use std::fmt::Debug;
-use std::sync::OnceLock;
 
 use super::seeds::{Prepared, Seeds, Unusable};
 use crate::defects::oracle::OracleError;
@@ -197,32 +195,12 @@ pub struct Storm<'a> {
     first: Option<&'a dyn FirstAssignment>,
     /// The seeds as they are used: without `let`s and questions.
     prepared: Prepared<Script>,
-    /// First assignments by seed, from [`Storm::set_model`]. They take precedence over `first`.
-    pub(crate) models: HashMap<usize, Interpretation>,
-    /// The list of [`Storm::prepared`], once somebody has asked for it.
-    pub(crate) usable: OnceLock<UsableSeeds>,
-}
-
-/// All seeds that STORM can use.
-#[derive(Debug, Default)]
-pub(crate) struct UsableSeeds {
-    /// Their numbers among all seeds.
-    pub(crate) numbers: Vec<usize>,
-    /// Their names and prepared scripts.
-    pub(crate) scripts: Vec<(String, Script)>,
 }
 
 impl<'a> Storm<'a> {
     /// STORM on these seeds; those that [`prepared`] does not take give nothing.
     pub fn new(seeds: &'a dyn Seeds, settings: StormSettings) -> Self {
-        Storm {
-            seeds,
-            settings,
-            first: None,
-            prepared: Prepared::new(),
-            models: HashMap::new(),
-            usable: OnceLock::new(),
-        }
+        Storm { seeds, settings, first: None, prepared: Prepared::new() }
     }
 
     /// The same, with first assignments from somebody.
@@ -297,10 +275,7 @@ impl Source for Storm<'_> {
             return Ok(None);
         }
         let mut rng = rng_for(master, seed as u32, round);
-        let (assignment, seconds) = match self.models.get(&seed) {
-            Some(model) if round == 0 => (model.clone(), 0.0),
-            _ => self.assignment(&script, round, &mut rng)?,
-        };
+        let (assignment, seconds) = self.assignment(&script, round, &mut rng)?;
         let Some((assignment, pools)) = pools_under(&script, assignment, bounds, &mut rng) else {
             return Ok(None);
         };

@@ -49,7 +49,8 @@ fn run_within(
     let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs).build().expect("threads");
     let plan = Plan { instances, budget, ..Plan::new(Duration::from_secs(1), &pool) };
     let (mut list, mut state) = (List::default(), State::default());
-    hunt(source, provers, &plan, &mut list, &mut state, &Interrupt::new()).expect("no solver runs");
+    hunt(source, provers, &plan, &Screening::Off, &mut list, &mut state, &Interrupt::new())
+        .expect("no solver runs");
     (state.tally, list.kept)
 }
 
@@ -336,8 +337,16 @@ fn a_hunt_that_is_stopped_at_any_finding_goes_on_as_if_it_had_not_been() {
         // Once at each finding, then after two, so that it gets on.
         let stop = Some((1 + stops % 2, interrupt.clone()));
         let mut list = List { stop, ..List::default() };
-        let ended = hunt(&storm(3), &[&allergic], &plan, &mut list, &mut state, &interrupt)
-            .expect("no solver runs");
+        let ended = hunt(
+            &storm(3),
+            &[&allergic],
+            &plan,
+            &Screening::Off,
+            &mut list,
+            &mut state,
+            &interrupt,
+        )
+        .expect("no solver runs");
         list.kept.truncate(list.counted);
         counted.append(&mut list.kept);
         if ended != Ended::Interrupted {
@@ -385,8 +394,16 @@ fn a_seed_that_cannot_be_read_is_counted_and_the_others_have_their_turns() {
         ..Plan::new(Duration::from_secs(1), &pool)
     };
     let (mut list, mut state) = (List::default(), State::default());
-    hunt(&Themselves::new(&seeds), &[&says_sat], &plan, &mut list, &mut state, &Interrupt::new())
-        .expect("no solver runs");
+    hunt(
+        &Themselves::new(&seeds),
+        &[&says_sat],
+        &plan,
+        &Screening::Off,
+        &mut list,
+        &mut state,
+        &Interrupt::new(),
+    )
+    .expect("no solver runs");
     assert_eq!(state.tally.asked.keys().collect::<Vec<_>>(), ["19.smt2"]);
 }
 

@@ -25,10 +25,10 @@ pub(crate) use thresholds::{Source, Thresholds};
 use super::OracleError;
 use super::forms::Form;
 use super::prover::{Prover, Question, Reply};
+use meter::Meter;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::runtime::ran_out;
 use msf_solvers::solver::process::Interrupt;
-use meter::Meter;
 
 type Result<T> = std::result::Result<T, OracleError>;
 

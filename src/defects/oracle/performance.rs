@@ -200,22 +200,7 @@ impl Confirmation<'_> {
     ///
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
-    pub fn confirm(
-        &self,
-        script: &Script,
-        known: &[RunRow],
-        on_run: &(dyn Fn(&RunRow) + Sync),
-        interrupt: &Interrupt,
-    ) -> Result<Verdict, OracleError> {
-        let per_script = PerScript {
-            source: Source::Search,
-            seed_limit: self.settings.search_limit,
-            is_fuzzed: true,
-        };
-        self.confirm_with(script, per_script, known, on_run, Judge::new(interrupt))
-    }
-
-    pub(crate) fn confirm_with(
+    pub(crate) fn confirm(
         &self,
         script: &Script,
         per_script: PerScript,

@@ -25,16 +25,7 @@ pub enum Stability {
     GivesUp,
 }
 
-impl Stability {
-    /// Its name in words.
-    pub fn label(self) -> &'static str {
-        match self {
-            Stability::Stable => "stable",
-            Stability::SeedSensitive => "seed-sensitive",
-            Stability::GivesUp => "gives up",
-        }
-    }
-}
+impl Stability {}
 
 /// The target over several random seeds at the search limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -35,11 +35,8 @@ impl Tokens {
                 // Text that is kept as written may have bars that the printer leaves out.
                 TokenKind::QuotedSymbol => {
                     let quoted = std::mem::take(&mut word);
-                    msf_smt::smtlib::printer::write_symbol(
-                        &mut word,
-                        &quoted[1..quoted.len() - 1],
-                    )
-                    .ok()?;
+                    msf_smt::smtlib::printer::write_symbol(&mut word, &quoted[1..quoted.len() - 1])
+                        .ok()?;
                 }
                 _ => {}
             }

@@ -34,14 +34,6 @@ pub fn task(input: &str, confirmed: &Confirmed) -> String {
     )
 }
 
-/// The benchmark definition of all tasks for a target of this family, with this limit of CPU time
-/// and this one of memory, bytes.
-///
-/// BenchExec itself knows `z3`; of other families it needs a module of that name.
-pub fn benchmark(family: &str, limit: Duration, memory_bytes: u64) -> String {
-    benchmark_with(family, &[], limit, memory_bytes)
-}
-
 /// The target's arguments in these confirmations, with those that only some scripts need.
 pub(crate) fn arguments<'a>(confirmations: impl Iterator<Item = &'a Confirmed>) -> Vec<String> {
     let mut all = Vec::new();
@@ -58,8 +50,11 @@ pub(crate) fn arguments<'a>(confirmations: impl Iterator<Item = &'a Confirmed>) 
     all
 }
 
-/// As [`benchmark`], for a target that has these arguments.
-pub(crate) fn benchmark_with(
+/// The benchmark definition of all tasks for a target of this family with these arguments, under
+/// these limits.
+///
+/// BenchExec itself knows `z3`; of other families it needs a module of that name.
+pub(crate) fn benchmark(
     family: &str,
     arguments: &[String],
     limit: Duration,
@@ -100,7 +95,7 @@ mod tests {
 
     #[test]
     fn the_benchmark_has_the_limits_of_the_confirmation_in_whole_units() {
-        insta::assert_snapshot!(benchmark("z3str3", Duration::from_millis(2500), 2 << 30), @r#"
+        insta::assert_snapshot!(benchmark("z3str3", &[], Duration::from_millis(2500), 2 << 30), @r#"
         <?xml version="1.0"?>
         <!DOCTYPE benchmark PUBLIC "+//IDN sosy-lab.org//DTD BenchExec benchmark 1.9//EN" "https://www.sosy-lab.org/benchexec/benchmark-1.9.dtd">
         <benchmark tool="z3" timelimit="3 s" memlimit="2148 MB" cpuCores="1">
@@ -111,10 +106,10 @@ mod tests {
           <propertyfile>satisfiable.prp</propertyfile>
         </benchmark>
         "#);
-        let hostile = benchmark("my\"/><x", Duration::from_secs(1), 1);
+        let hostile = benchmark("my\"/><x", &[], Duration::from_secs(1), 1);
         assert!(hostile.contains("<benchmark tool=\"myx\" "), "{hostile}");
         assert!(
-            benchmark("cvc5", Duration::from_secs(20), 1)
+            benchmark("cvc5", &[], Duration::from_secs(20), 1)
                 .contains(r#"tool="cvc5" timelimit="20 s" memlimit="1 MB""#)
         );
     }

@@ -28,13 +28,13 @@ use crate::defects::oracle::judge::{Judge, RunLog, Symptom, Thresholds};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::support::Support;
 use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow};
+use cores::Cores;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::term::TermId;
 use msf_solvers::evaluate::individual::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::settings::OptionChange;
-use cores::Cores;
 
 /// CPU time for which a witness is sampled. It does not depend on the limit, so that stacks of
 /// different runs compare.

@@ -72,7 +72,7 @@ pub(crate) struct Runs<'a> {
     pub(crate) on_run: &'a (dyn Fn(&RunRow) + Sync),
 }
 
-/// Runs solvers for the steps: a [`Session`](super::Session), or the released traits of a campaign.
+/// Runs solvers for the steps: a [`Session`](super::Session), or a test's script of their results.
 pub(crate) trait Examine: Sync + std::fmt::Debug {
     fn setting(&self) -> Setting;
 
@@ -191,8 +191,6 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
 
 /// One step on one candidate. What it has noted is stored even if it is interrupted.
 pub(crate) struct Work<'a> {
-    /// The patterns that were learned so far.
-    pub(crate) learned: &'a [Pattern],
     pub(crate) interrupt: &'a Interrupt,
     pub(crate) meter: Meter,
     pub(crate) facts: Vec<Fact>,
@@ -210,7 +208,6 @@ pub(crate) struct Work<'a> {
 impl<'a> Work<'a> {
     pub(super) fn new(threads: &'a rayon::ThreadPool, interrupt: &'a Interrupt) -> Self {
         Work {
-            learned: &[],
             interrupt,
             meter: Meter::default(),
             facts: Vec::new(),

@@ -33,12 +33,12 @@ use crate::defects::oracle::performance::{ConfirmSettings, Confirmed, Verdict};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::references::{Reference, References, as_read};
 use crate::defects::reports::{Conditions, Evidence};
+use access::Measured;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::{Source, Version};
-use access::Measured;
 use widening::Widening;
 
 /// Random seeds of a first confirmation, which should be quick. Spare time extends it to the whole

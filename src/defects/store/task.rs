@@ -19,7 +19,6 @@ pub(crate) struct Task {
     pub(crate) step: Step,
     pub(crate) entry: Entry,
     pub(crate) id: usize,
-    learned: Vec<Pattern>,
     /// CPU seconds after which a reduction pauses.
     most_seconds: f64,
 }
@@ -42,10 +41,7 @@ impl Task {
     pub(super) fn new(store: &Store, plan: &Plan, id: usize) -> Self {
         let step = store.running[&id];
         let most_seconds = plan.most_seconds(store, step);
-        let learned =
-            if step.purpose() == Purpose::Attribution { Vec::new() } else { store.patterns() };
-
-        Task { step, entry: store.entries[id].clone(), id, learned, most_seconds }
+        Task { step, entry: store.entries[id].clone(), id, most_seconds }
     }
 
     /// Without `shared` threads, it runs one solver at a time. With them, a reduction also tries
@@ -59,7 +55,6 @@ impl Task {
     ) -> Outcome {
         let run = |threads: &rayon::ThreadPool| {
             let mut work = Work {
-                learned: &self.learned,
                 limit: self.entry.found.limit,
                 most_seconds: self.most_seconds,
                 on_runs,

@@ -87,10 +87,7 @@ mod tests {
     use super::*;
 
     fn table(all: &[Trials], budget: f64) -> String {
-        super::super::tables::summary(
-            &super::table(all, budget, msf_support::markdown::code),
-            RULE,
-        )
+        super::super::tables::summary(&super::table(all, budget, msf_support::markdown::code), RULE)
     }
 
     #[test]

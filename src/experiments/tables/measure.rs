@@ -38,7 +38,6 @@ pub const MEASURES: [Measure; 11] = [
 /// Those of runs that were triaged.
 pub const TRIAGE_MEASURES: [Measure; 2] = [Measure::DISTINCT, Measure::ALL_SECONDS];
 
-#[expect(missing_docs, reason = "each is described where it is read from, in `RunMeasures`")]
 impl Measure {
     pub const TOTAL_LINES: Self =
         Self::new("total_lines", "Tot_lines", "lines", 1, |run| run.total_lines)

@@ -249,7 +249,7 @@ impl<'a> Campaign<'a> {
         };
         let row = EvaluationRow::new(evaluated, text.len() as u64, trace_lines, place);
         let (spent, answered_by) = (self.clock.spent(), climbed.reference);
-        self.recorder.climbed(evaluated, climbed, &row, spent)?;
+        self.recorder.evaluation(evaluated, climbed, &row, spent)?;
         let (config, observed) = (self.setup.config, &evaluated.observation);
         let gives_up = config.has_versions()
             && candidate(

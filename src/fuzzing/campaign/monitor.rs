@@ -81,14 +81,3 @@ pub trait Monitor: Sync {
     /// Something that the user has to know.
     fn note(&self, _text: &str) {}
 }
-
-/// Nobody watches.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Quiet;
-
-impl Monitor for Quiet {
-    fn job(&self, _: usize, _: Doing) {}
-    fn evaluated(&self, _: &Evaluated, _: &Progress) {}
-    fn generation(&self, _: &GenerationRow, _: &Progress) {}
-    fn confirmation(&self, _: u32, _: Option<&str>) {}
-}

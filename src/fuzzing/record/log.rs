@@ -188,11 +188,6 @@ impl ObservationLog {
         self.file.path().ancestors().nth(2).unwrap_or(Path::new("")).to_owned()
     }
 
-    /// What was found in the file besides frames.
-    pub fn damage(&self) -> &Damage {
-        &self.damage
-    }
-
     /// What to tell the user about it, a sentence each.
     pub fn notes(&self) -> Vec<String> {
         self.damage.notes(self.file.path())

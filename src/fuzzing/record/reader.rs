@@ -68,10 +68,6 @@ pub struct RecordedDefect {
 
 /// A row of a suspicion's `runs.csv`, as far as readers need it. Times are CPU seconds.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-#[expect(
-    missing_docs,
-    reason = "the columns are described in docs/reference/run-directory.md, with units"
-)]
 pub struct DefectRun {
     pub purpose: String,
     pub solver: String,

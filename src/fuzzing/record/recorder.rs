@@ -196,11 +196,6 @@ impl Recorder {
         self.suspects.wants(suspicion, class)
     }
 
-    /// Whether there are scripts on which a solver may be wrong.
-    pub fn has_suspects(&self) -> bool {
-        !self.suspects.is_empty()
-    }
-
     /// How many of them there are.
     pub(crate) fn suspect_count(&self) -> usize {
         self.suspects.count()

@@ -61,11 +61,6 @@ impl SuspectStore {
         self.read_classes()
     }
 
-    /// Whether there is none.
-    pub(super) fn is_empty(&self) -> bool {
-        self.classes.is_empty()
-    }
-
     pub(super) fn count(&self) -> usize {
         self.classes.values().map(BTreeSet::len).sum()
     }

@@ -17,21 +17,6 @@ pub struct Measured {
 #[derive(Clone, Copy, Debug, PartialEq, Default)]
 pub struct Objectives(pub [f64; 3]);
 
-impl Objectives {
-    /// How many objectives there are; one that a variant does without is constant.
-    pub const COUNT: usize = 3;
-
-    /// The runtime objective, seconds.
-    pub fn time(self) -> f64 {
-        self.0[0]
-    }
-
-    /// Pareto dominance: nowhere worse, somewhere better.
-    pub fn dominates(self, other: Self) -> bool {
-        dominates(&self, &other)
-    }
-}
-
 impl AsRef<[f64]> for Objectives {
     fn as_ref(&self) -> &[f64] {
         &self.0
@@ -51,14 +36,9 @@ mod tests {
     #[test]
     fn dominance_needs_one_strictly_better_and_none_worse() {
         let a = Objectives([1.0, 2.0, -3.0]);
-        assert!(!a.dominates(a));
-        assert!(a.dominates(Objectives([1.0, 2.0, -4.0])));
-        assert!(!a.dominates(Objectives([0.0, 0.0, -2.0])));
-        assert!(!Objectives([0.0, 9.0, -9.0]).dominates(a));
-    }
-
-    #[test]
-    fn the_first_objective_is_the_time() {
-        assert_eq!(Objectives([2.5, 7.0, -3.0]).time(), 2.5);
+        assert!(!dominates(&a, &a));
+        assert!(dominates(&a, &Objectives([1.0, 2.0, -4.0])));
+        assert!(!dominates(&a, &Objectives([0.0, 0.0, -2.0])));
+        assert!(!dominates(&Objectives([0.0, 9.0, -9.0]), &a));
     }
 }

@@ -41,7 +41,6 @@ fn at((x, y): Point) -> BackendCoord {
 
 /// Where a text stands relative to its place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "the names say it")]
 pub enum Align {
     Start,
     Middle,
@@ -50,7 +49,6 @@ pub enum Align {
 
 /// One thing that is drawn; lengths and places are in steps.
 #[derive(Clone, Debug, PartialEq)]
-#[expect(missing_docs, reason = "the names say it")]
 pub enum What {
     Line {
         points: Vec<BackendCoord>,

@@ -20,7 +20,6 @@ const SWATCH: f64 = 26.0;
 
 /// A rectangle of the canvas.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[expect(missing_docs, reason = "the names say it; figure units")]
 pub struct Frame {
     pub left: f64,
     pub top: f64,
@@ -30,7 +29,6 @@ pub struct Frame {
 
 /// An axis: what it shows, with its unit, and its range.
 #[derive(Clone, Debug, PartialEq)]
-#[expect(missing_docs, reason = "the names say it")]
 pub struct Axis {
     pub title: String,
     pub scale: Scale,
@@ -45,7 +43,6 @@ impl Axis {
 
 /// What stands before a legend's label.
 #[derive(Clone, Debug, PartialEq)]
-#[expect(missing_docs, reason = "the names say it")]
 pub enum Swatch {
     Line(Stroke),
     Marker(Shape, Ink),
@@ -56,7 +53,6 @@ pub enum Swatch {
 
 /// A legend's entry.
 #[derive(Clone, Debug, PartialEq)]
-#[expect(missing_docs, reason = "the names say it")]
 pub struct Entry {
     pub swatch: Swatch,
     pub label: String,

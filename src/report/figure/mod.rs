@@ -10,9 +10,9 @@ pub mod scale;
 pub mod space;
 pub mod svg;
 
-use msf_support::spreadsheet;
 use canvas::Drawing;
 pub(crate) use columns::Columns;
+use msf_support::spreadsheet;
 
 /// A plot.
 #[derive(Clone, Debug, PartialEq)]

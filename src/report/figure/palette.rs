@@ -138,7 +138,6 @@ pub fn dash(series: usize) -> Option<(f64, f64)> {
 
 /// The shapes of markers, in the order in which series take them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "the names say it")]
 pub enum Shape {
     Circle,
     Square,

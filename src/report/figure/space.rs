@@ -20,7 +20,6 @@ const UNIT: Scale = Scale { layout: Layout::Linear, low: 0.0, high: 1.0 };
 
 /// A point in the box: each coordinate is in 0 to 1; the third is the height.
 #[derive(Clone, Debug, PartialEq)]
-#[expect(missing_docs, reason = "the names say it")]
 pub struct SpacePoint {
     pub at: [f64; 3],
     pub shape: Shape,

@@ -9,7 +9,6 @@ pub type Steps = Vec<(f64, f64)>;
 
 /// The middle of several runs at one place.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[expect(missing_docs, reason = "the names say it")]
 pub struct Band {
     pub place: f64,
     pub low: f64,

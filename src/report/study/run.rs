@@ -94,7 +94,6 @@ pub struct Finding {
 
 /// A member of a run's result set, with its times at the highest limit at which they were measured.
 #[derive(Clone, Debug, PartialEq)]
-#[expect(missing_docs, reason = "as in result_set.csv; CPU seconds")]
 pub struct Member {
     pub id: u32,
     pub limit_seconds: f64,

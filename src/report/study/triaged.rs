@@ -24,7 +24,6 @@ pub struct Triaged {
 
 /// One distinct defect.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
-#[expect(missing_docs, reason = "as in triage.json")]
 pub struct Distinct {
     pub number: usize,
     pub severity: Severity,

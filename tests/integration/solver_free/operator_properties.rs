@@ -2,14 +2,13 @@
 
 use proptest::prelude::*;
 
-use msf_smt::generator::{Parameters, StringGenerator};
+use msf_smt::generator::{Generator, Parameters, StringGenerator};
 use msf_smt::operator::Context;
 use msf_smt::operator::crossover::cross;
 use msf_smt::operator::mutation::{MUTATORS, Mutator, mutate_once};
 use msf_smt::operator::offspring::{Variation, offspring};
 use msf_smt::operator::seed::normalise_seed;
 use msf_smt::operator::stringfuzz::{Options, Reverse, WITH_TRANSFORMERS, transformers};
-use msf_support::random::{FuzzRng, choose_front, rng_for};
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::fragment::Fragment;
@@ -17,6 +16,7 @@ use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::printer::{PrintOptions, print};
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::symbol::Symbol;
+use msf_support::random::{FuzzRng, choose_front, rng_for};
 
 fn printed(script: &Script, dialect: Dialect) -> String {
     print(script, dialect, &PrintOptions::default()).expect("the dialect spells the fragment")

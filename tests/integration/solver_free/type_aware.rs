@@ -3,12 +3,12 @@
 use proptest::prelude::*;
 
 use msf_smt::operator::type_aware::{Seed, Settings, Way};
-use msf_support::random::rng_for;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::printer::{PrintOptions, print};
 use msf_smt::smtlib::script::Script;
+use msf_support::random::rng_for;
 
 const DECLARED: &str = "(declare-datatypes ((L 0)) (((nil) (cons (head Int) (tail L)))))\n\
                         (declare-fun i () Int)\n(declare-fun b () Bool)\n\

@@ -5,18 +5,18 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use msf_solvers::evaluate::written::text_for;
-use msf_smt::generator::{Parameters, StringGenerator};
-use msf_support::random::rng_for;
+use msf_smt::generator::{Generator, Parameters, StringGenerator};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::operator_set::OperatorSet;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::written::text_for;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::Profiles;
 use msf_solvers::solver::provision::{Cache, Setup, find, provide};
+use msf_support::random::rng_for;
 
 /// The solver `name`, from the user's cache or downloaded into it.
 pub(crate) fn solver(name: &str) -> Solver {

@@ -23,9 +23,9 @@ use crate::smtlib::fragment::Fragment;
 use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::script::Script;
 use crate::smtlib::symbol::Symbol;
-use msf_support::random::{FuzzRng, pick};
 use draft::Draft;
 use examples::Subject;
+use msf_support::random::{FuzzRng, pick};
 use parts::Part;
 
 /// Features that are drawn for one script, at most. Our reader refuses a few that solvers take,
@@ -49,11 +49,7 @@ pub struct Family {
 impl Family {
     /// The first of a few scripts that is wanted, or else the last. They have the same features, so
     /// the choice favours none.
-    pub fn script(
-        &self,
-        is_wanted: impl FnMut(&Script) -> bool,
-        rng: &mut FuzzRng,
-    ) -> Script {
+    pub fn script(&self, is_wanted: impl FnMut(&Script) -> bool, rng: &mut FuzzRng) -> Script {
         script_of(&self.vocabulary, is_wanted, rng)
     }
 }
@@ -69,11 +65,7 @@ pub struct General {
 }
 
 impl General {
-    pub fn new(
-        vocabulary: &Vocabulary,
-        parts: &[&'static Part],
-        fragment: &Fragment,
-    ) -> Self {
+    pub fn new(vocabulary: &Vocabulary, parts: &[&'static Part], fragment: &Fragment) -> Self {
         let mut families = Vec::new();
         for part in parts {
             let Some(vocabulary) = vocabulary.within(part, fragment) else { continue };

@@ -31,8 +31,8 @@ use crate::smtlib::script::{Command, Script};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{TermId, Terms};
-use msf_support::random::{FuzzRng, below, chance, pick};
 use build::{Build, operator};
+use msf_support::random::{FuzzRng, below, chance, pick};
 use parameters::Parameters;
 use part::Part;
 

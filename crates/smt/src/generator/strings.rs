@@ -76,7 +76,7 @@ impl StringGenerator {
     }
 
     /// The parameters that the generator was made with.
-    pub fn parameters(&self) -> &Parameters {
+    pub(crate) fn parameters(&self) -> &Parameters {
         &self.parameters
     }
 

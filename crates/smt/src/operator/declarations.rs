@@ -260,11 +260,7 @@ pub fn fresh_name(script: &Script, mut taken: impl FnMut(Symbol) -> bool) -> Sym
 }
 
 /// Declares a variable whose name is not among the `taken` ones, and adds it to them.
-pub fn fresh_variable(
-    script: &mut Script,
-    taken: &mut FxHashSet<Symbol>,
-    sort: Sort,
-) -> TermId {
+pub fn fresh_variable(script: &mut Script, taken: &mut FxHashSet<Symbol>, sort: Sort) -> TermId {
     let name = untaken_name(|name| taken.contains(&name));
     taken.insert(name);
     declare(script, name, sort);

@@ -18,13 +18,13 @@ pub struct Position {
 
 impl Position {
     /// Whether neither position is inside the other, so that both can be replaced.
-    pub fn is_disjoint_from(&self, other: &Position) -> bool {
+    pub(crate) fn is_disjoint_from(&self, other: &Position) -> bool {
         self.command != other.command
             || !(self.path.starts_with(&other.path) || other.path.starts_with(&self.path))
     }
 
     /// The term at this position.
-    pub fn term(&self, script: &Script) -> Option<TermId> {
+    pub(crate) fn term(&self, script: &Script) -> Option<TermId> {
         let mut term = root(script, self.command)?;
         for &argument in &self.path {
             term = *script.terms.arguments(term).get(argument as usize)?;
@@ -34,7 +34,7 @@ impl Position {
 
     /// The term that the term at this position is an argument of, and the index of that argument;
     /// `None` at the root.
-    pub fn parent(&self, script: &Script) -> Option<(TermId, usize)> {
+    pub(crate) fn parent(&self, script: &Script) -> Option<(TermId, usize)> {
         let (&argument, above) = self.path.split_last()?;
         let parent = Position { command: self.command, path: above.to_vec() }.term(script)?;
         Some((parent, argument as usize))

@@ -118,10 +118,7 @@ fn ends_question(command: Symbol) -> bool {
 }
 
 /// Applies `change` to every term that a command holds.
-pub fn change_terms(
-    script: &mut Script,
-    mut change: impl FnMut(&mut Terms, TermId) -> TermId,
-) {
+pub fn change_terms(script: &mut Script, mut change: impl FnMut(&mut Terms, TermId) -> TermId) {
     let Script { commands, terms } = script;
     for command in commands {
         match command {

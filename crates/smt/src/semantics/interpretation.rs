@@ -124,7 +124,7 @@ impl Interpretation {
     }
 
     /// Adds one value to a function's table, which begins here if the function has none.
-    pub fn set_at(&mut self, name: Symbol, arguments: Vec<Value>, value: Value) {
+    pub(crate) fn set_at(&mut self, name: Symbol, arguments: Vec<Value>, value: Value) {
         let empty = || Function::Table { entries: BTreeMap::new(), default: None };
         if let Function::Table { entries, .. } = self.functions.entry(name).or_insert_with(empty) {
             entries.insert(arguments, value);
@@ -137,17 +137,17 @@ impl Interpretation {
     }
 
     /// Says what a partial operation is at its free points.
-    pub fn set_free(&mut self, operation: Partial, function: Function) {
+    pub(crate) fn set_free(&mut self, operation: Partial, function: Function) {
         self.free.insert(operation, function);
     }
 
     /// All elements of an uninterpreted sort, if the interpretation lists them.
-    pub fn universe(&self, sort: Sort) -> Option<&[Value]> {
+    pub(crate) fn universe(&self, sort: Sort) -> Option<&[Value]> {
         self.universes.get(&sort).map(Vec::as_slice)
     }
 
     /// Adds an element to the universe of its sort.
-    pub fn add_element(&mut self, sort: Sort, name: Symbol) {
+    pub(crate) fn add_element(&mut self, sort: Sort, name: Symbol) {
         let element = Value::Abstract(sort, name);
         self.universes.entry(sort).or_default().push(element.clone());
         self.set(name, element);

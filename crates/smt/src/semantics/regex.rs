@@ -4,7 +4,7 @@
 //! questions about it. Within, a [`Regex`] is a handle into a pool, [`Regexes`], whose constructors
 //! (`regex/build.rs`) bring expressions into a normal form: equal normal forms are equal handles.
 //! Membership is decided by Brzozowski's derivatives (`regex/derivative.rs`), which know complement
-//! and intersection as well as union; emptiness and equivalence by exploring all of them
+//! and intersection as well as union; equivalence by exploring all of them
 //! (`regex/language.rs`). The number of derivatives can be astronomic, so every question has a
 //! [`Budget`]. Nothing here recurses: an expression may be nested as deep as memory goes.
 
@@ -92,8 +92,6 @@ struct Facts {
     /// Whether the expression has neither complement nor intersection. Then it is not empty unless
     /// it is [`Regex::NONE`], and the bounds of the lengths are exact.
     positive: bool,
-    /// Whether the form of the expression shows a word of the language.
-    inhabited: bool,
     /// No word is shorter. The largest number stands for itself and all above.
     shortest: u32,
     /// No word is longer. The largest number stands for all above, and for no bound.
@@ -111,7 +109,6 @@ pub struct Regexes {
     characters: FxHashMap<u32, Regex>,
     table: HashTable<u32>,
     derivatives: FxHashMap<(Regex, u32), Regex>,
-    emptiness: FxHashMap<Regex, bool>,
     /// Empty between calls; kept for its memory.
     scratch: Vec<Regex>,
 }
@@ -133,7 +130,6 @@ impl Regexes {
             characters: FxHashMap::default(),
             table: HashTable::new(),
             derivatives: FxHashMap::default(),
-            emptiness: FxHashMap::default(),
             scratch: Vec::new(),
         };
         pool.intern(Node::None);
@@ -222,25 +218,14 @@ impl Regexes {
         let all_positive =
             |list: &[Regex]| list.iter().all(|&operand| self.facts(operand).positive);
         match node {
-            Node::None => Facts {
-                nullable: false,
-                positive: true,
-                inhabited: false,
-                shortest: u32::MAX,
-                longest: 0,
-            },
-            Node::Epsilon => {
-                Facts { nullable: true, positive: true, inhabited: true, shortest: 0, longest: 0 }
-            }
-            Node::Class(_) => {
-                Facts { nullable: false, positive: true, inhabited: true, shortest: 1, longest: 1 }
-            }
+            Node::None => Facts { nullable: false, positive: true, shortest: u32::MAX, longest: 0 },
+            Node::Epsilon => Facts { nullable: true, positive: true, shortest: 0, longest: 0 },
+            Node::Class(_) => Facts { nullable: false, positive: true, shortest: 1, longest: 1 },
             Node::Concat(first, second) => {
                 let (first, second) = (self.facts(first), self.facts(second));
                 Facts {
                     nullable: first.nullable && second.nullable,
                     positive: first.positive && second.positive,
-                    inhabited: first.inhabited && second.inhabited,
                     shortest: first.shortest.saturating_add(second.shortest),
                     longest: first.longest.saturating_add(second.longest),
                 }
@@ -250,7 +235,6 @@ impl Regexes {
                 Facts {
                     nullable: list.iter().any(|&operand| self.is_nullable(operand)),
                     positive: all_positive(list),
-                    inhabited: list.iter().any(|&operand| self.facts(operand).inhabited),
                     shortest: list.iter().map(shortest_of).min().unwrap_or(u32::MAX),
                     longest: list.iter().map(longest_of).max().unwrap_or(0),
                 }
@@ -261,7 +245,6 @@ impl Regexes {
                 Facts {
                     nullable,
                     positive: false,
-                    inhabited: nullable,
                     shortest: list.iter().map(shortest_of).max().unwrap_or(0),
                     longest: list.iter().map(longest_of).min().unwrap_or(u32::MAX),
                 }
@@ -271,7 +254,6 @@ impl Regexes {
                 Facts {
                     nullable,
                     positive: false,
-                    inhabited: nullable,
                     shortest: u32::from(!nullable),
                     longest: u32::MAX,
                 }
@@ -279,7 +261,6 @@ impl Regexes {
             Node::Star(body) => Facts {
                 nullable: true,
                 positive: self.facts(body).positive,
-                inhabited: true,
                 shortest: 0,
                 longest: u32::MAX,
             },
@@ -288,7 +269,6 @@ impl Regexes {
                 Facts {
                     nullable: low == 0,
                     positive: body.positive,
-                    inhabited: low == 0 || body.inhabited,
                     shortest: body.shortest.saturating_mul(low),
                     longest: high.map_or(u32::MAX, |high| body.longest.saturating_mul(high)),
                 }

@@ -70,7 +70,7 @@ impl Value {
     }
 
     /// The sequence of these items.
-    pub fn sequence(element: Sort, items: Vec<Value>) -> Value {
+    pub(crate) fn sequence(element: Sort, items: Vec<Value>) -> Value {
         Value::Sequence(Arc::new(Sequence { element, items }))
     }
 

@@ -9,8 +9,8 @@ use super::parser::detect;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WrittenCommand<'a> {
     /// Its first word; `None` if the text ends before the command does.
-    pub(crate) name: Option<&'a str>,
-    pub(crate) bytes: Range<usize>,
+    pub name: Option<&'a str>,
+    pub bytes: Range<usize>,
 }
 
 impl WrittenCommand<'_> {

@@ -49,11 +49,6 @@ impl Script {
     }
 }
 
-/// The line of the first assertion of a script that was printed; empty if there is none.
-pub fn first_assertion(text: &str) -> &str {
-    assertion_lines(text).next().unwrap_or_default()
-}
-
 /// The assertions of a printed script on one line: the first, and as many more as fit into 100
 /// bytes. `…` stands for the rest, also of a first one that has over 300 characters. A script
 /// without any shows its last definition.

@@ -218,7 +218,7 @@ impl Op {
     }
 
     /// The operator's name: its SMT-LIB 2.6 spelling.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         self.signature().name.as_str()
     }
 
@@ -240,7 +240,7 @@ impl Table {
     }
 
     /// The name of an operator of this table.
-    pub fn name(&self, op: Op) -> &'static str {
+    pub(crate) fn name(&self, op: Op) -> &'static str {
         self.signature(op).name.as_str()
     }
 
@@ -265,7 +265,7 @@ impl Table {
     }
 
     /// The ways to read a name: operators and the forms in which the name takes their arguments.
-    pub fn readings(&self, name: Symbol) -> &[Reading] {
+    pub(crate) fn readings(&self, name: Symbol) -> &[Reading] {
         self.names.get(&name).map_or(&[], |named| &named.readings)
     }
 
@@ -275,14 +275,14 @@ impl Table {
     }
 
     /// Every spelling of every operator, sorted.
-    pub fn spellings(&self) -> Vec<&'static str> {
+    pub(crate) fn spellings(&self) -> Vec<&'static str> {
         let mut names: Vec<&'static str> = self.names.keys().map(|name| name.as_str()).collect();
         names.sort_unstable();
         names
     }
 
     /// The theories, in the order of their files, without repetition.
-    pub fn theories(&self) -> Vec<Symbol> {
+    pub(crate) fn theories(&self) -> Vec<Symbol> {
         let mut theories: Vec<Symbol> = Vec::new();
         for signature in &self.signatures {
             if !theories.contains(&signature.theory) {
@@ -350,7 +350,12 @@ impl Table {
     }
 
     /// The error for an operator that takes no such arguments.
-    pub fn mismatch(&self, name: &str, indices: &[u32], argument_sorts: &[Sort]) -> SortError {
+    pub(crate) fn mismatch(
+        &self,
+        name: &str,
+        indices: &[u32],
+        argument_sorts: &[Sort],
+    ) -> SortError {
         let mut found: Vec<String> = argument_sorts.iter().map(ToString::to_string).collect();
         if !indices.is_empty() {
             let indices: Vec<String> = indices.iter().map(ToString::to_string).collect();
@@ -404,17 +409,17 @@ impl Table {
 
 impl Signature {
     /// The spelling in a dialect, if the operator has one there.
-    pub fn spelling(&self, dialect: Dialect) -> Option<&Spelling> {
+    pub(crate) fn spelling(&self, dialect: Dialect) -> Option<&Spelling> {
         self.spellings[dialect as usize].as_ref()
     }
 
     /// The most arguments it takes; `None` if there is no bound.
-    pub fn maximum_arguments(&self) -> Option<usize> {
+    pub(crate) fn maximum_arguments(&self) -> Option<usize> {
         self.associativity.is_none().then_some(self.parameters.len())
     }
 
     /// The parameters as theory files write them: `(String String)`.
-    pub fn parameters_shown(&self) -> String {
+    pub(crate) fn parameters_shown(&self) -> String {
         let shown: Vec<String> = self
             .parameters
             .iter()

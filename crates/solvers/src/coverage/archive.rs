@@ -24,7 +24,7 @@ pub struct Archive {
 
 impl Archive {
     /// File, line and maximum of each covered line that `map` has, ascending by file and line.
-    pub fn rows<'a>(
+    pub(crate) fn rows<'a>(
         &'a self,
         map: &'a super::CoverageMap,
     ) -> impl Iterator<Item = (&'a str, u32, u64)> + 'a {
@@ -65,12 +65,12 @@ impl Archive {
     }
 
     /// Whether some line of the file ran.
-    pub fn knows_file(&self, file: u32) -> bool {
+    pub(crate) fn knows_file(&self, file: u32) -> bool {
         self.known_files.get(file as usize).copied().unwrap_or(false)
     }
 
     /// The file of a slot; `None` beyond the archive's slots.
-    pub fn file_of(&self, slot: LineSlot) -> Option<u32> {
+    pub(crate) fn file_of(&self, slot: LineSlot) -> Option<u32> {
         self.file_of_slot.get(slot.index()).copied()
     }
 
@@ -80,7 +80,7 @@ impl Archive {
     }
 
     /// Number of files with a line that ever ran.
-    pub fn covered_files(&self) -> usize {
+    pub(crate) fn covered_files(&self) -> usize {
         self.known_files.iter().filter(|known| **known).count()
     }
 

@@ -79,7 +79,7 @@ impl CounterChannel {
     }
 
     /// The descriptor that the process must inherit.
-    pub fn fd(&self) -> BorrowedFd<'_> {
+    pub(crate) fn fd(&self) -> BorrowedFd<'_> {
         self.object.as_fd()
     }
 
@@ -92,7 +92,7 @@ impl CounterChannel {
     }
 
     /// The environment variable for a process in which the descriptor keeps its number.
-    pub fn environment(&self) -> (&'static str, String) {
+    pub(crate) fn environment(&self) -> (&'static str, String) {
         self.environment_for(std::os::fd::AsRawFd::as_raw_fd(&self.object))
     }
 

@@ -34,12 +34,12 @@ impl Counters {
     }
 
     /// Number of functions that ran.
-    pub fn functions(&self) -> usize {
+    pub(crate) fn functions(&self) -> usize {
         self.functions.len()
     }
 
     /// Sum of all counters: a cheap fingerprint of a run in tests and logs.
-    pub fn total(&self) -> u128 {
+    pub(crate) fn total(&self) -> u128 {
         self.values.iter().map(|&value| u128::from(value)).sum()
     }
 }

@@ -44,7 +44,7 @@ impl LineCounts {
     }
 
     /// Whether no line ran.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.slots.is_empty()
     }
 

@@ -23,7 +23,7 @@ pub struct Covered {
 
 impl Covered {
     /// Nothing of a build with so many lines, functions and branches.
-    pub(crate) fn nothing(fingerprint: u64, [lines, functions, branches]: [usize; 3]) -> Self {
+    pub fn nothing(fingerprint: u64, [lines, functions, branches]: [usize; 3]) -> Self {
         let none = |count| vec![false; count];
         Covered {
             fingerprint,
@@ -35,12 +35,7 @@ impl Covered {
 
     /// A set that is written down, for tests of those who compare some.
     #[cfg(any(test, feature = "testing"))]
-    pub fn of(
-        fingerprint: u64,
-        lines: &[bool],
-        functions: &[bool],
-        branches: &[bool],
-    ) -> Self {
+    pub fn of(fingerprint: u64, lines: &[bool], functions: &[bool], branches: &[bool]) -> Self {
         let [lines, functions, branches] = [lines, functions, branches].map(<[bool]>::to_vec);
         Covered { fingerprint, lines, functions, branches }
     }

@@ -146,7 +146,7 @@ impl CoverageMap {
     }
 
     /// The slot of a line, by the file's name as [`CoverageMap::location`] gives it.
-    pub fn slot(&self, file: &str, line: u32) -> Option<LineSlot> {
+    pub(crate) fn slot(&self, file: &str, line: u32) -> Option<LineSlot> {
         self.slot_in(self.files.iter().position(|name| name == file)? as u32, line)
     }
 

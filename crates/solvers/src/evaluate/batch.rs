@@ -76,9 +76,9 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use msf_smt::smtlib::script::Script;
     use crate::evaluate::individual::{Observation, Timed};
     use crate::solver::answer::Answer;
+    use msf_smt::smtlib::script::Script;
 
     /// Panics at the fifth.
     struct Faulty<'a> {

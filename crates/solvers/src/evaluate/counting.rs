@@ -6,9 +6,7 @@ use std::time::Duration;
 
 use super::evaluator::EvaluateError;
 use super::instrumented::Instrumented;
-use crate::coverage::{
-    CounterChannel, Counters, CoverageError, CoverageMap, read_data_folder,
-};
+use crate::coverage::{CounterChannel, Counters, CoverageError, CoverageMap, read_data_folder};
 use crate::solver::installed::RunOptions;
 use crate::solver::process::{Exit, Run, Scratch, Signal};
 use crate::solver::profile::CounterSource;

@@ -8,12 +8,12 @@ use super::individual::{Individual, Observation, Screened, Timed};
 use super::observed::{Observe, Observed};
 use super::runtime::is_valid;
 use super::written::{text_for, undecided_operator};
-use msf_smt::smtlib::script::Script;
 use crate::coverage::CoverageError;
 use crate::solver::answer::Answer;
 use crate::solver::installed::Solver;
 use crate::solver::process::{Interrupt, Limits, ProcessError};
 use crate::solver::provision::ProvisionError;
+use msf_smt::smtlib::script::Script;
 
 /// The part of the limit that a target has on a script that resembles what is known to be slow.
 pub const GLANCE: f64 = 0.25;

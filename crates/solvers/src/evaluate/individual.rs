@@ -10,11 +10,11 @@ use serde::{Deserialize, Serialize};
 use super::behaviour::Behaviour;
 use super::complexity::complexity;
 use super::runtime;
-use msf_smt::smtlib::script::Script;
 use crate::coverage::LineCounts;
 use crate::solver::answer::Answer;
 use crate::solver::process::Run;
 use crate::trace::Trace;
+use msf_smt::smtlib::script::Script;
 
 /// The number of an individual: 0, 1, 2… in order of creation; unique within a run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Debug, Serialize, Deserialize)]
@@ -146,9 +146,9 @@ pub struct Screened {
     pub work: Option<u64>,
     /// Which of the run's references the observation is of, from 0.
     pub reference: usize,
-    pub(crate) behaviour: Behaviour,
+    pub behaviour: Behaviour,
     /// The stack sampler's text, if only the target has run out of time. No log keeps it.
-    pub(crate) samples: String,
+    pub samples: String,
 }
 
 impl Screened {
@@ -205,7 +205,7 @@ const INTERNAL_ERROR: &str = "internal error of mulstringfuzz: ";
 
 impl Observation {
     /// Without coverage, trace or cost.
-    pub(crate) fn of_runs(target: Timed, reference: Timed) -> Self {
+    pub fn of_runs(target: Timed, reference: Timed) -> Self {
         Observation { target, reference, coverage: None, trace: None, solver_seconds: 0.0 }
     }
 

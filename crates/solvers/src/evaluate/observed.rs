@@ -19,12 +19,12 @@ use super::counting::Counting;
 use super::evaluator::EvaluateError;
 use super::instrumented::Instrumented;
 use super::written::text_for;
-use msf_smt::smtlib::script::Script;
 use crate::coverage::{Counters, LineCounts};
 use crate::solver::answer::Answer;
 use crate::solver::installed::{RunOptions, Solver};
 use crate::solver::process::{Interrupt, Limits, patiently};
 use crate::trace::{LineTexts, Trace, TraceLines, read_trace_and_texts};
+use msf_smt::smtlib::script::Script;
 
 /// The trace pipe's size, in bytes: the most that an unprivileged process may ask for, so that the
 /// solver seldom waits.

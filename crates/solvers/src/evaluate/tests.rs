@@ -8,7 +8,6 @@ use std::time::Duration;
 use super::individual::{Individual, Timed};
 use super::written::undecided_operator;
 use super::{Evaluate, Evaluator, Fusion, Instrumented, Observe};
-use msf_smt::smtlib::script::Script;
 use crate::coverage::gcda;
 use crate::solver::answer::Answer;
 use crate::solver::installed::Solver;
@@ -16,6 +15,7 @@ use crate::solver::process::Interrupt;
 use crate::solver::profile::Profiles;
 use crate::solver::provision::{Cache, find};
 use crate::trace::{LineTexts, Trace, TraceLines, read_trace};
+use msf_smt::smtlib::script::Script;
 
 /// A limit that no solver reaches which does not loop.
 const AMPLE: Duration = Duration::from_secs(20);

@@ -1,6 +1,9 @@
 //! A script as one solver reads it: in its dialect, with its names of logics, and with nothing that
 //! it cannot decide.
 
+use crate::solver::answer::Answer;
+use crate::solver::installed::Solver;
+use crate::solver::profile::Version;
 use msf_smt::operator::seed::{change_terms, rewrite};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::logic::with_logic;
@@ -9,9 +12,6 @@ use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::signature::table;
 use msf_smt::smtlib::symbol::Symbol;
 use msf_smt::smtlib::term::{Head, Parts, TermId};
-use crate::solver::answer::Answer;
-use crate::solver::installed::Solver;
-use crate::solver::profile::Version;
 use msf_support::note;
 
 /// The families of a profile's rejected operators whose names are operators, whatever their

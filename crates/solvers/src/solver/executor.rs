@@ -45,9 +45,9 @@ pub(super) struct Task<'a> {
 /// What is done with a run beside enforcing its limits.
 #[derive(Clone, Copy, Default)]
 pub struct Watching<'a> {
-    pub(crate) pause: Option<Pause<'a>>,
-    pub(crate) covering: Option<Covering<'a>>,
-    pub(crate) sampling: Option<Sampling<'a>>,
+    pub pause: Option<Pause<'a>>,
+    pub covering: Option<Covering<'a>>,
+    pub sampling: Option<Sampling<'a>>,
 }
 
 impl Task<'_> {

@@ -239,10 +239,7 @@ pub fn find_working(
 /// # Errors
 /// [`ProvisionError::MissingProgram`] names everything that is missing, and the command that
 /// installs it.
-pub fn check_requirements(
-    specs: &[SolverSpec],
-    setup: &Setup<'_>,
-) -> Result<(), ProvisionError> {
+pub fn check_requirements(specs: &[SolverSpec], setup: &Setup<'_>) -> Result<(), ProvisionError> {
     let (mut names, mut required) = (Vec::new(), Vec::new());
     for spec in specs {
         let is_missing = matches!(

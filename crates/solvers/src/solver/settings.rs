@@ -77,10 +77,7 @@ pub enum OptionChangeKind {
 impl Solver {
     /// The regular options that change how it solves, but those on its command line. Only Z3 and
     /// cvc5 tell theirs.
-    pub fn regular_options(
-        &self,
-        interrupt: &Interrupt,
-    ) -> Result<Vec<Setting>, ProcessError> {
+    pub fn regular_options(&self, interrupt: &Interrupt) -> Result<Vec<Setting>, ProcessError> {
         let defaults = self.defaults(interrupt)?;
         let all = if self.is_z3() {
             defaults.iter().flat_map(|(name, default)| other_values(name, default)).collect()
@@ -95,10 +92,7 @@ impl Solver {
     }
 
     /// The tactics that `check-sat-using` takes.
-    pub fn listed_tactics(
-        &self,
-        interrupt: &Interrupt,
-    ) -> Result<Vec<String>, ProcessError> {
+    pub fn listed_tactics(&self, interrupt: &Interrupt) -> Result<Vec<String>, ProcessError> {
         let help = self.printed(&[], "(help-tactic)\n", interrupt)?;
         let list = help
             .lines()

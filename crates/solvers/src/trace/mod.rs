@@ -42,7 +42,7 @@ impl Trace {
     }
 
     /// Number of distinct lines.
-    pub fn distinct_lines(&self) -> usize {
+    pub(crate) fn distinct_lines(&self) -> usize {
         self.dictionary.len()
     }
 
@@ -53,7 +53,7 @@ impl Trace {
     }
 
     /// Memory that the trace takes, in bytes.
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         size_of_val(&self.tokens[..]) + size_of_val(&self.dictionary[..])
     }
 

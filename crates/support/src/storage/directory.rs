@@ -248,11 +248,7 @@ impl RunDirectory {
     ///
     /// # Errors
     /// [`RecordError::Write`]; what was there stays.
-    pub fn write_json(
-        &self,
-        name: &str,
-        value: &impl serde::Serialize,
-    ) -> Result<(), RecordError> {
+    pub fn write_json(&self, name: &str, value: &impl serde::Serialize) -> Result<(), RecordError> {
         let json = serde_json::to_vec_pretty(value);
         let mut json = json.map_err(|error| RecordError::damaged(&self.path(name), error))?;
         json.push(b'\n');

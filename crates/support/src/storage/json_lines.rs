@@ -15,10 +15,7 @@ const SAVED: &str = "\"saved\"";
 
 /// The values and the bytes that they take; none if there is no such file. `advice` says what to do
 /// about damage.
-pub fn read<T: DeserializeOwned>(
-    path: &Path,
-    advice: &str,
-) -> Result<(Vec<T>, u64), RecordError> {
+pub fn read<T: DeserializeOwned>(path: &Path, advice: &str) -> Result<(Vec<T>, u64), RecordError> {
     let bytes = match fs::read(path) {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => Vec::new(),
         bytes => bytes.map_err(RecordError::read(path))?,
@@ -37,11 +34,7 @@ pub fn read<T: DeserializeOwned>(
 }
 
 /// Writes these values as [`Unsaved::append_to`] does.
-pub fn append<T: Serialize>(
-    path: &Path,
-    length: u64,
-    values: &[T],
-) -> Result<u64, RecordError> {
+pub fn append<T: Serialize>(path: &Path, length: u64, values: &[T]) -> Result<u64, RecordError> {
     let mut unsaved = Unsaved::default();
     for value in values {
         unsaved.push(value);

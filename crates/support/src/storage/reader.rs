@@ -20,9 +20,7 @@ pub fn read_rows<R: Row + DeserializeOwned>(path: &Path) -> Result<Vec<R>, Recor
 }
 
 /// The rows of a table before the first one that is damaged: those that a resumed run keeps.
-pub fn read_sound_rows<R: Row + DeserializeOwned>(
-    path: &Path,
-) -> Result<Vec<R>, RecordError> {
+pub fn read_sound_rows<R: Row + DeserializeOwned>(path: &Path) -> Result<Vec<R>, RecordError> {
     Ok(rows(path)?.map_while(Result::ok).collect())
 }
 

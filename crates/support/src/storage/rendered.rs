@@ -56,11 +56,7 @@ pub fn set_aside(folder: &Path, names: &[&str]) -> Result<PathBuf, RecordError> 
 }
 
 /// The same, to the first free `PLACE-N`.
-pub fn set_aside_as(
-    folder: &Path,
-    names: &[&str],
-    place: &Path,
-) -> Result<PathBuf, RecordError> {
+pub fn set_aside_as(folder: &Path, names: &[&str], place: &Path) -> Result<PathBuf, RecordError> {
     let name = place.file_name().unwrap_or_default().to_string_lossy();
     let mut numbered = (1..u32::MAX).map(|number| place.with_file_name(format!("{name}-{number}")));
     let aside = numbered.find(|path| !path.exists()).unwrap_or_default();

@@ -48,5 +48,5 @@ pub(super) fn run(args: &TaskArgs, interrupt: &Interrupt) -> anyhow::Result<Stat
         wait_for_lock: args.wait_for_lock,
         profiles: args.profiles.clone(),
     };
-    task::run_with(&request, args.jobs, interrupt)
+    task::run(&request, args.jobs, interrupt)
 }

@@ -12,8 +12,8 @@ use std::time::Instant;
 use super::rounds::Rounds;
 use super::solvers::Build;
 use crate::defects::compare::{Compared, Pair};
-use msf_solvers::solver::process::Interrupt;
 use cures::Speed;
+use msf_solvers::solver::process::Interrupt;
 
 /// Options that are tried on all queries. Each costs about half a comparison.
 const MOST_OPTIONS: usize = 3;

@@ -27,17 +27,12 @@ pub struct TaskRequest {
     pub profiles: Option<PathBuf>,
 }
 
-/// Runs the task on one core. Whatever it finds done stays; whenever it is stopped, the next call
-/// goes on.
+/// Runs the task on `jobs` cores. Whatever it finds done stays; whenever it is stopped, the next
+/// call goes on.
 ///
 /// # Errors
 /// No such task, a solver that is missing, or a result that cannot be written.
-pub fn run(args: &TaskRequest, interrupt: &Interrupt) -> anyhow::Result<Status> {
-    run_with(args, NonZeroUsize::MIN, interrupt)
-}
-
-/// Like [`run`], but a campaign searches and measures `jobs` scripts at once.
-pub(crate) fn run_with(
+pub(crate) fn run(
     args: &TaskRequest,
     jobs: NonZeroUsize,
     interrupt: &Interrupt,

@@ -32,8 +32,7 @@ const HEAD: &str = "\
 pub(super) fn read(file: Option<&Path>) -> anyhow::Result<Lists> {
     let Some(file) = file else { return Ok(Lists::default()) };
     let name = file.display().to_string();
-    let text =
-        msf_smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
+    let text = msf_smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
     Ok(Lists::read(&text, &name)?)
 }
 

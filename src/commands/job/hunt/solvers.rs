@@ -54,7 +54,7 @@ impl Solvers {
         let numbers: Vec<(usize, bool)> =
             numbers.into_iter().zip(kept.iter().map(by_tactic)).collect();
         let configurations = (args.options.is_some() || share > 0.0)
-            .then(|| Configurations::with_tactics(&numbers, share, args.seed));
+            .then(|| Configurations::new(&numbers, share, args.seed));
         Ok(Solvers { provers: applied(lists, kept), configurations })
     }
 }
@@ -75,8 +75,7 @@ fn by_tactics(plain: &[SolverSpec], profiles: &Profiles) -> Vec<SolverSpec> {
 fn option_sets(file: Option<&Path>, solvers: &[SolverSpec]) -> anyhow::Result<OptionSets> {
     let Some(file) = file else { return Ok(OptionSets::default()) };
     let name = file.display().to_string();
-    let text =
-        msf_smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
+    let text = msf_smt::text::read_settings(file).with_context(|| format!("cannot read {name}"))?;
     Ok(OptionSets::read(&text, &name, solvers)?)
 }
 

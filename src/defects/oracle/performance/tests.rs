@@ -18,6 +18,8 @@ const SETTINGS: ConfirmSettings = ConfirmSettings {
     runs: 3,
     seeds: 10,
 };
+const FUZZED: PerScript =
+    PerScript { source: Source::Search, seed_limit: SETTINGS.search_limit, is_fuzzed: true };
 
 /// A solver whose answers are a function of the question.
 #[derive(Debug)]
@@ -93,7 +95,7 @@ fn confirm_script(
     let confirmation =
         Confirmation { target, reference, verifiers, settings: SETTINGS, pool: &pool };
     confirmation
-        .confirm(script, &[], &|_| {}, &Interrupt::new())
+        .confirm(script, FUZZED, &[], &|_| {}, Judge::new(&Interrupt::new()))
         .expect("no interrupt, no missing solver")
 }
 
@@ -237,15 +239,16 @@ fn an_interrupted_confirmation_resumes_without_repeating_runs() {
             interrupt.set();
         }
     };
-    let first = confirmation.confirm(&undecided(), &[], &keep, &interrupt);
+    let first = confirmation.confirm(&undecided(), FUZZED, &[], &keep, Judge::new(&interrupt));
     assert!(matches!(first, Err(OracleError::Interrupted)));
     let known = delivered.lock().expect("no panics").clone();
     let again = Mutex::new(0);
     let second = confirmation.confirm(
         &undecided(),
+        FUZZED,
         &known,
         &|_| *again.lock().expect("no panics") += 1,
-        &Interrupt::new(),
+        Judge::new(&Interrupt::new()),
     );
     let Ok(Verdict::Confirmed(confirmed)) = second else { panic!("{second:?}") };
     assert_eq!(known.len() + *again.lock().expect("no panics"), confirmed.runs.len());

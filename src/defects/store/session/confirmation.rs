@@ -47,7 +47,7 @@ impl Session {
         // A release confirmed in safe mode too, and its store has those runs.
         let known: Vec<RunRow> =
             runs.known.iter().filter(|run| !run.command.contains(SAFE_MODE)).cloned().collect();
-        confirmation.confirm_with(script, per_script, &known, runs.on_run, judge)
+        confirmation.confirm(script, per_script, &known, runs.on_run, judge)
     }
 
     /// Whether the reference is another version, and the target's failure on a script may be luck.

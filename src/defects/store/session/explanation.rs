@@ -46,7 +46,7 @@ impl Session {
             let limit = self.thresholds(work).short_limit();
             explained.limit_seconds = limit.as_secs_f64();
             explained.variants =
-                variants::run_with(script, &self.target, limit, work.threads, self.judge(work))?;
+                variants::run(script, &self.target, limit, work.threads, self.judge(work))?;
             explained.cures = self.find_cures(entry, work)?;
             explained.fails_in_safe_mode = self.fails_in_safe_mode(entry, work)?;
         }

@@ -36,27 +36,6 @@ impl Widening<'_> {
         core: &Script,
         interrupt: &Interrupt,
     ) -> Result<Option<Script>, OracleError> {
-        self.first_slow(core, 2.0, interrupt)
-    }
-
-    /// As [`Self::wider`], but `None` if the core is slow enough as it is.
-    ///
-    /// # Errors
-    /// As [`Self::wider`].
-    pub fn wider_if_needed(
-        &self,
-        core: &Script,
-        interrupt: &Interrupt,
-    ) -> Result<Option<Script>, OracleError> {
-        self.first_slow(core, 1.0, interrupt)
-    }
-
-    fn first_slow(
-        &self,
-        core: &Script,
-        least_factor: f64,
-        interrupt: &Interrupt,
-    ) -> Result<Option<Script>, OracleError> {
         let Widening { slow, limit, known } = *self;
         let slower = Slow::new(
             slow.target,
@@ -65,11 +44,9 @@ impl Widening<'_> {
             slow.meter,
         );
         let property = Modulo { property: &slower, known };
-        for copy in
-            scaled(core, Dimension::Widths).into_iter().filter(|copy| copy.factor >= least_factor)
-        {
+        for copy in scaled(core, Dimension::Widths).into_iter().filter(|copy| copy.factor > 1.0) {
             if property.judge(&copy.script, Rigour::Whole, interrupt)? == Judgement::Holds {
-                return Ok((copy.factor > 1.0).then_some(copy.script));
+                return Ok(Some(copy.script));
             }
         }
         Ok(None)
@@ -105,12 +82,11 @@ mod tests {
         let slow =
             Slow::new(&target, &reference, SlowSettings::new(Duration::from_secs(1)), &meter);
         let widening = Widening { slow: &slow, limit: Duration::from_secs(5), known };
-        widening.wider_if_needed(&core, &Interrupt::new()).expect("answers").as_ref().map(width)
+        widening.wider(&core, &Interrupt::new()).expect("answers").as_ref().map(width)
     }
 
     #[test]
     fn a_core_is_widened_no_more_than_its_confirmation_needs() {
-        assert_eq!(chosen(7.0, 0.001, &[]), None);
         assert_eq!(chosen(2.0, 0.001, &[]), Some(200));
         assert_eq!(chosen(1.3, 0.001, &[]), Some(300), "5.2 s leave no margin");
     }

@@ -135,7 +135,7 @@ pub(crate) fn write_triage(store: &Store, list: &List, out: &Path) -> Result<(),
         let limit = Duration::try_from_secs_f64(seconds).unwrap_or_default();
         let arguments =
             benchexec::arguments(list.defects.iter().filter_map(|it| it.confirmed.as_ref()));
-        let benchmark = benchexec::benchmark_with(
+        let benchmark = benchexec::benchmark(
             &store.setting().family,
             &arguments,
             limit,

@@ -8,7 +8,6 @@ use msf_solvers::evaluate::individual::{Individual, IndividualId, Origin};
 
 /// One member of the population.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[expect(missing_docs, reason = "as in `Individual`")]
 pub struct MemberRecord {
     pub id: u32,
     pub generation: u32,

@@ -9,10 +9,6 @@ use msf_support::storage::Row;
 
 /// One line of the archive.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(
-    missing_docs,
-    reason = "the columns are described in docs/reference/run-directory.md, with units"
-)]
 pub struct CoverageRow {
     pub file: String,
     pub line: u32,

@@ -22,10 +22,6 @@ pub struct Place {
 
 /// One evaluation. Times are CPU seconds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[expect(
-    missing_docs,
-    reason = "the columns are described in docs/reference/run-directory.md, with units"
-)]
 pub struct EvaluationRow {
     pub id: u32,
     pub generation: u32,

@@ -51,7 +51,6 @@ impl From<TimedRecord> for Timed {
 
 /// An evaluation; the frame's body holds the line counts.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[expect(missing_docs, reason = "as in `Evaluated` and `Observation`")]
 pub struct ObservationHead {
     pub id: u32,
     pub generation: u32,

@@ -6,10 +6,6 @@ use msf_support::storage::Row;
 
 /// One member of the Pareto front.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[expect(
-    missing_docs,
-    reason = "the columns are described in docs/reference/run-directory.md, with units"
-)]
 pub struct FrontRow {
     pub id: u32,
     pub generation: u32,

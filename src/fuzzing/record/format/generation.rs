@@ -7,10 +7,6 @@ use msf_support::storage::Row;
 
 /// One generation, after survival. Means are over the population.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[expect(
-    missing_docs,
-    reason = "the columns are described in docs/reference/run-directory.md, with units"
-)]
 pub struct GenerationRow {
     pub generation: u32,
     /// Individuals bred and evaluated in this generation.

@@ -7,10 +7,6 @@ use msf_support::storage::Row;
 
 /// Both solvers on one member of the result set. Times are CPU seconds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[expect(
-    missing_docs,
-    reason = "the columns are described in docs/reference/run-directory.md, with units"
-)]
 pub struct ResultRow {
     pub id: u32,
     pub limit_seconds: f64,

@@ -7,7 +7,6 @@ use msf_support::storage::Row;
 
 /// One suspect.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[expect(missing_docs, reason = "the columns are described in docs/reference/run-directory.md")]
 pub struct SuspectRow {
     pub id: u32,
     pub generation: u32,

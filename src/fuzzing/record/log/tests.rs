@@ -42,7 +42,7 @@ fn whichever_byte_is_changed_all_other_frames_are_used_and_nothing_is_lost() {
         let (begin, end) = (places[hit as usize], places[hit as usize + 1]);
         if hit < 3 {
             let gap = begin..end;
-            assert_eq!(log.damage(), &Damage { gaps: vec![gap], cut: None });
+            assert_eq!(&log.damage, &Damage { gaps: vec![gap], cut: None });
             assert_eq!(std::fs::read(&path).unwrap(), bytes, "the file stays as it is");
             assert!(
                 log.notes()[0].contains(&format!("from byte {begin} to byte {end}")),
@@ -52,7 +52,7 @@ fn whichever_byte_is_changed_all_other_frames_are_used_and_nothing_is_lost() {
         } else {
             let kept = folder.path().join("log.damaged");
             assert_eq!(
-                log.damage(),
+                &log.damage,
                 &Damage { gaps: vec![], cut: Some((end - begin, kept.clone())) }
             );
             assert_eq!(std::fs::read(&path).unwrap(), bytes[..begin as usize]);
@@ -78,7 +78,7 @@ fn what_is_appended_after_damage_is_found_again() {
         (0..5).map(|generation| log.offspring(generation)).collect::<Vec<_>>(),
         [10, 11, 12, 13].map(Some).into_iter().chain([None]).collect::<Vec<_>>()
     );
-    assert_eq!(log.damage().gaps.len(), 1);
+    assert_eq!(log.damage.gaps.len(), 1);
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn many_marks_and_a_frame_across_stretches_are_looked_through() {
     let log = ObservationLog::open(&path).unwrap();
     assert_eq!(log.last_generation(), Some(3));
     let gap = 0..(bytes.len() - frames.len()) as u64;
-    assert_eq!(log.damage().gaps, vec![gap]);
+    assert_eq!(log.damage.gaps, vec![gap]);
 }
 
 #[test]

@@ -13,22 +13,9 @@ impl Recorder {
         self.work.clear();
     }
 
-    /// Records an evaluation as it ends. One that the log holds already gets its row again, and no
-    /// more.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`]; earlier records stay.
-    pub fn evaluation(
-        &mut self,
-        evaluated: &Evaluated,
-        row: &EvaluationRow,
-        spent: Spent,
-    ) -> Result<(), RecordError> {
-        self.climbed(evaluated, Climbed::default(), row, spent)
-    }
-
-    /// The same, with what the ladder added to it.
-    pub(crate) fn climbed(
+    /// Records an evaluation as it ends, with what screening added to it. One that the log holds
+    /// already gets its row again, and no more.
+    pub(crate) fn evaluation(
         &mut self,
         evaluated: &Evaluated,
         climbed: Climbed,

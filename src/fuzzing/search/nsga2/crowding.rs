@@ -38,11 +38,6 @@ pub fn trace_crowding(front: &[usize], similarity: &(impl Similarity + ?Sized)) 
 /// NSGA-II's crowding distance: for each objective, the gap between a point's two neighbours over
 /// the objective's range, summed; ∞ at the ends of each objective. An objective that is constant in
 /// the front says nothing. In the front's order.
-pub fn crowding_distance(front: &[usize], objectives: &[Objectives]) -> Vec<f64> {
-    distances(front, objectives)
-}
-
-/// The same for any number of objectives.
 pub(crate) fn distances(front: &[usize], objectives: &[impl AsRef<[f64]>]) -> Vec<f64> {
     let mut distances = vec![0.0; front.len()];
     if front.len() < 3 {
@@ -96,23 +91,23 @@ mod tests {
     fn crowding_distance_of_a_hand_worked_line() {
         let points =
             [[0.0, 4.0, 0.0], [1.0, 3.0, 0.0], [3.0, 1.0, 0.0], [4.0, 0.0, 0.0]].map(Objectives);
-        let distances = crowding_distance(&[0, 1, 2, 3], &points);
+        let distances = distances(&[0, 1, 2, 3], &points);
         assert_eq!(distances, [f64::INFINITY, 1.5, 1.5, f64::INFINITY]);
     }
 
     #[test]
     fn equal_points_do_not_divide_by_zero() {
         let points = [Objectives([1.0, 1.0, 1.0]); 4];
-        assert_eq!(crowding_distance(&[0, 1, 2, 3], &points), [0.0; 4]);
+        assert_eq!(distances(&[0, 1, 2, 3], &points), [0.0; 4]);
     }
 
     #[test]
     fn a_front_of_two_or_fewer_is_all_ends_and_one_of_three_has_a_middle() {
         let points = [[0.0, 4.0, 0.0], [1.0, 3.0, 0.0], [4.0, 0.0, 0.0]].map(Objectives);
-        assert!(crowding_distance(&[], &points).is_empty());
-        assert_eq!(crowding_distance(&[1], &points), [f64::INFINITY]);
-        assert_eq!(crowding_distance(&[0, 1], &points), [f64::INFINITY; 2]);
-        assert_eq!(crowding_distance(&[0, 1, 2], &points), [f64::INFINITY, 2.0, f64::INFINITY]);
+        assert!(distances(&[], &points).is_empty());
+        assert_eq!(distances(&[1], &points), [f64::INFINITY]);
+        assert_eq!(distances(&[0, 1], &points), [f64::INFINITY; 2]);
+        assert_eq!(distances(&[0, 1, 2], &points), [f64::INFINITY, 2.0, f64::INFINITY]);
     }
 
     proptest! {
@@ -123,8 +118,8 @@ mod tests {
             let points: Vec<Objectives> =
                 points.iter().map(|point| Objectives(point.map(f64::from))).collect();
             let front: Vec<usize> = (0..points.len()).collect();
-            let distances = crowding_distance(&front, &points);
-            for axis in 0..Objectives::COUNT {
+            let distances = distances(&front, &points);
+            for axis in 0..3 {
                 let of = |place: &usize| points[*place].0[axis];
                 let highest = front.iter().map(of).fold(f64::MIN, f64::max);
                 let lowest = front.iter().map(of).fold(f64::MAX, f64::min);

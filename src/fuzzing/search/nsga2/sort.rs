@@ -87,13 +87,13 @@ mod tests {
                 prop_assert!(!front.is_empty());
                 for &member in front {
                     for later in fronts[rank..].iter().flatten() {
-                        prop_assert!(!points[*later].dominates(points[member]));
+                        prop_assert!(!dominates(&points[*later], &points[member]));
                     }
                     if rank > 0 {
                         prop_assert!(
                             fronts[rank - 1]
                                 .iter()
-                                .any(|&each| points[each].dominates(points[member]))
+                                .any(|&each| dominates(&points[each], &points[member]))
                         );
                     }
                 }

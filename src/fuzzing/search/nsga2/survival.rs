@@ -23,15 +23,6 @@ pub struct Ranked {
 /// `crowding` gets one front (positions, ascending) and gives its members' crowding in that order.
 /// It is asked only for fronts with survivors, the best front first. The answer is in the order of
 /// positions.
-pub fn survive(
-    objectives: &[Objectives],
-    size: usize,
-    crowding: impl FnMut(&[usize]) -> Vec<f64>,
-) -> Vec<Ranked> {
-    survivors(objectives, size, crowding)
-}
-
-/// The same for any number of objectives.
 pub(crate) fn survivors(
     objectives: &[impl AsRef<[f64]>],
     size: usize,
@@ -82,7 +73,7 @@ mod tests {
         ]
         .map(Objectives);
         let mut asked = Vec::new();
-        let ranked = survive(&points, 5, |front| {
+        let ranked = survivors(&points, 5, |front| {
             asked.push(front.to_vec());
             front.iter().map(|&each| if each == 3 { 0.1 } else { 0.5 }).collect()
         });
@@ -98,7 +89,7 @@ mod tests {
     #[test]
     fn equal_crowding_is_cut_by_position() {
         let points = [Objectives([1.0, 1.0, 1.0]); 4];
-        let ranked = survive(&points, 2, |front| vec![0.5; front.len()]);
+        let ranked = survivors(&points, 2, |front| vec![0.5; front.len()]);
         assert_eq!(
             ranked.iter().map(|each| each.survives).collect::<Vec<_>>(),
             [true, true, false, false]
@@ -108,7 +99,7 @@ mod tests {
     #[test]
     fn a_population_with_room_keeps_everybody() {
         let points = [Objectives([1.0, 0.0, 0.0]), Objectives([0.0, 0.0, 0.0])];
-        let ranked = survive(&points, 10, |front| vec![1.0; front.len()]);
+        let ranked = survivors(&points, 10, |front| vec![1.0; front.len()]);
         assert!(ranked.iter().all(|each| each.survives && each.crowding == Some(1.0)));
     }
 }

@@ -19,16 +19,6 @@ pub fn rank_tournament(ranks: &[usize], count: usize, rng: &mut impl Rng) -> Vec
 ///
 /// As in DEAP, everybody fights once in each of a series of random pairings, so nobody can win more
 /// often than there are pairings; unlike DEAP's, it takes populations and counts of any size.
-pub fn dominance_tournament(
-    objectives: &[Objectives],
-    crowding: &[f64],
-    count: usize,
-    rng: &mut impl Rng,
-) -> Vec<usize> {
-    by_dominance(objectives, crowding, count, rng)
-}
-
-/// The same for any number of objectives.
 pub(crate) fn by_dominance(
     objectives: &[impl AsRef<[f64]>],
     crowding: &[f64],
@@ -107,10 +97,10 @@ mod tests {
     #[test]
     fn dominance_comes_before_crowding() {
         let points = [Objectives([2.0, 2.0, 2.0]), Objectives([1.0, 1.0, 1.0])];
-        assert_eq!(dominance_tournament(&points, &[0.0, 1.0], 4, &mut rng()), [0; 4]);
+        assert_eq!(by_dominance(&points, &[0.0, 1.0], 4, &mut rng()), [0; 4]);
         let equal = [Objectives([2.0, 1.0, 0.0]), Objectives([1.0, 2.0, 0.0])];
-        assert_eq!(dominance_tournament(&equal, &[0.2, 0.3], 4, &mut rng()), [1; 4]);
-        assert_eq!(dominance_tournament(&equal, &[0.3, 0.3], 4, &mut rng()), [0; 4]);
+        assert_eq!(by_dominance(&equal, &[0.2, 0.3], 4, &mut rng()), [1; 4]);
+        assert_eq!(by_dominance(&equal, &[0.3, 0.3], 4, &mut rng()), [0; 4]);
     }
 
     #[test]

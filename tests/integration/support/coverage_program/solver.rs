@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use msf_solvers::evaluate::{EvaluateError, Fusion, Instrumented, Observe, Observed};
 use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_solvers::evaluate::{EvaluateError, Fusion, Instrumented, Observe, Observed};
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::Profiles;
 use msf_solvers::solver::provision::{Cache, find};

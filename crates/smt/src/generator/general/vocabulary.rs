@@ -25,8 +25,8 @@ static STANDARD: LazyLock<Vocabulary> =
 #[derive(Clone, Debug, Default, serde::Serialize, serde::Deserialize)]
 pub struct Settings {
     /// Commands that each give one option another value than its default.
-    pub(crate) options: Vec<String>,
-    pub(crate) tactics: Vec<String>,
+    pub options: Vec<String>,
+    pub tactics: Vec<String>,
 }
 
 #[derive(Clone, Copy, Debug)]

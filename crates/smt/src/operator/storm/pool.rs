@@ -87,7 +87,7 @@ impl Pools {
     }
 
     /// The constructed formulas.
-    pub fn constructed(&self) -> &[Formula] {
+    pub(crate) fn constructed(&self) -> &[Formula] {
         &self.constructed
     }
 

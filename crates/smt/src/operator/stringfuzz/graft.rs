@@ -1,9 +1,7 @@
 //! `graft`: for each sort, a subtree and a leaf change places.
 
 use crate::operator::Context;
-use crate::operator::mutation::{
-    MutationResult, Mutator, exchange, is_free_place, is_movable,
-};
+use crate::operator::mutation::{MutationResult, Mutator, exchange, is_free_place, is_movable};
 use crate::smtlib::script::Script;
 use crate::smtlib::sort::Sort;
 use crate::smtlib::term::{Head, Parts, TermId, Terms};

@@ -95,7 +95,7 @@ impl Classes {
     }
 
     /// Whether `to` may stand for `from` with this number of arguments.
-    pub fn allows(&self, from: Head, to: Head, arguments: usize) -> bool {
+    pub(crate) fn allows(&self, from: Head, to: Head, arguments: usize) -> bool {
         let (Some(from), Some(to)) = (spelled(from), spelled(to)) else { return false };
         let rules = self.allowed.get(&from).map_or(&[][..], Vec::as_slice);
         rules

@@ -62,7 +62,7 @@ impl Seed {
     }
 
     /// The script as it is mutated.
-    pub fn script(&self) -> &Script {
+    pub(crate) fn script(&self) -> &Script {
         &self.script
     }
 

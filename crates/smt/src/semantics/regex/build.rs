@@ -124,7 +124,7 @@ impl Regexes {
     }
 
     /// `re.inter`: the words of all these languages.
-    pub fn intersection(&mut self, operands: &[Regex]) -> Regex {
+    pub(crate) fn intersection(&mut self, operands: &[Regex]) -> Regex {
         let nested = |node| if let Node::Intersection(list) = node { Some(list) } else { None };
         self.combine_flat(operands, nested, Self::intersection_of)
     }

@@ -78,24 +78,6 @@ impl Class {
             .flat_map(|&(low, high)| [low, high + 1])
             .filter(|&at| at > 0 && at <= LARGEST_CODE_POINT)
     }
-
-    /// A member, one that people can read if there is one.
-    pub(super) fn sample(&self) -> Option<u32> {
-        let samples = self.intervals.iter().map(|&(low, high)| legible(low, high));
-        samples.min_by_key(|&sample| (!is_legible(sample), sample))
-    }
-}
-
-/// A code point from `low` to `high`: a letter or a digit, or else a visible one, or else the
-/// first.
-pub(super) fn legible(low: u32, high: u32) -> u32 {
-    let wanted = ['a', 'A', '0', '!'].map(u32::from);
-    let found = wanted.into_iter().find(|character| (low..=high).contains(character));
-    found.unwrap_or(low)
-}
-
-fn is_legible(character: u32) -> bool {
-    char::from_u32(character).is_some_and(|character| character.is_ascii_graphic())
 }
 
 #[cfg(test)]
@@ -126,17 +108,6 @@ mod tests {
                 "{character}"
             );
         }
-    }
-
-    #[test]
-    fn a_sample_is_legible_where_one_can_be() {
-        assert_eq!(Class::full().sample(), Some(u32::from('a')));
-        assert_eq!(
-            Class::union(&[&Class::range(0, 1), &Class::range(0x7A, 0x7A)]).sample(),
-            Some(0x7A)
-        );
-        assert_eq!(Class::range(0, 1).sample(), Some(0));
-        assert_eq!(Class::range(1, 0).sample(), None);
     }
 
     #[test]

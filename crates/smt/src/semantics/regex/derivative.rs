@@ -35,7 +35,7 @@ impl Regexes {
     ///
     /// # Errors
     /// [`GaveUp`] if the budget does not suffice.
-    pub fn derivative(
+    pub(crate) fn derivative(
         &mut self,
         regex: Regex,
         character: u32,

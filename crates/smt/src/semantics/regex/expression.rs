@@ -65,7 +65,7 @@ impl Language {
     }
 
     /// `str.to_re`: the language of this word alone.
-    pub fn word(text: &str) -> Language {
+    pub(crate) fn word(text: &str) -> Language {
         Language::new(Form::Word(text.chars().map(u32::from).collect()), Vec::new())
     }
 
@@ -75,7 +75,7 @@ impl Language {
     }
 
     /// The operands in order.
-    pub fn operands(&self) -> &[Language] {
+    pub(crate) fn operands(&self) -> &[Language] {
         &self.0.operands
     }
 

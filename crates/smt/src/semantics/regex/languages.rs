@@ -14,11 +14,6 @@ pub struct Languages {
 }
 
 impl Languages {
-    /// One that has not been asked yet.
-    pub fn new() -> Self {
-        Self::default()
-    }
-
     fn handle(&mut self, language: &Language) -> Regex {
         let Languages { pool, known } = self;
         language.fold(known, |form, operands: &[Regex]| made(pool, form, operands))
@@ -42,7 +37,7 @@ impl Languages {
     ///
     /// # Errors
     /// [`GaveUp`] if the budget does not suffice.
-    pub fn equivalent(
+    pub(crate) fn equivalent(
         &mut self,
         left: &Language,
         right: &Language,
@@ -50,19 +45,6 @@ impl Languages {
     ) -> Result<bool, GaveUp> {
         let (left, right) = (self.handle(left), self.handle(right));
         self.pool.equivalent(left, right, budget)
-    }
-
-    /// A word of the language, a short one; `None` if there is no word.
-    ///
-    /// # Errors
-    /// [`GaveUp`] if the budget does not suffice, or the word would be too long.
-    pub fn witness(
-        &mut self,
-        language: &Language,
-        budget: &mut Budget,
-    ) -> Result<Option<Vec<u32>>, GaveUp> {
-        let regex = self.handle(language);
-        self.pool.witness(regex, budget)
     }
 
     /// `str.replace_re`: `text` with the first match of the language replaced.
@@ -100,7 +82,7 @@ impl Languages {
     ///
     /// # Errors
     /// [`GaveUp`] if the budget does not suffice.
-    pub fn index_of(
+    pub(crate) fn index_of(
         &mut self,
         text: &[u32],
         language: &Language,
@@ -151,9 +133,9 @@ mod tests {
     fn a_language_means_the_same_to_whoever_is_asked() {
         let letters = letters(26);
         // Asked in other orders, the two give other handles to the same letters.
-        let (mut one, mut other) = (Languages::new(), Languages::new());
+        let (mut one, mut other) = (Languages::default(), Languages::default());
         for letter in &letters {
-            assert!(one.witness(letter, &mut Budget::default()).unwrap().is_some());
+            assert_eq!(one.matches(&[], letter, &mut Budget::default()), Ok(false));
         }
         for (place, letter) in letters.iter().enumerate().rev() {
             let word = [97 + place as u32];
@@ -167,11 +149,11 @@ mod tests {
     fn a_language_outlives_whoever_was_asked_first() {
         let union = Language::new(Form::Union, letters(26));
         {
-            let mut first = Languages::new();
+            let mut first = Languages::default();
             assert_eq!(first.matches(&[122], &union, &mut Budget::default()), Ok(true));
         }
-        assert_eq!(Languages::new().matches(&[122], &union, &mut Budget::default()), Ok(true));
-        assert_eq!(Languages::new().matches(&[123], &union, &mut Budget::default()), Ok(false));
+        assert_eq!(Languages::default().matches(&[122], &union, &mut Budget::default()), Ok(true));
+        assert_eq!(Languages::default().matches(&[123], &union, &mut Budget::default()), Ok(false));
     }
 
     #[test]
@@ -179,21 +161,8 @@ mod tests {
         let deep = (0..200_000).fold(Language::word("ab"), |inside, _| {
             Language::new(Form::Star, vec![Language::new(Form::Optional, vec![inside])])
         });
-        let mut languages = Languages::new();
+        let mut languages = Languages::default();
         assert_eq!(languages.matches(&[97, 98, 97, 98], &deep, &mut Budget::default()), Ok(true));
         assert_eq!(languages.matches(&[97], &deep, &mut Budget::default()), Ok(false));
-    }
-
-    #[test]
-    fn a_witness_is_a_word_of_the_language() {
-        let mut languages = Languages::new();
-        assert_eq!(
-            languages.witness(&Language::word("ab"), &mut Budget::default()),
-            Ok(Some(vec![97, 98]))
-        );
-        assert_eq!(
-            languages.witness(&Language::new(Form::None, Vec::new()), &mut Budget::default()),
-            Ok(None)
-        );
     }
 }

@@ -9,7 +9,7 @@ const UNBOUNDED: u32 = u32::MAX;
 
 impl Regexes {
     /// `re.*`: any number of words of the language, one after the other.
-    pub fn star(&mut self, regex: Regex) -> Regex {
+    pub(crate) fn star(&mut self, regex: Regex) -> Regex {
         let mut body = self.without_epsilon(regex);
         while let Node::Loop { body: inner, low: 0 | 1, .. } = self.node(body) {
             body = inner;
@@ -32,7 +32,7 @@ impl Regexes {
     }
 
     /// `(_ re.^ n)`: exactly `count` words of the language.
-    pub fn power(&mut self, regex: Regex, count: u32) -> Regex {
+    pub(crate) fn power(&mut self, regex: Regex, count: u32) -> Regex {
         self.repeat(regex, count, Some(count))
     }
 

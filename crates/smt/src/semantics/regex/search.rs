@@ -76,7 +76,7 @@ impl Regexes {
     ///
     /// # Errors
     /// [`GaveUp`] if the budget does not suffice.
-    pub fn index_of(
+    pub(crate) fn index_of(
         &mut self,
         text: &[u32],
         regex: Regex,

@@ -55,12 +55,7 @@ impl Bench {
     }
 
     fn is_empty(&mut self, regex: Regex) -> bool {
-        self.pool.is_empty(regex, &mut Budget::default()).expect("a small question")
-    }
-
-    fn witness(&mut self, regex: Regex) -> Option<String> {
-        let witness = self.pool.witness(regex, &mut Budget::default()).expect("a small question");
-        witness.map(|witness| shown(&witness))
+        self.equivalent(regex, Regex::NONE)
     }
 
     fn equivalent(&mut self, left: Regex, right: Regex) -> bool {
@@ -121,7 +116,6 @@ fn a_loop_of_a_million_is_not_written_out() {
     let more = bench.pool.power(a, 1_000_001);
     assert!(!bench.matches("aaaa", exactly));
     assert!(!bench.equivalent(exactly, more));
-    assert_eq!(bench.witness(exactly).map(|witness| witness.len()), Some(1_000_000));
 }
 
 #[test]
@@ -185,30 +179,21 @@ fn sequence_limit() -> usize {
 }
 
 #[test]
-fn emptiness_and_witnesses_see_through_intersections_and_complements() {
+fn emptiness_sees_through_intersections_and_complements() {
     let mut bench = Bench::default();
     let (a, b) = (bench.literal("a"), bench.literal("b"));
     let (some_a, some_b) = (bench.pool.plus(a), bench.pool.plus(b));
     let both = bench.pool.intersection(&[some_a, some_b]);
     assert!(bench.is_empty(both));
-    assert_eq!(bench.witness(both), None);
     let (threes, fives) = (bench.pool.power(a, 3), bench.pool.power(a, 5));
     let (threes, fives) = (bench.pool.plus(threes), bench.pool.plus(fives));
     let common = bench.pool.intersection(&[threes, fives]);
-    assert_eq!(bench.witness(common), Some("a".repeat(15)));
     // Before and after something else.
     let framed = bench.pool.concat(&[some_b, common, b]);
-    assert_eq!(bench.witness(framed), Some(format!("b{}b", "a".repeat(15))));
     let never = bench.pool.concat(&[some_b, both, b]);
     assert!(bench.is_empty(never));
     let either = bench.pool.union(&[never, framed]);
     assert!(!bench.is_empty(either));
-    let twice = bench.pool.power(common, 2);
-    assert_eq!(bench.witness(twice), Some("a".repeat(30)));
-    let other = bench.pool.complement(Regex::EPSILON);
-    assert_eq!(bench.witness(other), Some("a".to_owned()));
-    let any = bench.pool.complement(other);
-    assert_eq!(bench.witness(any), Some(String::new()));
 }
 
 #[test]
@@ -222,7 +207,6 @@ fn a_budget_that_is_used_up_is_no_answer() {
     let left = bench.pool.concat(&[letters, a, tail]);
     let right = bench.pool.concat(&[letters, b, tail]);
     let both = bench.pool.intersection(&[left, right]);
-    assert_eq!(bench.pool.is_empty(both, &mut Budget::new(1000)), Err(GaveUp));
     assert_eq!(bench.pool.equivalent(both, Regex::NONE, &mut Budget::new(1000)), Err(GaveUp));
     // A pool that gave up still answers.
     assert!(bench.matches(&"ab".repeat(41), letters));
@@ -248,19 +232,6 @@ fn unions_and_loops_of_empty_languages_are_empty_unless_no_repetition_is_needed(
 }
 
 #[test]
-fn emptiness_follows_from_that_of_the_parts_without_a_search() {
-    let mut bench = Bench::default();
-    assert_eq!(bench.pool.is_empty(Regex::NONE, &mut Budget::new(0)), Ok(true));
-    let part = opaque(&mut bench, "a", "b");
-    assert!(!bench.is_empty(part));
-    let many = bench.pool.power(part, 1000);
-    let (concat, union) = (bench.pool.concat(&[many, part]), bench.pool.union(&[many, part]));
-    for whole in [many, concat, union] {
-        assert_eq!(bench.pool.is_empty(whole, &mut Budget::new(1)), Ok(false), "{whole:?}");
-    }
-}
-
-#[test]
 fn a_word_of_an_impossible_length_is_refused_at_no_cost() {
     let mut bench = Bench::default();
     let three = bench.pool.power(Regex::ALLCHAR, 3);
@@ -276,28 +247,11 @@ fn a_word_of_an_impossible_length_is_refused_at_no_cost() {
 #[test]
 fn the_characters_below_and_above_a_range_are_tried() {
     let mut bench = Bench::default();
-    for (low, high, expected) in [("a", "\u{2FFFF}", "A"), ("\0", "z", "{")] {
+    for (low, high) in [("a", "\u{2FFFF}"), ("\0", "z")] {
         let range = bench.range(low, high);
         let others = bench.pool.difference(Regex::ALLCHAR, range);
-        assert_eq!(bench.witness(others).as_deref(), Some(expected));
+        assert!(!bench.is_empty(others));
     }
-}
-
-#[test]
-fn without_complement_and_intersection_a_witness_is_a_shortest_word() {
-    let mut bench = Bench::default();
-    let [long, short, end] = ["aaa", "bb", "c"].map(|text| bench.literal(text));
-    let either = bench.pool.union(&[long, short]);
-    let whole = bench.pool.concat(&[either, end]);
-    assert_eq!(bench.witness(whole).as_deref(), Some("bbc"));
-}
-
-#[test]
-fn a_witness_may_be_as_long_as_a_string() {
-    let mut pool = Regexes::new();
-    let longest = pool.power(Regex::ALLCHAR, sequence_limit() as u32);
-    let witness = pool.witness(longest, &mut Budget::new(u32::MAX));
-    assert_eq!(witness.map(|found| found.as_ref().map(Vec::len)), Ok(Some(sequence_limit())));
 }
 
 #[test]

@@ -35,12 +35,12 @@ impl Array {
     }
 
     /// The sort of indices.
-    pub fn index_sort(&self) -> Sort {
+    pub(crate) fn index_sort(&self) -> Sort {
         self.index
     }
 
     /// The sort of elements.
-    pub fn element_sort(&self) -> Sort {
+    pub(crate) fn element_sort(&self) -> Sort {
         self.element
     }
 

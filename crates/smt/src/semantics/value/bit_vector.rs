@@ -24,7 +24,7 @@ impl BitVector {
     }
 
     /// The bit-vector of an integer modulo 2 to the power of `width`.
-    pub fn from_integer(width: u32, integer: &BigInt) -> BitVector {
+    pub(crate) fn from_integer(width: u32, integer: &BigInt) -> BitVector {
         let magnitude = BitVector::new(width, integer.magnitude().clone());
         if integer.sign() == Sign::Minus { magnitude.negated() } else { magnitude }
     }
@@ -35,12 +35,12 @@ impl BitVector {
     }
 
     /// Its number, read as unsigned.
-    pub fn unsigned(&self) -> &BigUint {
+    pub(crate) fn unsigned(&self) -> &BigUint {
         &self.bits
     }
 
     /// Its number, read in two's complement.
-    pub fn signed(&self) -> BigInt {
+    pub(crate) fn signed(&self) -> BigInt {
         let value = BigInt::from(self.bits.clone());
         if self.is_negative() { value - (BigInt::one() << self.width) } else { value }
     }
@@ -52,13 +52,13 @@ impl BitVector {
 
     /// Two's complement.
     #[must_use]
-    pub fn negated(&self) -> BitVector {
+    pub(crate) fn negated(&self) -> BitVector {
         BitVector::new(self.width, (BigUint::one() << self.width) - &self.bits)
     }
 
     /// All bits turned over.
     #[must_use]
-    pub fn inverted(&self) -> BitVector {
+    pub(crate) fn inverted(&self) -> BitVector {
         BitVector { width: self.width, bits: (BigUint::one() << self.width) - 1_u32 - &self.bits }
     }
 }

@@ -76,7 +76,7 @@ impl Signature {
 
     /// The result's sort on argument sorts of which some are [`Sort::UNKNOWN`], if the others fit;
     /// unknown itself if it depends on them.
-    pub fn apply_partly(&self, indices: &[u32], arguments: &[Sort]) -> Option<Sort> {
+    pub(crate) fn apply_partly(&self, indices: &[u32], arguments: &[Sort]) -> Option<Sort> {
         let count = arguments.len();
         let mut bindings = Bindings::default();
         let fits = self.takes(indices.len(), count)

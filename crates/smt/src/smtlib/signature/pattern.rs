@@ -102,7 +102,7 @@ impl IndexPattern {
     }
 
     /// Makes the pattern equal to `numeral`, binding its variable if it is an unbound one.
-    pub fn unify<'a>(&'a self, numeral: u32, bindings: &mut Bindings<'a>) -> bool {
+    pub(crate) fn unify<'a>(&'a self, numeral: u32, bindings: &mut Bindings<'a>) -> bool {
         match (self, self.value(bindings)) {
             (_, Some(value)) => value == numeral,
             (IndexPattern::Variable(variable), None) => {
@@ -168,7 +168,7 @@ impl SortPattern {
     }
 
     /// Makes the pattern equal to `sort`, binding unbound variables.
-    pub fn unify<'a>(&'a self, sort: Sort, bindings: &mut Bindings<'a>) -> bool {
+    pub(crate) fn unify<'a>(&'a self, sort: Sort, bindings: &mut Bindings<'a>) -> bool {
         match self {
             SortPattern::Sort(own) => *own == sort,
             SortPattern::Variable(variable) => {
@@ -193,7 +193,7 @@ impl SortPattern {
     }
 
     /// The sort that the pattern stands for, if all its variables are bound.
-    pub fn instantiate(&self, bindings: &Bindings<'_>) -> Option<Sort> {
+    pub(crate) fn instantiate(&self, bindings: &Bindings<'_>) -> Option<Sort> {
         match self {
             SortPattern::Sort(sort) => Some(*sort),
             SortPattern::Variable(variable) => bindings.sorts[usize::from(*variable)],

@@ -24,10 +24,7 @@ const HEAD_BYTES: u64 = 1 << 14;
 
 /// The fastest executor under which `solver` behaves as it does in a new process. Where that is a
 /// new process, the user is told why, once for each solver.
-pub(in crate::solver) fn fastest(
-    solver: &Solver,
-    interrupt: &Interrupt,
-) -> Arc<dyn Executor> {
+pub(in crate::solver) fn fastest(solver: &Solver, interrupt: &Interrupt) -> Arc<dyn Executor> {
     static TOLD: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
     if Choice::current() == Choice::Process {
         return Arc::new(NewProcess);

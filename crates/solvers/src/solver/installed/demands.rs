@@ -26,12 +26,7 @@ pub(super) type KnownCommands = Mutex<HashMap<String, bool>>;
 
 impl Solver {
     /// The command that solves the script `text`, which is in the file `instance`.
-    pub fn command_for(
-        &self,
-        text: &str,
-        instance: &Path,
-        mut options: RunOptions,
-    ) -> Command {
+    pub fn command_for(&self, text: &str, instance: &Path, mut options: RunOptions) -> Command {
         let is_incremental = |part: &str| {
             let count = |command| part.lines().filter(|line| line.starts_with(command)).count();
             count("(push ") > 0 || count("(check-sat") > 1

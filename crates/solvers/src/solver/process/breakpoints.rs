@@ -39,8 +39,8 @@ struct Tally {
 /// none.
 #[derive(Clone, Copy)]
 pub struct Covering<'a> {
-    pub(crate) breakpoints: &'a Breakpoints,
-    pub(crate) hit: &'a Cell<Vec<u32>>,
+    pub breakpoints: &'a Breakpoints,
+    pub hit: &'a Cell<Vec<u32>>,
 }
 
 impl Breakpoints {

@@ -191,10 +191,9 @@ mod tests {
 
     #[test]
     fn work_that_panics_leaves_no_watcher_behind() {
-        let said = msf_support::isolate::isolated(|| {
-            Interrupt::new().until(None, |_| panic!("at work"))
-        })
-        .unwrap_err();
+        let said =
+            msf_support::isolate::isolated(|| Interrupt::new().until(None, |_| panic!("at work")))
+                .unwrap_err();
         assert!(said.starts_with("at work"), "{said}");
     }
 }

@@ -37,7 +37,7 @@ pub struct Pause<'a> {
     /// The run's CPU seconds at that point.
     pub after_seconds: f64,
     /// Whether it goes on to its limit. If not, it ends as if that were reached.
-    pub(crate) goes_on: &'a dyn Fn() -> bool,
+    pub goes_on: &'a dyn Fn() -> bool,
 }
 
 /// The processes of a run.

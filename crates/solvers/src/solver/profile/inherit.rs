@@ -83,10 +83,10 @@ mod tests {
     use std::path::PathBuf;
 
     use super::*;
-    use msf_smt::smtlib::dialect::Dialect;
     use crate::solver::profile::{
         CounterSource, Instrumented, ProfileError, Profiles, Source, Version,
     };
+    use msf_smt::smtlib::dialect::Dialect;
 
     fn version(text: &str) -> Version {
         text.parse().expect("a version")

@@ -108,7 +108,7 @@ impl SolverSpec {
     /// The same, like its known solver at this version, if it does not name one itself: what
     /// `setup` finds later changes nothing then.
     #[must_use]
-    pub fn pinned_likeness(&self, version: &Version) -> SolverSpec {
+    pub(crate) fn pinned_likeness(&self, version: &Version) -> SolverSpec {
         let mut pinned = self.clone();
         if let Ok(Some(known @ SolverSpec { version: None, .. })) = self.likeness() {
             pinned.options.retain(|option| !likeness::is_likeness(option));
@@ -219,7 +219,7 @@ impl Version {
     }
 
     /// How many parts it has.
-    pub fn part_count(&self) -> usize {
+    pub(crate) fn part_count(&self) -> usize {
         self.0.split('.').count()
     }
 }

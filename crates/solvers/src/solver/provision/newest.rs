@@ -107,10 +107,7 @@ pub(super) fn version_of(release: &Version) -> Version {
 
 /// The versions of a package of the Python package index that have a wheel for this machine, oldest
 /// first.
-pub fn releases(
-    package: &str,
-    interrupt: &Interrupt,
-) -> Result<Vec<Version>, ProvisionError> {
+pub fn releases(package: &str, interrupt: &Interrupt) -> Result<Vec<Version>, ProvisionError> {
     // A new Python lacks the wheels of old releases, and an old one those of new releases.
     let mut versions =
         match [None, Some(COMMON_PYTHON)].map(|python| listed(package, python, interrupt)) {

@@ -83,12 +83,11 @@ pub(super) fn make(folder: &Path, profile: &Profile) -> Result<(), ProvisionErro
     })?;
     fs::set_permissions(&executable, fs::Permissions::from_mode(0o755))
         .map_err(|source| ProvisionError::files(&executable, source))?;
-    let libraries =
-        if matches!(profile.source, crate::solver::profile::Source::Debian { .. }) {
-            library_folders(folder)
-        } else {
-            Vec::new()
-        };
+    let libraries = if matches!(profile.source, crate::solver::profile::Source::Debian { .. }) {
+        library_folders(folder)
+    } else {
+        Vec::new()
+    };
     let installed = probe(profile, &executable, libraries)?;
     let relative = |path: &Path| path.strip_prefix(folder).unwrap_or(path).to_owned();
     store(

@@ -4,9 +4,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use super::{ProvisionError, Setup, Step};
-use crate::solver::process::{
-    Command, Exit, Interrupt, Limits, Run, Stopped, find_program, run,
-};
+use crate::solver::process::{Command, Exit, Interrupt, Limits, Run, Stopped, find_program, run};
 
 /// Seconds after which a tool is taken to hang: above any build on a slow machine.
 const PATIENCE_SECONDS: f64 = 4.0 * 3600.0;

@@ -37,8 +37,8 @@ fn unions_intersections_and_complements() {
     assert_eq!(bench.pool.matches(&word("ac"), regex, &mut budget), Ok(false));
     assert_eq!(bench.pool.matches(&[0, 0, 7], regex, &mut budget), Ok(false));
     // The expression tells a thousand characters apart, each with a derivative as large as itself.
-    assert_eq!(bench.pool.is_empty(regex, &mut Budget::default()), Err(GaveUp));
-    assert_eq!(bench.pool.witness(regex, &mut Budget::default()), Err(GaveUp));
+    let other = bench.literal("ab");
+    assert_eq!(bench.pool.equivalent(regex, other, &mut Budget::default()), Err(GaveUp));
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn loops_of_loops() {
         regex = bench.pool.repeat(regex, 0, Some(2));
         regex = bench.pool.repeat(regex, 2, Some(3));
     }
-    assert_eq!(bench.witness(regex), Some(String::new()));
+    assert!(bench.matches("", regex));
     let mut budget = Budget::new(100 * DEPTH as u32);
     assert_eq!(bench.pool.matches(&word("ab"), regex, &mut budget), Ok(true));
     assert_eq!(bench.pool.matches(&word("b"), regex, &mut budget), Ok(false));

@@ -72,24 +72,6 @@ proptest! {
     }
 
     #[test]
-    fn a_witness_is_a_member_and_an_empty_language_has_none(expression in expression()) {
-        let mut pool = Regexes::new();
-        let regex = expression.build(&mut pool);
-        let witness = pool.witness(regex, &mut Budget::default());
-        let Ok(witness) = witness else { return Ok(()) };
-        prop_assert_eq!(pool.is_empty(regex, &mut Budget::default()), Ok(witness.is_none()));
-        match witness {
-            Some(witness) => {
-                prop_assert_eq!(pool.matches(&witness, regex, &mut Budget::default()), Ok(true));
-                if witness.len() < 7 {
-                    prop_assert!(expression.has(&witness), "{:?}", witness);
-                }
-            }
-            None => prop_assert!(words(4).iter().all(|word| !expression.has(word))),
-        }
-    }
-
-    #[test]
     fn equivalent_languages_have_the_same_words(left in expression(), right in expression()) {
         let mut pool = Regexes::new();
         let (one, other) = (left.build(&mut pool), right.build(&mut pool));
@@ -100,7 +82,9 @@ proptest! {
         prop_assert!(!(equivalent && differ));
         let (less, more) = (pool.difference(one, other), pool.difference(other, one));
         let difference = pool.union(&[less, more]);
-        let Ok(empty) = pool.is_empty(difference, &mut Budget::default()) else { return Ok(()) };
+        let Ok(empty) = pool.equivalent(difference, Regex::NONE, &mut Budget::default()) else {
+            return Ok(());
+        };
         prop_assert_eq!(empty, equivalent);
     }
 
